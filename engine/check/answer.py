@@ -1,4 +1,4 @@
-"""Check a protocol that a Python program names, with its file loaded as the editor and `ringcast check` load it."""
+"""Loads a protocol for a check from the Python API, in the same way as the editor and `ringcast check` load it."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,7 +15,7 @@ from engine.plugins.classes import is_protocol_class
 
 @contextmanager
 def under_check(protocol: object) -> Iterator[str]:
-    """Register a protocol or the last protocol of a file, and give its name. Raises ScenarioError.
+    """Register a protocol, or the last protocol of a file, for a check, and yield its name. Raises ScenarioError.
 
     Within the block, a protocol from a file has its loops limited. Afterwards it is registered without the limit, so that
     its counterexample can be simulated on both engines. A protocol without a file has no source in which to limit loops.

@@ -1,7 +1,7 @@
-"""The cost of a case in messages.
+"""Counts the messages that a test case sends, for the message budget of an exercise.
 
-Every transmission counts, from the first publication until the last one is due: a broadcast once, and a far message
-once a hop. What a protocol says about its messages changes nothing.
+Every transmission counts, from the first publication until the deadline of the last publication. A broadcast counts once,
+and a message to a distant node counts once per hop. How the protocol classifies its messages makes no difference.
 """
 
 from collections import Counter
@@ -19,7 +19,7 @@ BEFORE_S = 1e-6
 
 
 class Cost(NamedTuple):
-    """The transmissions from `begin` until `end`. `by_name` counts a far message only once."""
+    """The number of transmissions from `begin` until `end`. `by_name` counts each type of message, but not its hops."""
 
     sent: int
     by_name: Counter[str]
@@ -28,24 +28,27 @@ class Cost(NamedTuple):
 
 
 def window(case: Case, deliver_s: float) -> tuple[float, float]:
-    """When counting begins and ends. The case must have a publication."""
+    """Return the time of the first publication and the deadline of the last. The case must have a publication."""
     times = [event["t"] for event in case.events if event["do"] == "publish"]
     return times[0], times[-1] + deliver_s
 
 
 def messages(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> int:
-    """The number of transmissions in `cost`."""
+    """Simulate a case, and return only the number of transmissions that `cost` counts."""
     return cost(case, protocol, deliver_s).sent
 
 
 def cost(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> Cost:
-    """The transmissions in the window of a case that is known to end."""
+    """Simulate a case that has no message storm, and count the transmissions in its `window`."""
     begin, end = window(case, deliver_s)
     return cost_from(begin, case.document(protocol, end))
 
 
 def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], None] | None = None) -> Cost:
-    """The transmissions from this time until the end of a scenario that is known to end. `check_time`: as in `play`."""
+    """Simulate a scenario that has no message storm, and count the transmissions from `begin` until its end.
+
+    `check_time` is called before each rule that may act, and can interrupt the run.
+    """
     run = Run(load_scenario(document), drawn=False)
     Guard(run.simulation.interpreted().sim, check_time)
     if begin > 0:
@@ -61,6 +64,6 @@ def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], N
 
 
 def overspent(case: Case, protocol: Mapping[str, Any], spent: Cost, budget: int) -> Counterexample:
-    """The case as a run that shows where the messages go."""
+    """Return the counterexample for a case that has exceeded its message budget."""
     text = f"the nodes send {spent.sent:,} messages instead of at most {budget:,}"
     return Counterexample(protocol, case, Failure(Kind.COSTLY, text, spent.begin, spent.end, limit=budget))

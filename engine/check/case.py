@@ -1,23 +1,23 @@
-"""A test case: a small network and what happens to it, as plain data."""
+"""Defines the checker's test case, which is a small network and a list of timed events as plain data."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
 Event: TypeAlias = Mapping[str, Any]
-"""As in a scenario document."""
+"""A timed command, in the same form as in a scenario."""
 Link: TypeAlias = tuple[str, str]
 SCHEDULING = ("deliver-message", "delay-message", "set-timer")
-"""Commands that only choose a schedule. They change nothing in what a protocol owes."""
+"""Commands that only choose a schedule. They do not change which deliveries are required."""
 
 
 class InvalidCase(Exception):
-    """No scenario can say this, or an event names something that is not there."""
+    """The case cannot be written as a scenario, or one of its events names a node or link that does not exist."""
 
 
 @dataclass(frozen=True)
 class Case:
-    """`homes[k]` is the router of client c<k>. Events are in order of time.
+    """A small network and its events, in order of time. `homes[k]` is the router of client c<k>.
 
     guarded: whether every access of a rule to the state is watched, which takes several times as long.
     delay_s: the time that a message takes over a link; None: the default of the ideal radio.
@@ -37,16 +37,16 @@ class Case:
 
     @property
     def clients(self) -> list[str]:
-        """Their ids."""
+        """The ids of the clients: c0, c1 and so on."""
         return [f"c{k}" for k in range(len(self.homes))]
 
     @property
     def nodes(self) -> list[str]:
-        """The ids of routers, clients and nodes that join, in the order of a run."""
+        """The ids of the routers, the clients and the nodes that join later, in the order in which a run numbers them."""
         return [*self.routers, *self.clients, *(e["id"] for e in self.events if e["do"] == "add-node")]
 
     def document(self, protocol: Mapping[str, Any], duration_s: float) -> dict[str, Any]:
-        """The scenario document. Raises InvalidCase."""
+        """Return the scenario that simulates this case with a protocol for `duration_s`. Raises InvalidCase."""
         return {
             "version": 1,
             "seed": self.seed,
@@ -58,7 +58,7 @@ class Case:
         }
 
     def network(self) -> dict[str, Any]:
-        """The document's `topology` and `clients`. Raises InvalidCase."""
+        """Return the fields `topology` and `clients` of the scenario. Raises InvalidCase."""
         nodes, links = [{"id": router} for router in self.routers], list(map(list, self.links))
         topology = {"kind": "explicit", "nodes": nodes, "links": links}
         if not self.homes:

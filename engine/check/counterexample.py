@@ -1,4 +1,4 @@
-"""A failing case for people: one sentence, a scenario document and a share link."""
+"""Presents a failing test case as an English sentence, a scenario and a share link."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -33,20 +33,20 @@ CLAUSES = {
     "delay-message": ("{which} from {from} to {to} is delayed by {by_s:g} s", "messages are delayed"),
     "set-timer": ("the timer {timer} of {node} fires", "timers fire early"),
 }
-"""For one event, and for many in a row."""
+"""For each command, the wording of a single event and the wording of several events in a row."""
 ORDINALS = {1: "the", 2: "the second", 3: "the third", 4: "the fourth"}
 
 
 @dataclass(frozen=True)
 class Counterexample:
-    """A case and its failure. `protocol` is the document's field of that name."""
+    """A test case and the failure that it shows. `protocol` is the value of the scenario's field `protocol`."""
 
     protocol: Mapping[str, Any]
     case: Case
     failure: Failure
 
     def document(self) -> dict[str, Any]:
-        """The scenario, which ends when the failure has shown."""
+        """Return the scenario, which ends once the failure is visible and states the correct behaviour in `expect`."""
         failure = self.failure
         about: dict[str, Any] = (
             {} if failure.ends_run else {"node": failure.node, "publication": failure.publication}
@@ -60,13 +60,13 @@ class Counterexample:
         }
 
     def link(self) -> str:
-        """The fragment of a share link, which opens shortly before the failure."""
+        """Return the URL fragment of a share link that opens the run shortly before the failure."""
         end_s = max(0.0, self.failure.t - 1) if self.failure.ends_run else self.failure.end_s
         lead_s = min(end_s, end_s - self.failure.t + LEAD_S)
         return encode(replace(shared(load_scenario(self.document())), end_s=end_s, lead_s=lead_s))
 
     def sentence(self) -> str:
-        """The network, what happens in it, and what goes wrong."""
+        """Return one sentence that describes the network, the events and the failure."""
         case, failure = self.case, self.failure
         network = ", ".join(["–".join(link) for link in case.links] or case.routers)
         if case.homes:
@@ -92,6 +92,7 @@ class Counterexample:
 
 
 def _clause(event: Event) -> str:
+    """Describe one event in words, such as "A subscribes to x at 0 s"."""
     words = {
         **event,
         "link": ("→" if event.get("oneway") else "–").join(event.get("link", ())),

@@ -1,4 +1,7 @@
-"""Find what keeps corruption from writing the values that a protocol's own variables can hold."""
+"""Finds variables of an exercise's answer that would escape corruption or exceed their declarations.
+
+Corruption writes only the values that a variable declares (its domain), so the check is valid only if these are complete.
+"""
 
 from collections.abc import Iterator
 from numbers import Integral, Real
@@ -30,7 +33,7 @@ PLAIN = (Kind, Slot, Seconds, Stopwatch)
 
 
 def spared(spec: ProtocolSpec) -> str:
-    """A sentence about a declaration that hides a variable from corruption; empty: there is none."""
+    """Return an error message about the first declaration that hides a variable from corruption, or "" if none does."""
     if spec.objects is not None:
         return (
             "This exercise corrupts every variable, but a class decides itself what a fault writes. "
@@ -57,7 +60,7 @@ def spared(spec: ProtocolSpec) -> str:
 
 
 def stray_value(sim: Simulator) -> str:
-    """A sentence about a variable that holds a value outside its declared domain; empty: none does."""
+    """Return an error message about the first variable whose value is outside its declared domain, or "" if none is."""
     for key, f in own_fields(sim.spec):
         if isinstance(f.kind, Input):
             continue
@@ -75,7 +78,7 @@ def stray_value(sim: Simulator) -> str:
 
 
 def grown_row(sim: Simulator) -> str:
-    """A sentence about a row that has outgrown its declaration or has become another container; empty: none has."""
+    """Return an error message about a variable that has outgrown its declared size or changed its type, or else ""."""
     for key, f in own_fields(sim.spec):
         for v, part in enumerate(getattr(getattr(sim.st, key), f.name)):
             size = widths(f, v, sim.peers, sim.st.env, sim.st.par)[0] if f.axes else None
@@ -91,13 +94,13 @@ def grown_row(sim: Simulator) -> str:
 
 
 def own_fields(spec: ProtocolSpec) -> list[tuple[str, Field]]:
-    """The variables that the protocol's file declares, each with the key of its layer."""
+    """Return the variables that a plug-in declares outside the built-in layers, each with the key of its layer."""
     own = (layer for layer in spec.layers if not layer.state.__module__.startswith("engine."))
     return [(layer.key, f) for layer in own for f in fields(layer.state)]
 
 
 def _bounds(kind: Kind, sim: Simulator, v: int) -> tuple[int, int]:
-    """The least and the most that corruption writes at node v."""
+    """Return the smallest and the largest value that corruption writes into a variable of this kind at node v."""
     if isinstance(kind, Seconds):
         return 0, int(kind.latest)
     if isinstance(kind, Slot):
@@ -106,6 +109,7 @@ def _bounds(kind: Kind, sim: Simulator, v: int) -> tuple[int, int]:
 
 
 def _entries(part: Any, axes: int) -> Iterator[Any]:
+    """Yield the single values of one node's variable, which has `axes` dimensions."""
     if axes and isinstance(part, list | LongRow | LongRows):
         for k in range(len(part)):
             yield from _entries(part[k], axes - 1)

@@ -1,4 +1,4 @@
-"""The ways in which a case can fail."""
+"""Defines the kinds of failure that a test case can have."""
 
 from dataclasses import dataclass, field
 from enum import StrEnum
@@ -7,7 +7,7 @@ from engine.scenario.expectation import Expected
 
 
 class Kind(StrEnum):
-    """In the order in which they are reported, where a case has several."""
+    """A kind of failure. If a case has failures of several kinds, the kind that comes first here is reported."""
 
     NOT_LOCAL = "reads another node's state"
     RAISES = "raises"
@@ -24,6 +24,7 @@ class Kind(StrEnum):
 
     @property
     def rank(self) -> int:
+        """The priority of this kind in a report; 0 is the most serious."""
         return list(Kind).index(self)
 
 
@@ -46,7 +47,7 @@ EXPECTED: dict[Kind, Expected] = {
 
 @dataclass(frozen=True)
 class Failure:
-    """What went wrong, as a clause. It begins at `t`, and a run up to `end_s` shows it.
+    """A failure of a case, which `text` describes in a clause. It begins at time `t`, and is visible by `end_s`.
 
     limit: the number of entries or messages that has been exceeded.
     """
@@ -61,5 +62,5 @@ class Failure:
 
     @property
     def ends_run(self) -> bool:
-        """Whether a run cannot be played past it."""
+        """Whether the simulation cannot continue after this failure, as after an exception or a message storm."""
         return self.kind.rank <= Kind.STORM.rank

@@ -1,10 +1,11 @@
-"""Compare what a run did with what the model expects.
+"""Compares the deliveries of a run with the deliveries that the model requires, and lists the failures.
 
-A delivery is owed if the last fault and the subscription are both `settle_s` old, and no fault comes while the publication
-travels. Without the promise `churn`, the subscriptions of others count as faults. A subscription that is made in a settled
-network is owed after `subscribe_s`. With `stores`, publications for a disconnected subscriber are owed after its return.
+A delivery is required ("owed") if the last fault and the subscription are both `settle_s` old, and no fault comes while the
+publication travels. Without the promise `churn`, the subscriptions of other nodes count as faults. A subscription that is
+made in a settled network must be served after `subscribe_s`. With `stores`, publications for a disconnected subscriber are
+required after its return.
 
-The judges never excuse anything. They can only make a delivery owed sooner, by calling every layer correct.
+The judges never excuse anything. They can only make a delivery required sooner, by calling every layer correct.
 """
 
 from bisect import bisect_right
@@ -20,11 +21,13 @@ from engine.check.play import Delivery, Observed
 from engine.core.declare import ProtocolSpec
 from engine.core.promises import Promise, Promises
 
-CALM_S = 2.0  # judges do not see messages under way, so their verdict counts when it has stood so long
+CALM_S = (
+    2.0  # judges do not see messages in flight, so their verdict counts only after it has lasted this long
+)
 
 
 class Findings:
-    """The failures of a run, as far as they break `promises`, and how many deliveries were `owed`.
+    """Lists the `failures` of a run that break one of `promises`, and counts the required deliveries in `owed`.
 
     `excused` says whether a further failure is ignored because the protocol declares no promises.
     """
@@ -49,7 +52,10 @@ class Findings:
                 self.owed = owed
 
     def _changes_that_disturb(self) -> list[float]:
-        """All changes; with `single_leaver`, not an unsubscription that is the only change within `settle_s`."""
+        """Return the times of the changes after which a protocol without `churn` may take `settle_s` to recover.
+
+        With `single_leaver`, an unsubscription does not count if it is the only change within `settle_s`.
+        """
         model, times = self._model, list(self._model.changes)
         ends = [s.end for s in model.subscriptions]
         return times[:1] + [
@@ -61,6 +67,7 @@ class Findings:
         ]
 
     def _exactly_once(self, number: int, p: Expectation) -> Iterator[Failure]:
+        """Yield a failure for each subscriber that had to get this publication exactly once, but did not."""
         deadline = p.t + self._deliver_s
         last = max(t for t in self._disturbances if t <= deadline)
         is_correct = self._is_judged_correct(p.t - CALM_S, deadline)
@@ -81,7 +88,7 @@ class Findings:
     def _owe(
         self, number: int, node: str, deadline: float, though: str, kind: Kind = Kind.MISSED
     ) -> Iterator[Failure]:
-        """The node must get this publication by the deadline, and no second copy before the next fault.
+        """Yield a failure unless the node gets the publication by the deadline, and no second copy before the next fault.
 
         The publisher may get its own publication, but need not.
         """
@@ -99,14 +106,20 @@ class Findings:
             yield Failure(Kind.TWICE, f"{node} gets {got}", p.t, int(times[-1]) + 1, node, number)
 
     def _is_served(self, last: float, t: float, deadline: float) -> bool:
-        """Whether the network is settled at time t but for new subscriptions, and the `last` of them has had its time."""
+        """Return whether the deadline `subscribe_s` requires a publication at time t to be delivered.
+
+        It does if only new subscriptions disturb the network, and the latest change, at time `last`, is old enough.
+        """
         promised = self._spec.promised
         if promised.subscribe_s is None or last + promised.subscribe_s > t:
             return False
         return settling_since(self._model, promised, deadline) + self._settle_s <= t
 
     def _stored(self) -> Iterator[Failure]:
-        """An outage counts if it is the only change from `settle_s` before it until the stored publications are due."""
+        """Yield the failures of publications that had to be stored for a disconnected subscriber.
+
+        An outage counts if it is the only change from `settle_s` before it until the stored publications are due.
+        """
         model, times = self._model, [*self._model.changes, inf]
         for before, cut, back, after in zip(times, times[1:], times[2:], times[3:], strict=False):
             deadline = back + self._settle_s + self._deliver_s
@@ -127,11 +140,13 @@ class Findings:
                         yield from self._owe(number, node, deadline, ", though it must be stored meanwhile")
 
     def _is_judged_correct(self, begin: float, end: float) -> bool:
+        """Return whether nothing changed between these times, and the judges called every layer correct throughout."""
         if self._spec.layers[-1].judge is None or any(begin < t <= end for t in self._model.changes):
             return False
         return not any(wrong for t, wrong in self._seen.verdicts if begin <= t <= end)
 
     def _unwanted(self) -> Iterator[Failure]:
+        """Yield a failure for each delivery that has no subscription, no publication, or the wrong channel or content."""
         model = self._model
         for delivery in self._seen.deliveries:
             if self._may_be_corrupt(delivery):
@@ -166,6 +181,7 @@ class Findings:
         return not (is_real and model.corruptions[k - 1] < model.publications[number - 1].t <= t)
 
     def _unsettled(self) -> Iterator[Failure]:
+        """Yield a failure if a judge still calls a layer wrong `settle_s` after the last change."""
         changes = self._model.changes
         for t, wrong in self._seen.verdicts:
             last = max(change for change in changes if change <= t)
@@ -176,7 +192,10 @@ class Findings:
 
 
 def settling_since(model: Model, promised: Promises, until: float = inf) -> float:
-    """The latest change up to `until` that may take `settle_s`, unlike a subscription under `subscribe_s`."""
+    """Return the time of the latest change up to `until` after which the protocol may take `settle_s` to recover.
+
+    A subscription in a settled network does not count if the protocol declares `subscribe_s`.
+    """
     since = 0.0
     for t, actions in model.actions.items():
         is_quick = promised.subscribe_s is not None and actions == {"subscribe"}
@@ -186,16 +205,17 @@ def settling_since(model: Model, promised: Promises, until: float = inf) -> floa
 
 
 def in_words(content: Mapping[str, Any]) -> str:
-    """A channel, a filter or the content of a publication."""
+    """Format a channel, a filter or the content of a publication for a message."""
     if content.keys() == {"channel"}:
         return str(content["channel"])
     return "{" + ", ".join(f"{name}: {value}" for name, value in content.items()) + "}"
 
 
 def wrongly(spec: ProtocolSpec) -> str:
-    """The words for a delivery that does not have the channel or the content of its publication."""
+    """Return the phrase for a delivery that does not have the channel or the content of its publication."""
     return "with the wrong content" if spec.by_content else "on the wrong channel"
 
 
 def _named(p: Expectation) -> str:
+    """Return a phrase that identifies a publication by its publisher, content and time."""
     return f"what {p.node} publishes on {in_words(p.content)} at {p.t:g} s"

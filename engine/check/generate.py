@@ -1,8 +1,8 @@
-"""Seeded cases. Each is about one promise, and some mix in others.
+"""Generates random test cases from a seed. Each case tests one promise, and some add the faults of other promises.
 
 Nodes subscribe, at 0 s or later. Then come up to three steps, each a fault or a change of subscriptions, with or without
-time to settle between them. After the last one the protocol gets its `settle_s`, and nodes publish. Half of the cases
-also publish while the network heals. The others do not, because traffic can repair what would else stay broken.
+time to settle between them. After the last step the protocol gets its `settle_s`, and nodes publish. Half of the cases
+also publish while the network heals. The others do not, because traffic can repair what would otherwise stay broken.
 """
 
 from collections.abc import Mapping, Sequence
@@ -40,7 +40,7 @@ NEED_CYCLES = (Promise.LINK_FAILS, Promise.ONE_WAY, Promise.NODE_FAILS)
 def generate(
     spec: ProtocolSpec, promises: Sequence[Promise], seed: int, number: int, on: Case | None = None
 ) -> Case:
-    """Case `number` of these promises. `on`: its network, instead of a random one."""
+    """Return the random case with this number. The cases test the promises in turn. `on` replaces the random network."""
     dice, promise = Dice(seed, "check", number), promises[number % len(promises)]
     clients = promise is Promise.CLIENT_MOVES or dice.chance(0.25)
     start = on or network(dice, size_of(number), cycles=promise in NEED_CYCLES, clients=clients)
@@ -51,7 +51,10 @@ def generate(
 
 
 class Story:
-    """Writes the events of a case. A model follows them, so that each one is possible."""
+    """Builds the random events of a case. A model tracks the network, so that only possible events are chosen.
+
+    `t` is the time of the next event. `may_divide` says whether the fault of a node or link may partition the network.
+    """
 
     def __init__(self, dice: Dice, spec: ProtocolSpec, start: Case, *, may_divide: bool) -> None:
         self.dice, self.spec, self.model, self.may_divide = dice, spec, Model(start), may_divide
@@ -64,6 +67,7 @@ class Story:
             self.filters, self.contents = FILTERS, CONTENTS
 
     def tell(self, steps: Sequence[Promise]) -> None:
+        """Add all events of a case: subscriptions, a fault or change for each promise in `steps`, and publications."""
         dice, promised = self.dice, self.spec.promised
         self.t += dice.one((0, 0, 1, 15))
         self.subscribe_some()
@@ -87,7 +91,7 @@ class Story:
             self._subscribe_late(promised.subscribe_s)
 
     def subscribe_some(self) -> None:
-        """One node subscribes twice, and any number of nodes once."""
+        """Let one random node subscribe to two filters, and add a random number of further subscriptions."""
         dice = self.dice
         eager = dice.one(self.users())
         for wanted in dice.shuffled(self.filters)[:2]:
@@ -96,7 +100,7 @@ class Story:
             self.request("subscribe", self.users(), dice.one(self.filters))
 
     def _subscribe_late(self, subscribe_s: float) -> None:
-        """In the settled network, others publish as soon as a new subscription has to be served."""
+        """Add new subscriptions to the settled network, and publications as soon as `subscribe_s` has passed."""
         filters, contents = (CHANNELS, CHANNELS) if self.filters[0] in CHANNELS else (FILTERS, CONTENTS)
         for _ in range(2):
             in_use = [s.wanted for s in self.model.active()]
@@ -110,10 +114,12 @@ class Story:
             self.t += max(1, self.spec.promised.deliver_s)
 
     def add(self, do: str, **fields: Any) -> None:
+        """Append an event at the current time, and apply it to the model."""
         self.events.append({"t": self.t, "do": do, **fields})
         self.model.play(self.t, self.events[-1:])
 
     def wait(self, seconds: float) -> None:
+        """Let time pass. In a case that `is_busy`, nodes publish every few seconds meanwhile."""
         end = self.t + seconds
         while self.is_busy and (t := self.t + self.dice.between(1, 6)) < end - 1:
             self.t = t
@@ -123,16 +129,18 @@ class Story:
     # --- applications
 
     def users(self) -> list[str]:
-        """The live nodes that can have an application."""
+        """Return the working nodes that may subscribe and publish."""
         model = self.model
         nodes = model.home if self.only_clients else [*model.routers, *model.home]
         return [node for node in nodes if node not in model.failed]
 
     def request(self, do: str, among: Sequence[str], about: Subject) -> None:
+        """Let a random node from `among` subscribe, unsubscribe or publish, if the protocol supports that request."""
         if among and do in self.spec.services:
             self.add(do, node=self.dice.one(among), **(about if about in CHANNELS else {"content": about}))
 
     def publish(self, count: int, gap_s: float = 0.25) -> None:
+        """Add `count` publications, `gap_s` apart, by the nodes in turn. Contents that have a subscriber are preferred."""
         subscriptions, users = self.model.subscriptions, self.dice.shuffled(self.users())
         wanted = [c for c in self.contents if any(matches(s.wanted, c) for s in subscriptions)]
         for k in range(count if users else 0):
@@ -140,6 +148,7 @@ class Story:
             self.t += gap_s
 
     def change_subscriptions(self) -> None:
+        """End up to half of the subscriptions, and add up to two new subscriptions."""
         dice = self.dice
         active = dice.shuffled(s for s in self.model.active() if s.node not in self.model.failed)
         for subscription in active[: dice.between(1, max(1, len(active) // 2))]:
@@ -151,6 +160,7 @@ class Story:
     # --- faults
 
     def step(self, promise: Promise) -> None:
+        """Add the faults or changes of subscriptions that test this promise."""
         match promise:
             case Promise.QUIET | Promise.BURST:
                 self.change_subscriptions()
@@ -169,6 +179,7 @@ class Story:
                     self.t += self.dice.one((0, 1, 6))
 
     def _single_fault(self, promise: Promise) -> None:
+        """Add one reboot, node failure, client move or link failure, depending on the promise, if the network allows it."""
         dice, model = self.dice, self.model
         routers, links = model.live_routers(), model.live_links()
         clients = [client for client in model.home if client not in model.failed]
@@ -194,12 +205,15 @@ class Story:
                 self.add("restore-link", link=link)
 
     def victim(self, nodes: Sequence[str]) -> str:
-        """The hub, which is the root as a rule; the first node, which leads; or any."""
+        """Choose the node that a fault hits.
+
+        The choice prefers the node with the most links, which is usually the root, and the first node, which is the leader.
+        """
         hub = max(nodes, key=lambda node: sum(node in link for link in self.model.links))
         return self.dice.one((hub, hub, nodes[0], self.dice.one(nodes), self.dice.one(nodes)))
 
     def _outage(self) -> None:
-        """The time until a repair: too short for anybody to notice, or long enough to forget."""
+        """Wait for a repair, either too briefly for the nodes to notice the fault or long enough for entries to expire."""
         seconds = self.dice.one((0.5, 2, 8, 30))
         self.wait(seconds / 2)
         if self.dice.chance(0.3):
@@ -207,7 +221,7 @@ class Story:
         self.wait(seconds / 2)
 
     def border(self) -> list[Link]:
-        """The links around a random connected part of the network."""
+        """Return the links that connect a random connected group of routers to the rest of the network."""
         routers, links = self.model.live_routers(), self.model.live_links()
         inside = {self.dice.one(routers)}
         for _ in range(self.dice.between(1, max(1, len(routers) // 2))):
@@ -216,6 +230,7 @@ class Story:
         return border
 
     def _divide(self, *, merge: bool) -> None:
+        """Partition the network by failing links. With `merge`, restore the links after an outage."""
         border = self.border()
         for link in border:
             self.add("fail-link", link=list(link))
@@ -225,6 +240,7 @@ class Story:
                 self.add("restore-link", link=list(link))
 
     def _join(self) -> None:
+        """Add new nodes to the network, and sometimes a new link."""
         dice, model = self.dice, self.model
         in_a_row = len(model.routers) > 5 and dice.chance(0.4)  # the network gets far deeper than it was
         room = CHECKED_NODES - len(model.routers) - len(model.home)
@@ -241,6 +257,7 @@ class Story:
             self.add("add-link", link=list(dice.one(apart)))
 
     def _corrupt(self) -> None:
+        """Corrupt one node or all nodes, and in half of the cases also the messages in flight."""
         dice = self.dice
         node = dice.one(("*", "*", self.victim(list(self.model.parts()))))
         self.add("corrupt", node=node, layer=dice.one(("*", "*", dice.one(self.spec.layers).name)))

@@ -1,4 +1,4 @@
-"""The result of a check goal by goal, in a student's words. The goals of an exercise follow from its task."""
+"""Describes the result of a check goal by goal, in a student's words. The goals of an exercise follow from its task."""
 
 from collections.abc import Sequence
 from typing import Any, Literal
@@ -44,16 +44,16 @@ class Goal(BaseModel):
     failure: FailingRun | None = Field(default=None, description="a run that shows the failure")
 
     def passes(self, sentence: str = "") -> None:
-        """Note that all tests of this goal have passed."""
+        """Mark this goal as passed, after all its tests have passed."""
         self.state, self.sentence = "passed", sentence
 
     def fails(self, sentence: str, failure: FailingRun | None = None) -> None:
-        """Note a failure."""
+        """Mark this goal as failed, with an explanation and the run that shows the failure."""
         self.state, self.sentence, self.failure = "failed", sentence, failure
 
 
 def failing_run(found: Counterexample) -> FailingRun:
-    """The counterexample as a part of a report."""
+    """Convert a counterexample into the form that it has in a report."""
     link = found.link()
     shared = decode(link)
     until_s = shared.end_s or 0.0
@@ -67,7 +67,7 @@ def failing_run(found: Counterexample) -> FailingRun:
 
 
 def goals_of(task: Task) -> list[Goal]:
-    """The goals of an exercise, not yet checked. Any other task has none."""
+    """Return the goals of an exercise in the state "not checked". A task that is not an exercise has no goals."""
     if task.times is None:
         return []
     faults = [TITLES[promise] for promise in task.promises if promise not in _WITHOUT_FAULTS]
@@ -85,7 +85,7 @@ def goals_of(task: Task) -> list[Goal]:
 
 
 def wrong_delivery(found: Counterexample, broken: Promise, deliver_s: float) -> str:
-    """What goes wrong, and the circumstances that it takes. These name the limit that the code does not meet."""
+    """Return the sentence for a failed delivery goal: what goes wrong, and in which network and circumstances."""
     case, failure = found.case, found.failure
     what = {
         Kind.MISSED: f"A subscriber does not get a publication within {case.deliver_s or deliver_s:g} s",
@@ -108,7 +108,7 @@ def wrong_delivery(found: Counterexample, broken: Promise, deliver_s: float) -> 
 
 
 def messages_sent(cost: Cost, budget: int) -> str:
-    """The cost of the exercise's scenario, and which messages are counted."""
+    """Return the sentences that compare the message count with the budget, and say which messages are counted."""
     kinds = _listed([f"{count:,} {name}" for name, count in cost.by_name.most_common()], "and")
     detail = f" ({kinds})" if len(cost.by_name) > 1 and cost.by_name.total() == cost.sent else ""
     return (
@@ -118,7 +118,7 @@ def messages_sent(cost: Cost, budget: int) -> str:
 
 
 def memory_exceeded(found: Counterexample) -> str:
-    """When a node holds too much, and where."""
+    """Return the sentence that says after how many publications a node holds too many entries, and where it holds them."""
     failure = found.failure
     made = sum(event["do"] == "publish" and event["t"] <= failure.t for event in found.case.events)
     when = f"After {made:,} publication{'s' * (made > 1)}" if made else "Before the first publication"
@@ -126,4 +126,5 @@ def memory_exceeded(found: Counterexample) -> str:
 
 
 def _listed(items: Sequence[str], word: str) -> str:
+    """Join items as in "a, b and c", with `word` before the last item."""
     return f" {word} ".join(filter(None, (", ".join(items[:-1]), *items[-1:])))

@@ -1,4 +1,4 @@
-"""The tests that an exercise adds to the random cases: its scenario, its stated limits, its budget and its leases."""
+"""Runs the tests that an exercise adds to the random cases: its scenario, its stated limits, its budget and its leases."""
 
 from collections.abc import Generator, Iterator
 from dataclasses import dataclass, replace
@@ -23,9 +23,10 @@ T = TypeVar("T")
 
 @dataclass
 class Grading:
-    """The tests of one answer. Each generator yields `progress` after a short step. They raise ScenarioError.
+    """Runs the additional tests of one answer. Each generator yields `progress` between steps. Raises ScenarioError.
 
-    `cost` and `overfull` are known after `at_limits` has found no failure. `overfull`: a node holds too many entries.
+    `cost` and `overfull` are known after `at_limits` has found no failure. `overfull` is a counterexample in which a node
+    holds too many entries.
     """
 
     checker: Checker
@@ -35,7 +36,7 @@ class Grading:
     overfull: Counterexample | None = None
 
     def at_limits(self, progress: P, counting: P) -> Generator[P, None, Counterexample | None]:
-        """The first failure in the scenario, or at the limits that the exercise states.
+        """Simulate the exercise's scenario and the cases at its stated limits, and return the first counterexample, if any.
 
         `counting` is yielded instead of `progress` before the long runs in which the memory of a class is counted.
         """
@@ -62,7 +63,7 @@ class Grading:
         return None
 
     def _series(self, most: int) -> Iterator[tuple[Case, MemoryWatch]]:
-        """Cases with more publications than a class has entries, as for declared tables. Each must be run with its watch.
+        """Yield cases with more publications than a class's node has entries, each with the watch to run it with.
 
         The entries are known only after a run, so the series get longer until the memory has stopped growing.
         """
@@ -88,7 +89,7 @@ class Grading:
             yield overflow(entries), watch
 
     def stale_route(self, progress: P) -> Generator[P, None, Counterexample | None]:
-        """A route that outlives its subscriber."""
+        """Search for a route that remains after its subscriber has left, and return the counterexample, if any."""
         spec, nodes = self.checker.spec, self.task.limits.line or NODES
         times = spec.promised.settle_s, spec.promised.deliver_s
         channels = channel_names(spec, self.task.params)
@@ -96,7 +97,7 @@ class Grading:
         return _first(test.search(), progress)
 
     def lasting_routes(self, progress: P) -> Generator[P, None, str | None]:
-        """A sentence about routes that do not end when their renewals are blocked."""
+        """Block the renewals of routes, and return an error message if the routes do not expire."""
         spec = self.checker.spec
         times = spec.promised.settle_s, spec.promised.deliver_s
         channels = channel_names(spec, self.task.params)
@@ -104,6 +105,7 @@ class Grading:
 
 
 def _first(results: Iterator[T | None], progress: P) -> Generator[P, None, T | None]:
+    """Return the first result that is not empty, and yield `progress` for each empty result before it."""
     for result in results:
         if result:
             return result

@@ -1,8 +1,8 @@
-"""Watch the rules of a run: each acts only for its own node, shares no memory with other nodes, and lets time pass.
+"""Checks that each rule of a run acts only for its own node, shares no memory with other nodes, and lets time pass.
 
-The guard takes the place of the simulator's `net`, and wraps the rules so that it knows which node is acting. It checks
-the calls of `net` and the variables that all nodes share in every case. Watching each access to the declared state takes
-several times as long, so that is done only after `watch_state`.
+The guard replaces the simulator's `net`, and wraps the rules so that it knows which node is acting. It checks the calls of
+`net` and the variables that all nodes share in every case. Watching each access to the declared state takes several times
+as long, so that is done only after `watch_state`.
 """
 
 import dis
@@ -27,16 +27,16 @@ Rule: TypeAlias = Callable[..., None]
 
 
 class NotLocal(Interruption):
-    """The rule of one node has reached for another node. The text says for what."""
+    """A rule has used a variable of another node, or has called `net` for another node. The text names what it used."""
 
     def clause(self, place: str) -> str:
-        """What has happened, given the place in the code that raised this error."""
+        """Describe the violation in a clause. `place` is the function and source line that raised this error."""
         own = f", but may use only {self}[v]" if str(self).startswith("st.") else ""
         return f"{place} uses {self} of another node{own}"
 
 
 class SharedWrite(NotLocal):
-    """A rule has changed a value that all nodes share. `place` is empty if the traceback leads to the rule."""
+    """A rule has changed a value that all nodes share. `place` is its source line, or empty if the traceback has it."""
 
     def __init__(self, name: str, place: str = "") -> None:
         super().__init__(name)
@@ -47,11 +47,11 @@ class SharedWrite(NotLocal):
 
 
 class TimeStands(Interruption):
-    """Nodes keep sending to themselves without a delay."""
+    """Simulated time cannot advance, because nodes keep sending messages to themselves without a delay."""
 
 
 class Guard(Port):
-    """The `net` of a checked run. It passes each permitted call on to the `net` that it replaces.
+    """Replaces the `net` of a run, refuses calls on behalf of another node, and passes all other calls on.
 
     `count_routed` is not guarded, because its node is the subscriber that a statistic is about, and not the acting node.
     `check_time` is called before each rule that may act, and can end the run with an Interruption.
@@ -143,6 +143,7 @@ class Guard(Port):
         return self._net.slot_of(v, w)
 
     def _refuse(self, name: str) -> None:
+        """Raise NotLocal for the method `name` of `net`, unless the call comes from outside a rule."""
         if self.acting != NONE:
             self.stop(NotLocal(name))
 
@@ -154,7 +155,10 @@ class Guard(Port):
         raise breach
 
     def _wrap_rules(self) -> None:
-        """Most events are hellos and beacons, whose built-in handlers only store values. They stay as fast as they are."""
+        """Wrap the timers and handlers so that the guard knows which node is acting.
+
+        Most events are hellos and beacons, whose built-in handlers only store values. These stay unwrapped, for speed.
+        """
         sim, spec = self._sim, self._sim.spec
         timers = [rule for layer in spec.layers for rule in layer.every]
         sim.timers = [self._acting(self._strict(*pair)) for pair in zip(sim.timers, timers, strict=True)]
@@ -164,6 +168,7 @@ class Guard(Port):
                 sim.fused[sim.handlers[kind]] = None
 
     def _acting(self, rule: Rule) -> Rule:
+        """Return a wrapper of the rule that calls `check_time`, and records the acting node while the rule runs."""
         check_time = self._check_time
 
         def call(st: Any, net: Any, v: int, j: int = NONE, m: Any = None) -> None:
@@ -179,7 +184,10 @@ class Guard(Port):
         return call
 
     def _strict(self, rule: Rule, declared: Rule) -> Rule:
-        """The simulator's `rule` for a `declared` rule, with the checks that only a plug-in's code needs."""
+        """Wrap a plug-in's rule so that it fails if it changes a shared value or catches the guard's error.
+
+        `rule` is the simulator's version of the `declared` rule. A built-in rule is returned unchanged.
+        """
         if self._sim.spec.origin is None or not _runs_plugin(declared):
             return rule
         sim = self._sim
@@ -226,6 +234,8 @@ class Guard(Port):
             setattr(view, layer.key, own)
 
         def watched(rule: Rule) -> Rule:
+            """Return a wrapper that gives the rule a view of the state in which only its own node is accessible."""
+
             def call(st: Any, net: Any, v: int, *rest: Any) -> None:
                 view.env, view.par, self.acting = st.env, st.par, v
                 rule(view, net, v, *rest)
@@ -248,7 +258,7 @@ def _runs_plugin(rule: Rule) -> bool:
 
 @lru_cache(maxsize=512)
 def _may_act(code: CodeType) -> bool:
-    """Whether a handler uses its argument `net` for anything but `net.now()`."""
+    """Return whether a handler uses its argument `net` for anything but `net.now()`."""
     net = code.co_varnames[1]
     for step, following in pairwise(dis.get_instructions(code)):
         used = step.argval if isinstance(step.argval, tuple) else (step.argval,)

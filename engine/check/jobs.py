@@ -1,4 +1,4 @@
-"""The independent parts of a check. Each job gives the same result in every process and in every order."""
+"""Splits a check into independent jobs. Each job gives the same result in every process and in every order."""
 
 from collections.abc import Callable, Generator, Sequence
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from engine.core.promises import Promise
 
 @dataclass(frozen=True)
 class CaseJob:
-    """The random case with this number, together with its short cases. `promise` is what the case is about."""
+    """The job of simulating one random case and the targeted cases that accompany it. `promise` is what the case tests."""
 
     number: int
     promise: Promise
@@ -22,7 +22,7 @@ class CaseJob:
 
 @dataclass(frozen=True)
 class CaseResult:
-    """What the job has added to the members of `Checker` that have these names."""
+    """The counterexample of a `CaseJob`, if any, and its counts. The `Checker` attributes of these names explain them."""
 
     found: Counterexample | None
     deliveries: int
@@ -43,7 +43,7 @@ class Worker:
         self.checker = Checker(name, task.promises, task.params, task.times, trees=task.trees)
 
     def plan(self) -> list[Job]:
-        """All jobs in the order in which their failures count. Raises ScenarioError."""
+        """Return all jobs of the check, in the order that decides which failure is reported. Raises ScenarioError."""
         task, promises = self.task, self.checker.promises
         cases = [CaseJob(k, promises[k % len(promises)]) for k in sorted(range(task.cases), key=size_of)]
         searches = exhaustive.jobs(self.name, task, nodes=task.nodes, short=not task.exhaustive)
@@ -51,7 +51,7 @@ class Worker:
         return [*searches, *cases] if task.exhaustive else [*cases, *searches]
 
     def run(self, job: Job) -> Generator[None, None, Result]:
-        """Run a job in short steps. Raises ScenarioError."""
+        """Run a job, yielding between short steps, and return its result. Raises ScenarioError."""
         if not isinstance(job, CaseJob):
             return (yield from exhaustive.run(job))
         checker = self.checker

@@ -1,4 +1,4 @@
-"""Test whether the routes of an exercise's answer are leases, which end unless they are renewed.
+"""Tests whether the routes of an exercise's answer are leases, which end unless they are renewed.
 
 Deliveries and message counts cannot show this: a protocol that keeps its routes until a message cancels them behaves like a
 protocol with leases for as long as its messages arrive. So the test takes these messages away. It simulates the scenario
@@ -30,16 +30,19 @@ from engine.scenario.scenario import load_scenario
 Rule = Callable[..., None]
 MOST_EVENTS = 2_000_000  # ends a message storm that only the blocked messages provoke
 LINE = ("A", "B", "C")
-MOST_VALUES = 32  # of one variable
+MOST_VALUES = 32  # the most values that corruption tries in one variable
 
 
 def lasting_routes(
     example: Case, protocol: Mapping[str, Any], settle_s: float, deliver_s: float, channels: Sequence[str]
 ) -> Iterator[str]:
-    """After each short step: a sentence about routes that do not end, or else "". Raises ScenarioError if a rule fails."""
+    """Test that routes expire when their renewals are blocked. Raises ScenarioError if a rule fails.
+
+    Yields after each short step: an error message if the routes have not expired, or else "".
+    """
 
     def deliveries(case: Case, start: float, *, blocked: bool = True) -> set[tuple[int, int, int]]:
-        """The channel, the publisher and the receiver, of the publications that end the case."""
+        """Simulate a case, and return (channel, publisher, receiver) for each delivery of its final publications."""
         end = start + settle_s
         run = prepared(case, protocol, end + (case.deliver_s or deliver_s))
         if blocked:
@@ -49,6 +52,7 @@ def lasting_routes(
         return {(p.channel, p.node, v) for p in last for v in p.delivered}
 
     def not_leases(which: str) -> str:
+        """Return the error message for publications that were still delivered without renewals."""
         return (
             f"The routes are not leases. The check blocked the messages of your rules for {settle_s:g} s, so that nothing "
             f"was renewed, but {which} then still reached every subscriber. Let a route end by itself unless it is renewed."
@@ -88,25 +92,25 @@ def lasting_routes(
 
 
 def prepared(case: Case, protocol: Mapping[str, Any], duration_s: float) -> Run:
-    """The guarded run of a case, before its first event."""
+    """Return a new run of the case with a `Guard` installed. Nothing has been simulated yet."""
     run = Run(load_scenario(case.document(protocol, duration_s)), trace="none", drawn=False, judged=False)
     Guard(run.simulation.interpreted().sim)
     return run
 
 
 def requests(do: str, t: float, pairs: Iterable[tuple[str, str]]) -> list[Event]:
-    """A request for each pair of a node and a channel."""
+    """Return an event at time t for each (node, channel). `do` is "subscribe", "unsubscribe" or "publish"."""
     return [{"t": t, "do": do, "node": v, "channel": channel} for v, channel in pairs]
 
 
 def traffic(publishers: Sequence[str], channels: Sequence[str], settle_s: float) -> list[Event]:
-    """A publication per second, publisher and channel during the second settling time."""
+    """Return events by which each publisher publishes on each channel once a second, from `settle_s` to 2 · `settle_s`."""
     pairs = list(product(publishers, channels))
     return [event for k in range(int(settle_s)) for event in requests("publish", settle_s + k, pairs)]
 
 
 def faults(network: Case, protocol: Mapping[str, Any], t: float) -> Iterator[tuple[Event, str]]:
-    """Faults at time t that each write one value into a variable of the answer, each with a clause that says so."""
+    """Yield corruptions at time t that each write one value into one variable of the answer, each with its description."""
     sim = prepared(network, protocol, t).simulation.interpreted().sim
     layers = {layer.key: layer.name for layer in sim.spec.layers}
     source = sim.spec.origin.text if sim.spec.origin else ""
@@ -125,19 +129,22 @@ def faults(network: Case, protocol: Mapping[str, Any], t: float) -> Iterator[tup
 
 
 def on_line(seed: int, events: Sequence[Event] = ()) -> Case:
-    """A case on the network A–B–C."""
+    """Return a case with these events on the line network A–B–C."""
     return Case(seed, LINE, tuple(pairwise(LINE)), events=tuple(events))
 
 
 def _line(seed: int, settle_s: float, channels: Sequence[str], *meanwhile: Event) -> Case:
-    """Both ends subscribe to each channel, and publish after two settling times."""
+    """Return a case on A–B–C in which both ends subscribe to each channel, and publish after two settling times."""
     pairs = list(product((LINE[0], LINE[-1]), channels))
     events = (*requests("subscribe", 0, pairs), *meanwhile, *requests("publish", 2 * settle_s, pairs))
     return on_line(seed, events)
 
 
 def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
-    """All values of a small domain. Of a large domain: its ends, and the values at and beside the numbers in the source."""
+    """Return the values that corruption should write into a variable of this kind.
+
+    A small domain is tried completely. Of a large domain, the bounds and the numbers in the source are tried, each ± 1.
+    """
     if isinstance(kind, Input):
         return []
     if isinstance(kind, Seconds):
@@ -151,7 +158,9 @@ def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
 
 
 def follow_publications(sim: Simulator, since_s: float = inf, until_s: float = inf) -> dict[int, set[int]]:
-    """The nodes that the messages caused by each publication reach, by its number. The result grows with the run.
+    """Wrap the answer's handlers to track which nodes the messages caused by each publication reach.
+
+    Returns these nodes by publication number. The dictionary is filled as the run proceeds.
 
     From `since_s` on, the answer receives no other messages. Until `until_s`, a publication then reaches each node only
     once, because a reply to it may be a renewal.
@@ -161,6 +170,8 @@ def follow_publications(sim: Simulator, since_s: float = inf, until_s: float = i
     reached: dict[int, set[int]] = {}  # by the sequence number of each message that a publication has caused
 
     def blocking(rule: Rule) -> Rule:
+        """Return a handler that tracks the messages of publications, and drops the other messages from `since_s` on."""
+
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
             first = sim.seq
             if type(m) is publish or sim.cause in reached:

@@ -1,4 +1,4 @@
-"""Cases with long routes, for exercises. Their few random cases have only small networks, in which every route is short.
+"""Builds test cases with long routes for exercises, whose few random cases have only small networks.
 
 On a long line, a hop limit can be too low, and a renewal that one node skips is missing at all later nodes. Such a route
 lapses only briefly and rarely, so the ends of the line publish for a long time. On a cycle with leaves, a route can go the
@@ -19,11 +19,12 @@ STEADY_S = 150
 
 
 def long_routes(seed: int, settle_s: float, *, trees: bool) -> Iterator[Case]:
-    """The cases, none of which has a fault. `trees`: no network may have a cycle."""
+    """Yield fault-free cases on a cycle with leaves and on a long line. With `trees`, the cycle is left out."""
     nodes = tuple(NAMES[:NODES])
 
     def events(subscribers: tuple[str, ...], publications: list[tuple[str, int]]) -> tuple[Event, ...]:
-        begin = 2 * settle_s  # a settling time that suits small networks is not to fail here
+        """Subscribe the k-th subscriber to channel k, and then make the publications, given as (node, channel index)."""
+        begin = 2 * settle_s  # a settling time that suits small networks must not fail here
         return (
             *({"t": 0, "do": "subscribe", "node": v, **CHANNELS[k]} for k, v in enumerate(subscribers)),
             *(

@@ -1,4 +1,4 @@
-"""The memory of a node, for an exercise that limits it.
+"""Counts the entries in a node's memory, for an exercise that limits memory.
 
 Declared tables have a size that is known before the run. The attributes of a class can grow, so they are counted
 during a run.
@@ -18,14 +18,14 @@ ENTRIES_PER_S = 256
 
 
 def declared_entries(spec: ProtocolSpec) -> int:
-    """The entries of a node's own tables. An axis whose size depends on the network counts as 1."""
+    """Return the number of entries in a node's declared tables. An axis whose size depends on the network counts as 1."""
     sizes = {p.name: p.default for p in spec.all_params() if isinstance(p.default, int)}
     tables = (f.axes for _, f in own_fields(spec) if f.axes)
     return sum(prod(int(axis) if axis.isdigit() else sizes.get(axis, 1) for axis in axes) for axes in tables)
 
 
 def caches(spec: ProtocolSpec) -> Iterator[str]:
-    """The functions of a class's code that `functools.cache` has given a memory outside the nodes."""
+    """Yield the names of the functions in a class's code that use `functools.cache`, which is memory outside the nodes."""
     classes, functions = (spec.objects.classes, spec.objects.functions) if spec.objects else ((), ())
     named = [item for cls in classes for item in vars(cls).items()]
     named += [(x, f.__globals__.get(x)) for f in functions for x in sorted(global_names(f.__code__))]
@@ -46,7 +46,7 @@ class MemoryWatch:
         self._next_s = 0.0
 
     def on_second(self, run: Run) -> None:
-        """To be called before each second of the run."""
+        """Count the entries if a count is due. Call this before each simulated second."""
         self._run = run
         if run.now >= self._next_s:
             self.count()
@@ -54,7 +54,7 @@ class MemoryWatch:
             self._next_s = run.now + min(self.peak, 16 * (self.most - self.peak)) // ENTRIES_PER_S
 
     def count(self) -> None:
-        """Count now. To be called once more when the run has ended."""
+        """Count the entries of every node now, and update `peak` and `failure`. Call this once more after the run."""
         if (run := self._run) is None or self.failure is not None:
             return
         sim = run.simulation.interpreted().sim

@@ -1,7 +1,7 @@
-"""Who must get a publication, from the case alone.
+"""Computes which subscribers must get each publication, from the test case alone.
 
 This module shares no code with the engine, the judges or the delivery log: it has its own graph search and its own
-matching of filters. An import contract keeps it so.
+matching of filters. An import contract enforces this.
 """
 
 from collections.abc import Iterable, Mapping
@@ -15,16 +15,16 @@ from engine.core.promises import Promise
 
 REQUESTS = ("subscribe", "unsubscribe", "publish")
 CORRUPTIONS = ("corrupt", "corrupt-messages")
-BURST = 8  # more publications than these within a second are a burst
+BURST = 8  # more publications than this within a second are a burst
 
 
 def subject(event: Event) -> Mapping[str, Any]:
-    """The filter or the content of a request."""
+    """Return the filter of a subscription event, or the content of a publication event."""
     return event.get("content") or {"channel": event["channel"]}
 
 
 def matches(wanted: Mapping[str, Any], content: Mapping[str, Any]) -> bool:
-    """Whether the content has each attribute of the filter: with that value, in that range, or below that topic."""
+    """Return whether the content satisfies each attribute of the filter: an exact value, a range or a topic prefix."""
 
     def fits(want: Any, value: Any) -> bool:
         if isinstance(want, list):
@@ -37,7 +37,7 @@ def matches(wanted: Mapping[str, Any], content: Mapping[str, Any]) -> bool:
 
 
 def components(nodes: Iterable[str], links: Iterable[Link]) -> dict[str, str]:
-    """For each node, one that stands for its connected component. Links to other nodes do not count."""
+    """Map each node to a representative of its connected component. Links to nodes outside `nodes` are ignored."""
     near: dict[str, list[str]] = {node: [] for node in nodes}
     for a, b in links:
         if a in near and b in near:
@@ -60,7 +60,7 @@ def is_connected(nodes: Iterable[str], links: Iterable[Link]) -> bool:
 
 @dataclass
 class Subscription:
-    """What a node wants, and when."""
+    """A node's subscription to the filter `wanted`, from time `begin` until time `end`."""
 
     node: str
     wanted: Mapping[str, Any]
@@ -70,9 +70,11 @@ class Subscription:
 
 @dataclass(frozen=True)
 class Expectation:
-    """A publication, the matching subscriptions of other nodes that it can reach, and the promises that this takes.
+    """A publication, and the subscriptions that it matches.
 
-    away: the matching subscriptions that it cannot reach. A publisher that has no router has neither.
+    subscriptions: the matching subscriptions of other nodes that the publication can reach.
+    needs: the promises that a protocol must make for these deliveries to be required.
+    away: the matching subscriptions that it cannot reach. Both lists are empty if the publisher is cut off from its router.
     own: the matching subscriptions of the publisher.
     """
 
@@ -86,7 +88,7 @@ class Expectation:
 
 
 class Model:
-    """The network and the subscriptions after the events of a case, and what was expected on the way.
+    """Follows the events of a case, and records the network, the subscriptions and what each publication must reach.
 
     Raises InvalidCase.
     """
@@ -106,7 +108,7 @@ class Model:
         self._past = {Promise.QUIET}
         self._parts: dict[str, str] | None = None
         self.changes = {0.0: self.needs()}
-        """By the time of each fault and each change of a subscription: the promises that it takes to settle."""
+        """By the time of each fault and each change of a subscription: the promises that require the network to settle."""
         self.actions: dict[float, set[str]] = {}
         """By the same times: the commands, other than publications."""
         self.whole = {0.0: True}
@@ -117,7 +119,7 @@ class Model:
             self.play(t, list(events))
 
     def play(self, t: float, events: list[Event]) -> None:
-        """Follow all events of one moment."""
+        """Apply all events that happen at time t to the model."""
         events = [event for event in events if event["do"] not in SCHEDULING]
         recent = sum(p.t > t - 1 for p in self.publications[-BURST - 1 :])
         if recent + sum(e["do"] == "publish" for e in events) > BURST:
@@ -136,7 +138,7 @@ class Model:
             part = self.parts()
             cut = [link for link in self.cut if self.home.keys().isdisjoint(link)]
             if any((b, a) in self.cut and part.get(a, a) == part.get(b, b) for a, b in cut):
-                self._past.add(Promise.LINK_FAILS)  # links between parts belong to a partition
+                self._past.add(Promise.LINK_FAILS)  # links between components belong to a partition
             self.changes[t] = self.needs()
             self.actions.setdefault(t, set()).update(actions)
             self.whole[t] = not self.failed and len(set(part.values())) == 1
@@ -146,12 +148,12 @@ class Model:
         return [router for router in self.routers if router not in self.failed]
 
     def live_links(self) -> list[Link]:
-        """The links that work both ways."""
+        """Return the links that work in both directions and join two working routers."""
         whole = (link for link in self.links if self.cut.isdisjoint((link, link[::-1])))
         return [link for link in whole if self.failed.isdisjoint(link)]
 
     def parts(self) -> dict[str, str]:
-        """The component of each live node. A client is alone if its router or its link has failed."""
+        """Map each working node to its connected component. A client is alone if its router or its link has failed."""
         if self._parts is None:
             live = [node for node in (*self.routers, *self.home) if node not in self.failed]
             attached = [link for link in self.home.items() if link not in self.cut]
@@ -159,7 +161,7 @@ class Model:
         return self._parts
 
     def needs(self) -> frozenset[Promise]:
-        """The promises that it takes to deliver now."""
+        """Return the promises that a protocol must make for deliveries to be required after the events so far."""
         part = self.parts()
         present = {
             Promise.NODE_FAILS: bool(self.failed),
@@ -172,6 +174,7 @@ class Model:
         return [s for s in self.subscriptions if s.end == inf]
 
     def _request(self, event: Event) -> None:
+        """Record a subscription, an unsubscription, or a publication with its expected receivers."""
         t, node, about = event["t"], event["node"], subject(event)
         same = [s for s in self.active() if (s.node, s.wanted) == (node, about)]
         if event["do"] == "publish":
@@ -189,6 +192,7 @@ class Model:
             same[0].end = t
 
     def _change_network(self, event: Event) -> None:  # noqa: C901
+        """Apply a fault, repair or other change to the network, and note which promise it requires."""
         match event["do"]:
             case "fail-node":
                 self.failed.add(event["node"])
@@ -230,12 +234,14 @@ class Model:
                 raise InvalidCase(f"the model does not know {do}")
 
     def _link(self, event: Event, *, exists: bool) -> Link:
+        """Return the two ends of an event's link. Raises InvalidCase unless the link's existence agrees with `exists`."""
         a, b = event["link"]
         if a == b or exists != ((a, b) in self.links or (b, a) in self.links):
             raise InvalidCase("no such link" if exists else "not a new link")
         return a, b
 
     def _note_merge(self, ends: Iterable[str]) -> None:
+        """Require the promise `merge` if these nodes, which are about to be linked, are in different components."""
         part = self.parts()
         if len({part[end] for end in ends if end in part}) > 1:
             self._past.add(Promise.MERGE)

@@ -1,4 +1,4 @@
-"""The small connected networks of the checker's cases."""
+"""Generates the small random connected networks of the checker's test cases."""
 
 from collections.abc import Iterable, Sequence
 from itertools import combinations
@@ -11,20 +11,23 @@ from engine.core.rng import Stream
 
 T = TypeVar("T")
 NAMES = ascii_uppercase
-ROUND = 100  # cases, after which the sizes begin again
+ROUND = 100  # the network sizes repeat after this many cases
 MAX_CLIENTS = 6
 
 
 class Dice(Stream):
-    """Random choices that are the same on every machine."""
+    """A seeded source of random choices, which are the same on every machine."""
 
     def chance(self, probability: float) -> bool:
+        """Return True with this probability."""
         return self.uniform() < probability
 
     def between(self, low: int, high: int) -> int:
+        """Return a random integer from `low` to `high`, both included."""
         return low + self.below(high - low + 1)
 
     def one(self, among: Sequence[T]) -> T:
+        """Return a random element."""
         return among[self.below(len(among))]
 
     def shuffled(self, items: Iterable[T]) -> list[T]:
@@ -32,13 +35,16 @@ class Dice(Stream):
 
 
 def size_of(number: int) -> int:
-    """The routers of a case: 2 to 17. Most cases are small, because most faults show there."""
+    """Return the number of routers, 2 to 17, of the case with this number. Most are small, because most bugs show there."""
     k = number % ROUND
     return min(2 + (k + 1) // 2, 5 + 13 * k**3 // ROUND**3)
 
 
 def network(dice: Dice, n: int, *, cycles: bool, clients: bool) -> Case:
-    """A case without events. `cycles`: so that something can fail without a partition."""
+    """Return a case without events on a random network of n routers.
+
+    `cycles` asks for a network with a cycle, so that a node or link can fail without a partition.
+    """
     order = dice.shuffled(NAMES[:n])  # ties are broken by node order, so it must not follow the shape
     pairs = {(min(order[a], order[b]), max(order[a], order[b])) for a, b in _shape(dice, n, cycles)}
     count = dice.between(2, min(n + 1, MAX_CLIENTS)) if clients else 0
@@ -48,13 +54,14 @@ def network(dice: Dice, n: int, *, cycles: bool, clients: bool) -> Case:
 
 
 def tree(dice: Dice, n: int) -> Case:
-    """A case without events, whose network has no cycle."""
+    """Return a case without events on a random tree of n routers."""
     order = dice.shuffled(NAMES[:n])
     pairs = [(order[dice.below(v)], order[v]) for v in range(1, n)]
     return Case(dice.between(1, 9999), tuple(NAMES[:n]), tuple(sorted((min(p), max(p)) for p in pairs)))
 
 
 def _shape(dice: Dice, n: int, cycles: bool) -> list[tuple[int, int]]:
+    """Return the links of a random topology: a ring, grid, fan or tree with extra links, or a line, star or tree."""
     line, star = [(v - 1, v) for v in range(1, n)], [(0, v) for v in range(1, n)]
     tree = [(dice.below(v), v) for v in range(1, n)]
     others = dice.shuffled(pair for pair in combinations(range(n), 2) if pair not in tree)

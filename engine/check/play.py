@@ -1,4 +1,4 @@
-"""Play a case on the interpreted engine, and note what its applications get."""
+"""Simulates a test case on the interpreted engine, and records its deliveries and any failure that ends it."""
 
 import traceback
 from collections import Counter
@@ -18,17 +18,17 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
 SAMPLE_S = 1.0
-LASTING_S = 20  # heavy traffic for so long is a storm
+LASTING_S = 20  # heavy traffic for this long is a message storm
 NO_RULES = [Path(__file__).parents[1] / name for name in ("check", "core", "plain", "run")]
 
 
 def most_events(n: int) -> int:
-    """More events than this within a second are a message storm in a network of n nodes."""
+    """Return the number of events per second above which a network of n nodes has a message storm."""
     return 10_000 + 500 * n**2
 
 
 def most_copies(n: int) -> int:
-    """More messages than this for one publication are a message storm in a network of n nodes."""
+    """Return the number of messages for one publication above which a network of n nodes has a message storm."""
     return 100 + 20 * n**2
 
 
@@ -37,7 +37,7 @@ class GivenUp(Interruption):
 
 
 class Delivery(NamedTuple):
-    """`publication` counts from 1."""
+    """A delivery to the application of a node at time t. `publication` is the publication's number, counted from 1."""
 
     t: float
     node: str
@@ -46,7 +46,7 @@ class Delivery(NamedTuple):
 
 @dataclass
 class Observed:
-    """What a run did. `verdicts` has, by time, the layers that their judges call wrong.
+    """The observations of one run. `verdicts` lists, for each time, the layers that their judges call wrong.
 
     stray: a sentence about the first value that was seen outside its domain.
     altered: the deliveries that were made on another channel, or with other content, than their publication.
@@ -62,7 +62,7 @@ class Observed:
 
 
 class Interim(NamedTuple):
-    """A look at a run soon after time `t`. The run is only played on if `is_worth` says so."""
+    """A checkpoint soon after time `t`: the simulation continues only if `is_worth` accepts the observations so far."""
 
     t: float
     is_worth: Callable[[Observed], bool]
@@ -80,7 +80,7 @@ def play(  # noqa: C901
     check_time: Callable[[], None] | None = None,
     as_shown: bool = False,
 ) -> Observed:
-    """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused.
+    """Simulate a scenario to its end, or to a failure that ends it. Raises ScenarioError if the scenario is invalid.
 
     domains: whether to look for values outside their domains, once a second.
     rows: whether to look for rows that have outgrown their declarations, at the end.
@@ -143,6 +143,7 @@ def _traced(document: dict[str, Any], t: float) -> str:
 
 
 def _with_verdicts(seen: Observed, run: Run) -> Observed:
+    """Copy the judges' results so far from the run into `seen.verdicts`, and return `seen`."""
     seen.verdicts = [
         (t, [x for x, n in zip(run.layers, wrong, strict=True) if n]) for t, wrong in run.samples
     ]
@@ -157,7 +158,7 @@ def _advance(  # noqa: C901
     *,
     domains: bool,
 ) -> str:
-    """Play second by second. Returns what kind of storm ended the run; empty: none did.
+    """Simulate second by second, and record the deliveries in `seen`. Returns a description of a message storm, or "".
 
     The limits grow with n², which is what it costs if every node floods the network.
     """
@@ -196,7 +197,7 @@ def _advance(  # noqa: C901
 
 
 def _place(error: Exception) -> str:
-    """The innermost function of the protocol that was running, with its file and line."""
+    """Return the name, file and line of the innermost function of the protocol in the error's traceback."""
     frames = traceback.extract_tb(error.__traceback__)
     frame = next((f for f in reversed(frames) if Path(f.filename).parent not in NO_RULES), frames[-1])
     return f"{frame.name} ({Path(frame.filename).name}:{frame.lineno})"

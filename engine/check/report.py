@@ -1,4 +1,4 @@
-"""A whole check and its result as a document: for the command line, for the page and for grading."""
+"""Runs a whole check and builds its report, which the command line, the web UI and grading scripts use."""
 
 from collections import Counter
 from collections.abc import Callable, Generator, Sequence
@@ -129,7 +129,7 @@ Steps = Generator[CheckProgress, None, CheckReport]
 
 
 class _Tally:
-    """The sum of the results up to `last`, the first job that ends the check.
+    """Sums the results of the jobs up to `last`, the first job that ends the check.
 
     error: why the check has no verdict.
     doubt: the first failure that a search could not confirm. The check continues, since a later job may confirm a failure.
@@ -213,7 +213,10 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
 
 
 def _refused(checker: Checker, task: Task, objection: str, text: str) -> CheckReport:
-    """The report for an answer that an exercise does not simulate. Tables that are too large fail the goal about memory."""
+    """Return the report for an answer that an exercise rejects without simulating it.
+
+    If the answer's tables are too large, the report marks the memory goal as failed.
+    """
     report, most = unchecked(task, "error", objection, text, checker.spec), task.limits.memory
     if most is not None and task.example is not None and declared_entries(checker.spec) > most:
         failure = Failure(Kind.MEMORY, objection, 0.0, 1.0, limit=most)
@@ -226,7 +229,10 @@ def _refused(checker: Checker, task: Task, objection: str, text: str) -> CheckRe
 def _note_failure(
     report: CheckReport, checker: Checker, tally: _Tally, found: Counterexample
 ) -> Generator[CheckProgress, None, None]:
-    """Shrink a broken promise. The other goals stay unchecked, because code that does not deliver meets them easily."""
+    """Shrink a counterexample, and write it into the report together with the promise that it breaks.
+
+    The other goals stay unchecked, because code that does not deliver meets them easily.
+    """
     note = ""
     if isinstance(tally.last, exhaustive.Job):  # its counterexample is already minimal
         broken, report.failure = tally.last.promise, failing_run(found)
@@ -256,7 +262,10 @@ def _note_failure(
 def _grade(
     report: CheckReport, grading: Grading, progress: CheckProgress
 ) -> Generator[CheckProgress, None, None]:
-    """Decide the further goals of an answer that delivers. A failure outranks an exceeded budget in the outcome."""
+    """Write the results of the budget, memory and lease goals into the report of an answer that delivers correctly.
+
+    In the outcome, a failure takes precedence over an exceeded budget.
+    """
     task, goal = grading.task, {goal.name: goal for goal in report.goals}
     if (cost := grading.cost) is not None and (allowed := task.budget) is not None:
         report.messages, sentence = (
@@ -290,7 +299,7 @@ def _grade(
 
 
 def _promises_as_goals(report: CheckReport) -> list[Goal]:
-    """The failed promise comes first."""
+    """Return a goal for each promise that has passed or failed, with the failed promise first."""
     found = []
     for result in report.promises:
         goal = Goal(name=result.promise, title=f"It delivers when {result.title}.")
@@ -304,6 +313,7 @@ def _promises_as_goals(report: CheckReport) -> list[Goal]:
 
 
 def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tally]:
+    """Run the jobs until one of them ends the check, yielding progress, and return the sum of their results."""
     jobs = worker.plan()
     tally = _Tally(jobs)
     with closing(runner(worker, jobs)) as results:
@@ -319,7 +329,7 @@ def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tall
 
 
 def _passes(report: CheckReport, left_out: Sequence[str]) -> str:
-    """The sentence of a check without a failure. It claims no more than the searches have covered."""
+    """Return the summary of a check that found no failure. It claims no more than the searches have covered."""
     sentences = [f"{report.title} passes {report.cases:,} of {report.cases:,} cases."] if report.cases else []
     if not report.exhaustive:
         return sentences[0]
@@ -343,7 +353,7 @@ def _passes(report: CheckReport, left_out: Sequence[str]) -> str:
 def unchecked(
     task: Task, outcome: Outcome, sentence: str, text: str = "", spec: ProtocolSpec | None = None
 ) -> CheckReport:
-    """A report in which no promise is tested. `text` is the plug-in's."""
+    """Return a report in which no promise has been tested. `text` is the source code of the plug-in."""
     return CheckReport(
         outcome=outcome,
         sentence=sentence,
@@ -361,7 +371,7 @@ def unchecked(
 
 
 def finished(steps: Generator[S, None, R], on_progress: Callable[[S], None] = lambda step: None) -> R:
-    """Take all steps of a check or of one of its jobs, and return the result."""
+    """Run a check or one of its jobs to the end, pass each step to `on_progress`, and return the result."""
     with closing(steps):  # ends the worker processes if `on_progress` is interrupted
         while True:
             try:
@@ -372,7 +382,7 @@ def finished(steps: Generator[S, None, R], on_progress: Callable[[S], None] = la
 
 
 def _broken(found: Counterexample, suspect: Promise) -> Promise:
-    """The promise that a shrunk case breaks. Shrinking may have removed the fault that the case was about."""
+    """Return the promise that a shrunk case breaks. It may not be `suspect`, because shrinking may remove that fault."""
     model = Model(found.case)
     needs = model.needs().union(*model.changes.values())
     ends = any(event["do"] == "unsubscribe" for event in found.case.events)
@@ -382,6 +392,7 @@ def _broken(found: Counterexample, suspect: Promise) -> Promise:
 
 
 def _promises(checker: Checker, tally: _Tally, broken: Promise | None) -> list[PromiseResult]:
+    """Return the result of each promise: ok, failed, not promised or not tested, with its numbers of cases."""
     planned = Counter(job.promise for job in tally.cases)
     weaknesses, results = checker.spec.promised.weaknesses, _untested()
     for promise, result in zip(Promise, results, strict=True):

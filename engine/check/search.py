@@ -1,4 +1,4 @@
-"""Search for a small case in which a protocol breaks a promise.
+"""Searches random and targeted cases for a small case in which a protocol breaks a promise.
 
 checker = Checker("psvr")
 if found := checker.search(range(100)):
@@ -34,14 +34,17 @@ OVERDUE_S = 30.0  # how long after its deadline a missed publication is still lo
 
 
 class Checker:
-    """Checks a protocol for `promises`, by default those that it makes. Raises ScenarioError.
+    """Checks a protocol for `promises`, by default the promises that it makes. Raises ScenarioError.
 
-    `passed` counts the cases by the promise that they are about, `deliveries` those that they owed. `short_cases` counts
-    the targeted cases that have passed together with them.
-    With `times`, the protocol's own promises and judges do not count. With `trees`, no network has a cycle.
-    With `times`, `stray` tells of the first row that has grown or, under corruption, the first value outside its domain.
-    `excused` says whether a failure was ignored because the protocol declares no promises.
-    `sent` counts the messages of all cases that were examined.
+    `times` has the deadlines of an exercise, which replace the protocol's own promises and judges. With `trees`, no network
+    has a cycle. The attributes record the progress:
+
+    passed: the number of random cases that have passed, by the promise that they test.
+    deliveries: the number of deliveries that these cases required, by promise.
+    short_cases: the number of targeted cases that have passed.
+    stray: with `times`, a message about the first variable that has outgrown its size or, under corruption, its domain.
+    excused: whether a failure was ignored because the protocol declares no promises.
+    sent: the number of messages in all cases that were examined.
     """
 
     def __init__(
@@ -92,6 +95,7 @@ class Checker:
         return None
 
     def _search(self, number: int, seed: int) -> Counterexample | None:
+        """Simulate one random case and its targeted cases, and return the first counterexample, if any."""
         on = tree(Dice(seed, "tree", number), size_of(number)) if self._trees else None
         case = generate(self.spec, self.promises, seed, number, on)
         failure, owed = self.examine(case)
@@ -116,12 +120,12 @@ class Checker:
         return None
 
     def _is_excused(self, case: Case, failure: Failure) -> bool:
-        """An exercise allows a message storm right after corruption, which its given code and layers can cause."""
+        """Return whether this is a message storm after corruption in an exercise, whose given code can cause it."""
         is_storm = failure.kind is Kind.STORM or "messages multiply" in failure.text
         return is_storm and not self._is_judged and bool(Model(case).corruptions)
 
     def _glance(self, case: Case, until_s: float) -> Failure | None:
-        """The gravest failure up to this time, without waiting for the network to settle and without the judges."""
+        """Simulate a case up to `until_s` without judges or required deliveries, and return its most serious failure."""
         model = Model(case)
         seen = play(case.document(self.protocol, until_s), guarded=case.guarded, judged=False)
         self.sent += seen.sent
@@ -133,10 +137,11 @@ class Checker:
     def examine(
         self, case: Case, sought: Kind | None = None, on_second: Callable[[Run], None] | None = None
     ) -> tuple[Failure | None, int]:
-        """Play a case: its gravest failure, and how many deliveries it owed. Raises InvalidCase, ScenarioError.
+        """Simulate a case, and return its most serious failure and the number of deliveries that it required.
 
-        sought: only a failure of this kind is of interest. The case is given up as soon as it cannot have one.
+        sought: only a failure of this kind is of interest. The case is given up as soon as it cannot have such a failure.
         on_second: called before each second of the run.
+        Raises InvalidCase, ScenarioError.
         """
         spec, model = self._spec_for(case), Model(case)
         promised, findings = spec.promised, partial(self._findings, spec, model)
@@ -170,16 +175,18 @@ class Checker:
         return _gravest(found.failures), found.owed
 
     def _spec_for(self, case: Case) -> ProtocolSpec:
+        """Return the protocol's declaration, with the delivery deadline of the case if the case sets its own."""
         if case.deliver_s is None:
             return self.spec
         return replace(self.spec, promises=replace(self.spec.promised, deliver_s=case.deliver_s))
 
     def _findings(self, spec: ProtocolSpec, model: Model, seen: Observed) -> Findings:
+        """Compare a run with the model for the promises under test. An exercise ignores the judges."""
         judged = seen if self._is_judged else replace(seen, verdicts=[])
         return Findings(spec, {Promise.QUIET, *self.promises}, model, judged)
 
     def explained(self, found: Counterexample) -> Counterexample:
-        """The counterexample with a text that names the deadline, if its missed publication is only late.
+        """Return the counterexample, with a text that names the deadline if its missed publication is only late.
 
         A case ends at its last deadline, so it takes a longer simulation to tell a late publication from a lost one.
         """
@@ -197,16 +204,17 @@ class Checker:
         return found
 
     def shrink(self, found: Counterexample) -> Counterexample:
-        """A case that fails in the same way, and that no single step makes smaller."""
+        """Return a counterexample with the same kind of failure that no single simplification makes smaller."""
         return [found, *self.shrinking(found)][-1]
 
     def shrinking(self, found: Counterexample) -> Iterator[Counterexample]:
-        """The same step by step: the smallest so far, after each case that is played."""
+        """Shrink a counterexample step by step, and yield the smallest version so far after each simulation."""
 
         # Only rules run without the judges, so a failure that a judge causes needs the whole examination.
         is_brief = found.failure.ends_run and self._glance(found.case, found.failure.end_s) is not None
 
         def still_fails(case: Case) -> bool:
+            """Return whether the case has the same kind of failure, and if so make it the current counterexample."""
             nonlocal found
             try:
                 if is_brief:
@@ -243,7 +251,7 @@ class Checker:
 
 
 def unusable(params: object, consequence: str, error: ScenarioError) -> ScenarioError:
-    """The error to report when an event of a generated case is refused: the cause is the user's parameters."""
+    """Return the error to report when an event of a generated case is invalid, which the user's parameters have caused."""
     allowed = error.allowed
     if error.path.endswith(".channel"):
         allowed = f"at least {len(CHANNELS)} channels, which the cases of the checker use"
@@ -255,4 +263,5 @@ def _without_judges(spec: ProtocolSpec) -> ProtocolSpec:
 
 
 def _gravest(failures: Iterable[Failure]) -> Failure | None:
+    """Return the earliest failure of the most serious kind, or None if there is no failure."""
     return min(failures, key=lambda f: (f.kind.rank, f.t), default=None)

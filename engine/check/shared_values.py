@@ -1,4 +1,4 @@
-"""Notice when a plug-in's rule changes a value outside the declared state, which all nodes would share.
+"""Detects when a plug-in's rule changes a value outside the declared state, which all nodes would share.
 
 `engine.plugins.determinism` refuses the obvious cases by reading the source. This module finds the other cases while the
 rule runs, such as a change through an alias or through a library function. It keeps a shallow copy of every list, set,
@@ -29,7 +29,10 @@ _ABSENT = object()
 
 
 class SharedValues:
-    """The changeable values that a rule of this protocol can reach. `place` names the rule, its file and its line."""
+    """Keeps copies of the mutable values that a rule can reach, to detect and undo changes.
+
+    `place` is the name, file and source line of the rule.
+    """
 
     def __init__(self, rule: Callable[..., None], spec: ProtocolSpec) -> None:
         code = getattr(rule, "__code__", None)
@@ -74,10 +77,11 @@ class SharedValues:
 
     @contextmanager
     def tracing(self) -> Iterator[None]:
-        """Compare after each line of the class's code, and set `place` to the line of the first change. This is slow."""
+        """Trace the class's code, and set `place` to the first source line that changes a shared value. This is slow."""
         is_found = False
 
         def note(frame: FrameType | None) -> None:
+            """Set `place` to the frame's current source line, if the frame belongs to the class's code."""
             if frame is not None and (code := frame.f_code).co_filename in self._files:
                 self.place = f"{code.co_name} ({PurePath(code.co_filename).name}:{frame.f_lineno})"
 
@@ -101,13 +105,13 @@ class SharedValues:
 
 
 def _assigned(attributes: Mapping[str, Any], before: Mapping[str, Any]) -> list[str]:
-    """The attributes of a class that have changed. Python itself adds some, such as `__slotnames__` in a copy."""
+    """Return the names of the changed class attributes, except those that Python adds itself, such as `__slotnames__`."""
     keys = sorted(key for key in {*attributes, *before} if not key.startswith("__"))
     return [key for key in keys if attributes.get(key, _ABSENT) is not before.get(key, _ABSENT)]
 
 
 def _parts(name: str, value: Any, modules: Set[str]) -> Iterator[tuple[str, Any]]:
-    """What code can reach from a value in one step, with the name by which the user knows it.
+    """Yield the values that code can reach from a value in one step, each with the name by which the user knows it.
 
     Only the functions, classes and objects of the plug-in's `modules` are entered, because a library may keep caches.
     """
@@ -132,6 +136,7 @@ def _parts(name: str, value: Any, modules: Set[str]) -> Iterator[tuple[str, Any]
 
 
 def _names_in(f: FunctionType) -> Iterator[tuple[str, Any]]:
+    """Yield the globals, closure variables, default arguments and attributes of a function, each with its name."""
     yield from ((name, f.__globals__[name]) for name in sorted(names(f.__code__)) if name in f.__globals__)
     for name, cell in zip(f.__code__.co_freevars, f.__closure__ or (), strict=True):
         with suppress(ValueError):  # an empty cell

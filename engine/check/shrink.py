@@ -1,7 +1,7 @@
-"""Make a failing case smaller, until no single step makes it smaller still.
+"""Shrinks a failing test case until no single simplification preserves the failure.
 
-The steps: leave out events (delta debugging), merge a node into another, drop clients and links, and shorten pauses. A
-step may give any case at all: the model works out anew what that one owes.
+The simplifications remove events (delta debugging), merge two nodes, remove clients and links, and shorten pauses. They
+may produce any case at all, because the model computes anew which deliveries that case requires.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -17,12 +17,12 @@ many is the overflow of a table, and trying each publication by itself would tak
 
 
 def shrink(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Case:
-    """The last case for which `still_fails` was true."""
+    """Return the smallest version of the case that was found for which `still_fails` is true."""
     return [case, *shrinking(case, still_fails, settle_s)][-1]
 
 
 def shrinking(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Iterator[Case]:
-    """The smallest case so far, after each call of `still_fails`."""
+    """Shrink a case step by step, and yield the smallest version so far after each call of `still_fails`."""
     tried = {repr(case)}
 
     def shorter(case: Case) -> Iterator[Case]:
@@ -42,6 +42,7 @@ def shrinking(case: Case, still_fails: Callable[[Case], bool], settle_s: float) 
 
 
 def _fewer_events(case: Case) -> Iterator[Case]:
+    """Yield versions of the case that each lack one block of events, with the largest blocks first."""
     events, size = case.events, len(case.events)
     is_long = _is_long(case)
     while size > (len(events) // 16 if is_long else 0):
@@ -54,11 +55,15 @@ def _fewer_events(case: Case) -> Iterator[Case]:
 
 
 def _is_long(case: Case) -> bool:
+    """Return whether the case has more than `LONG_SERIES` publications."""
     return sum(event["do"] == "publish" for event in case.events) > LONG_SERIES
 
 
 def with_only(case: Case, events: Sequence[Event]) -> Iterator[Case]:
-    """The case with some of its events. A corrupt value may be the number of a publication, so it also follows that."""
+    """Yield the case reduced to these events.
+
+    If a corruption writes the number of a publication, also yield a version in which it writes the new number.
+    """
     yield replace(case, events=tuple(events))
     if any("value" in event for event in events):
         old = {id(e): k for k, e in enumerate((e for e in case.events if e["do"] == "publish"), 1)}
@@ -69,7 +74,7 @@ def with_only(case: Case, events: Sequence[Event]) -> Iterator[Case]:
 
 
 def _fewer_nodes(case: Case) -> Iterator[Case]:
-    """A router takes over the links and events of its neighbour, or of its client."""
+    """Yield versions of the case with fewer nodes. A removed node is dropped, or merged into a neighbouring router."""
     clients = case.clients
     yield _renamed(replace(case, homes=()), dict(zip(clients, case.homes, strict=True)))
     for k, client in enumerate(clients):
@@ -90,12 +95,14 @@ def _fewer_nodes(case: Case) -> Iterator[Case]:
 
 
 def _fewer_links(case: Case) -> Iterator[Case]:
+    """Yield versions of the case that each lack one link and the events of that link."""
     for link in case.links:
         events = tuple(e for e in case.events if set(e.get("link", ())) != set(link))
         yield replace(case, links=tuple(x for x in case.links if x != link), events=events)
 
 
 def _shorter_pauses(case: Case, settle_s: float) -> Iterator[Case]:
+    """Yield versions of the case in which one pause between events is shorter."""
     events, is_long = case.events, _is_long(case)
     for k, event in enumerate(events):
         if is_long and k and event["do"] == events[k - 1]["do"] == "publish":
@@ -110,17 +117,20 @@ def _shorter_pauses(case: Case, settle_s: float) -> Iterator[Case]:
 
 
 def _tidied(case: Case) -> Iterator[Case]:
+    """Yield the case with its routers renamed to A, B, C and so on, and the case with seed 1."""
     yield _renamed(case, dict(zip((n for n in case.nodes if n not in case.clients), NAMES, strict=False)))
     yield replace(case, seed=1)
 
 
 def _renamed(case: Case, names: Mapping[str, str]) -> Case:
-    """The case with other ids. Where two nodes become one, the link between them goes, with its events."""
+    """Return the case with its nodes renamed. If two nodes get the same name, their link and its events are removed."""
 
     def new(value: Any) -> Any:
+        """Rename a node id, or a list of ids, from which duplicates are removed."""
         return names.get(value, value) if isinstance(value, str) else list(dict.fromkeys(map(new, value)))
 
     def changed(event: Event) -> Event:
+        """Return the event with its node ids renamed."""
         return {k: new(x) if k in ("node", "to", "id", "link", "links") else x for k, x in event.items()}
 
     links = {(min(ends), max(ends)) for ends in map(new, case.links) if len(ends) == 2}

@@ -1,4 +1,4 @@
-"""Test whether the routes of an exercise's answer end after their subscriber has left.
+"""Tests whether the routes of an exercise's answer end after their subscriber has left.
 
 A stale route causes no wrong delivery, so the test looks at the nodes to which a publication is sent. One settling time
 after a node has unsubscribed, a publication must no longer reach that node. A design may send in one direction without a
@@ -31,7 +31,7 @@ from engine.check.stated_limits import star
 
 
 class Probe(NamedTuple):
-    """A publication, and a node that has left its channel."""
+    """A test publication on a channel, and the node that has unsubscribed from that channel and must not be reached."""
 
     publisher: str
     channel: str
@@ -40,7 +40,7 @@ class Probe(NamedTuple):
 
 @dataclass(frozen=True)
 class StaleRoutes:
-    """The test of one protocol. `nodes` is the size of the largest network."""
+    """Searches one protocol for stale routes. `nodes` is the size of the largest network."""
 
     protocol: Mapping[str, Any]
     seed: int
@@ -50,7 +50,7 @@ class StaleRoutes:
     nodes: int
 
     def search(self) -> Iterator[Counterexample | None]:
-        """After each short step: a failure, or else None. Raises ScenarioError if a rule fails."""
+        """Yield a counterexample or None after each short step of the search. Raises ScenarioError if a rule fails."""
         exempt: dict[tuple[str, ...], list[Probe]] = {}
         for case, probes, wrote in self._cases():
             if case.routers not in exempt:
@@ -63,7 +63,7 @@ class StaleRoutes:
                     yield from self._simplified(case, probe, probes, wrote)
 
     def _cases(self) -> Iterator[tuple[Case, list[Probe], str]]:
-        """Each case has its probes and a clause about its fault. The first case of a network has all probes."""
+        """Yield each case with its probes and a description of its fault. The first case of a network has all probes."""
         first, last = LINE[0], LINE[-1]
         line = on_line(self.seed)
         ends = [Probe(a, c, b) for c in self.channels for a, b in ((first, last), (last, first))]
@@ -86,16 +86,18 @@ class StaleRoutes:
             yield self._leaving(Case(self.seed, nodes, star(nodes)), probes), probes, ""
 
     def _leaving(self, network: Case, probes: Sequence[Probe]) -> Case:
+        """Return a case in which the leaver of each probe subscribes at 0 s and unsubscribes at `settle_s`."""
         wanted = dict.fromkeys((probe.leaver, probe.channel) for probe in probes)
         events = (*requests("subscribe", 0, wanted), *requests("unsubscribe", self.settle_s, wanted))
         return replace(network, events=events)
 
     def _probed(self, case: Case, probes: Sequence[Probe]) -> Case:
+        """Return the case with the publications of the probes added at 2 · `settle_s`."""
         publications = dict.fromkeys((probe.publisher, probe.channel) for probe in probes)
         return replace(case, events=(*case.events, *requests("publish", 2 * self.settle_s, publications)))
 
     def _arriving(self, case: Case, probes: Sequence[Probe]) -> list[Probe]:
-        """The probes whose publication is sent to their leaver."""
+        """Simulate the case, and return the probes whose publication is still sent to their leaver."""
         case = self._probed(case, probes)
         run = prepared(case, self.protocol, 2 * self.settle_s + self.deliver_s)
         # The log knows only messages with a field `publication`, but also finds them after a node has stored them.
@@ -113,7 +115,7 @@ class StaleRoutes:
     def _simplified(
         self, case: Case, probe: Probe, probes: Sequence[Probe], wrote: str
     ) -> Iterator[Counterexample | None]:
-        """Leave out each group of events without which the route is still stale."""
+        """Remove the events that the stale route does not need. Yields None between steps, then the counterexample."""
 
         def group(event: Event) -> tuple[bool, bool, str]:
             return event["do"] != "publish", event.get("channel") == probe.channel, event["node"]
@@ -137,6 +139,7 @@ class StaleRoutes:
         yield Counterexample(self.protocol, case, failure)
 
     def _explained(self, case: Case, probe: Probe, wrote: str) -> str:
+        """Return the error message for a stale route, with its likely cause. `wrote` describes the corruption, if any."""
         publisher, channel, leaver = probe
         text = (
             f"A stale route does not end. {leaver} unsubscribes from {channel} at {self.settle_s:g} s, but what "

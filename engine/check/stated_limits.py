@@ -1,5 +1,7 @@
-"""Cases at the limits that an exercise states, which its random cases do not reach: the longest line, the highest degree,
-the most subscribers and channels, the slowest links and the largest memory.
+"""Builds test cases at the limits that an exercise states, which its random cases do not reach.
+
+These limits are the longest line, the highest degree, the most subscribers and channels, the slowest links and the largest
+memory.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -23,7 +25,7 @@ CHANNEL_NAMES = "xyzuvwst"  # as many as a protocol has room for by default
 
 @dataclass(frozen=True)
 class Limits:
-    """What an exercise states; None: nothing.
+    """The limits that an exercise states. None means that the exercise states no such limit.
 
     line: the nodes of the largest networks, which are a line, a star, and a star with a tail.
     hop_s: the longest time that a message takes over a link.
@@ -37,7 +39,7 @@ class Limits:
     has_long_routes: bool = False
 
     def objection(self, spec: ProtocolSpec) -> str:
-        """A sentence about tables that are too large, or about memory that cannot be counted; empty if all is well."""
+        """Return an error message if the answer's tables are too large or its memory cannot be counted, or else ""."""
         if self.memory is not None and (cache := next(caches(spec), "")):
             return (
                 f"{cache} has a cache, which all nodes share, but this exercise limits the memory of each node. "
@@ -59,11 +61,11 @@ class Limits:
         *,
         trees: bool,
     ) -> Iterator[Case]:
-        """The cases, none of which has a fault. `trees`: no network may have a cycle.
+        """Yield fault-free cases that reach each stated limit. With `trees`, no network has a cycle.
 
-        The memory of a class is known only during a run, so its cases of `overflow` are not among them.
+        The memory of a class is known only during a run, so `Grading` builds the `overflow` cases of a class.
         """
-        begin = 2 * spec.promised.settle_s  # a settling time that suits the random cases is not to fail here
+        begin = 2 * spec.promised.settle_s  # a settling time that suits the random cases must not fail here
         small = _small(seed, trees=trees)
         three = small.routers
         has_bursts = Promise.BURST in promises
@@ -90,7 +92,7 @@ class Limits:
     def overflow(
         self, spec: ProtocolSpec, promises: Sequence[Promise], seed: int, entries: int, *, trees: bool
     ) -> Case:
-        """A case with more publications than a node with so many entries can remember."""
+        """Return a case with more publications than a node with this number of entries can remember."""
         small, gap_s = _small(seed, trees=trees), 1 / BURST
         if self.hop_s is not None and Promise.BURST in promises:
             # A copy returns just before its publication ceases to be one of the latest LARGEST_BURST.
@@ -100,7 +102,7 @@ class Limits:
         return self._slow(spec, replace(small, events=events))
 
     def _slow(self, spec: ProtocolSpec, case: Case) -> Case:
-        """The case on the slowest links, with more time to settle and to deliver."""
+        """Return the case with the slowest allowed links, and with more time to settle and to deliver."""
         if self.hop_s is None:
             return case
         across_s = 2 * len(case.routers) * self.hop_s
@@ -110,18 +112,22 @@ class Limits:
 
 
 def channel_names(spec: ProtocolSpec, params: Mapping[str, Any]) -> Sequence[str]:
-    """A name for each channel that the protocol has room for, up to eight."""
+    """Return a name for each channel that the protocol's parameters allow, but at most eight."""
     rooms = (params.get(p.name, p.default) for p in spec.all_params() if p.role is Role.CHANNELS)
     return CHANNEL_NAMES[: int(next(rooms, len(CHANNELS)))]
 
 
 def star(nodes: Sequence[str]) -> tuple[Link, ...]:
-    """The links from the last node to all other nodes."""
+    """Return the links of a star whose centre is the last node."""
     return tuple((leaf, nodes[-1]) for leaf in nodes[:-1])
 
 
 def crowded(nodes: Sequence[str], channels: Sequence[str], begin: float) -> tuple[Event, ...]:
-    """Every node subscribes and publishes on the first channel. Another channel has the last node and a node of its own."""
+    """Return events that load the network with many subscribers and use every channel. Publications start at `begin`.
+
+    Every node subscribes and publishes on the first channel. To each further channel, the last node and one node in turn
+    subscribe.
+    """
     everyone = [(v, channels[0]) for v in nodes]
     subscriptions = everyone + [
         (v, c) for k, c in enumerate(channels) if k for v in (nodes[k % len(nodes)], nodes[-1])
@@ -139,6 +145,7 @@ def crowded(nodes: Sequence[str], channels: Sequence[str], begin: float) -> tupl
 def _events(
     subscribers: Sequence[str], publishers: Sequence[str], begin: float, gap_s: float
 ) -> tuple[Event, ...]:
+    """Return events on one channel: subscriptions at 0 s, then publications from `begin` on, `gap_s` apart."""
     return (
         *({"t": 0, "do": "subscribe", "node": v, **CHANNELS[0]} for v in subscribers),
         *(
@@ -149,5 +156,6 @@ def _events(
 
 
 def _small(seed: int, *, trees: bool) -> Case:
+    """Return a case without events on a triangle, or with `trees` on a line of three nodes."""
     three = tuple(NAMES[:3])
     return Case(seed, three, tuple(pairwise(three) if trees else combinations(three, 2)))

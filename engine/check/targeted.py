@@ -1,7 +1,7 @@
-"""Short cases that aim at faults which random stories rarely reveal. They accompany the numbered cases of `generate`.
+"""Builds short test cases that aim at bugs which the random cases of `generate` rarely reveal.
 
-A brief case publishes immediately after each of several faults, and ends before the network has settled. No delivery is
-owed in it, but a message storm, an exception and a delivery without a subscription are failures.
+A brief case publishes immediately after each of several faults, and ends before the network has settled. It requires no
+delivery, but a message storm, an exception and a delivery without a subscription are failures.
 
 A settled case is examined like any other case. It has a single fault, corrupts variables to plausible values, publishes
 more than a table holds, uses every channel, repeats requests, lets a single subscriber leave, or publishes for a
@@ -25,7 +25,7 @@ from engine.core.promises import Promise
 
 NO_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
 WIDE = 255  # a variable that holds at least this value may hold the number of a publication
-FEWEST, MOST = 256, 4096  # entries of a table that a case overflows
+FEWEST, MOST = 256, 4096  # the range of table sizes that a case overflows
 SHORT_S = 30  # a protocol that takes longer to settle gets fewer cases with a single fault
 MOST_STORED = 40  # publications during an outage
 
@@ -33,7 +33,7 @@ MOST_STORED = 40  # publications during an outage
 def brief_cases(
     spec: ProtocolSpec, promises: Sequence[Promise], seed: int, number: int, *, trees: bool
 ) -> Iterator[Case]:
-    """The brief cases of case `number`."""
+    """Yield the cases that publish immediately after faults, and that accompany the random case with this number."""
     faults = [promise for promise in promises if promise not in NO_FAULTS]
     if not faults or "publish" not in spec.services:
         return
@@ -60,13 +60,15 @@ def settled_cases(  # noqa: C901
     trees: bool,
     channels: Sequence[str] = (),
 ) -> Iterator[Case]:
-    """The settled cases of case `number`. `channels`: a name for each channel that the protocol has room for.
+    """Yield the targeted cases that wait for the settling time, and that accompany the random case with this number.
 
-    Without `channels`, the cases with every channel and with redundant requests are left out.
+    `channels` names each channel that the protocol's parameters allow. If it is empty, the cases with every channel and
+    with redundant requests are left out.
     """
     dice = Dice(seed, "settled", number)
 
     def begin(n: int, *, clients: bool, fault: Promise = Promise.QUIET) -> _Targeted:
+        """Start a case on a random network of n routers that suits this fault."""
         cycles = fault in NEED_CYCLES or dice.chance(0.3)
         start = tree(dice, n) if trees else network(dice, n, cycles=cycles, clients=clients)
         return _Targeted(dice, spec, start, may_divide=False)
@@ -106,7 +108,7 @@ def settled_cases(  # noqa: C901
 
 
 def _redundant_requests(settle_s: float) -> list[Event]:
-    """A never subscribes but unsubscribes, B subscribes twice and then leaves y, and C leaves x twice."""
+    """Return events on A–B–C in which A unsubscribes needlessly, B subscribes twice and C unsubscribes twice."""
     a, b, c = LINE
     return [
         *requests("subscribe", 0, [(b, "x"), (b, "x"), (b, "y"), (b, "y"), (c, "x"), (c, "y")]),
@@ -117,7 +119,7 @@ def _redundant_requests(settle_s: float) -> list[Event]:
 
 
 class _Targeted(Story):
-    """Writes the events of a targeted case."""
+    """Builds the events of one targeted case. Each public method returns a different kind of case."""
 
     def __init__(self, dice: Dice, spec: ProtocolSpec, start: Case, *, may_divide: bool) -> None:
         super().__init__(dice, spec, start, may_divide=may_divide)
@@ -125,9 +127,12 @@ class _Targeted(Story):
         self.defaults = {p.name: p.default for p in spec.all_params()}
 
     def publish_after_faults(self, fault: Promise, turn: int, *, may_fail: bool) -> Case:
-        """A single wrong variable in a consistent state does more harm than a random state, which drops most messages.
+        """Return a case in which nodes publish immediately after a fault, or after each of several corruptions.
 
+        Most corruptions hit one variable, because a single wrong variable in a consistent state does more harm than a
+        random state, which drops most messages.
         turn: selects that variable from the two top layers, so that each variable gets its share of the cases.
+        may_fail: whether a node may also fail between the corruptions.
         """
         dice, variables = self.dice, self._variables()
         self.t += dice.one((0, 12, 12, 12))  # a subscription that is sent once or rarely needs the structure
@@ -175,7 +180,7 @@ class _Targeted(Story):
         self.t += 15 / 64
 
     def single_fault(self, fault: Promise) -> Case:
-        """Every node depends on the routes, and no later change repairs them by chance."""
+        """Return a case in which every node subscribes and one fault follows. No later change can repair the routes."""
         settle_s = self.spec.promised.settle_s
         self.t += self.dice.one((0, 12))
         for node in self.users():
@@ -191,7 +196,7 @@ class _Targeted(Story):
         return self._case()
 
     def _flap(self) -> None:
-        """A link keeps failing and returning, and nodes publish from then on."""
+        """Fail and restore one link three times, and let nodes publish regularly from now on."""
         links, routers = self.model.links, self.model.routers
         spare = [x for x in links if is_connected(routers, set(links) - {x})]
         link, self.is_busy = list(self.dice.one(spare or links)), True
@@ -200,7 +205,10 @@ class _Targeted(Story):
             self.add(do, link=link)
 
     def corrupt_plausibly(self, *, numbers: bool) -> Case:
-        """`numbers`: nodes seem to have seen the first publication that will be owed. Otherwise a few variables change."""
+        """Return a case that corrupts a few variables to values that are in use, and publishes after the settling time.
+
+        With `numbers`, every variable that can hold a publication number gets the number of the next publication instead.
+        """
         dice, variables = self.dice, self._variables()
         if numbers:
             self._subscribe_all()
@@ -229,7 +237,7 @@ class _Targeted(Story):
         return self._case()
 
     def overflow(self) -> Case:
-        """Publish more than the protocol's largest table holds, at a rate that is not a burst."""
+        """Return a case that publishes more than the protocol's largest table holds, at a rate that is not a burst."""
         axes = [axis for _, field in self._variables() for axis in field.axes]
         sizes = [int(axis) if axis.isdigit() else self.defaults.get(axis, 0) for axis in axes]
         self._subscribe_all()
@@ -238,7 +246,7 @@ class _Targeted(Story):
         return self._case()
 
     def leave(self) -> Case:
-        """One subscriber leaves a settled network, and others publish while it is forgotten."""
+        """Return a case in which one subscriber leaves a settled network, and nodes publish while its routes expire."""
         self._subscribe_all()
         for node in self.dice.shuffled(self.users())[: self.dice.below(len(self.users()) // 2 + 1)]:
             self.request("unsubscribe", [node], self.filters[0])
@@ -248,7 +256,7 @@ class _Targeted(Story):
         return self._case()
 
     def outage(self, *, of_client: bool = False) -> Case:
-        """Disconnect a client or a part of the network, publish meanwhile, and connect it again."""
+        """Return a case that disconnects a client or a group of routers, publishes meanwhile, and reconnects it."""
         dice, model = self.dice, self.model
         if of_client:
             client = dice.one(list(model.home))
@@ -271,7 +279,7 @@ class _Targeted(Story):
         return self._case()
 
     def absence(self, faults: Sequence[Promise]) -> Case:
-        """The only subscriber is a client that misses several faults and their repair, and returns at another router."""
+        """Return a case whose only subscriber is a client that is offline during four faults, and then changes router."""
         dice, model, settle_s = self.dice, self.model, self.spec.promised.settle_s
         client = dice.one(list(model.home))
         self.t += 12
@@ -292,14 +300,14 @@ class _Targeted(Story):
         return replace(self.start, events=tuple(self.events))
 
     def _subscribe_all(self, nodes: Sequence[str] = ()) -> None:
-        """From now on these nodes, by default all, want every publication."""
+        """Subscribe these nodes, by default all nodes, to one filter, and make all later publications match that filter."""
         wanted = self.filters[0]
         self.contents = [next(content for content in self.contents if matches(wanted, content))]
         for node in nodes or self.users():
             self.request("subscribe", [node], wanted)
 
     def _variables(self) -> list[tuple[str, Field]]:
-        """The variables that may be given any value between their bounds, each with the name of its layer.
+        """Return the variables that may be given any value between their bounds, each with the name of its layer.
 
         A class has none. Its cases aim at its method `corrupt`, and not at the built-in layer below.
         """
@@ -318,7 +326,7 @@ class _Targeted(Story):
         self.add("corrupt", node=node, layer=self.spec.layers[-1].name)
 
     def _corrupt_uniformly(self, layer: str) -> None:
-        """Give each number of a layer the value 0 or 1 at all nodes. Neighbours then often agree on something wrong."""
+        """Set each integer variable of a layer to 0 or 1 at all nodes. Neighbours then often agree on something wrong."""
         for name, field in self._variables():
             if name == layer and type(field.kind) is Kind:
                 value = min(self.dice.below(2), field.kind.top(Env(2, NONE, 1)))

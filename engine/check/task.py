@@ -1,4 +1,4 @@
-"""What a protocol is checked for."""
+"""Defines the task of a check: the promises, cases and limits that a protocol is tested for."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
@@ -16,7 +16,7 @@ SERVICES = ("subscribe", "unsubscribe", "publish")
 
 @dataclass(frozen=True)
 class Task:
-    """By default, a protocol is held to its own promises and times.
+    """The settings of one check. By default, a protocol is tested for its own promises and deadlines.
 
     times: `settle_s` and `deliver_s` of an exercise. With them, the protocol's promises and judges do not count.
     trees: whether the networks have no cycle.
@@ -50,7 +50,7 @@ class Task:
         exhaustive: bool = False,
         nodes: int | None = None,
     ) -> "Task":
-        """The task with the options that a user has given. Raises ScenarioError.
+        """Return the task with the options that a user has given. Raises ScenarioError.
 
         An exhaustive check has random cases only if the user or an exercise asks for them.
         """
@@ -63,7 +63,7 @@ class Task:
         return replace(self, cases=cases, seed=seed, exhaustive=exhaustive, nodes=nodes)
 
     def objection(self, spec: ProtocolSpec) -> str:
-        """Why the cases of an exercise would not test this protocol; empty if they would."""
+        """Return an error message if the exercise cannot test this protocol properly, or else ""."""
         if self.times is None:
             return ""
         if missing := [service for service in SERVICES if service not in spec.services]:

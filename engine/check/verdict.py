@@ -1,4 +1,4 @@
-"""Test whether a scenario's protocol meets the scenario's expectation, and explain the result.
+"""Tests whether a scenario's protocol meets the scenario's field `expect`, and explains the result.
 
 The scenario is simulated again each time, so the verdict is about the code that is loaded now. The code that the checker
 once found at fault may have been corrected since.
@@ -36,7 +36,10 @@ SHOULD = {
 
 @dataclass(frozen=True)
 class Verdict:
-    """`t`: the moment that shows the outcome. `node`: the id of the node concerned. The texts are sentences."""
+    """Whether a run fails its expectation, with a sentence on what `should` happen and a sentence on what `happened`.
+
+    `t` is the time that shows the outcome, and `node` is the id of the node concerned.
+    """
 
     fails: bool
     t: float
@@ -46,7 +49,10 @@ class Verdict:
 
 
 def expectation_of(scenario: Scenario) -> Expectation | None:
-    """Counterexamples of version 2.1.0 have no `expect`, and state only the kind of failure in their name."""
+    """Return what the scenario expects, or None.
+
+    Counterexamples of version 2.1.0 have no `expect`, so their expectation follows from the kind of failure in their name.
+    """
     kind = scenario.name.removeprefix(NAME)
     if scenario.expect is None and scenario.name.startswith(NAME) and kind in EXPECTED:
         return Expectation(what=EXPECTED[Kind(kind)], by_s=scenario.duration_s)
@@ -54,7 +60,10 @@ def expectation_of(scenario: Scenario) -> Expectation | None:
 
 
 def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -> Verdict | None:
-    """None if the scenario expects nothing. `check_time` is called often, and may raise GivenUp. Raises ScenarioError."""
+    """Simulate the scenario, and return whether it meets its expectation, or None if it expects nothing.
+
+    `check_time` is called often, and may raise GivenUp. Raises ScenarioError.
+    """
     expect = expectation_of(scenario)
     if expect is None:
         return None
@@ -62,6 +71,7 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
     watch = MemoryWatch(expect.at_most) if expect.what == "memory" and expect.at_most is not None else None
 
     def look(run: Run) -> None:
+        """Keep a reference to the run, count its memory if required, and check the time limit."""
         runs[:] = [run]
         if watch is not None:
             watch.on_second(run)
@@ -82,6 +92,7 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
 
 
 def _outcome(expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]) -> Verdict:
+    """Return the verdict on a finished run: the error that ended it, its earliest failure, or a pass."""
     if (failure := seen.failure) is not None:
         t = max(0.0, failure.t - BEFORE_S)
         return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")
@@ -98,7 +109,7 @@ def _outcome(expect: Expectation, run: Run, seen: Observed, check_time: Callable
 
 
 def _check_names(expect: Expectation, run: Run) -> None:
-    """An expectation about a node or a publication that does not exist can be neither met nor missed."""
+    """Raise ScenarioError if the expectation names a node or a publication that does not exist."""
     if expect.node is not None and expect.node not in run.network.ids:
         raise ScenarioError("expect.node", expect.node, "the id of a node", "there is no such node")
     least = 1 if expect.what in ("delivery", "judged-delivery") else 0
@@ -108,6 +119,7 @@ def _check_names(expect: Expectation, run: Run) -> None:
 
 
 def _in_general(expect: Expectation) -> str:
+    """Return a sentence that states the expectation without naming a node or a publication."""
     return {
         "delivery": "Every subscriber should deliver each publication exactly once.",
         "judged-delivery": "Publications should arrive while the judges call every layer correct.",
@@ -124,6 +136,7 @@ def _in_general(expect: Expectation) -> str:
 def _verdicts(  # noqa: C901
     expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]
 ) -> Iterator[Verdict]:
+    """Yield the verdicts on the deliveries, routes, layers or message count that the expectation is about."""
     if expect.what == "correct":
         yield from _wrong_layers(expect, run, seen)
     elif expect.what == "no-delivery":
@@ -151,7 +164,10 @@ def _verdicts(  # noqa: C901
 def _delivery(
     expect: Expectation, run: Run, p: Publication, node: str, times: list[float], wrong_s: float
 ) -> Verdict:
-    """`times`: when the node got the publication. `wrong_s`: the last time at which a judge called a layer wrong."""
+    """Return the verdict on whether one node has delivered one publication exactly once.
+
+    `times` says when the node got the publication. `wrong_s` is the last time at which a judge called a layer wrong.
+    """
     name = _name(run, node)
     should = f"Node {name} should deliver {_named(run, p)} exactly once."
     if len(times) > 1:
@@ -168,6 +184,7 @@ def _delivery(
 
 
 def _altered(run: Run, p: Publication, delivery: Delivery) -> Verdict:
+    """Return the failing verdict for a delivery on the wrong channel or with the wrong content."""
     name, t = _name(run, delivery.node), delivery.t
     should = f"Node {name} should deliver {_named(run, p)} as it was published."
     return Verdict(
@@ -176,6 +193,7 @@ def _altered(run: Run, p: Publication, delivery: Delivery) -> Verdict:
 
 
 def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
+    """Yield a failing verdict for each delivery that has no subscription or publication, or that was altered."""
     for delivery in seen.deliveries:
         t, node, number = delivery
         if expect.node not in (None, node):
@@ -198,6 +216,7 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
 
 
 def _stale(expect: Expectation, run: Run) -> Iterator[Verdict]:
+    """Yield a failing verdict for each publication that was sent to a node to which no route should lead."""
     for p in run.publications:
         for v in p.hops if expect.publication in (None, p.number) else ():
             node, name = run.network.ids[v], run.network.names[v]
@@ -207,6 +226,7 @@ def _stale(expect: Expectation, run: Run) -> Iterator[Verdict]:
 
 
 def _costly(expect: Expectation, run: Run, check_time: Callable[[], None]) -> Iterator[Verdict]:
+    """Yield the verdict on whether the run keeps to the message budget `expect.at_most`."""
     if expect.at_most is not None and run.publications:
         cost = cost_from(run.publications[0].t, as_document(run.scenario), check_time)
         should = f"The nodes should send at most {expect.at_most:,} messages from {cost.begin:g} s to {cost.end:g} s."
@@ -214,6 +234,7 @@ def _costly(expect: Expectation, run: Run, check_time: Callable[[], None]) -> It
 
 
 def _wrong_layers(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
+    """Yield a failing verdict for the lowest layer that is wrong at the end of the run, if any."""
     for layer in [name for _, wrong in seen.verdicts[-1:] for name in wrong][:1]:
         title = next(x.title for x in run.protocol.layers if x.name == layer)
         node = next(
@@ -226,8 +247,10 @@ def _wrong_layers(expect: Expectation, run: Run, seen: Observed) -> Iterator[Ver
 
 
 def _name(run: Run, node: str) -> str:
+    """Return the display name of the node with this id."""
     return run.network.names[run.network.index(node)] if node in run.network else node
 
 
 def _named(run: Run, p: Publication) -> str:
+    """Return a phrase that identifies a publication by its publisher and time."""
     return f"what {run.network.names[p.node]} publishes at {p.t:g} s"

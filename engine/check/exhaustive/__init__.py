@@ -1,4 +1,4 @@
-"""The exhaustive search: all schedules on the smallest networks, and all networks up to a size.
+"""The exhaustive check tries all schedules on the smallest networks, and all networks up to a given size.
 
 A search of everything at once would never end. So there are five families, each of which varies a few things completely
 and holds the others fixed:
@@ -33,7 +33,7 @@ _FAMILIES = {"orders": orders, "faults": faults, "late": late, "phases": phases,
 
 
 def jobs(name: str, task: Task, *, nodes: int | None = None, short: bool = False) -> list[Job]:
-    """The jobs of a search, with the smallest networks first. Raises ScenarioError.
+    """Return the jobs of all searches, with the smallest networks first. Raises ScenarioError.
 
     nodes: the size up to which all networks are tried. short: only the few schedules of the default check.
     """
@@ -53,7 +53,7 @@ def jobs(name: str, task: Task, *, nodes: int | None = None, short: bool = False
 
 
 def left_out(name: str, task: Task) -> list[str]:
-    """A sentence for each search that does not apply to this check. Raises ScenarioError."""
+    """Return a sentence for each search that does not apply to this check, with the reason. Raises ScenarioError."""
     setting = Setting(name, task)
     return [
         f"The search of {module.TITLE.lower()} was left out, because {reason}."
@@ -77,13 +77,14 @@ def run(job: Job) -> Generator[None, None, Result]:
 
 
 def summarise(planned: Sequence[Job], results: Sequence[Result | None]) -> list[Coverage]:
-    """An entry for each family. `results[k]` belongs to `planned[k]`; it is None or absent if the job was not run."""
+    """Return the coverage of each search. `results[k]` belongs to `planned[k]`; it is None or absent if not run."""
     pairs = list(zip_longest(planned, results[: len(planned)]))
     families = ([pair for pair in pairs if pair[0].family == family] for family in _FAMILIES)
     return [_coverage(*zip(*family, strict=True)) for family in families if family]
 
 
 def _coverage(planned: Sequence[Job], results: Sequence[Result | None]) -> Coverage:
+    """Sum the results of one search's jobs, and decide whether the search is complete, failed, cut short or unfinished."""
     done, scope = [result for result in results if result is not None], planned[0].scope
     entry = Coverage(
         family=planned[0].family,

@@ -1,4 +1,4 @@
-"""A run on the interpreted engine that a search can steer, save and restore.
+"""Provides the bench, a run on the interpreted engine that a search can control step by step, save and restore.
 
 An ordinary `Run` takes the network through its start. From then on the bench drives the simulator directly, which is many
 times as fast as a snapshot of the run. It does exactly what the commands of a scenario would do, so each sequence of its
@@ -38,13 +38,13 @@ WARM_UP_S = 40  # enough for most protocols to leave the special behaviour of th
 DURATION_S = 100_000
 HOPS = 25  # a publication is watched for at least the time of so many hops
 WATCH_S = 60  # the longest wait for a timer whose message names a publication
-INSTANT_S = 1e-7  # a hop, while time stands still
+INSTANT_S = 1e-7  # the duration of a hop while time is stopped
 Subscriptions: TypeAlias = frozenset[tuple[int, int]]
 """Pairs of a node and the index of a filter."""
 
 
 class Saved(NamedTuple):
-    """The state of a bench."""
+    """A snapshot of a bench, which `Bench.restore` returns to."""
 
     now: float
     columns: bytes
@@ -54,13 +54,13 @@ class Saved(NamedTuple):
     subscriptions: Subscriptions
 
     def key(self) -> Hashable:
-        """States with equal keys have equal futures. Sequence numbers matter only for the order of the events."""
+        """Return a key that is equal for states that behave alike. It omits sequence numbers, which only order events."""
         events = tuple(tuple((t, *rest) for t, _, *rest in part) for part in (self.queue, self.frames))
         return self.now, self.columns, events, self.drawn, self.subscriptions
 
 
 class _Listening(Port):
-    """Notes deliveries in the trace as node, channel and publication, although the simulator records nothing else."""
+    """A `net` that appends each delivery to the trace as (node, channel, publication), although tracing is off."""
 
     __slots__ = ()
 
@@ -69,11 +69,14 @@ class _Listening(Port):
 
 
 class _CheckedListening(CheckedPort, _Listening):
-    """The same for a plug-in."""
+    """A `net` that records deliveries, and also validates the calls of a plug-in."""
 
 
 class _Counting(_CheckedListening):
-    """The same for a class, whose declaration tells neither what a message carries nor which periods its timers have."""
+    """A `net` for a protocol's class that also counts the copies of each publication and notes the longest timer period.
+
+    The declaration of a class tells neither what its messages carry nor which periods its timers have.
+    """
 
     def __init__(self, sim: SimulatorState) -> None:
         super().__init__(sim)
@@ -91,7 +94,7 @@ class _Counting(_CheckedListening):
 
 
 class Bench:
-    """The run of a case, whose events are subscriptions at the start. Raises ScenarioError.
+    """A controllable run of a case, whose events are subscriptions at the start. Raises ScenarioError.
 
     `filters` and `contents` are what further requests can name, by index. A scenario numbers them as it first uses them,
     so a search must first use them in this order. Every operation raises Breakdown if a rule fails or messages multiply.
@@ -127,7 +130,7 @@ class Bench:
     def settle(self, *, fully: bool) -> None:
         """Run to a whole second at which the network is settled, and if possible no message is in flight.
 
-        fully: wait for the settling time, even if the judges are content before that.
+        fully: wait for the settling time, even if the judges call every layer correct before that.
         """
         run, settle_s = self._run, self.setting.promised.settle_s
         earliest = settle_s if fully or not self.setting.spec.judged else min(settle_s, WARM_UP_S)
@@ -142,16 +145,16 @@ class Bench:
             self.settle(fully=True)
 
     def replay(self, until: float) -> None:
-        """Run the events of the case up to this time. No other operation may have come before."""
+        """Simulate the case with its events up to this time. No other operation may have come before."""
         self._guarded(self._run.advance, until, self._budget * (1 + int(until)))
 
     def advance(self, until: float) -> None:
-        """Run up to this time."""
+        """Process the pending messages and timers up to this time."""
         budget = self._budget * (1 + int(until - self.sim.now))
         self._guarded(self.sim.run, until, budget)
 
     def _guarded(self, action: Callable[..., bool | None], *arguments: Any) -> None:
-        """Call something that runs rules, and that returns False if it has used up its budget of events."""
+        """Call a function that runs rules. Raises Breakdown if it raises, or returns False after too many events."""
         try:
             done = action(*arguments)
         except (Exception, NotLocal, TimeStands) as error:  # a rule may raise anything
@@ -160,7 +163,7 @@ class Bench:
             raise Breakdown("messages multiply", self.sim.now)
 
     def is_correct(self) -> bool:
-        """Whether the judges, as far as they count, call every layer correct."""
+        """Return whether the judges call every layer correct. This is always true if the check uses no judges."""
         if self.setting.spec.judged:
             self._guarded(lambda: bool(self._simulation.judged()) or None)
             return not any(self._simulation.legitimacy.wrong)
@@ -189,40 +192,40 @@ class Bench:
     # --- what commands do
 
     def subscribe(self, v: int, wanted: int, *, on: bool = True) -> None:
-        """Node v subscribes to a filter, or unsubscribes."""
+        """Subscribe node v to the filter with the index `wanted`, or unsubscribe it if `on` is false."""
         self._simulation.subscribe(v, self._filters[wanted], on)
         self.advance(self.sim.now)
 
     def publish(self, v: int, content: int, number: int) -> None:
-        """Node v publishes."""
+        """Let node v publish the content with this index as publication `number`."""
         self.sim.inject(v, self.sim.spec.services["publish"](self._contents[content], number))
         self.advance(self.sim.now)
 
     def fire(self, v: int, timer: int) -> None:
-        """A periodic timer of node v fires now, and its next period begins."""
+        """Fire a periodic timer of node v now, and start its next period."""
         scheduling.set_timer(self.sim, v, timer, self.sim.now)
         self.advance(self.sim.now)
 
     def call(self, timer: int, nodes: Iterable[int]) -> None:
-        """The rule of a timer runs at these nodes, while the timer itself is stopped."""
+        """Run the rule of a periodic timer at these nodes, without scheduling the timer."""
         sim = self.sim
         for v in nodes:
             self._guarded(sim.timers[timer], sim.st, sim.net, v)
         self.advance(sim.now)
 
     def in_flight(self) -> list[MessageCopy]:
-        """Each receiver's copy of the messages in flight. The copies on one hop are in the order of sending."""
+        """Return each receiver's copy of the messages in flight. The copies on one hop are in the order of sending."""
         senders, nodes = sorted({frame[2] for frame in self.sim.frames_in_flight}), range(self.sim.n)
         return [copy for v in senders for w in nodes for copy in scheduling.in_flight(self.sim, v, w)]
 
     def deliver(self, copy: MessageCopy) -> None:
-        """A message that is no longer in flight arrives now."""
+        """Let a message arrive now. It must already have been removed from the messages in flight."""
         self.sim.held.replace([copy._replace(due=self.sim.now)])
         scheduling.release(self.sim)
         self.advance(self.sim.now)
 
     def about(self, copy: MessageCopy, nth: int) -> Event:
-        """The fields by which a scheduling command names a message."""
+        """Return the fields by which `deliver-message` or `delay-message` selects the nth such message on its hop."""
         name = self.sim.spec.messages[copy.kind].name
         hop = {"from": self.ids[copy.sender], "to": self.ids[copy.receiver]}
         return {**hop, "message": name, **({"nth": nth} if nth > 1 else {})}
@@ -275,7 +278,7 @@ class Bench:
         )
 
     def _sent_copies(self, number: int) -> int:
-        """A count that grows with each message that carries this publication, while no other is on its way."""
+        """Return a count that grows with each message that carries this publication, while no other is being forwarded."""
         if self._counting is not None:
             return self._counting.copies[number]
         return sum([self.sim.counts[kind] for kind in self._carriers])
@@ -293,7 +296,7 @@ class Bench:
 
     @property
     def subscriptions(self) -> Subscriptions:
-        """What the applications have asked for."""
+        """The current subscriptions, as pairs of a node and the index of a filter."""
         subscribers = self._simulation.topics.subscribers
         return frozenset(
             (v, k) for k, number in enumerate(self._filters) for v in subscribers.get(number, ())
@@ -308,18 +311,19 @@ class Bench:
         self._simulation.inputs.fill_wants(self.sim.st, topics, nodes, of=nodes)
 
     def save_node(self, v: int) -> bytes:
-        """The variables of node v, followed by its object if it has one. Raises PluginError."""
+        """Serialise the variables of node v, followed by its object if it has one. Raises PluginError."""
         values = [column[v] for column in self.columns]
         return marshal.dumps(values + self._texts(self._nodes[v : v + 1]), 2)
 
     def restore_node(self, v: int, saved: bytes) -> None:
-        """The reverse of `save_node`."""
+        """Restore the variables and the object of node v from the result of `save_node`."""
         values = marshal.loads(saved)
         for column, value in zip(self.columns, values, strict=False):
             column[v] = value
         self._nodes[v : v + 1] = self._restored(values[len(self.columns) :])
 
     def _texts(self, nodes: Sequence[Any]) -> list[str]:
+        """Serialise the node objects of a protocol's class. Raises PluginError if an attribute cannot be saved."""
         if self._objects is None:
             return []
         try:
@@ -329,11 +333,12 @@ class Bench:
             raise PluginError(*place_of(self._objects.cls, attribute), problem, error.remedy) from None
 
     def _restored(self, texts: Sequence[str]) -> list[Any]:
+        """Rebuild the node objects from the result of `_texts`."""
         objects, sim = self._objects, self.sim
         return [] if objects is None else [objects.restored(text, sim.st, sim.net) for text in texts]
 
     def save(self) -> Saved:
-        """The present state. Raises PluginError."""
+        """Return a snapshot of the present state. Raises PluginError."""
         sim = self.sim
         # In version 2, equal values give equal bytes.
         columns = marshal.dumps((self.columns, self._texts(self._nodes)), 2)
@@ -363,9 +368,9 @@ class Bench:
 
 
 def top_timers(setting: Setting) -> range:
-    """The indices of the periodic timers of the highest layer that has any.
+    """Return the indices of the periodic timers of the highest layer that has any.
 
-    A class has none. The timer of the neighbourhood below it must not pass for one of its own.
+    The range is empty for a class, because the timer of the neighbourhood layer below it is not the class's own.
     """
     if setting.spec.objects is not None:
         return range(0)

@@ -1,4 +1,4 @@
-"""The family `faults`: one fault at every point of the interleavings of a request and its messages."""
+"""The search `faults` injects one fault at every point of the interleavings of a request and its messages."""
 
 from collections.abc import Iterator, Sequence
 from itertools import permutations
@@ -30,14 +30,14 @@ Fault: TypeAlias = tuple[Event, ...]
 
 
 class Plan(NamedTuple):
-    """Each of the faults is tried in each state of the script."""
+    """One job of this search, which tries each of the faults in each state of the script."""
 
     script: Script
     faults: tuple[Fault, ...]
 
 
 def obstacle(setting: Setting) -> str:
-    """A clause that says why this search does not apply; empty if it does."""
+    """Return the reason why this search does not apply to the protocol, or "" if it applies."""
     if plan(setting, 0, short=False):
         return ""
     return (
@@ -46,7 +46,7 @@ def obstacle(setting: Setting) -> str:
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """Jobs for each kind of fault that the protocol is checked for."""
+    """Return the jobs for each kind of fault that the protocol is checked for."""
     parts = []
     for promise in () if short else setting.promises:
         if promise is Promise.CLIENT_MOVES:
@@ -67,7 +67,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 
 
 def _faults(promise: Promise, case: Case) -> Iterator[Fault]:  # noqa: C901
-    """All single faults of one kind in a network."""
+    """Yield every single fault in the network that this promise covers."""
 
     def event(do: str, t: float = 0, **fields: object) -> Event:
         return {"t": t, "do": do, **fields}
@@ -104,7 +104,7 @@ def _faults(promise: Promise, case: Case) -> Iterator[Fault]:  # noqa: C901
 
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
-    """What the faults cover."""
+    """Return the report's description of what this search varies and holds fixed."""
     kinds = list(dict.fromkeys(str(part.promise) for part in parts))
     step = "one change of a subscription" if setting.publishes else "one firing of a timer"
     traffic = ", or followed by publications" if setting.publishes else ""

@@ -1,4 +1,4 @@
-"""All connected graphs of a size. This is plain Python, because the browser does not load NetworkX."""
+"""Enumerates all connected graphs of a given size. This is plain Python, because the browser does not load NetworkX."""
 
 from collections.abc import Iterable
 from functools import cache
@@ -11,7 +11,7 @@ Graph: TypeAlias = tuple[tuple[int, int], ...]
 
 @cache
 def connected(n: int) -> tuple[Graph, ...]:
-    """One numbering of each connected graph of n nodes, with the fewest links first.
+    """Return each connected graph of n nodes once, up to isomorphism, with the fewest links first.
 
     Every connected graph has a node without which it stays connected, so each graph extends a smaller connected graph.
     """
@@ -23,18 +23,18 @@ def connected(n: int) -> tuple[Graph, ...]:
 
 
 def numbered(n: int) -> tuple[Graph, ...]:
-    """Every numbering of each connected graph of n nodes."""
+    """Return every numbering of each connected graph of n nodes."""
     return _in_order({renumbered(graph, order) for graph in connected(n) for order in permutations(range(n))})
 
 
 def renumbered(graph: Graph, order: Iterable[int]) -> Graph:
-    """The graph in which the k-th node of `order` has the number k."""
+    """Return the graph in which the k-th node of `order` has the number k."""
     new = {v: k for k, v in enumerate(order)}
     return tuple(sorted((new[a], new[b]) if new[a] < new[b] else (new[b], new[a]) for a, b in graph))
 
 
 def _canonical(graph: Graph, n: int) -> Graph:
-    """The same result for all numberings of a graph: the smallest of those that sort the nodes by their degrees."""
+    """Return a form that is equal for isomorphic graphs: the smallest numbering that sorts the nodes by degree."""
     near = [[a + b - v for a, b in graph if v in (a, b)] for v in range(n)]
     degrees = [(len(row), sorted(len(near[w]) for w in row)) for row in near]
     alike = groupby(sorted(range(n), key=degrees.__getitem__), degrees.__getitem__)
@@ -43,4 +43,5 @@ def _canonical(graph: Graph, n: int) -> Graph:
 
 
 def _in_order(graphs: Iterable[Graph]) -> tuple[Graph, ...]:
+    """Sort graphs by their number of links, and then by the links themselves."""
     return tuple(sorted(graphs, key=lambda graph: (len(graph), graph)))

@@ -1,4 +1,4 @@
-"""Breadth-first search of all interleavings of requests, deliveries of messages and firings of timers.
+"""Searches all interleavings of requests, message deliveries and timer firings, breadth first.
 
 Theory of operation. All steps happen at one instant of simulated time, as the commands of a scenario can. Time stamps
 therefore cannot tell two orders apart, and the number of states is finite unless messages never end. A timer that a rule
@@ -28,7 +28,7 @@ T = TypeVar("T", bound=Hashable)
 
 @dataclass(frozen=True)
 class Script:
-    """What may happen in a settled network, in any order. The numbers are upper limits.
+    """The steps that may happen in a settled network, in any order. The numbers are upper limits.
 
     start: the network, with the subscriptions that exist before.
     actors: the nodes that may subscribe to any of the `filters` or unsubscribe, `requests` times in all.
@@ -59,7 +59,10 @@ class Step(NamedTuple):
 
 
 class State(NamedTuple):
-    """`in_flight` is sorted by hop. `history` has the requests so far, but only if the script has publications."""
+    """A state of the network in the search, in which node states and messages are represented by numbers.
+
+    `in_flight` is sorted by hop. `history` has the requests so far, but only if the script has publications.
+    """
 
     nodes: tuple[int, ...]
     subscriptions: Subscriptions
@@ -78,6 +81,7 @@ class _Numbering(Generic[T]):
         self._numbers: dict[T, int] = {}
 
     def of(self, value: T) -> int:
+        """Return the number of a value, and assign the next free number if the value is new."""
         number = self._numbers.setdefault(value, len(self.values))
         if number == len(self.values):
             self.values.append(value)
@@ -85,14 +89,14 @@ class _Numbering(Generic[T]):
 
 
 class Interleavings:
-    """The states of a script. After `explore`, `states` has them in the order of their distance from the start."""
+    """Explores the states that a script can reach. After `explore`, `states` lists them by distance from the start."""
 
     def __init__(self, referee: Referee, script: Script) -> None:
         self._referee, self._script, self._setting = referee, script, referee.setting
         self.bench = Bench(self._setting, script.start, script.filters, script.contents)
         self._nodes: _Numbering[tuple[Any, ...]] = _Numbering()
         self._messages: _Numbering[MessageCopy] = _Numbering()
-        self._places: list[tuple[int, int, int]] = []  # by message: where it is sorted among those in flight
+        self._places: list[tuple[int, int, int]] = []  # the sort key of each message among those in flight
         self._effects: dict[Hashable, tuple[int, tuple[int, ...]]] = {}
         self._origin: dict[State, tuple[State, Step] | None] = {}
         self._actors = [self.bench.ids.index(node) for node in script.actors]
@@ -134,7 +138,10 @@ class Interleavings:
         referee.result.states += len(states)
 
     def restless(self) -> State | None:
-        """The first state from which messages do not end if the oldest message of the first hop always arrives next."""
+        """Return the first state from which the messages never end, or None.
+
+        From each state, only one schedule is followed: the oldest message of the first hop always arrives next.
+        """
         ends: set[State] = set()
         for first in self.states:
             state, way = first, set()
@@ -154,7 +161,7 @@ class Interleavings:
         return any(t <= until for node in state.nodes for t, _, _ in self._nodes.values[node][2])
 
     def steps(self, state: State) -> Iterator[Step]:
-        """What can happen next."""
+        """Yield the steps that are possible in this state: message deliveries, requests and timer firings."""
         script, places, previous = self._script, self._places, None
         for message in state.in_flight:
             if (place := places[message]) != previous:
@@ -175,7 +182,7 @@ class Interleavings:
             yield from self._timers
 
     def case(self, state: State, *more: Step) -> Case:
-        """The scenario that reaches a state by a shortest path, and then takes a further step if one is given."""
+        """Return the case that reaches a state by a shortest schedule, and then takes a further step if one is given."""
         path = [(state, step) for step in more]
         while (origin := self._origin[state]) is not None:
             path.append(origin)
@@ -189,7 +196,7 @@ class Interleavings:
         return extended(self._script.start, events)
 
     def event(self, step: Step, in_flight: list[int]) -> Event:
-        """A step as a command. `in_flight` has the messages in the order of sending."""
+        """Convert a step into the event of a scenario. `in_flight` has the messages in the order of sending."""
         bench, t, node = self.bench, self.bench.sim.now, self.bench.ids[step.node]
         if step.do == "set-timer":
             return {"t": t, "do": step.do, "node": node, "timer": bench.timer_names[step.what], "in_s": 0}
@@ -206,6 +213,7 @@ class Interleavings:
     # --- one step
 
     def _after(self, state: State, step: Step) -> State:
+        """Return the state that follows from a step. The rules run only if the effect of the step is not cached yet."""
         nodes, subscriptions, history, in_flight, requests, publications, firings = state
         do, v, what = step
         key = nodes[v], subscriptions, step
@@ -249,11 +257,12 @@ class Interleavings:
         return self._read(v, timers, tuple(sorted((*deliveries, *sim.trace)))), self._sent()
 
     def _read(self, v: int, timers: tuple[Any, ...], deliveries: tuple[Any, ...]) -> int:
-        """The number of node v's present state, given the timers that it has set and what it has delivered."""
+        """Return the number of node v's present state, given the timers that it has set and what it has delivered."""
         values = self.bench.save_node(v)
         return self._nodes.of((values, self.bench.sim.streams[P_PROTOCOL].drawn[v], timers, deliveries))
 
     def _sent(self) -> tuple[int, ...]:
+        """Return the numbers of the messages in flight on the bench, and record the sort key of each new message."""
         numbers = []
         for copy in self.bench.in_flight():
             numbers.append(number := self._messages.of(copy._replace(due=0.0, seq=0)))
@@ -263,5 +272,5 @@ class Interleavings:
         return tuple(numbers)
 
     def _sorted(self, in_flight: tuple[int, ...]) -> tuple[int, ...]:
-        """The sort is stable, so messages that keep their order stay in it. Only the first of them can arrive."""
+        """Sort messages by hop. The sort is stable, so FIFO messages keep their order, and only the first can arrive."""
         return tuple(sorted(in_flight, key=self._places.__getitem__))

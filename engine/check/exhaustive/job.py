@@ -1,4 +1,4 @@
-"""The jobs of an exhaustive search and their results, as plain data that can be pickled."""
+"""Defines the jobs of an exhaustive search and their results, as plain data that can be pickled."""
 
 from dataclasses import dataclass
 from typing import Any, Literal, NamedTuple
@@ -10,7 +10,7 @@ from engine.core.promises import Promise
 
 @dataclass(frozen=True)
 class Scope:
-    """A family of jobs in words. `Coverage` explains the fields."""
+    """The description of one search for the report. `Coverage` explains the fields."""
 
     title: str
     bounds: str
@@ -39,7 +39,7 @@ class Job:
 
 
 class Part(NamedTuple):
-    """The fields of a `Job` that its family chooses."""
+    """The fields of a `Job` that differ between the jobs of one search."""
 
     nodes: int
     promise: Promise

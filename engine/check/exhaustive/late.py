@@ -1,4 +1,4 @@
-"""The family `late`: in a settled network, any one message of any layer arrives after newer messages.
+"""The search `late` delays one message of any layer in a settled network, so that newer messages overtake it.
 
 An interleaving has only a few firings of timers. Here all timers run. Whatever the jitter is, a timer that counts towards a
 round fires again within a round, so a message that is held for a round and a hop arrives after the messages of that firing.
@@ -26,21 +26,21 @@ SUBSCRIBERS = (0, 2)
 
 
 class Plan(NamedTuple):
-    """A network, and for how many seconds all its messages are tried."""
+    """One job of this search: a network, and the number of seconds for which each of its messages is delayed in turn."""
 
     start: Case
     window_s: float
 
 
 def obstacle(setting: Setting) -> str:
-    """A clause that says why this search does not apply; empty if it does."""
+    """Return the reason why this search does not apply to the protocol, or "" if it applies."""
     if setting.is_fifo:
         return assumes_fifo(setting)
     return "" if timer_names(setting.spec) or sets_own_timers(setting) else NO_TIMERS
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """A job for each network."""
+    """Return a job for the line of three nodes and, in a full search that allows cycles, a job for the triangle."""
     if obstacle(setting):
         return []
     networks = map(setting.network, [LINE] if short or setting.task.trees else [LINE, TRIANGLE])
@@ -49,7 +49,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
-    """What the delays cover."""
+    """Return the report's description of what this search varies and holds fixed."""
     test = ", and a subscriber publishes: first A, then C" if setting.publishes else ""
     rounds = (
         "Timers of layers that handle subscriptions or publications count towards a round only if no other layer has "
@@ -74,7 +74,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
 
 
 def search(referee: Referee, job: Plan) -> Iterator[None]:
-    """Look at the run once in the time of each hop, which finds each message in flight exactly once.
+    """Delay each message in turn. The run advances by one hop time per step, which finds each message exactly once.
 
     The search lasts for at least a round, so that the phases of the timers do not decide which kinds of message it sees.
     """
@@ -103,7 +103,7 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
 def _delay(
     referee: Referee, start: Case, bench: Bench, saved: Saved, copy: MessageCopy, about: Event
 ) -> Iterator[None]:
-    """Try each delay of one message."""
+    """Delay one message by each of three times, and test the judges and publications after it has arrived."""
     shorter = (round(share * bench.round_s, 3) for share in SHORTER_DELAYS)
     for by_s in (*shorter, round(bench.round_s + bench.hop_s, 6)):
         arrival = round(saved.now + by_s, 6)

@@ -1,4 +1,4 @@
-"""The family `networks`: every connected graph, root, set of subscribers and publisher.
+"""The search `networks` tries every connected graph, root, set of subscribers and publisher.
 
 Theory of operation. Waiting for the settling time in each of millions of cases would take days. So the network settles
 once for each graph and root. Then time stands still: the nodes of a set subscribe, the timers of the layers that serve
@@ -28,21 +28,21 @@ SPREAD_S = 1000 * INSTANT_S
 
 
 class Plan(NamedTuple):
-    """A graph, whose nodes are each tried as the root."""
+    """One job of this search: a graph of n nodes, each of which is tried as the root."""
 
     n: int
     graph: graphs.Graph
 
 
 class Wait(NamedTuple):
-    """The time that subscriptions get: rounds of timers while time stands still, or else seconds."""
+    """How long subscriptions may spread: a number of timer rounds while time is stopped, or else a number of seconds."""
 
     rounds: int = 0
     seconds: float = 0.0
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """A job for each graph."""
+    """Return a job for each connected graph of up to `nodes` nodes. The short search has no such jobs."""
     return [
         Part(n, Promise.QUIET, Plan(n, graph))
         for n in range(2, 0 if short else nodes + 1)
@@ -52,7 +52,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 
 
 def _root_parameter(setting: Setting) -> str:
-    """The name of the parameter that chooses the root; empty if there is none, or if the task has decided on the root."""
+    """Return the name of the parameter that chooses the root, or "" if there is none or the task fixes the root."""
     spec, params = setting.spec, setting.task.params
     name, leader = spec.name_of(Role.ROOT), spec.name_of(Role.LEADER)
     leads = params.get(leader, next((p.default for p in spec.all_params() if p.name == leader), None))
@@ -60,7 +60,7 @@ def _root_parameter(setting: Setting) -> str:
 
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
-    """What the networks cover."""
+    """Return the report's description of what this search varies and holds fixed."""
     most, kind = max(part.nodes for part in parts), "tree" if setting.task.trees else "connected graph"
     has_root = bool(_root_parameter(setting))
     varied = ["every root"] * has_root + ["every set of subscribers and every publisher"] * setting.publishes
@@ -101,7 +101,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
 
 
 def search(referee: Referee, job: Plan) -> Iterator[None]:
-    """Try each node as the root. Without such a parameter, each node becomes the first, which usually leads."""
+    """Test the graph with each node as the root. Without a root parameter, each node becomes node 0, the usual leader."""
     base, root = referee.setting, _root_parameter(referee.setting)
     tried = set()
     for v in range(job.n if root or job.n > ALL_NUMBERINGS else 1):
@@ -121,6 +121,7 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
 
 
 def _all_sets(referee: Referee, network: Case) -> Iterator[None]:
+    """Test every set of subscribers on one network, and let the referee confirm any failure."""
     setting, n = referee.setting, len(network.routers)
     try:
         trial = _Trial(setting, network)
@@ -164,7 +165,7 @@ class _Trial:
         return bench
 
     def serve(self, subscribers: Sequence[int]) -> None:
-        """Raises Breakdown unless every node's publication reaches exactly these subscribers."""
+        """Check that every node's publication reaches exactly these subscribers; raise Breakdown if no wait suffices."""
         while True:
             try:
                 if self._is_served(subscribers, self._waits[0]):
@@ -180,6 +181,7 @@ class _Trial:
             del self._waits[0]
 
     def _is_served(self, subscribers: Sequence[int], wait: Wait) -> bool:
+        """Return whether every node's publication reaches exactly these subscribers after this wait."""
         bench, sim = self._bench, self._bench.sim
         self.publications = []
         self._subscribe(subscribers, wait)
@@ -194,6 +196,7 @@ class _Trial:
         return True
 
     def _subscribe(self, subscribers: Sequence[int], wait: Wait) -> None:
+        """Restore the network without subscriptions, subscribe these nodes, and let the subscriptions spread."""
         bench, sim = self._bench, self._bench.sim
         bench.restore(self.empty, timers=wait.seconds > 0)
         for v in subscribers:

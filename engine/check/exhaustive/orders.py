@@ -1,4 +1,4 @@
-"""The family `orders`: every interleaving of a few requests, their messages and timers, without a fault."""
+"""The search `orders` tries every interleaving of a few requests, their messages and timers, without a fault."""
 
 from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import replace
@@ -24,12 +24,12 @@ CONTENTS: tuple[Event, ...] = ({"temp": 22}, {"temp": 12})
 
 
 def subscribed(case: Case, nodes: Sequence[str], wanted: Event = CHANNELS[0]) -> Case:
-    """The case in which these nodes also subscribe at the start."""
+    """Return the case with subscriptions of these nodes added at 0 s."""
     return extended(case, (request(0, "subscribe", node, wanted) for node in nodes))
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C901
-    """A job for each script."""
+    """Return a job for each script, which is a small network with the steps that its nodes may take."""
     pair, line = setting.network(PAIR), setting.network(LINE)
     shapes = [line] if setting.task.trees else [line, setting.network(TRIANGLE)]
     has_timers = bool(top_timers(setting))
@@ -82,23 +82,24 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C
 
 
 def _part(script: Script, promise: Promise = Promise.QUIET) -> Part:
+    """Return the job that explores one script."""
     return Part(len(script.start.nodes), promise, script)
 
 
 def assumes_fifo(setting: Setting) -> str:
-    """A clause that names the source of the assumption."""
+    """Return a clause that says whether the protocol or the exercise assumes FIFO links."""
     return f"the {'protocol' if setting.task.exercise is None else 'exercise'} assumes FIFO links"
 
 
 def order_of_messages(setting: Setting) -> str:
-    """A sentence about the orders that are tried."""
+    """Return the report's sentence on whether messages may overtake each other."""
     if setting.is_fifo:
         return f"Each link keeps its messages in order, because {assumes_fifo(setting)}."
     return "Any message may overtake any other, also on the same link."
 
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
-    """What the scripts cover."""
+    """Return the report's description of what this search varies and holds fixed."""
     scripts: list[Script] = [part.plan for part in parts]
     routers = max(len(script.start.routers) for script in scripts)
     steps: dict[str, list[str]] = {}
@@ -128,11 +129,13 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
 
 
 def _in_words(case: Case) -> str:
+    """Name the network of a case, such as "a triangle"."""
     shape = {1: "2 nodes", 2: "a line of 3 nodes", 3: "a triangle"}[len(case.links)]
     return "2 routers with a client each" if case.homes else shape
 
 
 def _steps_in_words(script: Script) -> str:
+    """Describe the steps of a script, such as "2 subscription changes and 1 timer firing"."""
     counts = {
         "subscription change{}": script.requests,
         "publication{}": script.publications,
@@ -169,7 +172,7 @@ def search(referee: Referee, script: Script) -> Iterator[None]:
 
 
 def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> Iterator[None]:
-    """Let each message of the short timers after an interleaving arrive after the other messages of these timers.
+    """Delay each message that a short timer sends after an interleaving, one at a time, past the other such messages.
 
     No command makes a `net.after` timer fire early, so its messages cannot be steps at the instant of the interleaving.
     """

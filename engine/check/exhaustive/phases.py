@@ -1,4 +1,4 @@
-"""The family `phases`: every order of the nodes' timers, and two changes of subscriptions between any two firings.
+"""The search `phases` tries every order of the nodes' timers, with two subscription changes between any firings.
 
 Theory of operation. Leases fail when renewals, expiry and changes fall in an unlucky order over several periods. So time
 runs here, on four nodes. Three of them take turns: in a turn, the timers of the highest layer that has timers
@@ -35,7 +35,7 @@ AFTER_S = (
 
 
 class Plan(NamedTuple):
-    """`turns` has the nodes in the order of their turns, which are close together or `spread` over the period."""
+    """One job of this search. The timers of the nodes in `turns` fire in that order, close together or `spread` evenly."""
 
     start: Case
     turns: tuple[int, ...]
@@ -43,7 +43,7 @@ class Plan(NamedTuple):
 
 
 class Branch(NamedTuple):
-    """A state, the changes that led to it, and the nodes that have made them.
+    """A saved state, the subscription changes that led to it, and the nodes that have made these changes.
 
     Several sequences of changes can lead to one state. `changes` is the sequence that ends first, because its deadlines
     come first. `latest_s` is when the last of the sequences ends, which decides how long the branch is followed.
@@ -56,7 +56,7 @@ class Branch(NamedTuple):
 
 
 def obstacle(setting: Setting) -> str:
-    """A clause that says why this search does not apply; empty if it does."""
+    """Return the reason why this search does not apply to the protocol, or "" if it applies."""
     if sets_own_timers(setting):
         return "no command can make a timer of self.after or self.every fire at a chosen moment"
     if not top_timers(setting):
@@ -65,7 +65,7 @@ def obstacle(setting: Setting) -> str:
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """A job for each order of the turns, in which B and C leave. Further jobs have other changes or links."""
+    """Return a job for each order of the timers in which B and C unsubscribe, and jobs with other changes or links."""
     churns = Promise.CHURN in setting.promises
     if obstacle(setting) or (short and not (churns or setting.promised.single_leaver)):
         return []
@@ -83,7 +83,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
-    """What the phases cover."""
+    """Return the report's description of what this search varies and holds fixed."""
     covered = (
         f"On the line A–B–C–D, the timers of B, C and D fire in {'every' if len(parts) > 1 else 'one'} order in quick "
         f"succession, and B and C unsubscribe between any two firings. The first change comes within one period, and "
@@ -106,7 +106,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
 
 
 def search(referee: Referee, job: Plan) -> Iterator[None]:
-    """Follow all branches until each has settled."""
+    """Settle the job's network, and then follow every timing of the subscription changes until it has settled again."""
     bench = Bench(referee.setting, job.start, X, X)
     try:
         bench.settle(fully=True)
@@ -116,7 +116,7 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
 
 
 class _Timeline:
-    """The moments of one job. `_firings` has the commands for the turns so far, which all branches share."""
+    """Advances all branches of one job in step. `_firings` has the timer commands so far, which all branches share."""
 
     def __init__(self, referee: Referee, job: Plan, bench: Bench) -> None:
         self._referee, self._job, self._bench = referee, job, bench
@@ -127,7 +127,7 @@ class _Timeline:
         self._events: list[Event] = []  # the changes and the publication of the branch that is being followed
 
     def _moments(self) -> Iterator[tuple[int, float, int | None]]:
-        """The number of the period, a time, and the node whose turn it is; None for a moment between turns."""
+        """Yield (period number, time, node whose timers fire) endlessly. The node is None for a moment between firings."""
         turns = self._job.turns
         gap = self._period / len(turns) if self._job.spread else min(CLOSE_S, self._period / (len(turns) + 1))
         lead = min(CLOSE_S, gap) / 2
@@ -140,6 +140,7 @@ class _Timeline:
                     yield period, round(t + lead, 3), v
 
     def follow(self) -> Iterator[None]:
+        """Advance, merge and test the branches at each moment, until all have settled or the limit of states is reached."""
         bench, result = self._bench, self._referee.result
         branches, turn = [Branch(bench.save())], None
         for period, t, v in self._moments():
@@ -173,7 +174,7 @@ class _Timeline:
     def _continuations(
         self, branch: Branch, turn: tuple[float, int] | None, period: int, t: float
     ) -> Iterator[Branch]:
-        """The branch at time t: unchanged, and with each sequence of changes that it may still make."""
+        """Advance a branch to time t, and return it unchanged and with each sequence of changes that it may still make."""
         bench, self._events = self._bench, list(branch.changes)
         bench.restore(branch.saved)
         if turn is not None:
@@ -195,9 +196,11 @@ class _Timeline:
         return iter(found)
 
     def _merged(self, a: Branch, b: Branch) -> Branch:
+        """Merge two branches with equal states, keeping the earlier changes and the later `latest_s`."""
         return min(a, b, key=self._last_change)._replace(latest_s=max(a.latest_s, b.latest_s))
 
     def _last_change(self, branch: Branch) -> float:
+        """Return the time of the branch's last subscription change, or the start of the search if it has none."""
         return float(branch.changes[-1]["t"]) if branch.changes else self._begin
 
     def _has_settled(self, branch: Branch, period: int) -> bool:
@@ -225,7 +228,7 @@ class _Timeline:
         return may_end
 
     def _owed_early(self, branch: Branch, subscribers: list[int]) -> list[int]:
-        """The subscribers that must be served although the settling time has not passed since the last change."""
+        """Return the subscribers that must be served although the settling time has not passed since the last change."""
         setting, actions = self._referee.setting, [change["do"] for change in branch.changes]
         quick_s, last = setting.promised.subscribe_s, self._last_change(branch)
         if quick_s is not None and "unsubscribe" not in actions and last + quick_s < branch.saved.now:
@@ -235,5 +238,6 @@ class _Timeline:
         return stable if is_alone or Promise.CHURN in setting.promises else []
 
     def _confirm(self, error: Breakdown) -> Iterator[None]:
+        """Let the referee simulate the current branch as a scenario, to confirm its failure."""
         events = sorted((*self._firings, *self._events), key=lambda event: event["t"])
         yield from self._referee.confirm(extended(self._job.start, events), error)

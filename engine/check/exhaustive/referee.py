@@ -1,4 +1,7 @@
-"""The only source of counterexamples: an ordinary simulation of a scenario, judged by the ordinary model."""
+"""Confirms and minimises the failures that a search suspects, by simulating their schedules as ordinary scenarios.
+
+This is the only source of counterexamples in the exhaustive check.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -24,11 +27,11 @@ GAP_S = 0.25  # between two publications that test the outcome of a schedule
 
 
 class Stop(Exception):
-    """The job has its result."""
+    """Raised to end a job once its result is known."""
 
 
 class Breakdown(Exception):
-    """A failure that a search sees at time `t`. The text is a clause that describes it."""
+    """A failure that a search suspects at time `t`, before the referee has confirmed it. The text is a clause."""
 
     def __init__(self, clause: str, t: float) -> None:
         super().__init__(clause)
@@ -49,13 +52,13 @@ class Setting:
         self.unsubscribes = self.publishes and "unsubscribe" in self.spec.services
 
     def network(self, links: Iterable[Sequence[str]], homes: Sequence[str] = ()) -> Case:
-        """A case without events."""
+        """Return a case without events that has these links, and a client at each router in `homes`."""
         pairs = tuple((a, b) for a, b in links)
         routers = tuple(sorted({end for pair in pairs for end in pair}))
         return Case(self.task.seed, routers, pairs, tuple(homes))
 
     def tested(self, case: Case, contents: Sequence[Event]) -> Case:
-        """The case, after which the protocol gets its settling time and every node publishes each content."""
+        """Return the case followed by the settling time and a publication of each content by every node."""
         model = Model(case)
         only_clients = case.homes and Inputs(self.spec).only_peers
         users = [node for node in (case.clients if only_clients else case.nodes) if node not in model.failed]
@@ -65,29 +68,29 @@ class Setting:
         return extended(case, tests)
 
     def prolonged(self, case: Case, t: float) -> Case:
-        """The case, watched until after time t. A simulation otherwise ends soon after its last event."""
+        """Return the case extended beyond time t. A simulation otherwise ends soon after its last event."""
         later = int(max([t, *(event["t"] for event in case.events)])) + 1
         return replace(case, until_s=later + self.promised.deliver_s)
 
 
 def request(t: float, do: str, node: str, about: Event) -> Event:
-    """The event by which an application subscribes, unsubscribes or publishes."""
+    """Return the event by which a node subscribes, unsubscribes or publishes. `about` is the filter or the content."""
     return {"t": t, "do": do, "node": node, **(about if about.keys() == {"channel"} else {"content": about})}
 
 
 def extended(case: Case, events: Iterable[Event]) -> Case:
-    """The case with further events."""
+    """Return the case with these events appended."""
     return replace(case, events=(*case.events, *events))
 
 
 class Referee:
-    """Keeps the result of a job. Its generators yield after each simulation, and raise Stop to end the job."""
+    """Simulates the cases of a job and keeps its result. The methods yield after each simulation; Stop ends the job."""
 
     def __init__(self, setting: Setting) -> None:
         self.setting, self.result = setting, Result()
 
     def examine(self, case: Case) -> Iterator[None]:
-        """Simulate a case. If it fails, the job ends with the smallest form of it."""
+        """Simulate a case. If it fails, store the minimised counterexample in the result and raise Stop."""
         checker = self.setting.checker
         failure, _ = checker.examine(case)
         yield
@@ -98,7 +101,10 @@ class Referee:
             raise Stop
 
     def confirm(self, case: Case, suspicion: Breakdown) -> Iterator[None]:
-        """End the job with a case in which the search has seen a failure, whether or not its simulation fails too."""
+        """Simulate a case in which the search suspects a failure, and raise Stop.
+
+        The result then has a counterexample, or is marked as unconfirmed if the simulation does not fail.
+        """
         case = replace(case, guarded=True)
         yield from self.examine(case)
         yield from self.examine(self.setting.prolonged(case, suspicion.t))
@@ -117,6 +123,7 @@ class Referee:
         found = replace(found, case=replace(found.case, until_s=found.failure.end_s))
 
         def fails_with(events: Iterable[Event]) -> bool:
+            """Return whether the case still fails with only these events, and if so make it the current counterexample."""
             nonlocal found
             # Only under the guard does a traceback show the rules as they are written.
             case = replace(found.case, events=tuple(events), guarded=kind in (Kind.NOT_LOCAL, Kind.RAISES))
