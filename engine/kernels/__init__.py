@@ -1,1 +1,1 @@
-"""Static routing analyses, compiled: what a legitimate network costs, without playing it event by event."""
+"""The kernels are compiled functions that compute the routes in a legitimate network directly, without simulating it."""

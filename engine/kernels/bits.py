@@ -1,4 +1,4 @@
-"""Sets of small numbers as rows of 64-bit words, in compiled code: number i is bit i mod 64 of word i // 64."""
+"""Implements sets of small integers as rows of 64-bit words, in compiled code. Number i is bit i % 64 of word i // 64."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ _FLAG = ir.IntType(1)
 
 
 def words(size: int) -> int:
-    """How many words hold the numbers below `size`."""
+    """Return the number of 64-bit words that a set of the integers below `size` needs."""
     return max(1, -(-size // 64))
 
 
@@ -32,13 +32,13 @@ def has(row: Any, i: int) -> bool:
 
 @intrinsic
 def lowest(typing: Any, word: Any) -> Any:
-    """The place of the lowest bit that is set; some must be."""
+    """Return the index of the lowest set bit. The word must not be zero."""
     return types.int64(types.uint64), lambda context, builder, sig, args: builder.cttz(args[0], _FLAG(1))
 
 
 @intrinsic
 def highest(typing: Any, word: Any) -> Any:
-    """The place of the highest bit that is set; some must be."""
+    """Return the index of the highest set bit. The word must not be zero."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
         zeros = builder.ctlz(args[0], _FLAG(1))
@@ -49,5 +49,5 @@ def highest(typing: Any, word: Any) -> Any:
 
 @intrinsic
 def count(typing: Any, word: Any) -> Any:
-    """How many bits are set."""
+    """Return the number of set bits in a word."""
     return types.int64(types.uint64), lambda context, builder, sig, args: builder.ctpop(args[0])

@@ -1,4 +1,4 @@
-"""Random networks and workloads in compiled code: the same numbers as the interpreted generators draw."""
+"""Generates random networks and workloads in compiled code, from the same random numbers as the interpreted generators."""
 
 import math
 from typing import Any, NamedTuple
@@ -15,7 +15,7 @@ CANDIDATES = 32
 
 
 class Draw(NamedTuple):
-    """A stream: its key, and in `drawn[0]` how many numbers have been taken."""
+    """A stream of random numbers. `drawn[0]` counts the numbers that have been taken from it."""
 
     key: Any
     drawn: Any
@@ -23,14 +23,14 @@ class Draw(NamedTuple):
 
 @not_inlined
 def word(draw: Draw) -> Any:
-    """64 random bits."""
+    """Return the next 64 random bits of the stream."""
     draw.drawn[0] += np.uint64(1)
     return mix(draw.key + draw.drawn[0] * np.uint64(GOLD))
 
 
 @not_inlined
 def below(draw: Draw, n: int) -> Any:
-    """The upper half of word · n, for n below 2^32."""
+    """Return a random integer below n, as the upper 64 bits of word · n. n must be below 2^32."""
     drawn, times, half = word(draw), np.uint64(n), np.uint64(32)
     low = (drawn & np.uint64(0xFFFFFFFF)) * times
     return np.int64(((drawn >> half) * times + (low >> half)) >> half)
@@ -38,7 +38,7 @@ def below(draw: Draw, n: int) -> Any:
 
 @not_inlined
 def gnp(g: Graph, p: float, draw: Draw) -> int:
-    """G(n, p) as `engine.networks.random_networks` draws it; how many links."""
+    """Fill `g.near` with the same random graph G(n, p) as `engine.networks.random_networks`, and return its link count."""
     near, n, links = g.near, len(g.near), 0
     for v in range(n):
         for k in range(len(g.seen)):
@@ -59,7 +59,7 @@ def gnp(g: Graph, p: float, draw: Draw) -> int:
 
 @not_inlined
 def workload(g: Graph, draw: Draw) -> None:
-    """Who subscribes, and who publishes: as `engine.kernels.studies.workload`, but subscribers as they are drawn."""
+    """Choose the subscribers and publishers of `g` like `engine.kernels.studies.workload`, but leave them unsorted."""
     n, people, many = len(g.near), g.people, len(g.subscribers)
     for v in range(n):
         people[v], g.subscribed[v] = v, 0
@@ -74,7 +74,7 @@ def workload(g: Graph, draw: Draw) -> None:
 
 @not_inlined
 def centre(g: Graph) -> int:
-    """`engine.networks.network.central_node` of a connected network."""
+    """Return the same central node of a connected network as `engine.networks.network.central_node`."""
     length = search(g, 0, g.from_b)
     a = _first(g.from_b[length])
     length = search(g, a, g.from_a)
@@ -90,7 +90,7 @@ def centre(g: Graph) -> int:
     best, reach = NONE, len(g.near)
     for v in range(len(g.near)):
         if has(middle, v):
-            if i % step == 0 and reach > halves[1]:  # none reaches all in fewer hops than that
+            if i % step == 0 and reach > halves[1]:  # no node reaches all others in fewer hops
                 farthest = search(g, v, g.from_a)
                 if farthest < reach:
                     best, reach = v, farthest
@@ -100,6 +100,7 @@ def centre(g: Graph) -> int:
 
 @not_inlined
 def _first(row: Any) -> int:
+    """Return the smallest member of a bit set that is not empty."""
     k = 0
     while row[k] == NO_BITS:
         k += 1

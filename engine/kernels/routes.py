@@ -1,4 +1,4 @@
-"""Messages from many publishers on legitimate networks with a random root and random subscribers.
+"""Counts the messages of many publishers in a legitimate network with a random root and random subscribers.
 
 Networks and draws follow from the seed. Arguments and results are plain data, so Spark can call these functions too.
 """
@@ -11,7 +11,7 @@ from engine.networks.random_networks import Geometric
 
 
 def geometric_routes(n: int, mean_degree: float, seed: int, subscribers: int, ways: Sequence[str]) -> Columns:
-    """`routes` on a random geometric network."""
+    """Build a random geometric network from the seed, and return the message counts that `routes` computes for it."""
     network = Geometric(kind="geometric", n=n, mean_degree=mean_degree).build(seed)
     return routes(n, network.links, seed, subscribers, ways)
 
@@ -19,7 +19,9 @@ def geometric_routes(n: int, mean_degree: float, seed: int, subscribers: int, wa
 def routes(
     n: int, links: Sequence[tuple[int, int]], seed: int, subscribers: int, ways: Sequence[str]
 ) -> Columns:
-    """Messages of one publication from each node that does not subscribe (from each node if all do), by way of delivery.
+    """Return the message count of one publication from each non-subscriber, for each delivery method in `ways`.
+
+    If all nodes subscribe, every node publishes.
 
     Raises: AssertionError for duplicates or missed subscribers, which a legitimate network never has.
     """

@@ -1,4 +1,4 @@
-"""How many messages a publication takes on a legitimate network: PSVR, RingPS, and trees, followed hop by hop.
+"""Counts the messages that a publication takes in a legitimate network with PSVR, RingPS or a tree, hop by hop.
 
 The event engine gives the same counts once a run is legitimate; tests compare the two.
 
@@ -17,7 +17,7 @@ from engine.kernels.structure import Graph, first_common
 
 @not_inlined
 def in_open(x: int, left: int, right: int, length: int) -> bool:
-    """Whether x comes strictly after left and strictly before right; if left = right: every x but left."""
+    """Return whether ring position x lies strictly between left and right. If left = right, every other position does."""
     if x == left:
         return False
     if left == right:
@@ -28,7 +28,7 @@ def in_open(x: int, left: int, right: int, length: int) -> bool:
 
 @not_inlined
 def farthest(row: Any, goal: int) -> int:
-    """The last position of a set at or before `goal`, once around."""
+    """Return the last ring position in the bit set `row` that is at or before `goal`, wrapping around the ring."""
     k = goal >> 6
     rest = row[k] & (ALL_BITS >> np.uint64(63 - (goal & 63)))
     while rest == NO_BITS:
@@ -39,7 +39,10 @@ def farthest(row: Any, goal: int) -> int:
 
 @not_inlined
 def psvr(g: Graph, length: int, publisher: int, rows: Any) -> tuple[int, int]:
-    """Messages that a publication takes, and deliveries beyond the first; `hops[v]`: to the first one at v (NONE: no)."""
+    """Route one publication with PSVR, and return the numbers of messages and of duplicate deliveries.
+
+    `rows` has the ring positions to which each node can send. Sets `g.hops[v]` to the fewest hops to subscriber v, or NONE.
+    """
     first, pos, owner, hops, subscribed, stack = g.first, g.pos, g.owner, g.hops, g.subscribed, g.stack
     for v in range(len(hops)):
         hops[v] = NONE
@@ -68,8 +71,10 @@ def psvr(g: Graph, length: int, publisher: int, rows: Any) -> tuple[int, int]:
 
 @not_inlined
 def ring_walk(g: Graph, length: int, publisher: int) -> int:
-    """RingPS: messages of the one walk around the ring, from subscriber to subscriber, until the next hop would reach or
-    pass where it began (PSVR §4.2, Fig. 6). Where no other subscriber is known, the next hop is the next position.
+    """Return the number of messages that RingPS needs for one publication.
+
+    The publication goes around the ring from subscriber to subscriber, until the next hop would reach or pass its start
+    (PSVR §4.2, Fig. 6). Where no other subscriber is known, the next hop is the next position.
     """
     p, gone, messages = g.pos[g.first[publisher]], 0, 0
     while length > 0:
@@ -85,7 +90,10 @@ def ring_walk(g: Graph, length: int, publisher: int) -> int:
 
 @not_inlined
 def pruned(g: Graph, level: Any, depth: int, publisher: int) -> int:
-    """Links of the smallest part of a breadth-first tree (given by its levels) that holds publisher and subscribers."""
+    """Return the number of links in the smallest subtree that connects the publisher and all subscribers.
+
+    `level` has the nodes of the breadth-first tree by their depth.
+    """
     held, size, ends, links = g.seen, len(g.seen), 0, 0
     for k in range(size):
         held[k] = NO_BITS
@@ -94,7 +102,7 @@ def pruned(g: Graph, level: Any, depth: int, publisher: int) -> int:
         put(held, g.subscribers[i])
     for k in range(size):
         ends += count(held[k])
-    while ends > 1:  # the deepest ends give way to their parents, until they have met
+    while ends > 1:  # replace the deepest nodes by their parents until all have met
         for k in range(size):
             rest = held[k] & level[depth][k]
             while rest != NO_BITS and ends > 1:

@@ -1,9 +1,9 @@
-"""A legitimate network for static analyses, compiled: its breadth-first tree, its ring, and who can send to where.
+"""Computes the breadth-first tree, the virtual ring and the shortcuts of a legitimate network, in compiled code.
 
-Theory of operation. Sets of nodes and of ring positions are rows of bits, one row a node (`Graph`). A breadth-first search
-then takes a few words a node, a node's parent is the lowest bit of its row among the nodes one level up, and the farthest
-shortcut not beyond the next subscriber is the highest bit at or before it, once around. So a network of 100 nodes fits
-into the nearest cache, and hardly a branch is guessed wrong.
+Theory of operation. Sets of nodes and of ring positions are rows of bits, with one row per node (`Graph`). A breadth-first
+search then takes a few word operations per node. A node's parent is the lowest bit of its row among the nodes one level up,
+and the farthest shortcut that does not pass the next subscriber is the highest bit at or before that subscriber, wrapping
+around. A network of 100 nodes therefore fits into the first-level cache, and few branches are mispredicted.
 
 Sources: PSVR Def. 1 and 2 (ring, shortcuts), Alg. 1 (next subscribers).
 """
@@ -22,24 +22,24 @@ Bits = NDArray[np.uint64]
 
 
 class Graph(NamedTuple):
-    """A connected network of n nodes, its tree and its ring of L = 2(n - 1) positions; what else an analysis needs."""
+    """The arrays for a connected network of n nodes, its tree, its ring of 2(n - 1) positions and a workload."""
 
-    near: Bits  # of a node: its neighbours
-    level: Bits  # by distance to the root: nodes
+    near: Bits  # for each node, its neighbours
+    level: Bits  # for each distance from the root, the nodes at that distance
     parent: Ints
-    below: Ints  # nodes of the subtree
+    below: Ints  # for each node, the size of its subtree
     first: Ints  # where the positions of a node begin in `pos`; it has first[v + 1] - first[v]
     pos: Ints
-    owner: Ints  # of a position: its node
-    next: Ints  # of a position: where the next other subscriber is, or NONE
-    jumps: Bits  # of a node: positions of its neighbours
-    leaps: Bits  # the same without tree links, but for those to the very next position
+    owner: Ints  # for each ring position, its node
+    next: Ints  # for each ring position, the position of the next other subscriber, or NONE
+    jumps: Bits  # for each node, the ring positions of its neighbours
+    leaps: Bits  # like `jumps`, but tree links lead only to the next position
     subscribers: Ints
     publishers: Ints
-    subscribed: Ints  # 1 or 0, one a node
-    hops: Ints  # of a publication, one a node
-    people: Ints  # scratch from here on: one a node
-    spare: Ints  # one a position
+    subscribed: Ints  # 1 or 0 for each node
+    hops: Ints  # for each node, the hops of the current publication
+    people: Ints  # this and the following fields are scratch space; one entry per node
+    spare: Ints  # one entry per ring position
     stack: Ints  # rows of 3
     seen: Bits  # a set of nodes
     from_a: Bits  # like `level`
@@ -48,7 +48,7 @@ class Graph(NamedTuple):
 
 
 def blank(n: int, subscribers: int, publications: int) -> Graph:
-    """Room for a network of n nodes and its workload."""
+    """Allocate a zeroed `Graph` for n nodes and these numbers of subscribers and publications."""
     length = 2 * n
 
     def ints(size: int) -> Ints:
@@ -84,7 +84,10 @@ def blank(n: int, subscribers: int, publications: int) -> Graph:
 
 @not_inlined
 def search(g: Graph, start: int, level: Any) -> int:
-    """Breadth first: row d of `level` gets the nodes d hops away. The greatest distance; NONE if not all are reached."""
+    """Search breadth first from `start`, and put the nodes that are d hops away into row d of `level`.
+
+    Returns the greatest distance, or NONE if some node is not reached.
+    """
     near, seen, size = g.near, g.seen, len(g.seen)
     for k in range(size):
         seen[k] = level[0][k] = NO_BITS
@@ -114,7 +117,7 @@ def search(g: Graph, start: int, level: Any) -> int:
 
 @not_inlined
 def first_common(row: Any, other: Any) -> int:
-    """The smallest member of two sets that have one in common."""
+    """Return the smallest common member of two bit sets, which must intersect."""
     k = 0
     while row[k] & other[k] == NO_BITS:
         k += 1
@@ -123,7 +126,11 @@ def first_common(row: Any, other: Any) -> int:
 
 @not_inlined
 def ring(g: Graph, root: int, depth: int) -> int:
-    """The breadth-first tree of `level`, ties by node order, and its ring: p, p+2c1, p+2(c1+c2), …; how long that is."""
+    """Build the breadth-first tree from `g.level` and its virtual ring, and return the length of the ring.
+
+    Ties between parents are broken by node order. A node whose subtrees have c1, c2, … nodes gets the ring positions
+    p, p+2c1, p+2(c1+c2), …
+    """
     level, parent, below, first, pos, owner = g.level, g.parent, g.below, g.first, g.pos, g.owner
     n, size, at, filled = len(parent), len(g.seen), g.spare, g.people
     for v in range(n):
@@ -162,7 +169,7 @@ def ring(g: Graph, root: int, depth: int) -> int:
 
 @not_inlined
 def shortcuts(g: Graph, length: int, rows: Any, non_tree: bool) -> None:
-    """`rows`: for each node, to which positions it can send; a tree link serves only for the very next one if `non_tree`.
+    """Fill `rows` with the ring positions to which each node can send. With `non_tree`, tree links lead only to p + 1.
 
     From position p only those up to the node's own next position count, so that p + 1 for every own p does no harm.
     """

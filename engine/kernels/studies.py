@@ -1,4 +1,4 @@
-"""Messages of publications on legitimate networks, many in one call: the numbers behind PSVR Fig. 7, 9 and 10.
+"""Counts the messages of many publications in legitimate networks in one call, as needed for PSVR Fig. 7, 9 and 10.
 
     rows = gains(n=100, mean_degree=8, subscribers=10, publications=10, seeds=range(1000))
     costs = messages(network.n, network.links, root, subscribers=[3, 14], publishers=range(network.n))
@@ -36,7 +36,7 @@ Columns = dict[str, list[int]]
 
 
 def workload(n: int, subscribers: int, publications: int, seed: int) -> tuple[list[int], list[int]]:
-    """Who subscribes (ascending, each once) and who publishes (no subscriber where there are others), by seed."""
+    """Return random subscribers (sorted and distinct) and publishers, which are non-subscribers if there are any."""
     stream = Stream(seed, PURPOSE)
     order = list(range(n))
     for i in range(subscribers):
@@ -57,11 +57,12 @@ def gains(
     seeds: Sequence[int],
     ways: Sequence[str] = WAYS,
 ) -> Columns:
-    """Messages by way of delivery, summed over the publications of one G(n, p) for each seed; a row a seed.
+    """Return the message counts of each delivery method on a random network G(n, p) for each seed, with one row per seed.
 
-    Columns: `ways` (of `WAYS`); for each PSVR among them its `hops_…`, summed over first deliveries; `duplicates` and
-    `missed`, which are PSVR's and should be zero; `links` of the network. A way's gain over PSVR is 100·PSVR/way - 100
-    (PSVR §5). Raises ScenarioError when a network does not get connected. Memory and time grow with n²/64.
+    The counts are summed over the publications. The columns are the methods in `ways` (from `WAYS`); `hops_…` for each PSVR
+    method, summed over first deliveries; PSVR's `duplicates` and `missed`, which should be zero; and the network's `links`.
+    A method's gain over PSVR is 100·PSVR/method - 100 (PSVR §5). Memory and time grow with n²/64.
+    Raises ScenarioError if no connected network is drawn.
     """
     if n < 2 or not 1 <= subscribers <= n or publications < 1:
         raise ScenarioError("subscribers", subscribers, f"1 to n = {n}, n at least 2", "no such study")
@@ -88,9 +89,10 @@ def messages(
     publishers: Sequence[int],
     ways: Sequence[str] = WAYS,
 ) -> Columns:
-    """The same columns without `links` for a given connected network, tree root and workload; a row a publication.
+    """Return the message counts on a given network with a given root and workload, with one row per publication.
 
-    With one subscriber, a way's messages are the hops of its route. Raises ScenarioError when it is not connected.
+    The columns are those of `gains`, without `links`. With one subscriber, a method's message count is the length of its
+    route. Raises ScenarioError if the network is not connected.
     """
     if n < 2 or not subscribers:
         raise ScenarioError(
@@ -109,11 +111,12 @@ def messages(
 
 @cache
 def kernel(function: Any) -> Any:
-    """A compiled study."""
+    """Return the compiled version of a function, which is compiled only once."""
     return compiled(function, _nrt=False)
 
 
 def _mask(ways: Sequence[str]) -> int:
+    """Return a bit mask of these delivery methods, by their index in `WAYS`. Raises ScenarioError for an unknown name."""
     for way in ways:
         if way not in WAYS:
             raise ScenarioError("ways", way, ", ".join(WAYS), "no such delivery method")
@@ -121,6 +124,7 @@ def _mask(ways: Sequence[str]) -> int:
 
 
 def _columns(ways: Sequence[str], found: Any) -> Columns:
+    """Convert the result array into lists by column name, keeping only the columns of the requested methods."""
     asked = {*ways, *(f"hops_{way.removeprefix('psvr_')}" for way in ways), "duplicates", "missed"}
     return {name: column.tolist() for name, column in zip(COLUMNS, found.T, strict=True) if name in asked}
 
@@ -131,7 +135,7 @@ def _columns(ways: Sequence[str], found: Any) -> Columns:
 
 
 def _gains(p: float, bases: Any, works: Any, mask: int, graph: Graph, links: Any, found: Any) -> int:
-    """Fill in `links` and a row of `found` for each of `bases`; the first network that is not connected, or NONE."""
+    """Fill `links` and a row of `found` for each seed. Returns the first row without a connected network, or NONE."""
     g: Any = by_reference(graph)
     for row in range(len(bases)):
         connected = False
@@ -150,7 +154,7 @@ def _gains(p: float, bases: Any, works: Any, mask: int, graph: Graph, links: Any
 
 
 def _messages(ends: Any, root: int, mask: int, graph: Graph, found: Any) -> bool:
-    """Fill in a row of `found` for each publication; whether the network is connected."""
+    """Fill a row of `found` for each publication, and return whether the network is connected."""
     g: Any = by_reference(graph)
     for i in range(len(ends)):
         put(g.near[ends[i][0]], ends[i][1])
@@ -163,7 +167,7 @@ def _messages(ends: Any, root: int, mask: int, graph: Graph, found: Any) -> bool
 
 @not_inlined
 def _publications(g: Any, root: int, mask: int, found: Any) -> None:
-    """Add what each publication takes to a row of `found`, in turn."""
+    """Build the tree and the ring, and add the counts of publication i to row i of `found`, or to its only row."""
     depth = structure.search(g, root, g.level)
     length = structure.ring(g, root, depth)
     find_next(g.owner, 0, length, g.subscribed, 0, g.next)
@@ -187,6 +191,7 @@ def _publications(g: Any, root: int, mask: int, found: Any) -> None:
 
 @not_inlined
 def _publish(g: Any, length: int, publisher: int, rows: Any, row: Any, way: int) -> None:
+    """Route one publication with PSVR, and add its messages, hops, duplicates and misses to `row`."""
     sent, again = routing.psvr(g, length, publisher, rows)
     row[way] += sent
     row[DUPLICATES] += again
