@@ -1,4 +1,4 @@
-"""Correct protocols in ordinary Python, from which the tests of the checker derive wrong variants."""
+"""Provides correct protocols in ordinary Python, from which the tests of the checker derive wrong variants."""
 
 from engine.plugins.load import load_answer
 from engine.registry import BUILT_IN, add
@@ -161,7 +161,7 @@ FORGETS = """
 
 
 def changed(source, *pairs):
-    """The source in which each first text of a pair, which occurs once, is replaced by the second."""
+    """Return the source with replacements made. The arguments alternate between a unique old text and its new text."""
     for old, new in zip(pairs[::2], pairs[1::2], strict=True):
         assert source.count(old) == 1
         source = source.replace(old, new)
@@ -174,6 +174,6 @@ def loaded(source):
 
 
 def line_of(source, text):
-    """The number of the line of mine.py that has this text."""
+    """Return the number of the line of mine.py that contains this text."""
     (number,) = [k for k, line in enumerate((IMPORTS + source).splitlines(), 1) if text in line]
     return number

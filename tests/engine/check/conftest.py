@@ -1,3 +1,5 @@
+"""Provides the fixture that puts a bug into a built-in protocol."""
+
 import importlib.util
 import sys
 from pathlib import Path
@@ -12,6 +14,7 @@ def mutate(tmp_path, monkeypatch):
     """Replace a protocol by a copy of its file with one change."""
 
     def change(name, right, wrong):
+        """Register a copy of the protocol `name` in which the source text `right` is replaced by `wrong`."""
         source = Path(sys.modules[f"engine.protocols.{name}"].__file__).read_text("utf-8")
         assert source.count(right) == 1
         file = tmp_path / "mutant.py"

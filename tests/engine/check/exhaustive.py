@@ -1,4 +1,4 @@
-"""Shared by the tests of the exhaustive search."""
+"""Provides helpers that run parts of the exhaustive search in tests."""
 
 from dataclasses import replace
 
@@ -9,11 +9,12 @@ from engine.registry import PROTOCOLS
 
 
 def finish(job):
+    """Run a job of the exhaustive search to its end, and return its result."""
     return finished(exhaustive.run(job))
 
 
 def search(name, *families, task=None, **options):
-    """The last result, and the coverage by family. The search stops at its first failure."""
+    """Run these searches, by default all, up to the first failure. Returns the last result and each search's coverage."""
     jobs = exhaustive.jobs(name, task or Task(), **options)
     jobs = [job for job in jobs if job.family in families or not families]
     results = []
@@ -25,6 +26,6 @@ def search(name, *families, task=None, **options):
 
 
 def forget_assumptions(name):
-    """The fixture `own_registry` undoes this."""
+    """Remove the declared assumptions of a registered protocol. The fixture `own_registry` undoes this."""
     spec = PROTOCOLS[name]
     PROTOCOLS[name] = replace(spec, promises=replace(spec.promised, assumptions={}))

@@ -1,4 +1,4 @@
-"""What the sample of `./test all` and the full check of `./test long` share."""
+"""Checks the promises of a built-in protocol, for the sample of `./test all` and the full check of `./test long`."""
 
 from dataclasses import dataclass, field, replace
 from random import Random
@@ -10,7 +10,7 @@ from engine.core.promises import Promise
 from engine.registry import protocol
 from engine.scenario.scenario import load_scenario
 
-MISTAKES = ("rule", "update")  # parameters of PSVR
+MISTAKES = ("rule", "update")  # parameters of PSVR that can select the errors of its paper
 AS_IN_PAPERS = ("renewal", "zones", "repair")  # choices besides the default that do not stabilise
 TOPOLOGIES = [
     {"kind": "zones", "Z": 2, "clients": 5},
@@ -22,7 +22,7 @@ TOPOLOGIES = [
 
 @dataclass(frozen=True)
 class OnTopology(Case):
-    """A case on a generated topology: Hash's lattice of zones cannot be written as an explicit one."""
+    """A case on a generated topology, because Hash's lattice of zones cannot be written as explicit nodes and links."""
 
     topology: dict = field(default_factory=dict)
 
@@ -31,6 +31,7 @@ class OnTopology(Case):
 
 
 def on(topology, seed):
+    """Return a case without events on the network that this topology and seed generate."""
     document = {
         "version": 1,
         "seed": seed,
@@ -46,13 +47,14 @@ def on(topology, seed):
 
 
 def any_way(r, spec):
-    """The protocol's choices, but for those that repeat mistakes of a paper. Periods stay as they are."""
+    """Return random values for the protocol's choices and switches, except those that repeat the errors of a paper."""
     params = [p for p in spec.all_params() if p.name not in spec.promised_with]
     given = {p.name: r.choice(p.choices)[0] for p in params if p.choices and p.name not in MISTAKES}
     return given | {p.name: r.randint(0, 1) for p in params if p.kind == "int" and p.hi == 1}
 
 
 def check_defaults(name, numbers):
+    """Assert that the protocol passes these cases with its default parameters, and that they test every promise."""
     checker = Checker(name)
     found = checker.search(numbers)
     assert found is None, checker.shrink(found).sentence()
@@ -62,7 +64,7 @@ def check_defaults(name, numbers):
 
 
 def check_choices(name, numbers):
-    """With random choices among the parameters. Those that do not stabilise get a quiet network."""
+    """Assert that the protocol passes these cases with random parameters. Choices that do not stabilise get no faults."""
     spec, owed = protocol(name), 0
     for number in numbers:
         r, is_quiet = Random(number), number % 3 == 0

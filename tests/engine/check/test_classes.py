@@ -1,4 +1,4 @@
-"""The checker passes correct protocols in ordinary Python, and refuses wrong ones with a run that shows the error."""
+"""Tests that the checker passes correct `Protocol` subclasses, and finds a counterexample for each wrong subclass."""
 
 from dataclasses import replace
 
@@ -54,10 +54,12 @@ QUICK = ("flooding", "corruptible", "telling")
 
 
 def report_of(source, **options):
+    """Check the protocol in this source code, and return the report."""
     return finished(check(loaded(source), Task(**options)))
 
 
 def replays(report):
+    """Return whether the report's counterexample fails again when it is simulated."""
     return verdict(load_scenario(report.failure.scenario)).fails
 
 
@@ -127,7 +129,7 @@ def test_a_wrong_class_gets_a_small_counterexample_that_replays(name):
     assert replays(report)
 
 
-def test_only_the_search_finds_an_update_that_overtakes():
+def test_only_the_exhaustive_search_finds_a_bug_that_needs_reordered_updates():
     source = changed(TELLING, "if version > self.wants.get(who, (0,))[0]:", "if True:")
     assert report_of(source, cases=10).outcome == "passed"
     report = report_of(source, cases=0, exhaustive=True, nodes=2)
@@ -142,7 +144,7 @@ def test_only_the_search_finds_an_update_that_overtakes():
     assert (result.found, result.unconfirmed) == (None, "")
 
 
-def test_a_late_beacon_is_delayed_past_the_next_beacon():
+def test_late_message_search_delays_a_beacon_past_the_next_beacon():
     source = changed(
         LEASES,
         "stamp > self.heard.get(origin, -1)",
@@ -172,7 +174,7 @@ def test_all_networks_are_searched_while_the_timers_of_the_class_run():
     assert search(loaded(source), "networks", nodes=2)[0].found.failure.kind is Kind.TWICE
 
 
-def test_the_search_counts_the_copies_of_a_publication():
+def test_network_search_reports_too_many_copies_of_a_publication_as_a_storm():
     source = changed(FLOOD, "self.all.flood(p)", "[self.all.flood(p) for _ in range(100)]")
     assert search(loaded(source), "networks", nodes=2)[0].found.failure.kind is Kind.STORM
 
@@ -190,7 +192,7 @@ def test_the_bench_restores_objects_and_timers_but_ignores_counters():
     assert bench.sim.own_counters == {"count.got": 6}
 
 
-def test_the_scenario_of_each_searched_state_gives_the_nodes_the_same_attributes():
+def test_replaying_a_searched_state_gives_the_nodes_the_same_attributes():
     setting = Setting(loaded(TELLING), Task())
     space = Interleavings(Referee(setting), Script(setting.network(LINE), ("A", "C"), 2))
     list(space.explore())
@@ -213,7 +215,7 @@ def test_an_attribute_that_cannot_be_saved_is_named_with_its_line():
         search(loaded(source), "orders", short=True)
 
 
-def test_workers_give_the_report_of_one_process(monkeypatch):
+def test_checking_a_class_in_parallel_gives_the_same_report_as_one_process(monkeypatch):
     monkeypatch.setattr(check_pool, "START_AFTER_S", 0)
     name, task = loaded(TELLING), Task(cases=6, exhaustive=True, nodes=3)
     assert finished(check(name, task, check_pool.Pool(2))) == finished(check(name, task))
@@ -236,6 +238,7 @@ SHARED = {
 
 
 def failure_of(statement, definitions="", guarded=False):
+    """Return the failure of flooding with this statement added before the delivery, and the statement's line number."""
     source = changed(FLOOD, DELIVER, f"{statement}  # here\n            {DELIVER}") + definitions + "\n"
     checker = Checker(loaded(source))
     first, again = (checker.examine(replace(PAIR, guarded=guarded))[0] for _ in range(2))
@@ -258,7 +261,7 @@ def test_timers_that_keep_time_from_advancing_are_a_storm():
     assert failure.text.startswith("at 2 s timers without a delay start each other endlessly")
 
 
-def test_a_change_in_a_timer_is_found_too():
+def test_a_timer_that_changes_a_shared_value_is_reported_with_its_line():
     failure, line = failure_of("self.log = LOG; self.after(0.5, lambda: self.log.append(p))", "LOG = []")
     assert failure.text == f"at 2.5 s <lambda> (mine.py:{line}) changes LOG, which all nodes share"
 
@@ -270,7 +273,7 @@ def test_a_node_cannot_act_through_the_object_of_another_node():
     assert failure.text == f"at 2.01 s flood (mine.py:{line}) uses the object of another node"
 
 
-def test_constants_and_what_python_adds_to_a_class_are_no_shared_state():
+def test_constants_and_automatic_class_attributes_do_not_count_as_shared_state():
     definitions = (
         "import copy, enum\nLIMITS = {0: [1]}\nclass Box: pass\nclass Mark(enum.Flag):\n    A = 1\n    B = 2"
     )
@@ -280,7 +283,7 @@ def test_constants_and_what_python_adds_to_a_class_are_no_shared_state():
 # --- corruption
 
 
-def test_corruption_is_not_promised_and_cannot_be_checked_without_the_method():
+def test_a_class_without_a_corrupt_method_cannot_be_checked_for_corruption():
     name = loaded(CORRECT["stabilising"])
     assert Promise.CORRUPTION not in Checker(name).promises
     with pytest.raises(ScenarioError, match="its class has no method corrupt"):
@@ -288,13 +291,13 @@ def test_corruption_is_not_promised_and_cannot_be_checked_without_the_method():
 
 
 @pytest.mark.parametrize("neighbours", ["", "; self.neighbours"])
-def test_cases_about_corruption_call_the_method(neighbours):
+def test_corruption_cases_call_the_corrupt_method_of_the_class(neighbours):
     source = changed(FLOOD + FORGETS, "self.seen = {-self.random.randrange(9)}", f"1 / 0{neighbours}")
     for number in range(4):
         assert Checker(loaded(source), [Promise.CORRUPTION]).search([number]).failure.kind is Kind.RAISES
 
 
-def test_a_class_cannot_evade_an_exercise_about_corruption():
+def test_an_exercise_that_requires_corruption_rejects_a_protocol_class():
     report = report_of(FLOOD + FORGETS, times=Promises(), promises=(Promise.CORRUPTION,))
     assert report.outcome == "error"
     assert report.sentence.endswith("Declare the state in a Layer, as the starting code does.")

@@ -1,4 +1,4 @@
-"""`ringcast check`, where there is neither numba nor numpy, as in a browser."""
+"""Tests the command `ringcast check` without numba and numpy, which a browser does not have either."""
 
 import json
 import subprocess
@@ -15,11 +15,12 @@ MAIN = "import sys; sys.modules['numpy'] = sys.modules['numba'] = None; from bac
 
 
 def check(*words):
+    """Run `ringcast check` with these arguments in a subprocess."""
     command = [sys.executable, "-c", MAIN, "check", *map(str, words)]
     return subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
 
 
-def test_a_protocol_that_passes_leaves_no_file(tmp_path):
+def test_a_passing_check_writes_no_counterexample_file(tmp_path):
     done = check("shen", "--cases", 3, "--out", tmp_path)
     assert (done.returncode, list(tmp_path.iterdir())) == (0, [])
     assert "passes 3 of 3 cases" in done.stdout
@@ -28,7 +29,7 @@ def test_a_protocol_that_passes_leaves_no_file(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_file_of_an_earlier_check_stays_and_is_named(tmp_path):
+def test_a_passing_check_keeps_and_mentions_an_older_counterexample_file(tmp_path):
     (tmp_path / "counterexample.json").write_text("{}")
     done = check("flooding", "--cases", 1, "--out", tmp_path)
     assert done.stdout.endswith("counterexample.json is from an earlier check.\n")
@@ -36,7 +37,7 @@ def test_the_file_of_an_earlier_check_stays_and_is_named(tmp_path):
 
 
 @pytest.mark.slow
-def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
+def test_counterexample_file_and_share_link_both_reproduce_the_failure(tmp_path):
     done = check("psvr", "--param", "update=own-channels", "--out", tmp_path / "new")
     assert done.returncode == 1, done.stderr
     document = json.loads((tmp_path / "new" / "counterexample.json").read_text())
@@ -72,14 +73,14 @@ def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
         (["psvr", "--processes", 1000], "a whole number from 1 to 256"),
     ],
 )
-def test_a_mistake_in_the_arguments_is_no_failure_of_the_protocol(words, problem):
+def test_invalid_arguments_exit_with_code_2_and_name_the_problem(words, problem):
     done = check(*words)
     assert (done.returncode, done.stdout) == (2, "")
     assert problem in done.stderr
 
 
 @pytest.mark.slow
-def test_a_miss_that_is_excused_for_lack_of_promises_is_named(tmp_path):
+def test_output_says_when_a_miss_is_excused_because_no_promises_are_declared(tmp_path):
     file = written(tmp_path, " or net.now() - st.flood.since[v][k] > 60")
     words = ["--plugin", file, "--promise", "corruption", "--cases", 8, "--out", tmp_path]
     done = check(*words)

@@ -1,4 +1,4 @@
-"""The exhaustive search covers what it says, and its counterexamples are ordinary scenarios."""
+"""Tests that the exhaustive search covers what it claims, and that its counterexamples are ordinary scenarios."""
 
 import marshal
 import re
@@ -94,7 +94,7 @@ ONE_HOP = ("        net.broadcast(v, m)\n", "        if j == NONE:\n            
 
 
 def telling(*changes):
-    """Register the plug-in above with some changes."""
+    """Register the plug-in `TELLING` with these (old, new) replacements in its source, and return its name."""
     text = TELLING
     for right, wrong in changes:
         assert text.count(right) == 1
@@ -103,15 +103,17 @@ def telling(*changes):
 
 
 def on_two_nodes(name):
-    """The result of the first script, in which B makes three requests."""
+    """Run the first job of the short search, in which B makes three requests on two nodes, and return its result."""
     return finish(exhaustive.jobs(name, Task(), short=True)[0])
 
 
 def actions(found):
+    """Return the command names of a counterexample's events."""
     return [event["do"] for event in found.case.events]
 
 
 def explored(name, script):
+    """Explore all interleavings of the script that `script(setting)` builds, and return them."""
     setting = Setting(name, Task())
     space = Interleavings(Referee(setting), script(setting))
     list(space.explore())
@@ -129,7 +131,7 @@ def test_the_numbers_of_connected_graphs_are_those_of_the_oeis():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("n", [4, 5])
-def test_each_connected_graph_of_the_atlas_is_there_once(n):
+def test_each_connected_graph_of_the_networkx_atlas_is_enumerated_once(n):
     ours = [nx.Graph(list(graph)) for graph in graphs.connected(n)]
     for known in nx.graph_atlas_g():
         if len(known) == n and nx.is_connected(known):
@@ -140,7 +142,7 @@ def test_each_connected_graph_of_the_atlas_is_there_once(n):
 
 
 @pytest.mark.slow
-def test_all_networks_counts_every_numbering_root_set_and_publisher():
+def test_network_search_tries_every_numbering_root_subscriber_set_and_publisher():
     _, coverage = search("psvr", "networks", nodes=3)
     entry = coverage["networks"]
     assert (entry.state, entry.bounds) == ("complete", "2 to 3 nodes")
@@ -148,7 +150,7 @@ def test_all_networks_counts_every_numbering_root_set_and_publisher():
 
 
 @pytest.mark.parametrize("is_fifo", [False, True])
-def test_the_interleavings_of_three_messages_are_all_there(is_fifo):
+def test_search_visits_every_interleaving_of_three_messages(is_fifo):
     """A stores the versions in the order of their arrival, so each order of each subset is a state of its own."""
     log = (
         NEWER,
@@ -172,7 +174,7 @@ def test_the_interleavings_of_three_messages_are_all_there(is_fifo):
         ("aodv", LINE, "", "B"),
     ],
 )
-def test_the_scenario_of_a_state_leads_the_ordinary_engine_to_that_state(name, links, homes, actor):
+def test_replaying_the_scenario_of_a_searched_state_reaches_that_state(name, links, homes, actor):
     def script(setting):
         start = setting.network(links, homes)
         return Script(subscribed(start, start.nodes[-1:]), (actor,), 1, (actor,), 1, firings=1)
@@ -193,7 +195,7 @@ def test_the_scenario_of_a_state_leads_the_ordinary_engine_to_that_state(name, l
             assert [p for p in columns if searched[p] != columns[p][v] and "all_wants" not in p] == []
 
 
-def test_a_search_that_reaches_its_limit_says_so(monkeypatch):
+def test_a_search_that_reaches_its_state_limit_is_marked_cut_short(monkeypatch):
     monkeypatch.setattr(interleavings, "MOST_STATES", 5)
     last, coverage = search(telling(), "orders", short=True)
     assert (last.found, last.cut_short, coverage["orders"].state) == (None, True, "cut short")
@@ -210,12 +212,12 @@ def test_a_number_of_nodes_outside_the_range_is_refused(nodes):
         exhaustive.jobs("psvr", Task(), nodes=nodes)
 
 
-def test_parameters_that_leave_no_room_for_the_scripts_are_refused():
+def test_search_refuses_parameters_that_allow_too_few_channels():
     with pytest.raises(ScenarioError, match="cannot run with these parameters"):
         search("shen", "orders", task=Task(params={"channels": 1}), short=True)
 
 
-def test_a_failure_that_its_replay_does_not_show_is_neither_reported_nor_passed(monkeypatch):
+def test_a_failure_that_the_replay_does_not_reproduce_is_marked_unconfirmed(monkeypatch):
     name = telling((FORWARD, "pass"))
     monkeypatch.setattr(Checker, "examine", lambda *arguments: (None, 0))
     last, coverage = search(name, "networks", nodes=2)
@@ -246,7 +248,7 @@ def test_the_counterexample_of_mft_reads_as_a_sentence():
 
 
 @pytest.mark.slow
-def test_without_its_judges_sf_is_caught_by_a_subscription_that_overtakes_an_unsubscription():
+def test_search_without_judges_finds_that_reordered_requests_make_sf_miss_a_delivery():
     times = replace(PROTOCOLS["sf"].promised, assumptions={})
     found = search("sf", "orders", task=Task(times=times), short=True)[0].found
     assert found.failure.kind is Kind.MISSED
@@ -255,7 +257,7 @@ def test_without_its_judges_sf_is_caught_by_a_subscription_that_overtakes_an_uns
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "leavers"), [("psvr", 2), ("ringps", 1)])
-def test_timer_phases_show_that_leavers_make_a_protocol_skip_a_subscriber(name, leavers):
+def test_timer_phase_search_finds_a_subscriber_skipped_after_others_unsubscribe(name, leavers):
     found = search(name, "phases", task=Task(promises=(Promise.CHURN,)))[0].found
     assert found.failure.kind is Kind.MISSED
     assert actions(found).count("unsubscribe") == leavers
@@ -299,14 +301,14 @@ def test_a_plugin_that_forwards_after_a_random_delay_passes():
 
 
 @pytest.mark.slow
-def test_a_plugin_that_takes_old_news_fails_unless_it_assumes_fifo_links():
+def test_a_plugin_that_accepts_outdated_updates_fails_unless_it_assumes_fifo_links():
     result = on_two_nodes(telling(ANY_NEW, ONE_HOP))
     assert (result.found.failure.kind, result.needs_reordering) == (Kind.MISSED, True)
     assert actions(result.found) == ["subscribe", "subscribe", "deliver-message", "publish"]
     assert on_two_nodes(telling(ANY_NEW, ONE_HOP, FIFO)).found is None
 
 
-def test_an_exception_that_needs_one_order_is_found_with_its_line():
+def test_search_finds_an_exception_that_needs_one_message_order_and_names_its_line():
     gap = (NEWER, f"1 // (m.version - st.known.version[v][m.who] - 3)\n    {NEWER}")
     found = on_two_nodes(telling(gap)).found
     assert found.failure.kind is Kind.RAISES
@@ -316,7 +318,7 @@ def test_an_exception_that_needs_one_order_is_found_with_its_line():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("copies", [1, 2])
-def test_a_storm_that_needs_one_order_is_found(copies):
+def test_search_finds_a_message_storm_that_needs_one_message_order(copies):
     """Two nodes keep answering each other once a version has been skipped."""
     skipped = "m.version == st.known.version[v][m.who] + 2 or m.version < 0"
     answer = "; ".join(["net.broadcast(v, Wants(v, -1, 0))"] * copies)
@@ -327,7 +329,7 @@ def test_a_storm_that_needs_one_order_is_found(copies):
     assert (result.found.failure.kind, result.needs_reordering) == (Kind.STORM, True)
 
 
-def test_a_rule_that_reads_another_node_is_found():
+def test_search_finds_a_rule_that_reads_the_state_of_another_node():
     found = on_two_nodes(
         telling((NEWER, "if m.version > st.known.version[v][m.who] + 0 * st.known.seen[0][0]:"))
     )
@@ -335,7 +337,7 @@ def test_a_rule_that_reads_another_node_is_found():
 
 
 @pytest.mark.slow
-def test_a_hop_limit_shows_only_on_the_line_that_is_long_enough():
+def test_network_search_finds_a_low_hop_limit_only_on_a_long_enough_line():
     name = telling((FORWARD, f"if m.hops < 3:\n            {FORWARD}"))
     assert search(name, "networks", nodes=4)[1]["networks"].state == "complete"
     found = search(name, "networks", nodes=5)[0].found
@@ -343,7 +345,7 @@ def test_a_hop_limit_shows_only_on_the_line_that_is_long_enough():
     assert actions(found) == ["subscribe", "publish"]
 
 
-def test_all_networks_wait_for_a_timer_that_repeats_a_delivery():
+def test_network_search_waits_for_a_timer_that_repeats_a_delivery():
     deliver = "            net.deliver(v, m.channel, m.publication)\n"
     name = telling(
         (deliver, deliver + "            net.after(v, 1.0, Again(m.channel, m.publication))\n"),
@@ -357,7 +359,7 @@ def test_all_networks_wait_for_a_timer_that_repeats_a_delivery():
 
 
 @pytest.mark.slow
-def test_a_fault_is_tried_while_a_subscription_is_in_flight():
+def test_fault_search_fails_a_link_while_a_subscription_is_in_flight():
     """The plug-in never repeats a subscription, so it is lost if the link fails at just that moment."""
     last, _ = search(telling(), "faults", task=Task(promises=(Promise.MERGE,)))
     assert last.found.failure.kind is Kind.MISSED
@@ -366,7 +368,7 @@ def test_a_fault_is_tried_while_a_subscription_is_in_flight():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("repeated_from", "fails"), [(2, [False, True]), (1, [False, False])])
-def test_a_fault_is_tried_at_the_first_subscription_of_a_node(repeated_from, fails):
+def test_fault_search_injects_a_fault_at_the_first_subscription_of_a_node(repeated_from, fails):
     """The plug-in repeats what it knows of a node only from a certain version on. The first subscription is version 1."""
     repeat = (
         "def repeat(st, net, v):\n"
@@ -388,7 +390,7 @@ def test_a_fault_is_tried_at_the_first_subscription_of_a_node(repeated_from, fai
 
 
 @pytest.mark.slow
-def test_merged_timer_phases_keep_the_deadline_of_the_earlier_subscription():
+def test_timer_phase_search_keeps_the_earlier_deadline_when_it_merges_equal_states():
     """B announces a subscription only when its timer fires, so the moment of subscribing leaves no trace in the state."""
     name = telling(
         (
@@ -413,7 +415,7 @@ def test_merged_timer_phases_keep_the_deadline_of_the_earlier_subscription():
     assert "the 1.5 s for a new subscription" in found.sentence()
 
 
-def test_both_orders_of_a_filter_and_the_filter_that_covers_it_are_tried():
+def test_search_subscribes_to_a_wide_and_a_narrow_filter_in_both_orders():
     scripts = [job.plan for job in exhaustive.jobs("sf", Task()) if job.family == "orders"]
     spaces = [explored("sf", lambda _, s=script: s) for script in scripts if FILTERS[0] in script.filters]
     tried = {
@@ -426,7 +428,7 @@ def test_both_orders_of_a_filter_and_the_filter_that_covers_it_are_tried():
 
 
 def from_a_timer(*changes):
-    """The plug-in notes a request, and applies and announces it only when its timer fires."""
+    """Register a variant of the plug-in that applies and announces a request only when its timer fires."""
     announce = (
         "def announce(st, net, v):\n"
         "    if st.known.asked[v][0] != st.known.wants[v][v]:\n"
@@ -446,13 +448,13 @@ def from_a_timer(*changes):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("short", [False, True])
-def test_two_announcements_of_one_timer_can_overtake_each_other(short):
+def test_search_reorders_the_messages_of_two_firings_of_one_timer(short):
     last, _ = search(from_a_timer(ANY_NEW, ONE_HOP, ("wants[v][v] >> m", "asked[v][0] >> m")), short=short)
     assert (last.found.failure.kind, last.needs_reordering) == (Kind.MISSED, True)
     assert (last.found.case.nodes, actions(last.found).count("set-timer")) == (["A", "B"], 2)
 
 
-def test_timer_phases_confirm_a_delivery_right_after_an_unsubscription():
+def test_timer_phase_search_finds_an_unwanted_delivery_right_after_an_unsubscription():
     found = search(from_a_timer(), "phases")[0].found
     assert found.failure.kind is Kind.UNWANTED
     assert actions(found) == ["subscribe", "unsubscribe", "publish"]
@@ -471,7 +473,7 @@ def test_a_replay_lasts_until_the_failure_that_the_search_saw(family):
     assert search(name, family)[0].found.failure.kind is Kind.RAISES
 
 
-def test_an_exception_that_needs_time_to_stand_still_is_no_failure():
+def test_network_search_ignores_an_exception_that_occurs_only_while_time_is_stopped():
     rate = "    1 // int(100 * (net.now() - st.known.last[v][0]) + (net.now() < 1))\n    st.known.last[v][0] = net.now()\n"
     name = telling(
         ("    seen: ", '    last: Annotated[Table[float], "1"]\n    seen: '),
@@ -483,7 +485,7 @@ def test_an_exception_that_needs_time_to_stand_still_is_no_failure():
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 5))
 @pytest.mark.parametrize(("period_s", "short"), [(0.3, True), (1.0, True), (10.0, True), (20.0, False)])
-def test_a_late_message_is_overtaken_whatever_the_phases_and_the_jitter_are(period_s, short, seed):
+def test_late_message_search_reorders_messages_for_any_timer_period_and_seed(period_s, short, seed):
     """C announces a new version in each period. A node that gets an older version than it has stops forwarding."""
     name = telling(
         (
@@ -509,7 +511,10 @@ def test_a_late_message_is_overtaken_whatever_the_phases_and_the_jitter_are(peri
 
 
 def after_a_detour(condition, *, is_fifo):
-    """C delivers again if the direct copy follows a copy that has taken a detour. This needs no reordering on a link."""
+    """Register a variant in which C delivers again if the direct copy arrives after a copy that has taken a detour.
+
+    This failure needs no reordering on a link.
+    """
     again = (
         f"{FORWARD}\n        st.known.hops[v][0] = m.hops\n"
         f"    elif v == 2 and m.hops == 1 and st.known.hops[v][0] == 2 and {condition}:\n"
@@ -576,7 +581,7 @@ def test_the_report_names_the_deadline_only_if_the_publication_is_late(task, del
     )
 
 
-def test_a_protocol_without_timers_is_told_which_searches_do_not_apply():
+def test_timer_searches_are_listed_as_left_out_for_a_protocol_without_timers():
     name = telling()
     assert [job.scope for job in exhaustive.jobs(name, Task()) if "timer" in str(job.scope)] == []
     assert exhaustive.left_out(name, Task())[1:] == [

@@ -1,4 +1,4 @@
-"""A rule cannot act for another node, or share memory with other nodes, in any case of a check."""
+"""Tests that the checker detects a rule that acts for another node or shares memory with other nodes."""
 
 import inspect
 from dataclasses import replace
@@ -30,7 +30,7 @@ FREE = {"now", "node_name", "count_routed", "add_to_counter"}
 
 
 def failure_of(statement, definitions="", guarded=False):
-    """The failure of flooding with one more statement after the delivery, which is in line 30."""
+    """Return the failure of flooding with this statement added after the delivery, which is in line 30."""
     text = SOURCE.replace(DELIVER, f"{DELIVER}; {statement}") + definitions + "\n"
     checker = Checker(add(load_answer("mine.py", text, BUILT_IN.values()))[-1].name)
     first, again = (checker.examine(replace(PAIR, guarded=guarded))[0] for _ in range(2))
@@ -47,12 +47,12 @@ def test_every_method_of_net_is_refused_for_another_node(name, guarded):
     assert failure.text == f"at 90.01 s on_pub (mine.py:30) uses net.{name} of another node"
 
 
-def test_the_free_methods_have_no_effect_on_the_run():
+def test_net_now_and_count_routed_are_exempt_from_the_guard():
     assert (METHODS["now"], inspect.signature(Port.count_routed).return_annotation) == ([], None)
     assert failure_of("net.count_routed(1 - v, 1); net.now()") is None
 
 
-def test_a_timer_is_guarded_too():
+def test_a_timer_rule_that_broadcasts_for_another_node_fails():
     text = """
 from dataclasses import replace
 from ringcast.declare import Period
@@ -63,13 +63,13 @@ PROTOCOL = replace(PROTOCOL, layers=(SUBSCRIPTIONS, TIMED))"""
     assert "tick (mine.py:40) uses net.broadcast of another node" in failure_of("pass", text).text
 
 
-def test_a_built_in_rule_is_guarded_in_every_case(mutate):
+def test_a_built_in_rule_that_calls_net_for_another_node_fails(mutate):
     mutate("flooding", DELIVER, "net.uniform(1 - v)")
     assert Checker("flooding").examine(PAIR)[0].kind is Kind.NOT_LOCAL
 
 
 @pytest.mark.parametrize(("action", "guarded"), [("net.broadcast(0, m)", False), ("st.flood.seen[0]", True)])
-def test_catching_the_error_does_not_hide_it(action, guarded):
+def test_access_to_another_node_fails_even_if_the_rule_catches_the_exception(action, guarded):
     helper = f"def attempt(st, net, m):\n    try:\n        {action}\n    except Exception:\n        pass"
     assert failure_of("attempt(st, net, m)", helper, guarded).kind is Kind.NOT_LOCAL
 
@@ -93,7 +93,9 @@ def test_catching_the_error_does_not_hide_it(action, guarded):
         ("box().last = k", "class Box: pass\nBOX = Box()\ndef box():\n    return BOX", "BOX"),
     ],
 )  # fmt: skip
-def test_memory_that_all_nodes_share_is_named(statement, definitions, name, guarded):
+def test_a_write_to_memory_that_all_nodes_share_fails_and_names_the_variable(
+    statement, definitions, name, guarded
+):
     failure = failure_of(statement, definitions, guarded)
     assert failure.kind is Kind.NOT_LOCAL
     assert "on_pub (mine.py:" in failure.text
@@ -117,5 +119,5 @@ def test_an_undeclared_variable_fails_as_in_an_ordinary_run(statement, guarded):
         ("Mode(1)", "from enum import Enum\nclass Mode(Enum):\n    ON = 1"),
     ],
 )
-def test_constants_and_temporary_values_are_allowed(statement, definitions):
+def test_constants_and_temporary_values_do_not_count_as_shared_memory(statement, definitions):
     assert failure_of(statement, definitions, guarded=True) is None

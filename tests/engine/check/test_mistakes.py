@@ -1,4 +1,4 @@
-"""The checker finds mistakes of one line, names their kind, and makes them small."""
+"""Tests that the checker finds one-line bugs, names the kind of failure, and shrinks the counterexample."""
 
 from dataclasses import replace
 
@@ -29,6 +29,7 @@ IN_PSVR = {
 
 
 def smallest(name, cases, promises=()):
+    """Return the shrunk counterexample of a protocol, which must fail within this number of cases."""
     checker = Checker(name, promises)
     found = checker.search(range(cases))
     assert found is not None
@@ -37,7 +38,7 @@ def smallest(name, cases, promises=()):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mistake", IN_PSVR)
-def test_a_mistake_in_psvr_shows_within_seven_cases_and_on_four_nodes(mistake, mutate, monkeypatch):
+def test_a_bug_in_psvr_is_found_within_seven_cases_and_shrunk_to_four_nodes(mistake, mutate, monkeypatch):
     mutate("psvr", *IN_PSVR[mistake])
     found = smallest("psvr", 7)
     assert len(found.case.nodes) <= 4
@@ -46,7 +47,7 @@ def test_a_mistake_in_psvr_shows_within_seven_cases_and_on_four_nodes(mistake, m
 
 
 @pytest.mark.slow
-def test_a_mistake_that_only_corruption_shows(mutate):
+def test_a_bug_that_needs_corrupt_state_is_found_only_by_corruption_cases(mutate):
     mutate("psvr", "if heard[k] > now:", "if False:")
     assert Checker("psvr", [Promise.QUIET]).search(range(5)) is None
     assert "corrupt" in [event["do"] for event in smallest("psvr", 5, [Promise.CORRUPTION]).case.events]
@@ -65,7 +66,7 @@ def test_a_mistake_that_only_corruption_shows(mutate):
         ("net.deliver(st.hood.peer[v][j], m.channel, m.publication)", Kind.NOT_LOCAL, "net.deliver"),
     ],
 )
-def test_each_kind_of_failure_is_named(wrong, kind, words, mutate):
+def test_counterexample_names_the_kind_of_failure_for_each_bug(wrong, kind, words, mutate):
     mutate("flooding", DELIVER, wrong)
     found = smallest("flooding", 7)
     assert (found.failure.kind, len(found.case.nodes)) == (kind, 2)
@@ -82,7 +83,7 @@ def test_each_kind_of_failure_is_named(wrong, kind, words, mutate):
         ("net.after(v, 0.0, m)", "virtual time does not advance"),
     ],
 )
-def test_a_storm_is_stopped(line, words, mutate):
+def test_checker_stops_and_reports_each_kind_of_message_storm(line, words, mutate):
     mutate("flooding", "m: Pub) -> None:\n", f"m: Pub) -> None:\n    {line}\n")
     publications = tuple({"t": t, "do": "publish", "node": "A", "channel": "x"} for t in (10, 40))
     failure, _ = Checker("flooding").examine(Case(1, ("A", "B"), (("A", "B"),), events=publications))
@@ -92,7 +93,7 @@ def test_a_storm_is_stopped(line, words, mutate):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("wrong", "kind"), [(0, Kind.MISJUDGED), (1, Kind.UNSETTLED)])
-def test_a_judge_that_lies_is_found(wrong, kind, monkeypatch):
+def test_checker_finds_a_judge_that_always_gives_the_same_verdict(wrong, kind, monkeypatch):
     psvr = PROTOCOLS["psvr"]
     layers = tuple(replace(layer, judge=Judge(lambda st, truth, v: wrong)) for layer in psvr.layers)
     monkeypatch.setitem(PROTOCOLS, "psvr", replace(psvr, layers=layers))
@@ -100,18 +101,19 @@ def test_a_judge_that_lies_is_found(wrong, kind, monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_tree_that_may_not_get_deeper_is_found():
+def test_checker_finds_a_tree_depth_limit_that_is_too_low_after_a_node_fails():
     found = Checker("single-tree", [Promise.NODE_FAILS], {"max_depth": 10}).search(range(90, 100))
     assert found.failure.kind is Kind.MISSED
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mistake", ["any subscriber is next", "one channel a node", "keeps the end point"])
-def test_shrinking_gives_up_only_cases_that_would_not_fail_alike(mistake, mutate, monkeypatch):
+def test_shrinking_abandons_only_cases_that_cannot_have_the_same_failure(mistake, mutate, monkeypatch):
     mutate("psvr", *IN_PSVR[mistake])
     examine, kinds = Checker.examine, set()
 
     def both_ways(checker, case, sought=None):
+        """Examine a case with and without the early exit, and assert that the early exit misses no sought failure."""
         quick, whole = examine(checker, case, sought), examine(checker, case)
         kinds.add(sought)
         if quick != whole:

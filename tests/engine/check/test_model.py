@@ -1,4 +1,4 @@
-"""The model against examples and against NetworkX; and that the cases have all that they should."""
+"""Tests the checker's model against examples and NetworkX, and tests that the generated cases are varied."""
 
 from collections import Counter
 
@@ -13,15 +13,20 @@ from engine.registry import protocol
 
 
 def link(do, ends, **more):
+    """Return an event such as `fail-link` for the link between these two nodes."""
     return {"do": f"{do}-link", "link": list(ends), **more}
 
 
 def node(do, name):
+    """Return an event such as `fail-node` for this node."""
     return {"do": f"{do}-node", "node": name}
 
 
 def after(*events):
-    """A triangle ABC with D at C, and c0 at B. All subscribe, the events happen, and A publishes."""
+    """Return the model of a case in which all nodes subscribe, these events happen, and A publishes.
+
+    The network is the triangle ABC, with D linked to C and the client c0 at B.
+    """
     subscriptions = [{"do": "subscribe", "node": name, "channel": "x"} for name in (*"ABCD", "c0")]
     story = [*subscriptions, *events, {"do": "publish", "node": "A", "channel": "x"}]
     links = tuple(map(tuple, ("AB", "BC", "AC", "CD")))
@@ -43,26 +48,26 @@ def after(*events):
         ([node("fail", "B"), {"do": "attach", "node": "c0", "to": "D"}], "C D c0", "node-fails client-moves"),
     ],
 )
-def test_who_must_get_it_and_which_promises_that_takes(events, reached, needs):
+def test_model_computes_the_reachable_subscribers_and_required_promises_after_faults(events, reached, needs):
     (publication,) = after(*events).publications
     assert [s.node for s in publication.subscriptions] == reached.split()
     assert publication.needs == {"quiet", *needs.split()}
 
 
 @pytest.mark.parametrize("event", [node("fail", "Z"), link("fail", "AD"), link("add", "BA"), {"do": "halt"}])
-def test_what_cannot_happen_is_refused(event):
+def test_model_refuses_events_with_an_invalid_node_link_or_command(event):
     with pytest.raises(InvalidCase):
         after(event)
 
 
-def test_filters():
+def test_model_matches_filters_by_range_attribute_and_topic_prefix():
     assert matches({"temp": [10, 30]}, {"temp": 30, "room": "a"})
     assert not matches({"temp": [10, 30], "room": "a"}, {"temp": 30})
     assert [matches({"c": "x/#"}, {"c": topic}) for topic in ("x", "x/y/z", "xy")] == [True, True, False]
 
 
 @pytest.mark.slow
-def test_cases_are_varied_and_their_parts_are_those_of_networkx():
+def test_generated_cases_cover_all_faults_and_their_components_match_networkx():
     seen = Counter()
     for number in range(200):
         case = generate(protocol("brokers"), list(Promise), 1, number)

@@ -1,4 +1,4 @@
-"""The checker sees the channel of a delivery, a second copy that comes late, and messages that follow a back-off."""
+"""Tests that the checker notices wrong channels, late duplicate deliveries, and messages that follow a back-off."""
 
 from dataclasses import replace
 
@@ -77,13 +77,14 @@ PROTOCOL = ProtocolSpec("reverse", layers=(Layer("known", state=Known, on=RULES)
 
 
 def with_timer(fields, rule):
-    """The change that adds the message Later and its rule."""
+    """Return the source replacement that adds the message Later, with these fields and this rule."""
     declared = "".join(f"    {name}: int\n" for name in fields)
     text = f"class Later(NamedTuple):\n{declared}\n\ndef on_later(st, net, v, j, m):\n    {rule}\n\n\n"
     return "RULES = {", text + "RULES = {Later: on_later, "
 
 
 def echoing(delay_s, field="publication", rule=None, where="True"):
+    """Register a plug-in that sets a timer after each delivery. By default the timer repeats the delivery."""
     later = f"{DELIVER}\n            if {where}: net.after(v, {delay_s}, Later(m.channel, m.publication))"
     return telling(
         (DELIVER, later), with_timer(["channel", field], rule or f"net.deliver(v, m.channel, m.{field})")
@@ -91,17 +92,19 @@ def echoing(delay_s, field="publication", rule=None, where="True"):
 
 
 def backing_off(delay_s, *changes):
+    """Register a plug-in that announces each change of its subscriptions only after this delay."""
     later = f"        net.after(v, {delay_s}, Later(*m)) if j == NONE else net.broadcast(v, m)\n"
     timer = with_timer(["who", "version", "channels"], "net.broadcast(v, Wants(*m))")
     return telling(("        net.broadcast(v, m)\n", later), timer, *changes)
 
 
 def fails(document):
+    """Return whether the scenario fails its expectation."""
     return verdict(load_scenario(document)).fails
 
 
 @pytest.mark.slow
-def test_a_delivery_on_the_wrong_channel_fails_every_check_and_no_right_code_is_blamed():
+def test_a_delivery_on_the_wrong_channel_fails_every_check_and_correct_code_passes():
     name = telling((DELIVER, "net.deliver(v, m.channel ^ 1, m.publication)"))
     founds = [search(name, family, nodes=2)[0].found for family in ("orders", "networks")]
     founds.append(Checker(name).search(range(3)))
@@ -135,7 +138,7 @@ def test_a_publisher_may_get_its_own_publication_once(copies):
 
 
 @pytest.mark.slow
-def test_an_exchange_that_repeats_is_left_out_of_a_counterexample():
+def test_shrinking_removes_a_repeated_message_exchange_from_a_counterexample():
     """Two versions of an interest chase each other round a triangle, and leave a cycle of routes."""
     name = add(load_answer("reverse.py", REVERSE_PATHS, BUILT_IN.values()))[-1].name
     found = search(name, "orders")[0].found
@@ -143,7 +146,7 @@ def test_an_exchange_that_repeats_is_left_out_of_a_counterexample():
     assert len(found.case.events) <= 7
 
 
-def test_a_delivery_with_other_content_fails(mutate):
+def test_a_delivery_with_other_content_than_its_publication_fails(mutate):
     wanted = request(0, "subscribe", "B", {"temp": [10, 30]})
     events = (wanted, request(200, "publish", "A", {"temp": 12}), request(201, "publish", "A", {"temp": 22}))
     case = replace(PAIR, events=events)
@@ -153,7 +156,7 @@ def test_a_delivery_with_other_content_fails(mutate):
 
 
 @pytest.mark.parametrize(("t", "kinds"), [(1, [Kind.UNWANTED]), (8, []), (11, []), (31, [Kind.UNWANTED])])
-def test_only_a_corruption_that_can_have_changed_the_channel_excuses_it(t, kinds):
+def test_a_wrong_channel_is_excused_only_if_a_corruption_can_have_changed_it(t, kinds):
     events = (PAIR.events[0], request(10, "publish", "A", X), {"t": t, "do": "corrupt-messages", "share": 1})
     case = replace(PAIR, events=tuple(sorted(events, key=lambda event: event["t"])))
     seen = Observed([Delivery(30, "B", 1)], altered={Delivery(30, "B", 1)})
@@ -165,14 +168,14 @@ def test_only_a_corruption_that_can_have_changed_the_channel_excuses_it(t, kinds
 @pytest.mark.parametrize(
     ("delay_s", "field"), [(1, "number"), (3, "publication"), (15, "publication"), (59, "publication")]
 )
-def test_all_networks_finds_a_late_second_copy_and_keeps_no_other_event(delay_s, field):
+def test_network_search_finds_a_late_duplicate_with_a_minimal_counterexample(delay_s, field):
     found = search(echoing(delay_s, field), "networks", nodes=2)[0].found
     assert (found.failure.kind, actions(found)) == (Kind.TWICE, ["subscribe", "publish"])
     assert fails(found.document())
 
 
 @pytest.mark.parametrize("rule", ["pass", "net.after(v, 7.0, m)"])
-def test_a_harmless_timer_that_names_a_publication_passes(rule):
+def test_network_search_passes_a_harmless_timer_that_carries_a_publication_number(rule):
     assert search(echoing(15, rule=rule), "networks", nodes=2)[1]["networks"].state == "complete"
 
 
@@ -186,7 +189,7 @@ def test_shrinking_keeps_no_event_that_only_lengthens_the_run():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("delay_s", [0.001, 0.01, 0.1, "0.05 * net.uniform(v)"])
-def test_a_back_off_does_not_hide_that_the_last_announcement_wins(delay_s):
+def test_search_finds_a_reordering_bug_even_if_updates_are_sent_after_a_back_off(delay_s):
     result = finish(exhaustive.jobs(backing_off(delay_s, ANY_NEW), Task(), nodes=2)[0])
     assert result.found.failure.kind is Kind.MISSED
     assert fails(result.found.document())
@@ -194,7 +197,7 @@ def test_a_back_off_does_not_hide_that_the_last_announcement_wins(delay_s):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("changes", [(), (ANY_NEW, FIFO)])
-def test_a_back_off_passes_with_version_numbers_or_fifo_links(changes):
+def test_updates_sent_after_a_back_off_pass_with_version_numbers_or_fifo_links(changes):
     result = finish(exhaustive.jobs(backing_off(0.001, *changes), Task(), nodes=2)[0])
     assert (result.found, result.unconfirmed, result.cut_short) == (None, "", False)
 

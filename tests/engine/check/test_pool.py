@@ -1,4 +1,4 @@
-"""A check on several cores gives the report of one core, and leaves no process behind."""
+"""Tests that a check in several processes gives the same report as one process, and leaves no process behind."""
 
 import json
 import os
@@ -24,7 +24,7 @@ from tests.engine.plugins.support import DELIVER, SOURCE
 
 @pytest.fixture
 def here(monkeypatch):
-    """The jobs that this process runs itself. Its first job lasts until a worker is ready or all have ended."""
+    """Yield the jobs that this process runs itself. Its first job lasts until a worker is ready or all have ended."""
     jobs, run, teams, start = [], Worker.run, [], check_pool._Team.start
 
     def start_and_wait(team, count, worker):
@@ -50,7 +50,7 @@ def wait_for(condition):
 
 
 @pytest.mark.slow
-def test_the_first_failure_in_the_order_wins(here):
+def test_a_parallel_check_reports_the_same_first_failure_as_a_sequential_check(here):
     task = Task(cases=24, params={"rule": "as-printed"})
     parallel = finished(check("psvr", task, Pool(2)))
     assert (parallel.failure.kind, len(here)) == ("twice", 1)
@@ -58,7 +58,7 @@ def test_the_first_failure_in_the_order_wins(here):
 
 
 @pytest.mark.slow
-def test_a_plug_in_is_checked_as_it_was_loaded(here, tmp_path):
+def test_workers_check_a_plugin_whose_file_was_deleted_after_loading(here, tmp_path):
     file = tmp_path / "mine.py"
     file.write_text(SOURCE.replace(DELIVER, f"print('delivers'); {DELIVER}"), "utf-8")
     (spec,) = registry.register(file)
@@ -81,7 +81,7 @@ def test_the_job_of_a_worker_that_dies_is_run_again(here, tmp_path):
 
 
 @pytest.mark.slow
-def test_workers_do_not_check_other_code_than_their_caller_has(here, monkeypatch):
+def test_jobs_stay_in_the_calling_process_if_its_protocol_code_was_patched(here, monkeypatch):
     monkeypatch.setattr(psvr, "on_pub", lambda *arguments: None)
     jobs = Worker("flooding", Task(cases=3)).plan()[:3]
     results = [result for result in Pool(2)(Worker("flooding", Task(cases=3)), jobs) if result]
@@ -110,7 +110,7 @@ def test_a_protocol_from_a_script_without_a_main_guard_reaches_the_workers(tmp_p
 
 
 def started(*words, **options):
-    """A command whose two workers exist, and all its processes."""
+    """Start `ringcast check` with two workers. Once both exist, return the process and all its descendants."""
     command = [sys.executable, "-m", "backend.cli", "check", "--processes", "2", *map(str, words)]
     process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
 
@@ -121,6 +121,7 @@ def started(*words, **options):
             return False
 
     def family():
+        """Return the descendants of the command if both workers exist, or else None."""
         children = psutil.Process(process.pid).children(recursive=True)
         return children if sum(map(is_worker, children)) == 2 else None
 
@@ -128,6 +129,8 @@ def started(*words, **options):
 
 
 def have_ended(processes):
+    """Wait until all these processes have ended, and return True."""
+
     def has_ended(process):
         try:
             return process.status() == psutil.STATUS_ZOMBIE
@@ -140,7 +143,7 @@ def have_ended(processes):
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="needs process groups")
 @pytest.mark.parametrize(("name", "code", "said"), [("SIGINT", 130, "stopped\n"), ("SIGKILL", -9, "")])
-def test_the_workers_end_with_the_command(name, code, said):
+def test_worker_processes_end_when_the_command_is_interrupted_or_killed(name, code, said):
     process, family = started("psvr", "--cases", 5000, start_new_session=True)
     os.killpg(process.pid, getattr(signal, name))
     assert (process.communicate()[1], process.returncode) == (said, code)

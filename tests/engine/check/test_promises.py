@@ -1,4 +1,4 @@
-"""Every protocol keeps its promises: a sample of 30 cases. `./test long` checks more."""
+"""Tests that every built-in protocol keeps its promises in a sample of 30 cases. `./test long` checks more cases."""
 
 from random import Random
 
@@ -10,7 +10,7 @@ from tests.engine.check.promises import check_choices, check_defaults
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_with_its_defaults(name):
+def test_each_protocol_keeps_its_promises_with_default_parameters(name):
     # A publication costs MPL several times as many events as flooding, so it gets one case for each promise.
     check_defaults(
         name, range(11) if name == "mpl" else [*range(14), *Random(name).sample(range(24, 1000), 7)]
@@ -19,7 +19,7 @@ def test_with_its_defaults(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_with_other_choices(name):
+def test_each_protocol_keeps_its_promises_with_random_parameters(name):
     check_choices(name, range(2 if name == "mpl" else 9))
 
 

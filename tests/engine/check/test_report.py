@@ -1,4 +1,4 @@
-"""What the report says about a search. A runner with prepared results stands in for the search itself."""
+"""Tests what the report says about a search. A runner with prepared results replaces the search itself."""
 
 from dataclasses import replace
 
@@ -19,6 +19,8 @@ FINE = exhaustive.Result(cases=2, states=5)
 
 
 def report_with(first, second=FINE):
+    """Return the report of a check whose first two jobs have these results, and whose other jobs pass."""
+
     def runner(worker, jobs):
         yield from (None, first, second, *[FINE] * (len(jobs) - 2))
 
@@ -40,7 +42,7 @@ def test_a_search_that_is_cut_short_is_not_called_exhaustive():
     assert "cut short" not in report_with(FINE).sentence
 
 
-def test_a_failure_that_the_replay_does_not_show_is_no_pass():
+def test_an_unconfirmed_failure_makes_the_outcome_an_error():
     report = report_with(replace(FINE, unconfirmed="The replay differs."))
     assert (report.outcome, report.sentence) == ("error", "The replay differs.")
 
@@ -62,7 +64,7 @@ def test_a_failure_ends_the_search_and_names_the_missing_assumption(needs_reorde
 
 
 @pytest.mark.parametrize("progress", [None, CheckProgress(stage="search", done=0, total=9)])
-def test_a_timeout_suspects_an_infinite_loop_only_in_a_plugin(progress):
+def test_timeout_advice_mentions_an_infinite_loop_only_for_a_plugin(progress):
     assert _advice(TASK, progress, is_built_in=True).endswith("a longer --timeout or fewer --nodes.")
     assert "infinite loop" in _advice(TASK, progress)
 
@@ -93,6 +95,6 @@ def test_the_search_names_the_source_of_the_fifo_assumption(exercise, owner):
     assert f"because the {owner} assumes FIFO links" in job.scope.covered
 
 
-def test_a_timeout_in_a_search_says_how_far_it_came():
+def test_timeout_advice_states_the_progress_of_the_search():
     progress = CheckProgress(stage="search", done=3, total=40, states=1200)
     assert "cut short after 3 of 40 parts and 1,200 states" in _advice(TASK, progress)

@@ -1,4 +1,4 @@
-"""The targeted cases and the further deadlines find errors that the random cases miss."""
+"""Tests that the targeted cases and the optional deadlines find bugs that the random cases miss."""
 
 from dataclasses import replace
 
@@ -20,6 +20,7 @@ from engine.scenario.scenario import load_scenario
 
 
 def smallest(name, numbers, promises=(), params=None):
+    """Return the shrunk counterexample of a protocol, which must fail in one of the cases with these numbers."""
     checker = Checker(name, promises, params)
     found = checker.search(numbers)
     assert found is not None
@@ -27,7 +28,7 @@ def smallest(name, numbers, promises=(), params=None):
 
 
 @pytest.mark.slow
-def test_a_publication_storm_on_a_corrupt_ring_is_found(mutate, monkeypatch):
+def test_checker_finds_a_message_storm_on_a_corrupt_ring(mutate, monkeypatch):
     mutate("psvr", "if sends and not printed:", "if False:")
     found = Checker("psvr").search(range(100))
     assert found.failure.kind is Kind.STORM
@@ -37,7 +38,7 @@ def test_a_publication_storm_on_a_corrupt_ring_is_found(mutate, monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_number_that_flooding_never_forgets_is_found(mutate):
+def test_checker_finds_a_flooding_duplicate_filter_that_never_expires(mutate):
     mutate("flooding", " and now - st.flood.seen_at[v][k] <= st.par.remember_s", "")
     found = smallest("flooding", range(100))
     (corruption,) = [event for event in found.case.events if event["do"] == "corrupt"]
@@ -49,7 +50,7 @@ def test_a_number_that_flooding_never_forgets_is_found(mutate):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["hash", "spine", "rb"])
-def test_a_number_that_a_broker_never_forgets_is_found(name, monkeypatch):
+def test_checker_finds_a_broker_duplicate_filter_that_never_expires(name, monkeypatch):
     def is_new(st, net, table, v, publication):
         return is_first(table, v, publication)  # noqa: F821
 
@@ -61,7 +62,7 @@ def test_a_number_that_a_broker_never_forgets_is_found(name, monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_table_that_is_never_cleared_is_found(mutate):
+def test_checker_finds_a_duplicate_filter_that_fails_after_256_publications(mutate):
     mutate(
         "flooding", "if seen[k] == publication and now - ", "if seen[k] % 256 == publication % 256 and 0 * "
     )
@@ -72,7 +73,7 @@ def test_a_table_that_is_never_cleared_is_found(mutate):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("channels", [4, 8])
-def test_a_fault_in_the_last_channel_is_found(mutate, channels):
+def test_checker_finds_a_bug_that_affects_only_the_last_channel(mutate, channels):
     promises, params = [Promise.QUIET], {"channels": channels}
     assert Checker("flooding", promises, params).search([7]) is None
     mutate("flooding", "net.deliver(", f"m.channel == {channels - 1} or net.deliver(")
@@ -82,12 +83,12 @@ def test_a_fault_in_the_last_channel_is_found(mutate, channels):
 
 
 @pytest.mark.parametrize("channels", ["abc", None, [1]])
-def test_an_invalid_number_of_channels_is_named(channels):
+def test_an_invalid_channels_parameter_raises_an_error_that_names_it(channels):
     with pytest.raises(ScenarioError, match=r"params\.channels"):
         Checker("flooding", params={"channels": channels}).search([7])
 
 
-def test_the_other_channels_are_owed_right_after_an_unsubscription():
+def test_remaining_subscriptions_must_be_served_right_after_an_unsubscription():
     (case,) = settled_cases(protocol("flooding"), [Promise.QUIET], 1, 8, trees=False, channels="xyz")
     model, spec = Model(case), protocol("flooding")
     owed = [(p.t, s.node, k) for k, p in enumerate(model.publications, 1) for s in p.subscriptions]
@@ -100,7 +101,7 @@ def test_the_other_channels_are_owed_right_after_an_unsubscription():
 
 
 @pytest.mark.slow
-def test_an_unsubscription_that_toggles_is_found(mutate):
+def test_checker_finds_an_unsubscribe_handler_that_toggles_the_subscription(mutate):
     assert Checker("flooding", [Promise.QUIET]).search([8]) is None
     mutate("flooding", "&= ~(1 << m.channel)", "^= 1 << m.channel")
     found = smallest("flooding", [8], [Promise.QUIET])
@@ -121,13 +122,13 @@ def test_the_judges_do_not_change_the_kind_of_a_missed_deadline(unrelated):
 
 
 @pytest.mark.slow
-def test_a_subscription_that_waits_for_its_renewal_is_found(mutate):
+def test_checker_finds_a_subscription_that_is_announced_only_at_its_first_renewal(mutate):
     mutate("psvr", "|= 1 << m.channel\n    renew(st, net, v)", "|= 1 << m.channel")
     assert "the 1 s for a new subscription have passed" in smallest("psvr", range(5)).sentence()
 
 
 @pytest.mark.slow
-def test_a_subscriber_that_is_skipped_after_a_single_leaver_is_found(mutate):
+def test_checker_finds_a_subscriber_that_is_skipped_after_one_unsubscription(mutate):
     mutate("psvr", "            spare[k] = sp\n", "            pass\n")
     found = Checker("psvr").search(range(20))
     assert found.failure.kind is Kind.MISSED
@@ -139,7 +140,7 @@ def test_a_subscriber_that_is_skipped_after_a_single_leaver_is_found(mutate):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["mft", "phoenix"])
-def test_a_store_that_is_switched_off_is_found(name, monkeypatch):
+def test_checker_finds_that_nothing_is_stored_for_a_disconnected_subscriber(name, monkeypatch):
     for module in (undelivered, dead_ends):
         monkeypatch.setattr(module, "keep", lambda *_: None)
     assert "must be stored" in Checker(name).search(range(10)).failure.text
@@ -147,12 +148,12 @@ def test_a_store_that_is_switched_off_is_found(name, monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["mft", "phoenix"])
-def test_a_store_that_is_too_small_is_found(name):
+def test_checker_finds_that_too_few_publications_are_stored_during_an_outage(name):
     assert "must be stored" in Checker(name, params={"store": 4}).search(range(20)).failure.text
 
 
 @pytest.mark.slow
-def test_events_that_mft_drops_at_a_dead_end_are_found(monkeypatch):
+def test_checker_finds_publications_that_mft_drops_at_a_dead_end(monkeypatch):
     monkeypatch.setattr(dead_ends, "keep", lambda *_: None)
     assert "must be stored" in Checker("mft").search(range(100)).failure.text
 
@@ -161,6 +162,7 @@ def test_events_that_mft_drops_at_a_dead_end_are_found(monkeypatch):
 
 
 def failures(promises, *events, deliveries=()):
+    """Return the kinds of failure that these deliveries have, given (time, command, target) events and extra promises."""
     names = {"subscribe": "node", "unsubscribe": "node", "publish": "node", "corrupt": "node"}
     written = [
         {"t": t, "do": do, **({names[do]: what, "channel": "x"} if do in names else {"link": what})}
@@ -176,7 +178,7 @@ def failures(promises, *events, deliveries=()):
     ("subscribe_s", "subscribed", "published", "owed"),
     [(2, 10, 12, 1), (2, 10, 11.5, 0), (2, 9, 12, 0), (None, 10, 12, 0), (None, 10, 20, 1)],
 )
-def test_the_deadline_of_a_subscription_needs_a_settled_network(subscribe_s, subscribed, published, owed):
+def test_the_subscribe_s_deadline_applies_only_in_a_settled_network(subscribe_s, subscribed, published, owed):
     events = (subscribed, "subscribe", "C"), (published, "publish", "A")
     assert failures({"subscribe_s": subscribe_s}, *events) == [Kind.MISSED] * owed
 
@@ -190,7 +192,7 @@ def test_the_deadline_of_a_subscription_needs_a_settled_network(subscribe_s, sub
         (True, [(10, "B"), (11, "c0")], 0),
     ],
 )
-def test_only_a_single_leaver_of_a_settled_network_excuses_nothing(declared, leavers, owed):
+def test_single_leaver_requires_delivery_only_after_one_unsubscription_when_settled(declared, leavers, owed):
     events = [(0, "subscribe", node) for node in ("B", "C", "c0")]
     events += [*((t, "unsubscribe", node) for t, node in leavers), (12, "publish", "A")]
     assert (
@@ -211,7 +213,9 @@ def test_only_a_single_leaver_of_a_settled_network_excuses_nothing(declared, lea
         (2, ["c0", "A"], 10, [], []),  # the publisher has no router
     ],
 )
-def test_which_stored_publications_are_owed(stores, link, cut, arrivals, expected):
+def test_stored_publications_must_arrive_once_and_in_time_within_the_declared_limits(
+    stores, link, cut, arrivals, expected
+):
     events = [(0, "subscribe", "C"), (cut, "fail-link", link), (12, "publish", "c0"), (13, "publish", "c0")]
     deliveries = [(21, "C", 1), *((t, "C", 2) for t in arrivals)]
     assert (
@@ -220,6 +224,6 @@ def test_which_stored_publications_are_owed(stores, link, cut, arrivals, expecte
 
 
 @pytest.mark.parametrize(("published", "expected"), [(19.9, []), (20.1, [Kind.UNWANTED])])
-def test_corruption_excuses_only_earlier_publications(published, expected):
+def test_corruption_excuses_unwanted_deliveries_only_of_earlier_publications(published, expected):
     events = sorted([(20, "corrupt", "*"), (published, "publish", "A")])
     assert failures({}, *events, deliveries=[(20.2, "C", 1), (20.2, "B", 77)]) == expected

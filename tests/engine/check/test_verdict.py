@@ -1,4 +1,4 @@
-"""A counterexample blames the code that fails in it, and no other code."""
+"""Tests that replaying a counterexample gives a failing verdict for faulty code, and a passing verdict for correct code."""
 
 import json
 from itertools import count
@@ -39,7 +39,9 @@ CASE = Case(1, ("A", "B", "C"), (("A", "B"), ("B", "C")), events=EVENTS, guarded
         (DELIVER, f"{DELIVER}; max(st.flood.wants)", Kind.NOT_LOCAL, "C", "st.flood.wants"),
     ],
 )
-def test_the_mutant_is_blamed_and_the_original_is_not(old, new, kind, node, words, mutate, monkeypatch):
+def test_a_counterexample_fails_with_the_buggy_code_and_passes_with_the_original(
+    old, new, kind, node, words, mutate, monkeypatch
+):
     mutate("flooding", old, new)
     failure, _ = Checker("flooding").examine(CASE)
     assert failure.kind is kind
@@ -55,17 +57,18 @@ def test_the_mutant_is_blamed_and_the_original_is_not(old, new, kind, node, word
 
 
 def expecting(what, by_s, protocol, events=()):
+    """Return a scenario on the line A–B–C with the expectation `what` at time `by_s`."""
     document = Case(1, CASE.routers, CASE.links, events=events).document(protocol, by_s)
     return load_scenario(document | {"expect": {"what": what, "by_s": by_s}})
 
 
-def test_a_wrong_layer_is_named_with_a_node():
+def test_verdict_names_the_incorrect_layer_and_a_node_where_it_is_wrong():
     early, late = (verdict(expecting("correct", t, {"name": "psvr"})) for t in (1, 40))
     assert (early.fails, early.node in CASE.routers, late.fails) == (True, True, False)
     assert "Neighbourhood is still wrong at node" in early.happened
 
 
-def test_a_miss_is_no_misjudgement_while_a_layer_is_called_wrong():
+def test_judged_delivery_is_not_required_while_a_judge_calls_a_layer_wrong():
     events = (EVENTS[0], {**EVENTS[1], "t": 0.5})
     found = [
         verdict(expecting(what, 3, {"name": "psvr"}, events)) for what in ("delivery", "judged-delivery")
@@ -74,13 +77,13 @@ def test_a_miss_is_no_misjudgement_while_a_layer_is_called_wrong():
 
 
 @pytest.mark.parametrize(("limit", "is_outside"), [(Assumption.FIFO, True), (Promise.LINK_FAILS, False)])
-def test_a_failure_outside_the_fifo_assumption_says_so(limit, is_outside):
+def test_verdict_says_when_a_failing_run_violates_the_fifo_assumption(limit, is_outside):
     found = verdict(load_scenario(stored(BUILT_IN["sf"], limit).document()))
     assert (found.fails, "assumes FIFO links" in found.happened) == (True, is_outside)
 
 
 @pytest.mark.slow
-def test_a_storm_is_blamed(mutate):
+def test_verdict_reports_a_message_storm_as_a_failure(mutate):
     mutate("flooding", "if is_known(", "if net.broadcast(v, m) or is_known(")
     triangle = Case(1, CASE.routers, (*CASE.links, ("A", "C")), events=EVENTS)
     failure, _ = Checker("flooding").examine(triangle)
@@ -95,7 +98,7 @@ def test_every_kind_of_failure_has_an_expectation(kind):
     assert load_scenario(document).expect.what == EXPECTED[kind]
 
 
-def test_a_released_counterexample_keeps_its_meaning_and_other_scenarios_expect_nothing():
+def test_expectation_is_derived_from_the_name_only_for_old_counterexamples():
     report = json.loads(
         (Path(__file__).parents[2] / "released/2.1.0/check-report-failed.json").read_text("utf-8")
     )
@@ -104,7 +107,7 @@ def test_a_released_counterexample_keeps_its_meaning_and_other_scenarios_expect_
     assert verdict(scenario.model_copy(update={"name": "Counterexample: of my own"})) is None
 
 
-def test_the_time_limit_can_end_the_test_within_a_single_moment():
+def test_the_time_limit_interrupts_a_verdict_while_simulated_time_does_not_advance():
     scenario = expecting("no-error", 0.5, {"name": "flooding"}, ({**EVENTS[1], "t": 0},) * 50)
     calls = count()
 
@@ -121,6 +124,7 @@ def test_the_time_limit_also_applies_while_messages_are_counted():
     document = Case(1, ("A", "B"), (("A", "B"),), events=events).document({"name": "flooding"}, 4)
 
     def checks(what):
+        """Return how often the verdict on this expectation checks the time limit."""
         calls = count()
         verdict(load_scenario(document | {"expect": {"what": what, "by_s": 4, "at_most": 0}}), calls.__next__)
         return next(calls)

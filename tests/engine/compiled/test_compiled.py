@@ -1,4 +1,4 @@
-"""The compiled engine alone: what it refuses and why, the bounds it holds rules to, and its queue."""
+"""Tests which code the compiled engine refuses, which limits it enforces on rules, and how its queue and digest work."""
 
 import math
 from collections.abc import Callable
@@ -20,6 +20,7 @@ from tests.engine.cases import differences, seen
 
 
 def document(name: str, n: int = 4, duration: float = 10.0, **params: Any) -> dict[str, Any]:
+    """Return a scenario that runs this protocol on a line of n nodes."""
     return {
         "version": 1,
         "topology": {"kind": "line", "n": n},
@@ -30,11 +31,12 @@ def document(name: str, n: int = 4, duration: float = 10.0, **params: Any) -> di
 
 @pytest.fixture(autouse=True)
 def odd_protocols(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Register the test protocols that misbehave or stress the engine."""
     for spec in (odd.STRAYING, odd.UNEVEN, odd.ASKING):
         monkeypatch.setitem(PROTOCOLS, spec.name, spec)
 
 
-# --- outside the subset
+# --- rules that each use one construct that cannot be compiled; the tests expect it on the first line of the body
 
 
 def lists(st: Any, net: Any, v: int) -> None:
@@ -98,7 +100,7 @@ OUTSIDE = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("rule", "why"), OUTSIDE, ids=lambda x: getattr(x, "__name__", ""))
-def test_what_is_outside_the_subset_is_told_by_file_and_line(
+def test_code_that_cannot_be_compiled_is_reported_with_its_file_and_line(
     rule: Any, why: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(PROTOCOLS, "made-up", odd.with_timer(rule))
@@ -108,14 +110,16 @@ def test_what_is_outside_the_subset_is_told_by_file_and_line(
     assert any(f"test_compiled.py:{line}: " in breach for breach in refused.value.breaches), refused.value
 
 
-def test_a_closure_is_told_by_name(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_rule_that_is_a_closure_is_refused_with_its_name(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(PROTOCOLS, "made-up", odd.with_timer(closure()))
     with pytest.raises(OutsideSubset, match=r"closure\.<locals>\.rule: not a function at module level"):
         Run(load_scenario(document("made-up")), engine="compiled")
 
 
 @pytest.mark.parametrize("rule", [lists], ids=lambda f: f.__name__)
-def test_auto_plays_interpreted_what_cannot_be_compiled(rule: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_auto_engine_interprets_a_protocol_that_cannot_be_compiled(
+    rule: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setitem(PROTOCOLS, "made-up", odd.with_timer(rule))
     assert Run(load_scenario(document("made-up", duration=1e6)), engine="auto").engine == "interpreted"
 
@@ -139,7 +143,9 @@ WITHOUT_END = [
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 @pytest.mark.parametrize(("fault", "words"), BUGS)
-def test_a_broken_bound_is_a_bug_of_the_protocol_on_both_engines(engine: str, fault: int, words: str) -> None:
+def test_an_invalid_list_size_slot_or_delay_raises_protocol_bug_on_both_engines(
+    engine: str, fault: int, words: str
+) -> None:
     run = Run(load_scenario(document("straying", fault=fault)), engine=engine)
     with pytest.raises(ProtocolBug, match=f"straying: {words}"):
         run.advance(10.0)
@@ -154,7 +160,7 @@ def test_a_rule_that_sends_without_end_is_stopped(fault: int, words: str) -> Non
 
 
 @pytest.mark.slow
-def test_a_number_beyond_its_domain_says_what_to_do() -> None:
+def test_a_value_outside_its_declared_domain_raises_an_error_with_advice() -> None:
     run = Run(load_scenario(document("straying", fault=odd.TOO_LARGE)), engine="compiled")
     words = r"straying: a number .* beyond the domain .*, in `stray` of node 1 at .*; declare a wider domain, or run"
     with pytest.raises(ProtocolBug, match=words):
@@ -162,7 +168,7 @@ def test_a_number_beyond_its_domain_says_what_to_do() -> None:
 
 
 @pytest.mark.slow
-def test_what_keeps_to_the_bounds_plays_alike() -> None:
+def test_both_engines_agree_on_a_protocol_that_stays_within_the_limits() -> None:
     slow, fast = (
         Run(load_scenario(document("straying")), engine=name) for name in ("interpreted", "compiled")
     )
@@ -191,7 +197,7 @@ SHARED = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("radio", "topology", "move"), SHARED, ids=["unit-disk", "log-distance"])
-def test_far_messages_travel_alike_through_a_shared_medium(
+def test_both_engines_agree_on_multi_hop_messages_over_a_shared_medium(
     radio: dict[str, Any], topology: dict[str, Any], move: dict[str, Any]
 ) -> None:
     given = {**document("asking", duration=30.0), "topology": topology, "radio": radio, "events": [move]}
@@ -218,7 +224,7 @@ def test_far_messages_travel_alike_through_a_shared_medium(
     ],
     ids=["commands", "mobility", "fragments"],
 )
-def test_routes_by_link_quality_and_routing_tables_are_alike(more: dict[str, Any]) -> None:
+def test_both_engines_agree_on_etx_routes_and_routing_tables(more: dict[str, Any]) -> None:
     radio, topology = {"kind": "log-distance", "fading_db": 2.0}, SHARED[1][1]
     given = document("asking", route_metric="etx", route_table_s=3.0) | {"topology": topology, "radio": radio}
     runs = [Run(load_scenario(given | more), engine=name) for name in ("interpreted", "compiled")]
@@ -237,7 +243,7 @@ def test_routes_by_link_quality_and_routing_tables_are_alike(more: dict[str, Any
 
 
 @pytest.mark.slow
-def test_uneven_times_turn_the_queue_into_a_heap_and_play_alike() -> None:
+def test_uneven_event_times_switch_the_queue_to_a_heap_without_changing_results() -> None:
     given = document("uneven", n=3, duration=3.0)
     slow, fast = (Run(load_scenario(given), engine=name) for name in ("interpreted", "compiled"))
     was_heap = []
@@ -258,7 +264,7 @@ def test_uneven_times_turn_the_queue_into_a_heap_and_play_alike() -> None:
 
 
 @pytest.mark.slow
-def test_words_are_hashed_while_a_long_run_goes_on() -> None:
+def test_the_digest_is_updated_during_a_long_run_and_matches_the_interpreter() -> None:
     runs = [
         Run(load_scenario(document("psvr", n=30, duration=200.0)), engine=engine)
         for engine in ("interpreted", "compiled")
@@ -270,7 +276,7 @@ def test_words_are_hashed_while_a_long_run_goes_on() -> None:
 
 
 @pytest.mark.slow
-def test_room_for_words_is_made_even_where_no_chunk_is_full() -> None:
+def test_the_digest_buffer_grows_even_if_it_holds_no_full_chunk() -> None:
     sim = Run(load_scenario(document("psvr")), engine="compiled").simulation.sim
     need = int(sim.k[kernel.NEED_WORDS])
     sim.k[kernel.WORDS] = 9
@@ -281,7 +287,9 @@ def test_room_for_words_is_made_even_where_no_chunk_is_full() -> None:
 
 
 @pytest.mark.slow
-def test_a_report_needs_no_interpreted_copy(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_report_of_a_compiled_run_needs_no_interpreted_copy_of_the_state(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr("engine.compiled.convert.to_interpreted", lambda _: pytest.fail("copied"))
     run = Run(load_scenario(document("psvr")), engine="compiled")
     run.advance(30.0)

@@ -1,4 +1,4 @@
-"""Compiled code kept on disk: never stale, shared between processes, and never in the way."""
+"""Tests that the compile cache never serves stale code, is shared between processes, and does not block other work."""
 
 import os
 import subprocess
@@ -61,7 +61,7 @@ HELPER = "def step(x):\n    return x + {}\n"
 
 @pytest.fixture
 def package(tmp_path: Path) -> Path:
-    """A protocol whose rule calls a function of one module and multiplies by a number of another."""
+    """Write a package with a protocol whose rule uses a function of one module and a constant of another module."""
     made = tmp_path / "made"
     made.mkdir()
     (made / "rules.py").write_text(RULES)
@@ -71,6 +71,7 @@ def package(tmp_path: Path) -> Path:
 
 
 def started(package: Path, *edits: str, **env: str) -> subprocess.Popen[str]:
+    """Start a process that simulates the protocol. `edits` are paths and texts that it writes after importing the rules."""
     base = package.parent
     return subprocess.Popen(
         [sys.executable, "-B", "-c", PLAY, *edits],
@@ -82,7 +83,7 @@ def started(package: Path, *edits: str, **env: str) -> subprocess.Popen[str]:
 
 
 def ended(process: subprocess.Popen[str]) -> tuple[int, str]:
-    """What it came to, and whether something had to be compiled."""
+    """Wait for the process, and return its result and whether it compiled ("cold"), "waited" or used the cache ("warm")."""
     out, err = process.communicate()
     assert process.returncode == 0, err
     total, state, announced = out.split()
@@ -91,7 +92,7 @@ def ended(process: subprocess.Popen[str]) -> tuple[int, str]:
 
 
 @pytest.mark.slow
-def test_an_edit_is_never_played_with_old_code_and_nothing_is_compiled_twice(
+def test_edited_source_is_recompiled_once_and_never_run_with_stale_code(
     package: Path, tmp_path: Path
 ) -> None:
     helper, spare = package / "helper.py", tmp_path / "spare"
@@ -113,7 +114,7 @@ def test_an_edit_is_never_played_with_old_code_and_nothing_is_compiled_twice(
     assert ended(started(package)) == (28, "cold")
 
 
-def test_only_the_same_code_waits_for_a_process_that_compiles_and_only_while_it_lives(tmp_path: Path) -> None:
+def test_a_compile_lock_blocks_only_the_same_code_and_ends_with_its_process(tmp_path: Path) -> None:
     taken, free = tmp_path / "taken", tmp_path / "free"
     taken.mkdir()
     free.mkdir()
@@ -127,7 +128,7 @@ def test_only_the_same_code_waits_for_a_process_that_compiles_and_only_while_it_
         assert waiting.result() == 2
 
 
-def test_code_is_compiled_where_no_lock_can_be_made(tmp_path: Path) -> None:
+def test_code_is_compiled_even_if_the_lock_file_cannot_be_created(tmp_path: Path) -> None:
     (tmp_path / cache.LOCK).mkdir()
     assert _made("unlocked", 1, tmp_path)(1) == 2
 
@@ -146,7 +147,9 @@ def test_a_temporary_folder_that_others_can_write_to_is_not_used(
 
 
 @pytest.mark.slow
-def test_pruning_keeps_what_was_used_last(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_pruning_removes_the_least_recently_used_cache_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     old = [cache.folder([], f"old {age}") for age in range(cache.MAX_FOLDERS)]
     for age, path in enumerate(old):
@@ -172,5 +175,6 @@ def test_two_threads_may_compile_at_once(tmp_path: Path) -> None:
 
 
 def _made(name: str, plus: int, place: Path) -> Any:
+    """Return a function that adds `plus`, and that is compiled into the cache folder `place` at its first call."""
     module = cache.load(f"made_{name}", f"def {name}(x):\n    return x + {plus}\n", place, {})
     return cache.compiled(getattr(module, name), place, _nrt=False)

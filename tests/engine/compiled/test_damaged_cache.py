@@ -1,4 +1,4 @@
-"""Whatever happens to the files of the compile cache, the result is right and the cache repairs itself."""
+"""Tests that damaged or missing files of the compile cache never change a result, and that the cache repairs itself."""
 
 import errno
 import os
@@ -17,6 +17,7 @@ SOURCE = "def triple(x):\n    return 3 * x\n"
 
 
 def flipped(data, at):
+    """Return the data with one bit of the byte at index `at` flipped."""
     return data[:at] + bytes([data[at] ^ 1]) + data[at + 1 :]
 
 
@@ -32,18 +33,20 @@ DAMAGE = {
 
 @pytest.fixture(autouse=True)
 def home(tmp_path, monkeypatch):
+    """Use an empty temporary compile cache, and return its folder."""
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path / "cache"))
     monkeypatch.setattr(cache, "used", set())
     return tmp_path / "cache"
 
 
 def fresh():
-    """The function as a new process gets it."""
+    """Return the compiled function `triple` as a new process would load it."""
     place = cache.folder(SOURCE)
     return cache.compiled(cache.load("made", SOURCE, place, {}).triple, place, _nrt=False)
 
 
 def had_to_compile(x=7):
+    """Call a freshly loaded `triple`, assert its result, and return whether it missed the cache."""
     function = fresh()
     assert function(x) == 3 * x
     return bool(function.stats.cache_misses)
@@ -51,7 +54,7 @@ def had_to_compile(x=7):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("damage", [*DAMAGE, "missing"])
-def test_every_damaged_file_is_made_again(damage):
+def test_damaged_or_missing_cache_files_are_rebuilt(damage):
     assert had_to_compile()
     place = cache.folder(SOURCE)
     for path in list(place.iterdir()):
@@ -64,7 +67,7 @@ def test_every_damaged_file_is_made_again(damage):
     assert (place / cache.MARK).read_text() == place.name
 
 
-def test_no_flipped_bit_passes_for_machine_code():
+def test_cached_machine_code_with_a_flipped_bit_is_rejected():
     had_to_compile()
     place = cache.folder(SOURCE)
     (path,) = place.glob("*.nbc")
@@ -75,7 +78,7 @@ def test_no_flipped_bit_passes_for_machine_code():
         assert not machine_code.is_in(place)
 
 
-def test_the_code_of_another_signature_is_not_loaded():
+def test_cached_code_for_another_type_signature_is_not_loaded():
     assert [had_to_compile(7), had_to_compile(0.5)] == [True, True]
     first, second = cache.folder(SOURCE).glob("*.nbc")
     shutil.copy(first, second)
@@ -91,7 +94,7 @@ def test_the_cache_may_be_deleted_while_a_process_runs(home):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("code", [errno.ENOSPC, errno.EROFS, errno.EDQUOT, errno.EACCES])
-def test_a_disk_that_refuses_everything_gives_a_warning(monkeypatch, home, code):
+def test_an_unwritable_cache_gives_a_warning_and_the_code_still_compiles(monkeypatch, home, code):
     def refuse(*args, **options):
         raise OSError(code, os.strerror(code))
 
@@ -104,7 +107,7 @@ def test_a_disk_that_refuses_everything_gives_a_warning(monkeypatch, home, code)
     assert [had_to_compile(), had_to_compile()] == [True, False]
 
 
-def test_a_folder_in_the_place_of_a_file_is_named():
+def test_a_warning_names_a_folder_that_has_replaced_a_cache_file():
     had_to_compile()
     (path,) = cache.folder(SOURCE).glob("*.nbc")
     path.unlink()
@@ -114,7 +117,7 @@ def test_a_folder_in_the_place_of_a_file_is_named():
     assert not list(path.parent.glob("*.part"))
 
 
-def test_a_file_in_the_place_of_a_folder_is_named():
+def test_a_warning_names_a_file_that_has_replaced_a_cache_folder():
     place = cache.folder(SOURCE)
     shutil.rmtree(place)
     place.write_text("")
@@ -123,7 +126,7 @@ def test_a_file_in_the_place_of_a_folder_is_named():
 
 
 @pytest.mark.slow
-def test_a_plugin_is_not_blamed_for_a_full_disk(tmp_path):
+def test_a_full_disk_is_reported_as_a_cache_warning_and_not_as_a_plugin_error(tmp_path):
     def ringcast(*words, **options):
         command = [sys.executable, "-B", "-m", "backend.cli", *words]
         env = os.environ | {"PYTHONPATH": str(Path(cache.__file__).parents[2])}

@@ -1,4 +1,4 @@
-"""Both engines play every scenario alike: report, samples, state and future, to the bit."""
+"""Tests that the interpreted and the compiled engine give bit-identical reports, samples and states."""
 
 from typing import Any
 
@@ -18,18 +18,19 @@ USUAL += [k for k in range(3 * ROUND) if has_medium(k) and name_of(k) == "psvr"]
 
 
 def kind_of(radio):
+    """Return the kind of a scenario's radio, or "unfair" if the radio sets the order of messages."""
     return "unfair" if "order" in radio else radio["kind"]
 
 
 @pytest.mark.parametrize(
     "number", [slow_unless(name_of(k) == "psvr" and not has_medium(k), k) for k in USUAL]
 )
-def test_random_cases_are_played_alike(number: int) -> None:
+def test_both_engines_agree_on_random_scenarios(number: int) -> None:
     assert not cases.compare(number)
 
 
 @pytest.mark.slow
-def test_the_usual_cases_have_every_kind_of_event_and_all_outcomes() -> None:
+def test_the_random_scenarios_cover_every_event_protocol_radio_and_mobility_model() -> None:
     documents = [random_scenarios.case(number)[0] for number in USUAL]
     kinds = {event["do"] for document in documents for event in document["events"]}
     assert kinds == {*random_scenarios.KINDS, "halt", "go", "leave"}
@@ -43,14 +44,14 @@ def test_the_usual_cases_have_every_kind_of_event_and_all_outcomes() -> None:
 
 
 @pytest.mark.slow
-def test_a_round_of_cases_has_every_protocol_on_every_kind_of_radio() -> None:
+def test_one_cycle_of_random_scenarios_pairs_every_protocol_with_every_radio() -> None:
     documents = [random_scenarios.case(number)[0] for number in range(-6, ROUND)]
     pairs = {(document["protocol"]["name"], kind_of(document["radio"])) for document in documents}
     assert pairs == {(spec.name, radio) for spec in protocols().values() if spec.compiled for radio in RADIOS}
     assert all("quality" in d["topology"] for d in documents if d["radio"]["kind"] == "measured")
 
 
-def test_a_difference_is_found() -> None:
+def test_the_engine_comparison_detects_runs_with_different_seeds() -> None:
     document = scenario({"kind": "line", "n": 4}, [subscribe("1"), publish("3", 20)], 25.0)
     runs = [Run(load_scenario({**document, "seed": seed})) for seed in (1, 2)]
     seen: list[Any] = []
@@ -62,7 +63,7 @@ def test_a_difference_is_found() -> None:
 
 
 @pytest.mark.slow
-def test_no_index_is_ever_out_of_range() -> None:
+def test_compiled_psvr_uses_no_array_index_out_of_range() -> None:
     bounds.check([k for k in range(10 * ROUND) if name_of(k) == "psvr" and not has_medium(k)])
 
 
@@ -70,7 +71,7 @@ def test_no_index_is_ever_out_of_range() -> None:
 @pytest.mark.parametrize(
     "params", [{}, {"route_metric": "etx", "route_table_s": 2.0}], ids=["default", "etx"]
 )
-def test_far_messages_leave_a_node_with_very_many_neighbours_alike(params: dict[str, Any]) -> None:
+def test_both_engines_agree_on_multi_hop_messages_through_a_hub_of_150_nodes(params: dict[str, Any]) -> None:
     events = [{"t": 1.5, "do": "fail-node", "node": "135"}]
     spine = {"name": "spine", "params": params}
     document = {"version": 1, "topology": {"kind": "star", "n": 150}, "protocol": spine}

@@ -1,4 +1,4 @@
-"""Which edits make which code compile again. The tests compare keys and compile nothing."""
+"""Tests which source edits invalidate which compiled code. The tests compare cache keys and compile nothing."""
 
 import json
 import os
@@ -29,7 +29,7 @@ STACKS = {"flooding", "psvr", "aodv", "medium"}
 
 
 def keys(folder, edits, copy=shutil.copy2):
-    """The keys in a copy of the engine, with lines added to its files."""
+    """Copy the engine into a folder, append the lines in `edits` to its files, and return the copy's cache keys."""
     shutil.copytree(Path(engine.__file__).parent, folder / "engine", copy_function=copy)
     for name, line in edits.items():
         path = folder / "engine" / name
@@ -39,11 +39,13 @@ def keys(folder, edits, copy=shutil.copy2):
 
 
 def another_body(function):
+    """Return a statement that changes the code object of the named function."""
     return f"{function}.__code__ = {function}.__code__.replace(co_consts=(*{function}.__code__.co_consts, 1))"
 
 
 @pytest.fixture(scope="module")
 def unchanged(tmp_path_factory):
+    """Return the cache keys of an unedited copy of the engine."""
     return keys(tmp_path_factory.mktemp("unchanged"), {}, shutil.copy)  # its files have other times
 
 
@@ -67,7 +69,9 @@ def unchanged(tmp_path_factory):
     ],
     ids=["not reached", "a layer", "kernels", "a method of net", "the medium", "a generator"],
 )
-def test_an_edit_concerns_the_code_that_reaches_it(tmp_path, unchanged, edits, compiled_again):
+def test_an_edit_changes_only_the_cache_keys_of_code_that_depends_on_it(
+    tmp_path, unchanged, edits, compiled_again
+):
     assert {name for name, key in keys(tmp_path, edits).items() if key != unchanged[name]} == compiled_again
 
 
@@ -89,8 +93,9 @@ def test_an_edit_concerns_the_code_that_reaches_it(tmp_path, unchanged, edits, c
     ],
 )
 @pytest.mark.parametrize("read", ["x", "helper.x", "helper.helper.x"])
-def test_every_kind_of_value_counts_wherever_it_comes_from(helper, read):
+def test_the_fingerprint_depends_on_every_kind_of_global_value_that_a_rule_reads(helper, read):
     def key(number):
+        """Return the fingerprint of a rule that reads the helper's value, with this number filled in."""
         module = ModuleType("helper")
         exec(f"import collections, enum, numba, numpy as np\n{helper.replace('‹›', number)}", vars(module))
         module.helper = module

@@ -1,4 +1,4 @@
-"""Hops are counted from where a node first received the publication, also when it passes it on later."""
+"""Tests that hop counts are correct if a node stores a publication and forwards it later."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ from tests.store_and_forward import STORE_AND_FORWARD
 
 @pytest.fixture(params=["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
 def run(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Run:
-    """Node 1 of a ring of six publishes; it is on its way."""
+    """Return a run on a ring of six nodes in which a publication of node 1 has reached only some subscribers."""
     monkeypatch.setitem(registry.PROTOCOLS, "store-and-forward", STORE_AND_FORWARD)
     document: dict[str, Any] = {
         "version": 1,
@@ -31,16 +31,16 @@ def run(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Run:
 
 
 def hops(run: Run) -> dict[int, int]:
-    """Node: hops to it."""
+    """Return the hop count of the first publication at each node that has delivered it."""
     return {v: hops for v, (_, hops) in run.publications[0].delivered.items()}
 
 
-def test_a_publication_that_timers_pass_on_makes_a_hop_at_every_node(run: Run) -> None:
+def test_hop_counts_are_correct_when_timers_forward_a_publication(run: Run) -> None:
     run.advance(20.0)
     assert hops(run) == {0: 1, 2: 1, 3: 2, 4: 3}
 
 
-def test_hops_go_on_from_a_snapshot(run: Run) -> None:
+def test_hop_counts_are_correct_after_resuming_from_a_snapshot(run: Run) -> None:
     run = Run.resume(run.snapshot())
     run.advance(20.0)
     assert hops(run) == {0: 1, 2: 1, 3: 2, 4: 3}

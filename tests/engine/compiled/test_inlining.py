@@ -1,4 +1,4 @@
-"""Compiling works with numba's internals replaced, and plainly where they differ."""
+"""Tests that compiling works with numba's internals patched, and without the patches if these internals are unknown."""
 
 import numba
 import pytest
@@ -9,14 +9,14 @@ from numba.extending import register_jitable
 from engine.compiled import inlining
 
 
-def test_the_locked_numba_is_known_and_gets_its_methods_back():
+def test_the_pinned_numba_version_is_patched_and_then_restored():
     own = JITCodeLibrary.finalize
     with inlining.only("any"):
         assert JITCodeLibrary.finalize is not own, "see KNOWN_VERSIONS"
     assert JITCodeLibrary.finalize is own
 
 
-def test_another_version_or_a_missing_method_means_plain_compiling(monkeypatch):
+def test_numba_is_not_patched_if_its_version_is_unknown_or_a_method_is_missing(monkeypatch):
     with monkeypatch.context() as other:
         other.setattr(numba, "__version__", "0.61.0")
         assert inlining._find_originals() == {}
@@ -25,7 +25,7 @@ def test_another_version_or_a_missing_method_means_plain_compiling(monkeypatch):
 
 
 @pytest.mark.parametrize("plainly", [False, True])
-def test_a_function_that_calls_another_compiles(monkeypatch, plainly):
+def test_nested_calls_compile_with_and_without_the_numba_patches(monkeypatch, plainly):
     if plainly:
         monkeypatch.setattr(inlining, "_ORIGINALS", {})
     double = register_jitable(lambda x: 2 * x)
@@ -36,7 +36,7 @@ def test_a_function_that_calls_another_compiles(monkeypatch, plainly):
     assert inlining.outermost(numba.njit(outer))(20) == 41
 
 
-def test_plain_code_can_call_a_function_that_was_compiled_as_an_inner_function():
+def test_ordinary_numba_code_can_call_a_function_first_compiled_for_inlining():
     double = numba.njit(lambda x: 2 * x, no_cpython_wrapper=True)
     quadruple = numba.njit(lambda x: double(double(x)), no_cpython_wrapper=True)
 

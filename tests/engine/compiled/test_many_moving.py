@@ -1,4 +1,4 @@
-"""Many moving nodes, whose slots change hands. Here few count as many, so that a run is short."""
+"""Tests large mobile networks, in which neighbour slots are reassigned. A lowered threshold keeps the runs short."""
 
 import json
 from collections import Counter
@@ -21,11 +21,12 @@ FIELD = {"width_m": 150, "height_m": 150}
 
 @pytest.fixture
 def few_are_many(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make networks of more than 10 mobile nodes reassign their neighbour slots, as large networks do."""
     monkeypatch.setattr(movement, "SLOTS_FOR_ALL", 10)
 
 
 def document(**more: Any) -> dict[str, Any]:
-    """Sixty nodes with 32 slots each, which soon have met more than that."""
+    """Return a scenario of 60 mobile nodes with 32 neighbour slots each, which soon have met more nodes than that."""
     return {
         "version": 1,
         "seed": 5,
@@ -49,6 +50,7 @@ def test_the_farthest_neighbour_out_of_reach_loses_its_slot() -> None:
     x, y = np.array([0.0, 10, 20, 30, 40]), np.zeros(5)
 
     def meet(*pairs: tuple[int, int]) -> list[list[int]]:
+        """Bring exactly these pairs of nodes into range, and return the neighbour slots of all nodes."""
         near = np.zeros((5, 5), bool)
         for v, w in pairs:
             near[v, w] = near[w, v] = True
@@ -62,7 +64,9 @@ def test_the_farthest_neighbour_out_of_reach_loses_its_slot() -> None:
 
 
 @pytest.mark.slow
-def test_a_node_hears_the_same_with_few_slots(few_are_many: None, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_deliveries_are_the_same_with_reassigned_neighbour_slots(
+    few_are_many: None, monkeypatch: pytest.MonkeyPatch
+) -> None:
     few = play(document(events=[]))
     monkeypatch.setattr(movement, "SLOTS_FOR_ALL", 200)
     all_of_them = play(document(events=[]))
@@ -77,7 +81,9 @@ def test_a_node_hears_the_same_with_few_slots(few_are_many: None, monkeypatch: p
     ("protocol", "radio"),
     [("mft", {"kind": "ideal"}), ("flooding", {"kind": "log-distance", "tx_dbm": -12})],
 )
-def test_both_engines_play_alike(few_are_many: None, protocol: str, radio: dict[str, Any]) -> None:
+def test_both_engines_give_the_same_report_with_reassigned_neighbour_slots(
+    few_are_many: None, protocol: str, radio: dict[str, Any]
+) -> None:
     given = document(protocol={"name": protocol}, radio=radio)
     runs = [play(given, engine=engine) for engine in ("interpreted", "compiled")]
     assert run_report(runs[0]) == run_report(runs[1])
@@ -85,7 +91,7 @@ def test_both_engines_play_alike(few_are_many: None, protocol: str, radio: dict[
 
 @pytest.mark.slow
 @pytest.mark.parametrize("number", [pytest.param(105, marks=pytest.mark.long), 124])
-def test_random_cases_with_few_slots_are_played_alike(
+def test_both_engines_agree_on_random_scenarios_with_few_neighbour_slots(
     few_are_many: None, monkeypatch: pytest.MonkeyPatch, number: int
 ) -> None:
     monkeypatch.setattr(movement, "SLOTS_FOR_ALL", 3)
@@ -96,7 +102,7 @@ def test_random_cases_with_few_slots_are_played_alike(
 
 
 @pytest.mark.slow
-def test_a_run_goes_on_from_its_snapshot(few_are_many: None) -> None:
+def test_a_large_mobile_run_resumes_from_a_snapshot_with_the_same_digest(few_are_many: None) -> None:
     given = document(protocol={"name": "psvr"})
     straight = play(given)
     for t in (6.5, 13.03):
@@ -105,12 +111,12 @@ def test_a_run_goes_on_from_its_snapshot(few_are_many: None) -> None:
         assert resumed.digest == straight.digest
 
 
-def test_nobody_joins_many_who_move(few_are_many: None) -> None:
+def test_adding_a_node_to_a_large_mobile_network_is_refused(few_are_many: None) -> None:
     with pytest.raises(ScenarioError, match="too many nodes for another one"):
         play(document(events=[{"t": 1, "do": "add-node", "id": "new", "x": 1, "y": 1}]))
 
 
-def test_more_than_a_thousand_are_refused() -> None:
+def test_more_than_1000_mobile_nodes_are_refused() -> None:
     topology = {"kind": "geometric", "n": 1001, "side_m": 500, "range_m": 20, "allow_disconnected": True}
     with pytest.raises(ScenarioError, match="at most 1,000 nodes"):
         Run(load_scenario(document(topology=topology, events=[])))

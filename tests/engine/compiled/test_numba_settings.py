@@ -1,4 +1,4 @@
-"""What numba expects of its users: that its runtime is started, and that its switch turns compilation off."""
+"""Tests that cached code starts numba's runtime when needed, and that NUMBA_DISABLE_JIT turns compilation off."""
 
 import json
 import os
@@ -53,6 +53,7 @@ print(json.dumps(found))
 
 
 def run(folder, source, *arguments, **variables):
+    """Run this source as a Python program with these environment variables, and assert that it succeeds."""
     (folder / "program.py").write_text(source)
     env = {**os.environ, "PYTHONPATH": str(ROOT), **variables}
     command = [sys.executable, "program.py", *arguments]
@@ -62,13 +63,13 @@ def run(folder, source, *arguments, **variables):
 
 
 @pytest.mark.parametrize(("expression", "needs_runtime"), [("np.arange(n).sum()", True), ("n * 2", False)])
-def test_cached_code_starts_the_runtime_if_it_needs_it(tmp_path, expression, needs_runtime):
+def test_cached_code_starts_the_numba_runtime_only_if_it_allocates(tmp_path, expression, needs_runtime):
     source = HELPERS.format(expression=expression)
     assert run(tmp_path, source, tmp_path).stdout == "10 0 True\n"
     assert run(tmp_path, source, tmp_path).stdout == f"10 1 {needs_runtime}\n"
 
 
-def test_without_the_compiler_runs_are_interpreted_or_name_the_variable(tmp_path):
+def test_numba_disable_jit_makes_auto_interpret_and_compiled_runs_fail_clearly(tmp_path):
     done = run(tmp_path, WITHOUT_JIT, NUMBA_DISABLE_JIT="1")
     auto, live, auto_error, compiled_error, *codes = json.loads(done.stdout)
     assert (auto, live, auto_error, codes) == ("interpreted", "interpreted", None, [2, 2])

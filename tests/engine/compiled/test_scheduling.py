@@ -1,4 +1,4 @@
-"""Both engines agree on random scenarios in which messages are delivered, delayed and dropped, and timers are set."""
+"""Tests that both engines agree when commands deliver, delay and drop messages and set timers in random scenarios."""
 
 from collections import Counter
 from random import Random
@@ -17,7 +17,7 @@ from tests.engine.random_scenarios import NAMES, RADIOS, ROUND, case
 
 
 def any_command(r, run):
-    """A command for a message that is in flight or delayed in this interpreted run, or else for a timer."""
+    """Return a random command for a message that is in flight or delayed in this interpreted run, or else for a timer."""
     sim, ids = run.simulation.sim, run.network.ids
     hops = [(v, w) for v, row in enumerate(run.network.neighbours()) for w in row]
     hops = r.sample(hops, min(len(hops), 30)) + [(copy.sender, copy.receiver) for copy in sim.delayed]
@@ -74,7 +74,7 @@ def intervene(number, counts):
         "mft ideal",
     ],
 )
-def test_both_engines_agree(choice):
+def test_both_engines_agree_under_random_message_and_timer_commands(choice):
     name, radio = choice.split()
     first, counts = NAMES.index(name) + len(NAMES) * RADIOS.index(radio), Counter()
     for k in range(4):

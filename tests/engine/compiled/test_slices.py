@@ -1,4 +1,4 @@
-"""The operations on parts of rows give the same results with slices as with the loops of the compiled engine."""
+"""Tests that the operations on parts of rows give the same results with slices as with the compiled engine's loops."""
 
 from itertools import product
 
@@ -12,6 +12,7 @@ PARTS = [(a, b, count) for a, b, count in product(range(SIZE + 1), repeat=3) if 
 
 
 def arguments(function, row):
+    """Return every valid tuple of arguments with which this function can be applied to the row."""
     if function is same_entries:
         return [(a, row[::-1], b, count) for a, b, count in PARTS]
     if function in (is_ascending, end_of_run):

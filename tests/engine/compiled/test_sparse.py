@@ -1,4 +1,4 @@
-"""Sparse tables hold what ordinary tables hold, in less memory, and `where` finds what a plain loop finds."""
+"""Tests that sparse tables behave like ordinary tables in less memory, and that `where` finds what a plain loop finds."""
 
 from collections.abc import Sequence
 from typing import Annotated, NamedTuple
@@ -47,10 +47,12 @@ class Notes(NamedTuple):
 
 
 def note(st, v, i):
+    """Mix the number i into the checksum of node v."""
     st.notes.found[v] = (31 * st.notes.found[v] + i + 1) % MODULUS
 
 
 def scribble(st, net, v):
+    """Write random entries into each table, and mix the results of `where` and `where_not` into the checksum."""
     notes, n = st.notes, st.env.n
     w, value = int(net.uniform(v) * n), int(net.uniform(v) * 4)
     notes.mark[v][w] = notes.plain[v][w] = value
@@ -77,6 +79,7 @@ NOTES = ProtocolSpec(
 
 
 def run_of(engine, events=(), n=50):
+    """Return a run of the sparse test protocol on a ring of n nodes."""
     document = {"version": 1, "topology": {"kind": "ring", "n": n}, "protocol": {"name": "notes"}}
     return Run(
         load_scenario(document | {"events": list(events), "duration_s": 30}), engine=engine, trace="all"
@@ -85,12 +88,13 @@ def run_of(engine, events=(), n=50):
 
 @pytest.fixture(autouse=True)
 def registered(monkeypatch):
+    """Register the sparse test protocol for each test."""
     monkeypatch.setitem(PROTOCOLS, NOTES.name, NOTES)
 
 
 @pytest.mark.slow
 @given(some.lists(some.integers(0, 2)), some.integers(0, 2), some.integers(-2, 9), some.integers(-2, 9))
-def test_a_search_is_a_loop_with_a_condition(row, value, begin, end):
+def test_where_and_where_not_find_the_same_indices_as_a_plain_loop(row, value, begin, end):
     places = [i for i in range(len(row)) if begin <= i < end]
     assert list(where(row, value, begin, end)) == [i for i in places if row[i] == value]
     assert list(where_not(row, value, begin, end)) == [i for i in places if row[i] != value]
@@ -101,7 +105,7 @@ WRITES = some.lists(some.tuples(some.integers(0, 2), some.integers(0, 39), some.
 
 @pytest.mark.slow
 @given(some.lists(some.tuples(some.booleans(), WRITES), max_size=6))
-def test_python_writes_a_sparse_table_singly_and_in_bulk(batches):
+def test_single_and_bulk_writes_to_a_sparse_table_match_a_list_of_lists(batches):
     declared = [("notes", field) for field in fields(Notes) if field.name == "way"]
     (column,) = storage.make(declared, Env(3, NONE, 1), storage.Links.of([[], [], []]), None)
     table, expected = column.table(), [[NONE] * 40 for _ in range(3)]
@@ -116,7 +120,7 @@ def test_python_writes_a_sparse_table_singly_and_in_bulk(batches):
 
 
 @pytest.mark.slow
-def test_both_engines_agree_through_faults_joins_and_checkpoints(monkeypatch):
+def test_both_engines_agree_on_sparse_tables_through_faults_joins_and_checkpoints(monkeypatch):
     events = [
         {"t": 3, "do": "corrupt", "node": "4", "layer": "*"},
         {"t": 4, "do": "fail-node", "node": "5"},
@@ -137,7 +141,7 @@ def test_both_engines_agree_through_faults_joins_and_checkpoints(monkeypatch):
 
 
 @pytest.mark.slow
-def test_memory_follows_the_entries_and_a_view_follows_the_table():
+def test_a_sparse_table_uses_memory_per_entry_and_its_state_view_stays_current():
     run = run_of("compiled", n=500)
     sim = run.simulation.sim
     view = StateView(sim)
@@ -186,6 +190,8 @@ def test_a_message_with_a_sparse_row_is_refused_by_the_compiled_engine_only(monk
 
 
 class Ignored(NamedTuple):
+    """Fields that are declared as `Sparse`, but that must be stored as ordinary tables."""
+
     by_slot: Annotated[Sparse[int], "slot", Int("x", 0, 3)]
     by_position: Annotated[Sparse[int], "pos", Int("x", 0, 3)]
     two_axes: Annotated[Sparse[list[int]], "node", "4", Int("x", 0, 3)]
@@ -194,6 +200,6 @@ class Ignored(NamedTuple):
     first_slot: Annotated[Sparse[int], "node", Slot("x", start=0)]
 
 
-def test_sparse_is_ignored_where_the_manual_says_so():
+def test_sparse_is_ignored_for_unsupported_axes_and_start_values():
     assert not any(field.is_sparse for field in fields(Ignored))
     assert [field.name for field in fields(Notes) if field.is_sparse] == ["mark", "at", "way"]

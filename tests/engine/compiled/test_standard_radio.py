@@ -1,4 +1,4 @@
-"""Both engines play IEEE 802.15.4 alike, whatever happens in the middle of a frame, an ACK or a fragmented message."""
+"""Tests that both engines agree on IEEE 802.15.4, whatever happens during a frame, an ACK or a fragmented message."""
 
 import json
 from random import Random
@@ -17,6 +17,7 @@ RADIO = {"kind": "log-distance", "mac": "ieee802.15.4", "tx_dbm": -8, "payload_b
 
 
 def command(r: Random, step: int) -> dict:
+    """Return a random command that fails, restores, moves or adds something, or that corrupts messages."""
     a, b = map(str, r.sample(range(NODES), 2))
     place = {"x": r.uniform(0, 70), "y": r.uniform(0, 70)}
     return r.choice(
@@ -44,7 +45,9 @@ def command(r: Random, step: int) -> dict:
     ],
     ids=["fading", "no ACKs", "moving"],
 )
-def test_commands_and_snapshots_in_the_middle_of_messages(settings: dict, mobility: dict) -> None:
+def test_both_engines_agree_on_commands_and_snapshots_during_802_15_4_frames(
+    settings: dict, mobility: dict
+) -> None:
     events = [subscribe(str(v)) for v in range(NODES)]
     events += [publish(str(k % NODES), BUSY_FROM_S + 0.005 * k) for k in range(40)]
     topology = {"kind": "geometric", "n": NODES, "side_m": 70, "range_m": 35}

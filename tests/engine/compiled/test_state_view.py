@@ -1,4 +1,4 @@
-"""What a plain judge sees of a compiled run."""
+"""Tests the view through which an uncompiled judge reads the state of a compiled run."""
 
 from typing import Any
 
@@ -26,6 +26,7 @@ EVENTS: list[dict[str, Any]] = [
 
 
 def run_of(protocol: str, engine: str, seed: int) -> Run:
+    """Return a run of this protocol on nine nodes, with subscriptions, faults and a joining node."""
     services = protocol != "token-ring"
     document = {
         "version": 1,
@@ -38,13 +39,13 @@ def run_of(protocol: str, engine: str, seed: int) -> Run:
     return Run(load_scenario(document), trace="none", engine=engine)
 
 
-def test_judges_are_compiled_where_all_of_a_stack_keep_to_the_subset() -> None:
+def test_the_judges_of_all_built_in_protocols_but_source_trees_can_be_compiled() -> None:
     judged = {name for name, spec in protocols().items() if spec.judged}
     assert {name for name in judged if not subset.judges(protocols()[name])} == {"source-trees"}
 
 
 @pytest.mark.slow
-def test_lists_follow_the_arrays_and_say_whether_they_had_to() -> None:
+def test_state_view_mirrors_the_compiled_arrays_and_reports_changes() -> None:
     run = run_of("source-trees", "compiled", 1)
     run.advance(8.0)
     sim: Any = run.simulation.sim

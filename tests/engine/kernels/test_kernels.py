@@ -1,4 +1,4 @@
-"""Static routing counts: equal to the event engine, and to the same analysis with networkx."""
+"""Tests that the kernels count the same messages as the simulator and as the same analysis with NetworkX."""
 
 import random
 from typing import Any
@@ -38,18 +38,18 @@ def network_of(n: int, degree: float, seed: int) -> Network:
 
 
 @pytest.mark.parametrize("way", PLAYED)
-def test_routes_equal_the_event_engine(way: str) -> None:
+def test_kernel_message_counts_equal_those_of_the_simulator(way: str) -> None:
     assert compare(way, range(40)) == 40 * PUBLICATIONS
 
 
-def test_a_difference_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_comparison_with_the_simulator_raises_if_the_counts_differ(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(PLAYED, "psvr_non_tree", PLAYED["psvr_all_links"])
     with pytest.raises(RuntimeError, match=r"psvr_non_tree, case .*: the event engine has"):
         compare("psvr_non_tree", range(200))
 
 
 @pytest.mark.parametrize(("n", "degree", "subscribers", "publications", "seed"), CASES)
-def test_the_same_analysis_with_networkx_gives_the_same(
+def test_kernel_message_counts_equal_those_of_a_networkx_analysis(
     n: int, degree: float, subscribers: int, publications: int, seed: int
 ) -> None:
     graph: Any = nx.Graph(network_of(n, degree, seed).links)
@@ -60,7 +60,7 @@ def test_the_same_analysis_with_networkx_gives_the_same(
 
 
 @pytest.mark.parametrize(("n", "degree", "subscribers", "publications", "seed"), CASES)
-def test_a_given_network_costs_the_same_as_a_drawn_one(
+def test_message_counts_are_equal_for_a_generated_network_and_its_explicit_links(
     n: int, degree: float, subscribers: int, publications: int, seed: int
 ) -> None:
     network = network_of(n, degree, seed)
@@ -71,7 +71,7 @@ def test_a_given_network_costs_the_same_as_a_drawn_one(
     assert all(len(column) == publications for column in apart.values())
 
 
-def test_only_what_is_asked_for_is_counted() -> None:
+def test_gains_returns_only_the_columns_of_the_requested_delivery_methods() -> None:
     every = gains(70, 6.0, 5, 5, range(20))
     for way in WAYS:
         alone = gains(70, 6.0, 5, 5, range(20), [way])
@@ -81,8 +81,8 @@ def test_only_what_is_asked_for_is_counted() -> None:
 
 
 @pytest.mark.parametrize("n", [63, 64, 65, 127, 129, 300])
-def test_sets_of_any_number_of_words(n: int) -> None:
-    """A star, and a ring whose positions fill words to their last bit."""
+def test_message_counts_are_correct_for_network_sizes_around_64_bit_word_boundaries(n: int) -> None:
+    """The networks are a star, and a ring whose positions fill the 64-bit words to their last bit."""
     star = messages(n, [(0, v) for v in range(1, n)], 0, [n - 1], [1, 0, n - 1])
     assert star["psvr_all_links"] == [2, 1, 0]
     circle = messages(n, [(v, (v + 1) % n) for v in range(n)], 0, [n // 2], [0, n - 1])
@@ -91,7 +91,7 @@ def test_sets_of_any_number_of_words(n: int) -> None:
     assert circle["missed"] == [0, 0]
 
 
-def test_a_row_a_seed_and_the_same_again() -> None:
+def test_gains_returns_one_reproducible_row_per_seed() -> None:
     one = gains(20, 5.0, 3, 4, range(50))
     assert list(one) == ["links", *COLUMNS]
     assert all(len(column) == 50 for column in one.values())
@@ -101,7 +101,7 @@ def test_a_row_a_seed_and_the_same_again() -> None:
     }
 
 
-def test_what_cannot_be_studied_is_refused() -> None:
+def test_kernels_refuse_disconnected_networks_bad_subscribers_and_unknown_methods() -> None:
     with pytest.raises(ScenarioError, match="subscribers"):
         gains(5, 3.0, 6, 1, [1])
     with pytest.raises(ScenarioError, match="connected"):
