@@ -1,1 +1,4 @@
-"""The compiled engine: the same protocol files as machine code, by numba. See docs/engine.md and docs/adr/0006."""
+"""The compiled engine simulates the same protocol files as the interpreted engine, translated to machine code by numba.
+
+See docs/engine.md and docs/adr/0006.
+"""

@@ -1,4 +1,4 @@
-"""The arrays of `net` (see `engine.compiled.kernel`): created for a network, enlarged between stretches of play.
+"""Creates the arrays of `net` (see `engine.compiled.kernel`), and enlarges them between calls of the compiled code.
 
 Compiled code cannot allocate. It returns when there may be too little room for what two more rules send, and `enlarge`
 doubles every array that is too small.
@@ -50,7 +50,7 @@ def create(
     etx: bool = False,
     timer_rows: int = 0,
 ) -> Any:
-    """The arrays for a network without any frames or events.
+    """Return the arrays of `net` for a network, without any frames or events.
 
     `rows`: the entries of the longest row that a node holds, and of the longest row that a message can carry.
     `etx`: whether routes depend on the quality of the links.
@@ -168,7 +168,7 @@ def create(
 
 
 def signals(links: storage.Links, medium: Medium, air: dict[str, Any]) -> dict[str, Any]:
-    """The arrays of signal strengths between nodes, and those of `on_air`; fading is not known yet."""
+    """Return the arrays of signal strengths between nodes, and the arrays of `on_air`. Fading is computed later."""
     n, m, gain = len(links.offset) - 1, len(links.near), medium.gain
     sizes = np.array([len(gain[v]) if v < len(gain) else 0 for v in range(n)], np.int64)
     pairs = np.fromiter(chain.from_iterable(chain.from_iterable(gain[:n])), np.float64).reshape(-1, 2)
@@ -190,7 +190,7 @@ def signals(links: storage.Links, medium: Medium, air: dict[str, Any]) -> dict[s
 
 
 def on_air(medium: Medium, air: dict[str, Any], signals_at: Any, signal_to: Any) -> dict[str, Any]:
-    """The arrays of transmissions and transceivers, from what `engine.core.frames_in_flight.plain_air` gave."""
+    """Return the arrays of transmissions and transceivers, from the result of `engine.core.frames_in_flight.plain_air`."""
     tables = ieee802154.tables(air, signals_at, signal_to) if medium.mac.standard else {}
     return _as_arrays(transmissions.tables(air, signals_at)) | {
         "transceiver": np.array(tables.get("transceiver", []), np.float64).reshape(-1, len(AT_POWER_ON)),
@@ -225,7 +225,7 @@ def enlarge(net: Any) -> Any:
 
 
 def enlarge_frames(net: Any) -> Any:
-    """Double the ring of frames in flight; frames keep their numbers."""
+    """Double the ring buffer of frames in flight. The frames keep their numbers."""
     k, size = net.k, 2 * len(net.frame_t)
     if size > MAX_FRAMES:
         raise ProtocolBug(f"more than {MAX_FRAMES // 2:,} frames in flight: this protocol floods without end")
@@ -238,7 +238,7 @@ def enlarge_frames(net: Any) -> Any:
 
 
 def _pack_lists(net: Any) -> Any:
-    """Move the lists of all frames to the beginning of `lists`, with as much room behind them."""
+    """Move the list fields of all frames in flight to the beginning of `lists`, and leave as much free room behind them."""
     k, frame = net.k, net.frame
     rows = np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)
     begins, sizes = frame[rows, kernel.F_LIST], frame[rows, kernel.F_SIZE]
@@ -258,7 +258,7 @@ def _pack_lists(net: Any) -> Any:
 
 
 def _free_list_entries(net: Any) -> int:
-    """Entries that fit into `lists` in one piece; see `kernel.nearly_full`."""
+    """Return the size of the largest contiguous free block in `lists`; see `kernel.nearly_full`."""
     k = net.k
     if k[kernel.TAIL] == k[kernel.HEAD]:
         return int(k[kernel.LIST_ROOM])
@@ -268,7 +268,7 @@ def _free_list_entries(net: Any) -> int:
 
 
 def enlarge_local(net: Any) -> Any:
-    """Double the entries for messages of nodes to themselves."""
+    """Double the room in the event queue for messages that nodes send to themselves."""
     k, had, timers = net.k, len(net.due), int(net.k[kernel.TIMERS])
     size = 2 * had - timers
     free = np.zeros(size - timers, np.int32)
@@ -287,7 +287,7 @@ def enlarge_local(net: Any) -> Any:
 
 
 def allow_lists(net: Any, size: int) -> Any:
-    """Make room for lists of this many entries: a fault may inject longer ones than any node holds."""
+    """Make room for message lists of this many entries, because a fault may inject a longer list than any node holds."""
     k, lists = net.k, net.local_list
     if size < max(1, lists.shape[1]):
         return net
@@ -300,12 +300,12 @@ def allow_lists(net: Any, size: int) -> Any:
 
 
 def list_room(most: int, longest: int) -> int:
-    """List entries that two rules may send: some lists to everybody, or one to each of at most `most` neighbours."""
+    """Return how many list entries two rules may send: a few broadcast lists, or a list to each of `most` neighbours."""
     return max(16 * longest + 512, min(2 * most * longest, 1 << 16))
 
 
 def doubled(net: Any, names: Sequence[str], rows: int) -> Any:
-    """At least `rows` rows in each of these arrays, and twice as many as before if that is more than there are."""
+    """Return `net` with at least `rows` rows in each named array. An array that must grow at least doubles."""
     have = len(getattr(net, names[0]))
     if rows <= have:
         return net
@@ -313,11 +313,12 @@ def doubled(net: Any, names: Sequence[str], rows: int) -> Any:
 
 
 def longer(array: NDArray[Any], rows: int) -> NDArray[Any]:
-    """The array with at least this many rows."""
+    """Return a copy of the array, padded with zeros to at least this many rows."""
     result = np.zeros((max(rows, len(array)), *array.shape[1:]), array.dtype)
     result[: len(array)] = array
     return result
 
 
 def _power_of_two(size: int) -> int:
+    """Return the smallest power of two that is at least `size`."""
     return 1 << max(0, size - 1).bit_length()

@@ -1,4 +1,4 @@
-"""The cache of compiled code on disk: one folder for each stack or kernel.
+"""Caches compiled code on disk, in one folder for each protocol or kernel.
 
 numba checks only the file of the function that it compiles, not those of the functions it calls. So the name of the folder
 is a hash of all that the code reaches (`fingerprint`), and nothing else decides whether it is current. A process that
@@ -33,7 +33,7 @@ LOCK = "compiling.lock"
 BOUNDS = os.environ.get("RINGCAST_BOUNDS", "") not in ("", "0")
 """Whether all compiled code checks every index: slower, for tests."""
 checks_indices = ContextVar("checks_indices", default=BOUNDS)
-"""The same for the code that is being compiled."""
+"""Whether the code that is being compiled now checks every index."""
 
 
 used: set[Path] = set()
@@ -42,7 +42,7 @@ _callable: dict[int, Callable[..., Any]] = {}
 
 
 class CompilerDisabled(OutsideSubset):
-    """numba has been told to compile nothing. Whoever can use the interpreted engine instead does so."""
+    """NUMBA_DISABLE_JIT is set, so nothing can be compiled. Callers fall back to the interpreted engine if they can."""
 
     def __init__(self) -> None:
         reason = "nothing can be compiled while the environment variable NUMBA_DISABLE_JIT is set"
@@ -51,7 +51,7 @@ class CompilerDisabled(OutsideSubset):
 
 
 def folder(*roots: object) -> Path:
-    """The folder for the code that is compiled from these functions and values. Raises CompilerDisabled."""
+    """Return the cache folder for the code that is compiled from these functions and values. Raises CompilerDisabled."""
     if numba.config.DISABLE_JIT:  # all compiled code asks for its folder first
         raise CompilerDisabled
     place = home() / fingerprint(BOUNDS, *roots)
@@ -61,7 +61,7 @@ def folder(*roots: object) -> Path:
 
 
 def _prepare(place: Path) -> None:
-    """Make and mark the folder, or note that it was used. A failure is reported when a file is written."""
+    """Create and mark a cache folder, or update its time of last use. A failure is reported when a file is written."""
     with suppress(OSError):
         if not _is_marked(place):
             place.mkdir(parents=True, exist_ok=True)
@@ -71,6 +71,7 @@ def _prepare(place: Path) -> None:
 
 
 def _clear(keep: Path) -> None:
+    """Delete the least recently used cache folders other than `keep`, so that at most `MAX_FOLDERS` remain."""
     others = [p for p in keep.parent.iterdir() if p != keep and _is_marked(p)]
     others.sort(key=_last_used, reverse=True)
     for old in others[MAX_FOLDERS - 1 :]:
@@ -78,6 +79,7 @@ def _clear(keep: Path) -> None:
 
 
 def _is_marked(place: Path) -> bool:
+    """Return whether the folder has the marker file that shows that the cache has created it."""
     try:
         return not place.is_symlink() and (place / MARK).read_bytes() == os.fsencode(place.name)
     except OSError:
@@ -92,7 +94,7 @@ def _last_used(place: Path) -> float:
 
 
 def load(name: str, text: str, place: Path, scope: dict[str, Any]) -> ModuleType:
-    """Run a generated module; `scope`: its first global names.
+    """Execute generated source code as a module, with the global names in `scope`, and store it in the folder `place`.
 
     Its file in the cache is only for reading, in tracebacks and numba's messages, so damage there has no effect.
     """
@@ -107,6 +109,7 @@ def load(name: str, text: str, place: Path, scope: dict[str, Any]) -> ModuleType
 
 
 def _contains(path: Path, content: bytes) -> bool:
+    """Return whether the file exists and has exactly this content."""
     try:
         return path.read_bytes() == content
     except OSError:
@@ -114,7 +117,7 @@ def _contains(path: Path, content: bytes) -> bool:
 
 
 def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None:
-    """Functions of both engines: from now on compiled code may call them."""
+    """Register plain Python functions with numba, so that compiled code may call them from now on."""
     for f in functions:
         if id(f) not in _callable:
             _callable[id(f)] = f
@@ -122,7 +125,7 @@ def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None
 
 
 def _compile_as(f: Callable[..., Any], body: Callable[..., Any], options: dict[str, Any]) -> None:
-    """What `numba.extending.register_jitable` does, except that the compiled body can be another function."""
+    """Make compiled calls of `f` run `body`. This is `numba.extending.register_jitable` with a replaceable body."""
     overload(f, jit_options={"_nrt": False, **options}, strict=False)(lambda *_, **__: body)
 
 
@@ -134,9 +137,11 @@ def compiled(
     vectorise: bool = True,
     **options: Any,
 ) -> Any:
-    """Compile `function` into the cache; it releases the GIL. Compiled code cannot call it: see `inlining`.
+    """Return `function` compiled with numba and cached on disk. It releases the GIL.
 
-    place: its folder, if it is generated. checked: whether it checks every index, also without BOUNDS.
+    Other compiled code cannot call the result: see `inlining`.
+    place: the cache folder of a generated function.
+    checked: whether it checks every index, also without BOUNDS.
     vectorise: see `inlining.only`.
     """
     checked, place = checked or BOUNDS, place or folder(function, checked, options)
@@ -145,6 +150,7 @@ def compiled(
     compile_all = inlining.outermost(dispatcher, vectorise=vectorise).compile
 
     def compile_(signature: Any) -> Any:
+        """Load or compile the function for a signature, and hold the folder's lock if it has to be compiled."""
         if place in used:
             _prepare(place)  # the cache may have been deleted since
         with ExitStack() as held:

@@ -1,4 +1,4 @@
-"""Checkpoints of the compiled engine: its arrays as bytes. Only the same program can read them."""
+"""Saves and restores the arrays of the compiled engine as bytes, which only the same version of the program can read."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ LEFT_OUT = {"trace", "traced", "watched", "offset", "streams", "ratio_guide"}
 
 
 def save(sim: CompiledSimulator) -> dict[str, Any]:
-    """All that the future of a network depends on whose nodes do not move. Shares lists with the simulator."""
+    """Return a checkpoint of a network whose nodes are static. The checkpoint shares lists with the simulator."""
     arrays = sim.net._asdict() | {"words": sim.net.words[: sim.k[WORDS]]}
     return {
         "alive": sim.alive,

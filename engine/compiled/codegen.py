@@ -1,4 +1,4 @@
-"""Compile a declared protocol, with the event loop, into one function.
+"""Compiles a declared protocol together with the event loop into one function.
 
 Theory of operation. Protocol modules stay plain Python: numba compiles the rules and all functions that they call as they
 are. A generated module calls the rules for timers and messages and contains the event loop. It is stored in the cache as a
@@ -77,7 +77,7 @@ from engine.core.transmissions import lacks_room
 
 @dataclass
 class Stack:
-    """A protocol with its generated code; `advance` runs it."""
+    """A protocol with its generated code and message layout. `advance` is its compiled event loop."""
 
     spec: ProtocolSpec
     kinds: dict[type, int]
@@ -109,7 +109,7 @@ _making = RLock()  # numba's settings are global
 
 
 def stack_of(spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = False) -> Stack:
-    """The generated code for a protocol with these parameters; made once per process.
+    """Return the generated code for a protocol with these parameter names. It is generated once per process.
 
     `shared`: whether frames share a medium (engine.core.medium). Raises OutsideSubset.
     """
@@ -122,6 +122,7 @@ def stack_of(spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = 
 
 
 def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stack:
+    """Generate and load the module for a protocol, and return its `Stack`. Machine code is made at the first call."""
     kinds = {m.type: k for k, m in enumerate(spec.messages)}
     names = [int_fields(m) for m in spec.message_types]
     lists = [m._fields[-1] if has_list(m) else None for m in spec.message_types]  # type: ignore[attr-defined]
@@ -217,9 +218,9 @@ class _CompiledFunction:
 
 
 def _explain(text: str) -> str:
-    """The innermost place of a numba error, its statement, and the problem.
+    """Reduce a numba error to one line: the innermost file and source line, the statement, and the problem.
 
-    numba reports problems from the outside in and places from the inside out, and underlines the statement.
+    numba reports problems from the outside in and source lines from the inside out, and underlines the statement.
     """
     text = re.sub(r"\x1b\[[\d;]*m", "", text)  # numba adds colours where colorama is installed
     lines = [line.strip() for line in text.splitlines() if line.strip()]
@@ -249,22 +250,24 @@ def _explain(text: str) -> str:
 
 
 def _copied(module: Any) -> str:
+    """Return the part of a module's source code that is copied into each generated module."""
     return inspect.getsource(module).split("# --- copied from here\n")[1]
 
 
 def _imported(source: str) -> list[Any]:
-    """The values that a generated module imports."""
+    """Return the values that a generated module imports, which become part of its cache key."""
     imports = [node for node in ast.parse(source).body if isinstance(node, ast.ImportFrom)]
     return [getattr(import_module(str(node.module)), x.name) for node in imports for x in node.names]
 
 
 def _names(module: Any) -> str:
+    """Return the global names of a module as a comma-separated list for an import statement."""
     own = [n for n in vars(module) if not n.startswith("__") and n not in ("register_jitable", "Any", "np")]
     return ", ".join(sorted(own))
 
 
 def _gates(spec: ProtocolSpec, kinds: dict[type, int]) -> tuple[list[int], list[str]]:
-    """The number of the gate of each message kind, and the fields that are gates."""
+    """Return the number of the gate that each message kind must pass, and the state fields that are gates."""
     gates, gate = [kernel.NONE] * len(spec.message_types), kernel.NONE
     fields: list[str] = []
     for layer in spec.layers:
@@ -280,7 +283,7 @@ def _gates(spec: ProtocolSpec, kinds: dict[type, int]) -> tuple[list[int], list[
 
 
 def _lines(text: str, depth: int = 0, **names: Any) -> str:
-    """Code indented by `depth`, with every ‹name› replaced."""
+    """Return a code template indented by `depth` levels, with every ‹name› replaced by its value."""
     text = textwrap.dedent(text).strip("\n")
     for name, value in names.items():
         text = text.replace(f"‹{name}›", str(value))
@@ -288,7 +291,7 @@ def _lines(text: str, depth: int = 0, **names: Any) -> str:
 
 
 def _if_chain(test: str, cases: list[tuple[int, str]]) -> str:
-    """if test == a: …, elif test == b: …, in the body of a function."""
+    """Generate the statement `if test == a: … elif test == b: …` for the body of a function."""
     lines = ["    pass"] if not cases else []
     for i, (value, body) in enumerate(cases):
         lines += [f"    {'elif' if i else 'if'} {test} == {value}:", textwrap.indent(body, "        ")]
@@ -296,6 +299,7 @@ def _if_chain(test: str, cases: list[tuple[int, str]]) -> str:
 
 
 def _run_timer(spec: ProtocolSpec, scope: dict[str, Any]) -> str:
+    """Generate `run_timer`, which calls the rule of a timer by its number, and add these rules to `scope`."""
     cases = []
     for k, rule in enumerate(f for layer in spec.layers for f in layer.every):
         scope[f"timer_{k}"] = rule
@@ -304,6 +308,7 @@ def _run_timer(spec: ProtocolSpec, scope: dict[str, Any]) -> str:
 
 
 def _handle_frame(stack: Stack, scope: dict[str, Any]) -> str:
+    """Generate `handle_frame`, which calls a message's handler at each receiver, and add the handlers to `scope`."""
     cases = []
     for kind, message in enumerate(stack.spec.message_types):
         scope[f"on_{kind}"], scope[f"Message_{kind}"] = stack.spec.handler(kind), message
@@ -343,18 +348,19 @@ def _handle_frame(stack: Stack, scope: dict[str, Any]) -> str:
 
 
 def _pools_nearly_full(spec: ProtocolSpec) -> str:
-    """A condition with one table of each pool; empty if no table is sparse."""
+    """Generate the condition that a pool of sparse tables is nearly full, or return "" if no table is sparse."""
     tables = {f.axes: f"st.{key}.{f.name}" for key, f in columns(spec) if f.is_sparse}
     return " or ".join(f"is_nearly_full({table})" for table in tables.values())
 
 
 def _gate_opens(gate_fields: list[str]) -> str:
+    """Generate `gate_opens`, which tells whether a gate admits messages from a neighbour slot."""
     cases = [(g, f"return at(st.{name}, place) != 0") for g, name in enumerate(gate_fields)]
     return "@inlined\ndef gate_opens(st, gate, place):\n" + _if_chain("gate", cases) + "\n    return True"
 
 
 def _prefetch(stack: Stack) -> str:
-    """Functions that prefetch state.
+    """Generate the functions that prefetch the state of a node or slot into the processor's cache.
 
     Fields with one value per slot are in one record, so prefetching one of them is enough; the same holds for fields per
     node. Messages of a layer may read rows of a slot, its timers tables of a node.
@@ -394,6 +400,7 @@ def _prefetch(stack: Stack) -> str:
 
 
 def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
+    """Generate `take_sample`, which runs the judges and records their counts, and add the judges to `scope`."""
     parts = []
     for k, layer in enumerate(stack.judged):
         assert layer.judge is not None
@@ -443,7 +450,7 @@ def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
 
 
 def _generate(name: str, args: str, body: list[str]) -> Callable[..., Any]:
-    """A function with this body. Its text comes from declarations, which are valid Python names."""
+    """Define and return a function with this body. Its text comes from declarations, which are valid Python names."""
     scope: dict[str, Any] = _NET_SCOPE | {"__name__": underlay.__name__}
     text = f"def {name}({args}):\n" + textwrap.indent("\n".join(body), "    ")
     exec(compile(text, f"<{name}>", "exec"), scope)
@@ -452,6 +459,7 @@ def _generate(name: str, args: str, body: list[str]) -> Callable[..., Any]:
 
 
 def _kind_of(net: Any, m: Any) -> tuple[Stack, int] | None:
+    """Return the stack and the message kind for the numba types of `net` and a message, or None for a foreign `net`."""
     stack = _by_net.get(getattr(net, "instance_class", None))  # type: ignore[arg-type]
     if stack is None:
         return None
@@ -468,14 +476,14 @@ def _kind_of(net: Any, m: Any) -> tuple[Stack, int] | None:
 
 
 def _size(kind: int, listed: str | None) -> str:
-    """Code for the number of entries in the list of a message."""
+    """Generate code that sets `size` to the number of entries in the list of a message, and checks it."""
     return (
         f"size = np.int64(m.size)\ncheck_size(net, {kind}, size, len(m.{listed}))" if listed else "size = 0"
     )
 
 
 def _details(stack: Stack, kind: int, m: str) -> tuple[str, ...]:
-    """Code for a message's number of fields, publication or 0, and one subscriber or NONE."""
+    """Generate expressions for a message's number of fields, its publication or 0, and its one subscriber or NONE."""
     only_for = stack.spec.messages[kind].only_for
     names, carries = stack.fields[kind], stack.spec.messages[kind].shape == "publication"
     return (
@@ -486,7 +494,7 @@ def _details(stack: Stack, kind: int, m: str) -> tuple[str, ...]:
 
 
 def _sending(stack: Stack, fill: list[str], details: tuple[str, ...], *, far: bool) -> list[str]:
-    """Code that sends a frame with `kind` and `size` from v to slot j; `fill` writes its message into `row`.
+    """Generate code that sends a frame with `kind` and `size` from v to slot j. `fill` writes its message into `row`.
 
     far: j may be an access slot, whose link is not part of a shared medium.
     """
@@ -507,7 +515,7 @@ def _sending(stack: Stack, fill: list[str], details: tuple[str, ...], *, far: bo
 def _sender(
     net: Any, m: Any, args: str, choose_slot: str = "", *, far: bool = False
 ) -> Callable[..., Any] | None:
-    """The function that sends this kind of message to slot j, which is an argument or set by the code `choose_slot`."""
+    """Generate the function that sends this kind of message to slot j, which is an argument or set by `choose_slot`."""
     found = _kind_of(net, m)
     if found is None:
         return None
@@ -520,7 +528,7 @@ def _sender(
 
 
 def _after(net: Any, m: Any) -> Callable[..., Any] | None:
-    """The function `after` for this kind of message."""
+    """Generate the implementation of `net.after` for this kind of message."""
     found = _kind_of(net, m)
     if found is None:
         return None
@@ -549,6 +557,7 @@ def _broadcast(net: Any, v: Any, m: Any) -> Any:
 
 @overload_method(Reference, "send", jit_options=NOT_INLINE, strict=False)
 def _send(net: Any, v: Any, m: Any) -> Any:
+    """Implement `net.send`, which routes a message to a distant node, in compiled code."""
     text = """
         net.counts[kind] += 1
         net.travel[kind][ROUTED] += 1
@@ -561,7 +570,7 @@ def _send(net: Any, v: Any, m: Any) -> Any:
 
 @overload_method(Reference, "forward", jit_options=NOT_INLINE, strict=False)
 def _forward(net: Any, v: Any, received: Any, to: Any, size: Any, details: Any) -> Any:
-    """Pass on the frame with the row `received`. One function serves all kinds of messages."""
+    """Implement `net.forward`, which sends the frame `received` one hop further. It serves all kinds of messages."""
     text = """
         kind = received[F_KIND]
         j = start_hop(net, v, kind, to)
@@ -581,6 +590,7 @@ def _forward(net: Any, v: Any, received: Any, to: Any, size: Any, details: Any) 
 
 @overload_method(Reference, "sender", jit_options=INLINE, strict=False)
 def _neighbour(net: Any, v: Any, j: Any) -> Any:
+    """Implement `net.sender`, which returns the node in a neighbour slot, in compiled code."""
     return underlay.neighbour if net.instance_class in _by_net else None
 
 
@@ -591,6 +601,7 @@ def _distance(net: Any, v: Any, w: Any) -> Any:
 
 @overload_method(Reference, "after", jit_options=INLINE, strict=False)
 def _later(net: Any, v: Any, delay: Any, m: Any) -> Any:
+    """Implement `net.after` in compiled code."""
     return _after(net, m)
 
 
@@ -626,7 +637,10 @@ def _now(net: Any) -> Any:
 
 
 def _provide(name: str, function: Callable[..., Any]) -> None:
-    """Provide `function(net, …)` as `net.name(…)`."""
+    """Make `function(net, …)` callable as the method `net.name(…)` in compiled code.
+
+    numba needs a fixed number of arguments, so there is an overload each for one, two and six arguments after `net`.
+    """
 
     def of_one(net: Any, a: Any) -> Any:
         return function if net.instance_class in _by_net else None

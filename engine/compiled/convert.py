@@ -1,4 +1,4 @@
-"""Convert the state of the compiled engine to the interpreted engine, and back.
+"""Converts the state of the compiled engine to the interpreted engine, and back.
 
 Both directions go through the interpreted engine's checkpoint or its lists, so equal states give equal checkpoints.
 """
@@ -33,7 +33,7 @@ PublicationFrames = dict[int, tuple[int, int]]
 
 
 def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> None:
-    """Let the interpreted engine make a change, such as a new link. Only the nodes that it touches are converted."""
+    """Apply a change, such as a new link, through the interpreted engine. Only the nodes that it touches are converted."""
     before, columns = sim.columns, {c.path: LazyRows(c.table()) for c in sim.columns}
     other = to_interpreted(sim, columns)
     kinds, nodes = sim.watching
@@ -47,7 +47,7 @@ def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> No
 
 
 def to_interpreted(sim: CompiledSimulator, columns: dict[str, Any] | None = None) -> Simulator:
-    """The interpreted engine in the same state; `columns`: instead of `column_lists`."""
+    """Return an interpreted simulator in the same state. `columns` replaces the node state from `column_lists`."""
     env = sim.env
     interpreted = Simulator(
         sim.spec,
@@ -71,12 +71,12 @@ def to_interpreted(sim: CompiledSimulator, columns: dict[str, Any] | None = None
 
 
 def column_lists(sim: CompiledSimulator) -> dict[str, list[Any]]:
-    """`layer.field` -> nested lists, as `engine.core.storage.plain` gives them."""
+    """Return the state of all nodes as nested lists by `layer.field`, in the form of `engine.core.storage.plain`."""
     return {c.path: c.table().lists() for c in sim.columns}
 
 
 def publication_frames(sim: CompiledSimulator) -> PublicationFrames:
-    """The frames that carry publications, whether in flight or delayed."""
+    """Return (publication, hops) by sequence number for each frame in flight or delayed that carries a publication."""
     net, k = sim.net, sim.k
     rows = net.frame[np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)]
     places = [kernel.F_SEQ, kernel.F_PUBLICATION, kernel.F_HOPS]
@@ -92,7 +92,7 @@ def publication_frames(sim: CompiledSimulator) -> PublicationFrames:
 
 
 def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
-    """The checkpoint that the interpreted engine would make in this state, without the fields of the nodes."""
+    """Return the checkpoint that the interpreted engine would make in this state, without the state of the nodes."""
     sim.hash_words()
     net, k = sim.net, sim.k
     radio, numbers = (None, {}) if sim.medium is None else _radio(sim)
@@ -126,7 +126,7 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
 
 
 def _events(sim: CompiledSimulator, frame_numbers: dict[int, int]) -> list[list[Any]]:
-    """The event queue; `frame_numbers`: what the interpreted engine calls each frame of the radio."""
+    """Return the event queue in the interpreted engine's form. `frame_numbers` has its number for each radio frame."""
     net, timers, timers_per_node = sim.net, int(sim.k[kernel.TIMERS]), len(sim.periods)
     due = [(t, int(seq)) for t, seq in net.due.tolist()]
     events: list[list[Any]] = [
@@ -150,7 +150,7 @@ def _events(sim: CompiledSimulator, frame_numbers: dict[int, int]) -> list[list[
 
 
 def _radio(sim: CompiledSimulator) -> tuple[dict[str, Any], dict[int, int]]:
-    """What `engine.core.frames_in_flight.FramesInFlight.saved` would give."""
+    """Return the state of the shared medium in the form of `engine.core.frames_in_flight.FramesInFlight.saved`."""
     net, flight = sim.net, sim.net.frames.tolist()
     messages = [
         _message(sim, frame[M_KIND], row[kernel.E_SIZE + 1 :], entries, row[kernel.E_SIZE])
@@ -161,7 +161,7 @@ def _radio(sim: CompiledSimulator) -> tuple[dict[str, Any], dict[int, int]]:
 
 
 def _frame(sim: CompiledSimulator, number: int) -> list[Any]:
-    """A frame in flight as an event."""
+    """Return the frame in flight with this number as an event of the interpreted engine."""
     f = number & (len(sim.net.frame_t) - 1)
     row = sim.net.frame[f].tolist()
     entries = sim.net.lists[row[kernel.F_LIST] :]
@@ -170,7 +170,7 @@ def _frame(sim: CompiledSimulator, number: int) -> list[Any]:
 
 
 def _message(sim: CompiledSimulator, kind: int, numbers: list[int], entries: Any, size: int) -> list[Any]:
-    """A message as plain data: its numbers, then the first `size` of `entries` if it has a list."""
+    """Return a message as plain data: its integer fields, and then the first `size` of `entries` if it has a list."""
     fields: list[Any] = numbers[: len(sim.stack.fields[kind])]
     return [*fields, entries[:size].tolist()] if sim.listed[kind] else fields
 
@@ -179,7 +179,7 @@ def _message(sim: CompiledSimulator, kind: int, numbers: list[int], entries: Any
 
 
 def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
-    """Take network and events from an interpreted engine of the same stack and seed; the log of publications is kept."""
+    """Copy the network and the events from an interpreted simulator of the same run. The log of publications is kept."""
     old, frames = sim.net, publication_frames(sim)
     reach, sim.reach = sim.reach, None
     sim.n, sim.peers = other.n, [list(row) for row in other.peers]
@@ -214,7 +214,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
 
 
 def _keep_logs(sim: CompiledSimulator, old: Any) -> None:
-    """Take the log of publications and the samples from the arrays `old`."""
+    """Copy the log of publications and the samples from the arrays `old` into the simulator's new arrays."""
     numbers = [
         kernel.PUBLICATIONS,
         kernel.DELIVERIES,
@@ -235,7 +235,7 @@ def _keep_logs(sim: CompiledSimulator, old: Any) -> None:
 
 
 def _take_events(sim: CompiledSimulator, other: Simulator, frames: PublicationFrames) -> None:
-    """Take the event queue of `other`."""
+    """Copy the event queue of the interpreted simulator `other` into the compiled simulator."""
     number_of = {} if other.radio is None else _take_radio(sim, other.radio, frames)
     entries = []
     for t, seq, v, slot, kind, m in other.event_queue:
@@ -253,7 +253,7 @@ def _take_events(sim: CompiledSimulator, other: Simulator, frames: PublicationFr
 def _take_radio(
     sim: CompiledSimulator, radio: frames_in_flight.FramesInFlight, frames: PublicationFrames
 ) -> dict[int, int]:
-    """Take the frames of the interpreted engine's radio; its number of each -> the number here."""
+    """Copy the frames of the interpreted engine's shared medium, and return a map from their old to their new numbers."""
     number_of: dict[int, int] = {NONE: NONE}
     for x, m in enumerate(radio.messages):
         if m is not None:
@@ -276,7 +276,7 @@ def _take_radio(
 
 
 def _take_frame(sim: CompiledSimulator, t: float, header: tuple[int, ...], m: Any) -> None:
-    """Add a frame in flight; `header`: the beginning of its row."""
+    """Append a frame in flight that arrives at time t. `header` has the first columns of its row."""
     k = sim.k
     numbers, entries = sim.split(header[kernel.F_KIND], m)
     sim.net = arrays.allow_lists(sim.net, len(entries))

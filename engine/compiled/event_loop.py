@@ -1,7 +1,7 @@
-"""The event loop of the compiled engine.
+"""Contains the event loop of the compiled engine.
 
-`engine.compiled.codegen` generates the functions above the mark for each protocol and copies the text below it behind them,
-so everything is compiled into one function.
+The functions above the marker comment are stubs, which `engine.compiled.codegen` generates for each protocol. It copies the
+source below the marker after them, so that everything is compiled into one function.
 """
 
 from typing import Any
@@ -85,7 +85,7 @@ ONLY_FOR = False  # whether it has messages for one subscriber
 LOCAL_ROW = 2  # of HANDLING: the message is in the row behind the frames in flight, not in the first of them
 LOW, SPAN = 1 - JITTER, 2 * JITTER
 DONE, FULL, STOPPED = range(3)
-"""Why `advance` returned: everything is played, an array is nearly full, the budget is spent."""
+"""Why `advance` returned: all events are simulated, an array is nearly full, or the event budget is spent."""
 
 
 def run_timer(st: Any, net: Any, kind: int, v: int) -> None:
@@ -104,7 +104,7 @@ def pools_nearly_full(st: Any) -> bool:
 
 
 def gate_opens(st: Any, gate: int, place: int) -> bool:
-    """Whether gate number `gate` admits messages at a slot."""
+    """Return whether gate number `gate` admits messages at a slot. `place` is the slot's index among all links."""
     raise NotImplementedError
 
 
@@ -148,8 +148,9 @@ def end_flight(st: Any, net: Any, x: int) -> None:
 
 @inlined
 def prefetch_frames(st: Any, net: Any) -> None:
-    """Prefetch what the next frames need: each frame, its links, the slots of its receivers, the rows of these slots. In
-    large networks most time is spent waiting for memory.
+    """Prefetch the next frames, their links, the slots of their receivers, and the rows of these slots.
+
+    In large networks, most time is spent waiting for memory.
     """
     k, mask = net.k, len(net.frame_t) - 1
     waiting = k[TAIL] - k[HEAD]
@@ -176,7 +177,7 @@ def prefetch_frames(st: Any, net: Any) -> None:
 
 @inlined
 def prefetch_timers(st: Any, net: Any) -> None:
-    """The same for the entries of the next buckets."""
+    """Prefetch the entries in the next buckets of the event queue, and the state that their timers use."""
     k, mask, timers = net.k, len(net.bucket) - 1, len(net.periods)
     ahead = max(k[PREFETCHED], k[FIRST_BUCKET])
     while ahead < k[FIRST_BUCKET] + 4:
@@ -203,7 +204,7 @@ def prefetch_timers(st: Any, net: Any) -> None:
 
 @inlined
 def loss_reason(net: Any, e: int, v: int, tries: int) -> int:
-    """Why link e loses what v sends now, so often; NONE if it does not."""
+    """Return the reason why link e loses all `tries` attempts of a frame from v, or NONE if one attempt arrives."""
     link = net.link[e]
     if link[L_WORKS] != WORKS:
         return DEAD_LINK if net.alive[link[L_NODE]] else DEAD_NODE
@@ -229,7 +230,7 @@ def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: 
 
 @inlined
 def receive_frame(st: Any, net: Any, f: int) -> None:
-    """Determine who receives the frame in row f, in slot order; drops are recorded."""
+    """Determine which nodes receive the frame in row f, in slot order, and record the drops."""
     k, row = net.k, net.frame[f]
     net.clock[NOW] = net.frame_t[f]
     v, j, kind = row[F_NODE], row[F_SLOT], row[F_KIND]
@@ -274,7 +275,7 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
 
 @not_inlined
 def load_local(net: Any, x: int) -> None:
-    """Copy the message of entry x to where `handle_frame` reads it: behind the frames in flight and their lists."""
+    """Copy the message of queue entry x to where `handle_frame` reads it: behind the frames in flight and their lists."""
     k, entry, row = net.k, net.local[x - net.k[TIMERS]], net.frame[len(net.frame_t)]
     row[F_KIND], row[F_LIST], row[F_SIZE] = entry[E_KIND], k[LIST_ROOM], entry[E_SIZE]
     for a in range(len(net.frame[0]) - F_FIELDS):
@@ -287,7 +288,7 @@ def load_local(net: Any, x: int) -> None:
 
 @inlined
 def play_entry(st: Any, net: Any, x: int) -> None:
-    """Play entry x: a timer, which restarts, or a message of a node to itself or injected by a fault."""
+    """Process queue entry x: fire and restart a timer, continue a radio frame, or load a local or injected message."""
     k, due = net.k, net.due[x]
     t = due[D_TIME]
     net.clock[NOW] = t
@@ -322,7 +323,10 @@ def play_entry(st: Any, net: Any, x: int) -> None:
 
 
 def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: float) -> int:
-    """Play all events up to and including `until`, and take the samples that are due up to `sample_until`. Raises Fault."""
+    """Simulate all events up to and including `until`, and take the samples that are due up to `sample_until`.
+
+    Returns DONE, FULL or STOPPED. Raises Fault.
+    """
     st, net, truth = reference(state), reference(arrays), reference(known)
     k = net.k
     while True:

@@ -1,7 +1,7 @@
-"""A hash of what compiled code is made of: functions as they are loaded, with all that they call and read.
+"""Computes the cache key of compiled code: a hash of functions as they are loaded, with all that they call and read.
 
 numba builds the callees and the global values of a function into its machine code, wherever they are defined. So the hash
-follows every name. It holds no paths, times or line numbers: comments do not count, nor does the place of the program.
+follows every name. It holds no paths, times or line numbers, so neither comments nor the program's folder affect it.
 Decorators and the generators of machine code cannot be followed by name, so their files count as text.
 """
 
@@ -20,12 +20,12 @@ import numpy as np
 from engine.core.source import names
 
 LIBRARIES = ("numba", "llvmlite", "numpy", "builtins", "math", "typing")
-"""Their versions stand for their content."""
+"""The hash includes the versions of these libraries instead of their code."""
 GENERATORS = tuple(
     f"engine.compiled.{name}"
     for name in ("cache", "codegen", "inlining", "machine_code", "memory", "slices", "sparse")
 )
-"""These modules shape all compiled code."""
+"""These modules affect all compiled code, so their source is part of every hash."""
 _TEXTS = {
     f"engine.{package}.{path.stem}": path.read_bytes()  # at the start: later edits concern later processes
     for package in ("compiled", "kernels")
@@ -35,7 +35,7 @@ _VERSIONS = (numba.__version__, llvmlite.__version__, np.__version__, platform.p
 
 
 def fingerprint(*roots: object) -> str:
-    """The hash of these values, all that they reach, and the compiler: 16 hexadecimal digits."""
+    """Return a hash of these values, all that they reach, and the compiler's version, as 16 hexadecimal digits."""
     seen: dict[object, int] = {}
     parts = list(_describe((_VERSIONS, roots), seen))
     modules = {*GENERATORS, *(getattr(thing, "__module__", "") for thing in seen)}
@@ -44,7 +44,7 @@ def fingerprint(*roots: object) -> str:
 
 
 def _describe(value: object, seen: dict[object, int]) -> Iterator[str]:
-    """seen: the functions so far, numbered."""
+    """Yield strings that identify a value and its contents for hashing. `seen` numbers the functions visited so far."""
     if isinstance(value, tuple | list):
         yield f"{len(value)} in {type(value).__qualname__} {getattr(value, '_fields', '')}"
         for item in value:
@@ -67,6 +67,7 @@ def _describe(value: object, seen: dict[object, int]) -> Iterator[str]:
 
 
 def _describe_callable(value: object, seen: dict[object, int]) -> Iterator[str]:
+    """Yield strings that identify a function or class, including a function's code and the globals that it reads."""
     module = str(getattr(value, "__module__", ""))
     yield f"{module} {getattr(value, '__qualname__', None) or value!r}"  # the cache finds it by these names
     if not isinstance(value, type) and (module.partition(".")[0] in LIBRARIES or module in GENERATORS):
@@ -85,7 +86,7 @@ def _describe_callable(value: object, seen: dict[object, int]) -> Iterator[str]:
 
 
 def _read(scope: dict[str, object], read: list[str], within: tuple[object, ...]) -> Iterator[object]:
-    """The values of these names in a scope, and in the modules among them."""
+    """Yield (name, value) for each of these names in a scope, and recursively in the non-library modules among them."""
     for name in read:
         if name in scope:
             value = scope[name]

@@ -1,8 +1,9 @@
-"""Frames on a shared medium (engine.core.medium) in the compiled engine: entries of the event queue.
+"""Simulates frames on a shared medium (`engine.core.medium`) in the compiled engine, as entries of the event queue.
 
-A frame is a local entry with slot `FRAME_DUE`; its place there is its number in `frames`. Sending first writes it into a
-row behind the frames in flight. `queue_frame` then makes an entry of it, or one for each receiver if the scheduler is
-unfair. The text below the mark is copied into the generated module of a protocol whose frames share a medium.
+A frame is a local entry with slot `FRAME_DUE`. Its index among the local entries is also its row in `frames`. Sending first
+writes it into a row behind the frames in flight. `queue_frame` then makes an entry of it, or one for each receiver if the
+scheduler is unfair. The source below the marker comment is copied into the generated module of a protocol whose frames
+share a medium.
 """
 
 from collections.abc import Sequence
@@ -115,6 +116,7 @@ let_compile((scheduler_delay_s, lacks_room))
 
 @inlined
 def enqueue(net: Any, x: int, t: float) -> None:
+    """Add frame x to its sender's transmit queue at time t, with the configured MAC."""
     if net.mac[STANDARD] == 1:
         ieee802154.enqueue(net, x, t)
     else:
@@ -123,6 +125,7 @@ def enqueue(net: Any, x: int, t: float) -> None:
 
 @inlined
 def continue_frame(net: Any, x: int, t: float) -> int:
+    """Take the next MAC step of frame x, which is due at time t. Returns ENDED if its transmission is over, or else 0."""
     if net.mac[STANDARD] == 1:
         return ieee802154.continue_frame(net, x, t)
     return medium.continue_frame(net, x, t)
@@ -130,11 +133,13 @@ def continue_frame(net: Any, x: int, t: float) -> int:
 
 @inlined
 def bits_on_air(net: Any, x: int) -> int:
+    """Return the number of bits in the current transmission of frame x."""
     return ieee802154.bits_on_air(net, x) if net.mac[STANDARD] == 1 else medium.bits_on_air(net, x)
 
 
 @inlined
 def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
+    """Return the reason why the medium loses frame x on link e to node w, or NONE if it arrives."""
     if net.mac[STANDARD] == 1:
         return ieee802154.frame_loss(net, x, w, e, t)
     return medium.frame_loss(net, x, w, e, t)
@@ -142,6 +147,7 @@ def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
 
 @inlined
 def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
+    """End the transmission of frame x. `heard` is 1 if the receiver of an acknowledged unicast has got it."""
     if net.mac[STANDARD] == 1:
         ieee802154.finish_transmission(net, x, e, t, heard)
     else:
@@ -153,18 +159,20 @@ def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
 
 @inlined
 def chance(net: Any, v: int) -> float:
+    """Return the next random number in [0, 1) from node v's stream for the radio."""
     return uniform(net, P_LOSS, v)
 
 
 @inlined
 def fade_index(net: Any, pair: int, period: int) -> int:
+    """Return a random index from 0 to 255 into the fading table, which is fixed for a pair of nodes and a period."""
     key = mix(net.fade_base[0] + np.uint64(pair) * _GOLD)
     factor: Int = np.int64(mix(key + np.uint64(period + 1) * _GOLD) >> np.uint64(56))
     return factor
 
 
 def ratio_guide(ratios: Sequence[float]) -> Any:
-    """For each value of the leading bits of a ratio, from those of the first ratio on: where its search begins."""
+    """Return a lookup table that gives, for the leading bits of a float, the index at which `ratio_index` starts."""
     first, last = (
         np.array([ratios[0], ratios[-1]] if len(ratios) else [0.0, 0.0]).view(np.int64) >> GUIDE_SHIFT
     )
@@ -174,6 +182,7 @@ def ratio_guide(ratios: Sequence[float]) -> Any:
 
 @inlined
 def ratio_index(net: Any, ratio: float) -> int:
+    """Return the number of entries of the sorted table `net.ratios` that are at most this ratio."""
     ratios, guide = net.ratios, net.ratio_guide
     cell = (bits_of_time(ratio) >> GUIDE_SHIFT) - (bits_of_time(ratios[0]) >> GUIDE_SHIFT)
     i: Int = guide[min(max(cell, 0), len(guide) - 1)]
@@ -185,6 +194,7 @@ def ratio_index(net: Any, ratio: float) -> int:
 
 @not_inlined
 def signal_index(net: Any, v: int, w: int) -> int:
+    """Return the index of the signal from v to w in the signal arrays, or NONE if there is no such signal."""
     low, high = net.signals_at[v], net.signals_at[v + 1]
     end = high
     while low < high:
@@ -199,6 +209,7 @@ def signal_index(net: Any, v: int, w: int) -> int:
 
 @not_inlined
 def call_at(net: Any, x: int, t: float) -> None:
+    """Schedule the next step of frame x for time t."""
     k = net.k
     entry = x + k[TIMERS]
     net.due[entry][D_TIME], net.due[entry][D_SEQ] = t, k[SEQ]
@@ -208,6 +219,7 @@ def call_at(net: Any, x: int, t: float) -> None:
 
 @not_inlined
 def count_transmission(net: Any, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
+    """Count the bytes of a transmission by v, and the time for which it occupies the radios of v and its neighbours."""
     radio_s = net.radio_s
     net.traffic[net.sizes[kind][0]][v] += bits // BYTE
     occupy(radio_s, v, now, begin, end)
@@ -218,6 +230,7 @@ def count_transmission(net: Any, kind: int, v: int, bits: int, now: float, begin
 
 @inlined
 def free_frame(net: Any, x: int) -> None:
+    """Release the queue entry of frame x for reuse."""
     net.frames[x][M_STATE] = UNUSED
     net.free[net.k[FREE]] = x + net.k[TIMERS]
     net.k[FREE] += 1
@@ -225,11 +238,13 @@ def free_frame(net: Any, x: int) -> None:
 
 @inlined
 def link_loss(net: Any, e: int, v: int) -> int:
+    """Return the reason why link e loses a frame from v, apart from the medium, or NONE if it does not."""
     return loss_reason(net, e, v, 1)
 
 
 @inlined
 def in_reach(net: Any, e: int, v: int) -> bool:
+    """Return whether the node at the end of link e is in range, which can change if nodes are mobile."""
     return bool(net.link[e][L_WORKS] != AWAY)
 
 
@@ -243,6 +258,7 @@ def is_addressed(net: Any, e: int, v: int, j: int) -> bool:
 
 @not_inlined
 def report_loss(net: Any, x: int) -> None:
+    """Record frame x as dropped at each addressed receiver, and return a lost unicast to its sender."""
     row = net.frames[x]
     v, j = row[M_NODE], row[M_SLOT]
     if net.k[OBSERVE] == 1:
@@ -256,7 +272,7 @@ def report_loss(net: Any, x: int) -> None:
 
 @not_inlined
 def return_frame(net: Any, x: int, j: int) -> None:
-    """Nobody acknowledged frame x for slot j: its message comes back if its layer has a rule for that."""
+    """Give the message of the unacknowledged frame x for slot j back to its sender, if its layer has a rule for that."""
     row = net.local[x]
     if net.returned[row[E_KIND]] != NONE:
         fields = view(row, E_SIZE + 1, len(row))
@@ -268,7 +284,7 @@ def return_frame(net: Any, x: int, j: int) -> None:
 
 @not_inlined
 def start_flight(net: Any, v: int, j: int, kind: int, size: int) -> int:
-    """The same as `kernel.start_frame`, in the row behind the frames in flight."""
+    """Begin a frame for the shared medium, like `kernel.start_frame`, and return the scratch row that holds it."""
     k, degree = net.k, net.offset[v + 1] - net.offset[v]
     if j >= degree:
         fault(net, NO_SLOT, kind, j, degree)
@@ -314,7 +330,7 @@ def prefetch_signals(net: Any, v: int) -> None:
 
 @not_inlined
 def trace_airborne(net: Any, x: int, until: float) -> None:
-    """Trace that frame x is transmitted from now until then."""
+    """Add a trace record that frame x is on the air from now until the time `until`."""
     if net.k[TRACING] != OFF:
         frame, row = net.frames[x], net.local[x]
         header = (AIRBORNE, frame[M_SEQ], bits_of_time(until), frame[M_NODE], frame[M_SLOT], frame[M_KIND])
@@ -323,7 +339,7 @@ def trace_airborne(net: Any, x: int, until: float) -> None:
 
 @not_inlined
 def new_flight(net: Any, row: Any, j: int, numbers: int, carries: int) -> Any:
-    """A new frame for slot j with the content of the row."""
+    """Allocate a frame for slot j on the shared medium, copy the message in `row` into it, and return its number."""
     k = net.k
     k[FREE] -= 1
     entry = np.int64(net.free[k[FREE]])
@@ -345,12 +361,12 @@ def new_flight(net: Any, row: Any, j: int, numbers: int, carries: int) -> Any:
 
 
 def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: Int) -> Int:
-    """See engine.compiled.event_loop."""
+    """Stub for the function of this name in `engine.compiled.event_loop`, which the generated module contains."""
     raise NotImplementedError
 
 
 def arrays_nearly_full(net: Any) -> bool:
-    """See engine.compiled.kernel.nearly_full."""
+    """Stub for `engine.compiled.kernel.nearly_full`, which the generated module imports under this name."""
     raise NotImplementedError
 
 
@@ -360,7 +376,7 @@ def gate_opens(st: Any, gate: int, place: int) -> bool:
 
 
 def load_local(net: Any, x: int) -> None:
-    """See engine.compiled.event_loop."""
+    """Stub for the function of this name in `engine.compiled.event_loop`, which the generated module contains."""
     raise NotImplementedError
 
 
@@ -375,7 +391,7 @@ def nearly_full(net: Any) -> bool:
 
 @not_inlined
 def end_flight(st: Any, net: Any, x: int) -> None:
-    """Continue frame x, which is due. If it ends, determine who receives it, in slot order; drops are recorded."""
+    """Continue the frame of queue entry x, which is due. If it ends, determine its receivers and record the drops."""
     k, t = net.k, net.clock[NOW]
     place = x - k[TIMERS]
     frame = net.frames[place]

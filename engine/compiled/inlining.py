@@ -1,4 +1,4 @@
-"""Make machine code only for the outermost function, and leave out other work of numba that has no effect here.
+"""Speeds up compiling by making numba generate machine code only for the outermost function, and skip needless work.
 
 numba compiles every function that another one calls on its own as well: it optimises it together with all that it calls,
 and again within each caller. Here only the outermost function ever runs. It is optimised with everything inlined either
@@ -39,12 +39,12 @@ _NEEDLESS_PASSES = {
     *("WithLifting", "InlineClosureLikes", "MakeFunctionToJitFunction", "InlineInlinables"),
     *("FindLiterallyCalls", "LiteralUnroll", "LiteralPropagationSubPipelinePass", "NopythonRewrites"),
 }
-"""They look for what rules and the event loop never contain, such as inner functions and expressions of arrays."""
+"""These passes look for what rules and the event loop never contain, such as inner functions and expressions of arrays."""
 _LOCK = "numba.core.compiler_lock:global_compiler_lock"
 
 
 def _find_originals() -> dict[str, Any]:
-    """numba's own methods by name; none if its internals may differ."""
+    """Return the original numba methods that this module replaces, by name, or {} if numba's internals may differ."""
     if not numba.__version__.startswith(KNOWN_VERSIONS):
         return {}
     try:
@@ -58,7 +58,7 @@ _ORIGINALS = _find_originals()
 
 
 def outermost(dispatcher: Any, *, vectorise: bool = True) -> Any:
-    """Let this function of `numba.njit` compile within `only`, and return it. Compiled code cannot call it then."""
+    """Make a `numba.njit` function compile within `only`, and return it. Other compiled code then cannot call it."""
     compile_plainly = dispatcher.compile
 
     def compile_(signature: Any) -> Any:
@@ -101,6 +101,7 @@ def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
         passes.run(module, library._codegen._pass_builder())
 
     def finalise(library: Any) -> None:
+        """Link, optimise and emit the outermost function. Any other function is only prepared for linking."""
         if library.name == name:
             _link(library)
             _optimise(library, vectorise)
@@ -112,11 +113,12 @@ def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
             library._get_module_for_linking = cache(partial(_linked_for_others, library))
 
     def set_env_if_defined(codegen: Any, place: str, env: Any) -> None:
+        """Set numba's environment for the symbol `place`, unless no machine code was generated for that symbol."""
         if codegen._engine.is_symbol_defined(place):
             _ORIGINALS["set_env"](codegen, place, env)
 
     def find_once(template: Any, args: Any, kws: Any) -> Any:
-        """numba compiles a function again for callers with other options. Here they differ only in who is inlined."""
+        """Cache each overload regardless of the caller's options, which differ here only in what is inlined."""
         key = template.context, tuple(args), tuple(kws.items())
         if key not in template._impl_cache:
             return template._build_impl(key, args, kws)
@@ -124,7 +126,7 @@ def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
 
     @cache
     def call_type(function: Any, context: Any, /, *args: Any, **kws: Any) -> Any:
-        """numba tries dozens of templates for each operator in the code, in each round of its type inference."""
+        """Cache the type of each call, for which numba would try dozens of templates in each pass of type inference."""
         return _ORIGINALS["get_call_type"](function, context, args, kws)
 
     replacements = {
@@ -159,13 +161,13 @@ def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
 
 
 class _NoColours:
-    """numba sets up the terminal to colour each of the thousands of errors that it catches itself."""
+    """A colour scheme that does nothing. numba would set up the terminal for thousands of errors that it catches itself."""
 
     code = errmsg = filename = indicate = highlight = reset = str
 
 
 def _link(library: Any) -> None:
-    """Add all functions that a library calls, directly or not. numba would copy each into every caller on the way."""
+    """Link all functions that a library calls, directly or not, once. numba would copy each into every caller."""
     called = list(dict.fromkeys(library._linking_libraries))
     for other in called:
         called += [x for x in dict.fromkeys(other._linking_libraries) if x not in called]
@@ -186,12 +188,13 @@ def _link(library: Any) -> None:
 
 
 def _linked_for_others(library: Any) -> Any:
-    """numba keeps some of its own functions, and may later need them for code that it compiles plainly."""
+    """Return a library's fully linked module, which numba may need later for code that it compiles without our patches."""
     _link(library)
     return type(library)._get_module_for_linking(library)
 
 
 def _optimise(library: Any, vectorise: bool) -> None:
+    """Run LLVM's optimisation passes on a library, with or without vectorising and unrolling loops."""
     if vectorise:
         passes, builder = library._codegen._module_pass_manager()
     else:
@@ -211,6 +214,7 @@ def _counts_references() -> bool:
 
 
 def _needed_passes(compiler: Any) -> Any:
+    """Return numba's compiler pipelines, without the passes that rules and the event loop do not need."""
     pipelines = _ORIGINALS["define_pipelines"](compiler)
     if not _counts_references() and not compiler.state.func_id.modname.startswith("numba."):
         for pipeline in pipelines:
@@ -219,7 +223,7 @@ def _needed_passes(compiler: Any) -> Any:
 
 
 def _without_lifetimes(processor: Any, *args: Any, **options: Any) -> None:
-    """numba works out again and again where each variable dies, in order to release its memory there."""
+    """Post-process numba's intermediate code, but skip the repeated lifetime analysis if the code allocates nothing."""
     from numba.core.postproc import VariableLifetime
     from numba.core.transforms import canonicalize_cfg
 
@@ -232,7 +236,7 @@ def _without_lifetimes(processor: Any, *args: Any, **options: Any) -> None:
 
 
 def reduced(result: Any) -> Any:
-    """What the cache keeps of a compiled function.
+    """Return the parts of a compiled function that the cache stores.
 
     numba adds the function's intermediate code, so that callers can inline it. Parsing that code is most of the time
     that loading takes, and there are no such callers. Only the names that it defines are needed.
@@ -249,5 +253,6 @@ def reduced(result: Any) -> Any:
 
 
 def _set_methods(methods: dict[str, Any]) -> None:
+    """Install these functions in numba's classes and modules, under the names in `_REPLACED`."""
     for method, function in methods.items():
         setattr(resolve_name(_REPLACED[method]), method, function)

@@ -1,4 +1,4 @@
-"""What compiled handlers run on: clock, frames in flight, event queue, words of the digest, log of publications.
+"""Provides the runtime of compiled rules: the clock, frames in flight, event queue, digest and log of publications.
 
 Theory of operation. All state is in the arrays of one named tuple, `net` (see `FIELDS`). Its single numbers are in `k`.
 
@@ -52,7 +52,7 @@ FIELDS = (
 PREFETCHED = 39  # the last bucket whose memory has been prefetched
 TRIES = 40  # how often a frame to a single receiver is sent until it is lost
 TRACING, TRACE_END = range(41, 43)
-EVENTS_BEFORE = 43  # the latest frame or entry
+EVENTS_BEFORE = 43  # the value of EVENTS before the latest frame or entry
 NUMBERS = 44
 
 OFF, BRIEF, COMPLETE = range(3)  # values of TRACING
@@ -104,7 +104,7 @@ class Fault(Exception):
 
 @inlined
 def mix(z: Any) -> Any:
-    """`engine.core.rng.mix` of a 64-bit word."""
+    """Scramble a 64-bit word in the same way as `engine.core.rng.mix`."""
     z = (z ^ (z >> _30)) * _A
     z = (z ^ (z >> _27)) * _B
     return z ^ (z >> _31)
@@ -112,13 +112,13 @@ def mix(z: Any) -> Any:
 
 @inlined
 def unit(word: Any) -> float:
-    """A word as a number in [0, 1), 53 bits."""
+    """Convert the upper 53 bits of a random word to a float in [0, 1)."""
     return np.float64(word >> _11) * UNIT
 
 
 @inlined
 def uniform(net: Any, purpose: int, v: int) -> float:
-    """The next number of node v's stream for this purpose, in [0, 1)."""
+    """Return the next number in [0, 1) from node v's random stream for this purpose."""
     net.drawn[purpose][v] += np.uint64(1)
     return unit(mix(net.streams[purpose][v] + net.drawn[purpose][v] * _GOLD))
 
@@ -132,14 +132,14 @@ def add_word(net: Any, x: Int) -> None:
 
 @inlined
 def fault(net: Any, what: int, kind: int, value: int, bound: int) -> None:
-    """Stop the run with an error, from within a rule."""
+    """Store the details of an exceeded limit in `net.k`, and raise Fault to stop the run."""
     net.k[FAULT], net.k[FAULT_KIND], net.k[FAULT_VALUE], net.k[FAULT_BOUND] = what, kind, value, bound
     raise Fault
 
 
 @inlined
 def nearly_full(net: Any) -> bool:
-    """Whether two more rules might fill an array."""
+    """Return whether two more rules might fill an array, so that the event loop must return to Python for more room."""
     k = net.k
     if k[TAIL] - k[HEAD] + k[NEED_FRAMES] > len(net.frame_t) or k[WORDS] + k[NEED_WORDS] > len(net.words):
         return True
@@ -160,13 +160,13 @@ def nearly_full(net: Any) -> bool:
 
 @inlined
 def bits_of_time(t: float) -> Int:
-    """A time as a whole number, without loss."""
+    """Return the 64 bits of a float as an integer, so that a time can be stored in an integer array without loss."""
     return np.float64(t).view(np.int64)
 
 
 @not_inlined
 def add_record(net: Any, numbers: Any, more: Int) -> Int:
-    """Add a record of this moment, given by its code and five numbers; returns where `more` numbers are to follow."""
+    """Append a trace record with the current time, a code and five numbers. Returns the index for `more` numbers."""
     at = net.k[TRACE_END]
     if at + RECORD + more > len(net.trace):
         fault(net, TOO_MANY_WORDS, 0, at, len(net.trace))
@@ -179,7 +179,7 @@ def add_record(net: Any, numbers: Any, more: Int) -> Int:
 
 @not_inlined
 def trace_message(net: Any, header: Any, fields: Any, entries: Any) -> None:
-    """Trace a SEND or AIRBORNE; `header`: the record without time and message, with a slot for the receiver."""
+    """Append a SEND or AIRBORNE record to the trace. `header` lacks time and message, and gives the receiver as a slot."""
     code, seq, detail, v, j, kind = header
     if net.traced[kind] or net.watched[v]:
         at = add_record(net, (code, seq, detail, v, receiver(net, v, j), kind), len(fields) + len(entries))
@@ -224,13 +224,13 @@ def record_drop(net: Any, frame: Any, w: Int, reason: Int) -> None:
 
 @inlined
 def receiver(net: Any, v: Int, j: Int) -> Int:
-    """The node behind a slot or an access slot; NONE for a broadcast."""
+    """Return the node in neighbour slot or access slot j of node v, or NONE for a broadcast."""
     return net.link[net.offset[v] + j][L_NODE] if j >= 0 else NONE - 1 - j
 
 
 @not_inlined
 def allocate_list(net: Any, kind: int, size: int) -> int:
-    """Reserve `size` consecutive places in `lists`; returns the first."""
+    """Reserve `size` consecutive entries in `lists`, and return the index of the first."""
     k = net.k
     at = k[LIST_TAIL]
     if k[TAIL] == k[HEAD]:
@@ -252,7 +252,7 @@ def allocate_list(net: Any, kind: int, size: int) -> int:
 
 @not_inlined
 def start_frame(net: Any, v: int, j: int, kind: int, size: int) -> int:
-    """Add a frame, without the fields of its message; returns its row."""
+    """Append a frame in flight from v to slot j, without the fields of its message, and return its row."""
     k = net.k
     if j >= net.offset[v + 1] - net.offset[v]:
         fault(net, NO_SLOT, kind, j, net.offset[v + 1] - net.offset[v])
@@ -296,7 +296,7 @@ def add_words(net: Any, row: Any, first: Int, count: Int) -> None:
 
 @not_inlined
 def record_send(net: Any, f: int, numbers: int, publication: int, subscriber: int = NONE) -> None:
-    """Record the message in row f, which has so many fields, in the digest, the trace and the log of its publication."""
+    """Record the message in row f, which has `numbers` fields, in the digest, the trace and its publication's log."""
     row = net.frame[f]
     if net.k[OBSERVE] == 1:
         add_words(net, row, F_FIELDS, numbers)
@@ -309,7 +309,7 @@ def record_send(net: Any, f: int, numbers: int, publication: int, subscriber: in
 
 @inlined
 def copy_list(net: Any, row: Any, entries: Any) -> None:
-    """Fill in the list of the frame with this row."""
+    """Copy the list field of a message into the room that was reserved for the frame with this row."""
     lists, at = net.lists, row[F_LIST]
     for i in range(row[F_SIZE]):
         lists[at + i] = entries[i]
@@ -324,7 +324,7 @@ def check_size(net: Any, kind: int, size: Int, entries: int) -> None:
 
 @inlined
 def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int) -> None:
-    """Count the bytes of a frame that v sends to slot j, with so many entries in its list."""
+    """Count the bytes of a frame that v sends to slot j, whose list has this number of entries."""
     sizes = net.sizes[kind]
     row, size = sizes[0], sizes[1] + sizes[2] * entries
     if j < NONE:
@@ -350,7 +350,7 @@ def note_copy(net: Any, v: Int, subscriber: Int) -> None:
 
 @inlined
 def hops_made(net: Any, v: int, publication: int, subscriber: int = NONE) -> Int:
-    """The hops that the copy for a subscriber has made to node v, as in `engine.run.deliveries.DeliveryLog._hops`."""
+    """Return the hops that a subscriber's copy has made to node v, as in `engine.run.deliveries.DeliveryLog._hops`."""
     if net.k[PUBLICATION] == publication:
         return net.k[HOPS]
     at = np.int64(net.last_copy[publication][v] if net.copies[0][0] > 0 else 0)
@@ -363,7 +363,7 @@ def hops_made(net: Any, v: int, publication: int, subscriber: int = NONE) -> Int
 
 @not_inlined
 def is_split(net: Any, seq: Int) -> bool:
-    """Whether the frames with this sequence number are the copies of a broadcast."""
+    """Return whether the frames with this sequence number are the separated copies of a broadcast."""
     low, high = 0, len(net.split)
     while low < high:
         middle = (low + high) // 2
@@ -479,7 +479,7 @@ def count_routed(net: Any, v: int, publication: int) -> None:
 
 @not_inlined
 def return_message(net: Any, v: int, j: int, kind: int, fields: Any, entries: Any) -> None:
-    """Nobody acknowledged what v sent to slot j: give v back the message with these fields and entries of its list."""
+    """Queue an unacknowledged message for its sender v, which had sent it to slot j with these fields and list entries."""
     x = new_entry(net, v, net.returned[kind], 0.0, len(entries))
     place = x - net.k[TIMERS]
     net.local[place][E_SLOT] = j
@@ -495,13 +495,13 @@ def return_message(net: Any, v: int, j: int, kind: int, fields: Any, entries: An
 
 @inlined
 def is_before(a: Any, b: Any) -> bool:
-    """Whether one row of `due` or `heap` comes before another. It has no branch, which the processor could not predict."""
+    """Return whether row a of `due` or `heap` is due before row b. It avoids branches, which would be mispredicted."""
     return (a[D_TIME] < b[D_TIME]) | ((a[D_TIME] == b[D_TIME]) & (a[D_SEQ] < b[D_SEQ]))
 
 
 @inlined
 def earlier(net: Any, x: Int, y: Int) -> bool:
-    """Whether entry x comes before entry y."""
+    """Return whether queue entry x is due before entry y."""
     return is_before(net.due[x], net.due[y])
 
 
@@ -546,7 +546,7 @@ def push(net: Any, x: int) -> None:
 
 @inlined
 def first_entry(net: Any) -> int:
-    """The first entry; NONE if there is none."""
+    """Return the earliest entry of the event queue, or NONE if the queue is empty."""
     k = net.k
     if k[QUEUED] == 0:
         return NONE
@@ -559,7 +559,10 @@ def first_entry(net: Any) -> int:
 
 @not_inlined
 def find_first_entry(net: Any) -> None:
-    """Find the first entry: the earliest in the first bucket that is not empty. Buckets share lists: number modulo size."""
+    """Search the calendar queue for its earliest entry, and store it in `k[FIRST_ENTRY]`.
+
+    Buckets whose numbers are equal modulo the size of the calendar share one linked list.
+    """
     k, mask = net.k, len(net.bucket) - 1
     best: Int = NONE
     number, empty = k[FIRST_BUCKET], 0
@@ -588,7 +591,7 @@ def find_first_entry(net: Any) -> None:
 
 @inlined
 def remove_first(net: Any, x: int) -> None:
-    """Remove entry x, the earliest."""
+    """Remove entry x, which must be the earliest, from the event queue."""
     k = net.k
     k[QUEUED] -= 1
     if k[IS_HEAP] == 1:
@@ -613,7 +616,7 @@ def remove_first(net: Any, x: int) -> None:
 
 @not_inlined
 def sift_down(net: Any) -> None:
-    """Replace the root of the heap, of QUEUED entries, by the row behind these."""
+    """Replace the root of the heap by its former last row, which has the index QUEUED, and restore the heap order."""
     heap, size, at = net.heap, net.k[QUEUED], 0
     last = heap[size]
     while 2 * at + 1 < size:
@@ -643,7 +646,7 @@ def to_heap(net: Any) -> None:
 
 @not_inlined
 def new_entry(net: Any, v: int, kind: int, delay: float, size: int) -> Int:
-    """An entry for a message of v to itself, without the fields of the message and not queued yet."""
+    """Allocate and return a queue entry for a message of v to itself. The caller fills in its fields and queues it."""
     k = net.k
     if not delay >= 0.0:
         fault(net, NEGATIVE_DELAY, kind, 0, 0)

@@ -1,4 +1,4 @@
-"""Arrays of the compiled engine for plain Python that reads or changes only a few nodes."""
+"""Converts arrays of the compiled engine to lists on demand, for Python code that reads or changes only a few nodes."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -9,7 +9,7 @@ from engine.compiled.memory import Flat
 
 
 class LazyRows:
-    """A field as the interpreted engine has it. A node's part is copied to `rows` when it is first used."""
+    """A state field in the interpreted engine's form. A node's row is copied to `rows` when it is first used."""
 
     def __init__(self, table: Any) -> None:
         self._table, self._length = table, len(table)
@@ -31,13 +31,13 @@ class LazyRows:
         self.rows[v] = row
 
     def append(self, row: Any) -> None:
-        """Add a node."""
+        """Add the row of a new node."""
         self.rows[self._length] = row
         self._length += 1
 
 
 def lazy(value: Any) -> Any:
-    """A named tuple, such as the state, with `LazyRows` for all arrays in it. Valid until the engine plays on."""
+    """Return a named tuple, such as the state, with `LazyRows` for all its arrays. It is valid until the run continues."""
     if isinstance(value, Flat | np.ndarray):
         return LazyRows(value)
     return type(value)(*map(lazy, value)) if isinstance(value, tuple) else value

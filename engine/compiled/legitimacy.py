@@ -1,4 +1,4 @@
-"""`engine.layers.truth` on arrays."""
+"""Computes the ground truth of `engine.layers.truth` on the arrays of the compiled engine."""
 
 from functools import cache
 from typing import Any
@@ -14,7 +14,7 @@ from engine.layers.truth import Truth, work_out
 
 
 def blank(links: Links) -> Truth:
-    """Room for the truth about a network."""
+    """Allocate the arrays for the ground truth of a network with these links."""
     n, m = len(links.offset) - 1, len(links.near)
     positions = ends(np.maximum(1, links.degree))
     columns = {name: np.zeros(n, np.int64) for name in Truth._fields}
@@ -32,7 +32,7 @@ def blank(links: Links) -> Truth:
 
 @cache
 def kernel() -> Any:
-    """`work_out`, compiled.
+    """Return the compiled version of `engine.layers.truth.work_out`.
 
     Its arguments always have the same types. They are determined here, because that takes numba a millisecond.
     """
@@ -44,4 +44,5 @@ def kernel() -> Any:
 
 
 def _work_out(truth: Any, root: int, most: int) -> None:
+    """Compute the ground truth. This is the function that `kernel` compiles."""
     work_out(reference(truth), root, most)

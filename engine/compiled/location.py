@@ -1,4 +1,4 @@
-"""Where the cache of compiled code is. This module does not import numba, which takes a third of a second."""
+"""Finds the folder of the compile cache. This module does not import numba, which takes a third of a second."""
 
 import os
 import stat
@@ -13,7 +13,7 @@ from engine.documents.locations import local_path
 
 
 def home() -> Path:
-    """The folder of the cache: RINGCAST_CACHE, or the user's own; a temporary folder if that is not writable."""
+    """Return the cache's folder: RINGCAST_CACHE or the user's cache folder, or a temporary folder if that is read-only."""
     named = os.environ.get("RINGCAST_CACHE")
     base = local_path(named, "RINGCAST_CACHE") if named else user_cache_path("ringcast", appauthor=False)
     try:
@@ -27,7 +27,7 @@ def home() -> Path:
 
 
 def _temporary() -> Path:
-    """A temporary folder that nobody else can write to, because its content is executed."""
+    """Return a temporary folder that no other user can write to, because its content is executed."""
     if sys.platform != "win32":
         base = Path(tempfile.gettempdir()) / f"ringcast-{os.getuid()}"
         with suppress(OSError):

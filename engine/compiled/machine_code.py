@@ -1,4 +1,4 @@
-"""The files of machine code in a folder of the cache: one for each function, signature and processor.
+"""Stores machine code in a folder of the cache, with one file for each function, signature and processor.
 
 This replaces numba's own disk cache, which loads whatever a file contains and raises an error when it cannot write. A
 flipped bit in machine code can crash the process or silently change a result, so each file here begins with a checksum. A
@@ -27,14 +27,14 @@ CHECKSUM_BYTES = 16
 
 
 class MachineCode(NullCache):
-    """What numba asks for the compiled versions of `function` before it compiles one."""
+    """The disk cache that numba consults before it compiles `function`. `place` is its folder."""
 
     def __init__(self, function: Callable[..., Any], place: Path) -> None:
         self.function, self.place = function, place
 
     @property
     def cache_path(self) -> str:
-        """The folder."""
+        """The path of this function's cache folder."""
         return str(self.place)
 
     def holds(self, signature: Any, context: Any) -> bool:
@@ -42,7 +42,7 @@ class MachineCode(NullCache):
         return _verified(self._file(signature, context.codegen())) is not None
 
     def load_overload(self, signature: Any, context: Any) -> Any:
-        """The compiled function, or None if it has to be compiled.
+        """Load the compiled function for this signature, or return None if it has to be compiled.
 
         numba's cache always refreshes the context first, which takes 0.25 s. That also starts numba's runtime and gives
         addresses to its symbols, without which the code would crash. So it is done here if a symbol has no address.
@@ -59,7 +59,7 @@ class MachineCode(NullCache):
             return None
 
     def save_overload(self, signature: Any, result: Any) -> None:
-        """Keep a compiled function, unless it contains addresses that are valid only in this process."""
+        """Store a compiled function, unless it contains addresses that are valid only in this process."""
         if not (result.lifted or result.library.has_dynamic_globals):
             path, content = (
                 self._file(signature, result.codegen),
@@ -68,6 +68,7 @@ class MachineCode(NullCache):
             write(path, _checksum(path, content) + content)
 
     def _file(self, signature: Any, codegen: Any) -> Path:
+        """Return the path of the cache file for this signature and processor."""
         code = self.function.__code__
         key = ascii((self.function.__module__, code.co_code, str(signature), codegen.magic_tuple()))
         return (
@@ -86,7 +87,7 @@ def _external_symbols(result: Any) -> list[str]:
 
 
 def is_in(place: Path) -> bool:
-    """Whether this folder holds machine code, all of which is intact."""
+    """Return whether the folder `place` holds machine code, all of which is intact."""
     intact = [_verified(path) is not None for path in place.glob(f"*{SUFFIX}")]
     return bool(intact) and all(intact)
 
@@ -108,7 +109,7 @@ def write(path: Path, content: bytes) -> None:
 
 
 def _verified(path: Path) -> bytes | None:
-    """The content of a file after its checksum; None if the file is missing or damaged."""
+    """Return the content of a file after its checksum, or None if it is missing or damaged. A damaged file is deleted."""
     try:
         data = path.read_bytes()
         if data[:CHECKSUM_BYTES] == _checksum(path, content := data[CHECKSUM_BYTES:]):
@@ -120,5 +121,5 @@ def _verified(path: Path) -> bytes | None:
 
 
 def _checksum(path: Path, content: bytes) -> bytes:
-    """It covers the names of the file and its folder, so that a file in the place of another counts as damaged."""
+    """Return a hash of the content and the names of the file and its folder, so that a misplaced file counts as damaged."""
     return blake2b(ascii(path.parts[-2:]).encode() + content, digest_size=CHECKSUM_BYTES).digest()

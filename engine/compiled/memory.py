@@ -1,4 +1,4 @@
-"""Nested lists for compiled handlers: rows, tables of rows of different lengths, and tables of tables.
+"""Defines numba types that compiled rules index like nested lists: rows, tables of rows, and tables of tables.
 
     dist[v]             Row      data + stride·v
     heard[v][j]         Table    data + stride·(offset[v] + j)
@@ -45,7 +45,7 @@ ENTRY = OFFSET.width // 8  # bytes of an offset
 
 
 class Memory(types.Type):
-    """Base of the types below; `entry`: type of a stored entry, `stride`: bytes from one entry to the next."""
+    """The base of the numba types below. `entry` is the type of a stored entry, and `stride` the bytes between entries."""
 
     parts: tuple[tuple[str, Any], ...] = ()
 
@@ -62,6 +62,8 @@ class Memory(types.Type):
 
 
 class Row(Memory):
+    """The numba type of a one-dimensional array, which is an address and a length."""
+
     parts = (("data", types.voidptr), ("size", types.intp))
 
 
@@ -72,10 +74,14 @@ class Grid(Memory):
 
 
 class Table(Memory):
+    """The numba type of rows of different lengths, whose beginnings are in `offset`."""
+
     parts = (("data", types.voidptr), ("size", types.intp), ("offset", types.voidptr))
 
 
 class Cube(Memory):
+    """The numba type of a table of rows for each node, with two levels of offsets."""
+
     parts = (
         ("data", types.voidptr),
         ("size", types.intp),
@@ -97,6 +103,8 @@ class SparseTable(Memory):
 
 
 def _model(kind: type[Memory]) -> None:
+    """Tell numba to represent this type as a struct of its `parts`."""
+
     @register_model(kind)
     class Model(models.StructModel):
         def __init__(self, manager: Any, kind: Any) -> None:
@@ -108,7 +116,7 @@ for _kind in (Row, Grid, Table, Cube, SparseRow, SparseTable):
 
 
 class _Struct:
-    """The parts of the value `whole`. numba's own proxy keeps them on the stack, which takes several times the code."""
+    """Gives access to the fields of the LLVM struct `whole`. numba's own proxy generates several times as much code."""
 
     def __init__(self, builder: Any, model: Any, value: Any) -> None:
         vars(self).update(builder=builder, model=model, whole=value)
@@ -121,7 +129,7 @@ class _Struct:
 
 
 def new(context: Any, builder: Any, kind: Memory, value: Any = None) -> Any:
-    """A struct of this type, empty or with this value."""
+    """Return a `_Struct` of this numba type for use in generated code, either undefined or with this value."""
     return _Struct(
         builder,
         context.data_model_manager[kind],
@@ -133,6 +141,8 @@ def new(context: Any, builder: Any, kind: Memory, value: Any = None) -> Any:
 
 
 class _Item(AbstractTemplate):
+    """Tells numba the result type of `memory[i]`."""
+
     def generic(self, args: Any, kws: Any) -> Any:
         memory, i = args
         if not isinstance(i, types.Integer):
@@ -149,6 +159,8 @@ class _Item(AbstractTemplate):
 
 
 class _Store(AbstractTemplate):
+    """Tells numba which assignments `row[i] = value` are allowed. A float cannot be stored in a row of integers."""
+
     def generic(self, args: Any, kws: Any) -> Any:
         row, i, value = args
         if isinstance(value, types.Float) and isinstance(getattr(row, "entry", None), types.Integer):
@@ -167,11 +179,12 @@ infer_global(operator.setitem)(_Store)
 
 
 def _advance(builder: Any, data: Any, count: Any, stride: int) -> Any:
-    """The address of the entry `count` places further."""
+    """Generate the address of the entry that lies `count` entries after `data`."""
     return builder.gep(data, [builder.mul(count, WORD(stride))])
 
 
 def _check(context: Any, builder: Any, wrong: Any, error: type, text: str, *, always: bool = False) -> None:
+    """Generate code that raises `error` if the condition `wrong` holds, provided that indices are checked or `always`."""
     if always or checks_indices.get():
         with builder.if_then(wrong, likely=False):
             context.call_conv.return_user_exc(builder, error, (text,))
@@ -183,7 +196,7 @@ def check_index(context: Any, builder: Any, i: Any, size: Any) -> None:
 
 
 def _only(access: Any, what: Any) -> Any:
-    """Tell LLVM that this load or store touches only memory of that type, so that it need not load other memory again."""
+    """Tell LLVM that this load or store touches only memory of the type `what`, so that other memory needs no reload."""
     module = access.module
     kind = module.add_metadata([str(what), module.add_metadata(["ringcast"]), WORD(0)])
     access.set_metadata("tbaa", module.add_metadata([kind, kind, WORD(0)]))
@@ -191,7 +204,7 @@ def _only(access: Any, what: Any) -> Any:
 
 
 def _pointer(context: Any, builder: Any, kind: Memory, row: Any, i: Any) -> Any:
-    """A typed pointer to entry i of a row."""
+    """Generate a typed pointer to entry i of a row."""
     check_index(context, builder, i, row.size)
     stored = context.get_data_type(kind.entry)
     return builder.bitcast(_advance(builder, row.data, i, kind.stride), stored.as_pointer())
@@ -199,6 +212,7 @@ def _pointer(context: Any, builder: Any, kind: Memory, row: Any, i: Any) -> Any:
 
 @lower_builtin(operator.getitem, Row, types.Integer)
 def _read(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `row[i]`."""
     kind = sig.args[0]
     value = builder.load(_pointer(context, builder, kind, new(context, builder, kind, args[0]), args[1]))
     return context.cast(builder, _only(value, kind.entry), kind.entry, kind.value)
@@ -206,6 +220,7 @@ def _read(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 
 @lower_builtin(operator.setitem, Row, types.Integer, types.Number)
 def _write(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `row[i] = value`, which raises OverflowError if the value does not fit the stored type."""
     kind = sig.args[0]
     place = _pointer(context, builder, kind, new(context, builder, kind, args[0]), args[1])
     stored = context.cast(builder, args[2], kind.value, kind.entry)
@@ -219,6 +234,7 @@ def _write(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 
 @lower_builtin(operator.getitem, Grid, types.Integer)
 def _grid_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `grid[i]`, which gives a row."""
     kind, grid = sig.args[0], new(context, builder, sig.args[0], args[0])
     check_index(context, builder, args[1], grid.size)
     result = new(context, builder, sig.return_type)
@@ -228,18 +244,19 @@ def _grid_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 
 
 def _offset(builder: Any, offsets: Any, v: Any) -> Any:
-    """offsets[v]."""
+    """Generate code that loads offsets[v]."""
     place = builder.gep(builder.bitcast(offsets, OFFSET.as_pointer()), [v])
     return builder.sext(_only(builder.load(place), "offset"), WORD)
 
 
 def _bounds(builder: Any, offsets: Any, v: Any) -> tuple[Any, Any]:
-    """offsets[v], offsets[v + 1]."""
+    """Generate code that loads offsets[v] and offsets[v + 1], the beginning and the end of row v."""
     return _offset(builder, offsets, v), _offset(builder, offsets, builder.add(v, WORD(1)))
 
 
 @lower_builtin(operator.getitem, Table, types.Integer)
 def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `table[v]`, which gives a row."""
     kind, table = sig.args[0], new(context, builder, sig.args[0], args[0])
     check_index(context, builder, args[1], table.size)
     begin, end = _bounds(builder, table.offset, args[1])
@@ -250,6 +267,7 @@ def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 
 @lower_builtin(operator.getitem, Cube, types.Integer)
 def _cube_table(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `cube[v]`, which gives a table."""
     cube = new(context, builder, sig.args[0], args[0])
     check_index(context, builder, args[1], cube.size)
     begin, end = _bounds(builder, cube.outer, args[1])
@@ -261,18 +279,21 @@ def _cube_table(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 
 @infer_global(len)
 class _Length(AbstractTemplate):
+    """Tells numba the result type of `len(memory)`."""
+
     def generic(self, args: Any, kws: Any) -> Any:
         return signature(types.intp, *args) if isinstance(args[0], Memory) else None
 
 
 @lower_builtin(len, Memory)
 def _length(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `len(memory)`."""
     return new(context, builder, sig.args[0], args[0]).size
 
 
 @intrinsic
 def view(typing: Any, row: Any, begin: Any, end: Any) -> Any:
-    """row[begin:end], in compiled code."""
+    """Return row[begin:end] without copying, in compiled code."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
         kind, source = sig.args[0], new(context, builder, sig.args[0], args[0])
@@ -293,7 +314,7 @@ def view(typing: Any, row: Any, begin: Any, end: Any) -> Any:
 
 @intrinsic
 def at(typing: Any, memory: Any, i: Any) -> Any:
-    """Entry i of all entries of a table, independent of its row."""
+    """Return entry i of a table's flat storage, regardless of the row that it belongs to."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
         kind, struct = sig.args[0], new(context, builder, sig.args[0], args[0])
@@ -305,6 +326,7 @@ def at(typing: Any, memory: Any, i: Any) -> Any:
 
 
 def _prefetch(builder: Any, address: Any) -> None:
+    """Generate an instruction that prefetches the cache line at this address for writing."""
     flag = ir.IntType(32)
     taking = ir.FunctionType(ir.VoidType(), [BYTE, flag, flag, flag])
     prefetch_line = cgutils.get_or_insert_function(builder.module, taking, "llvm.prefetch.p0")
@@ -312,7 +334,7 @@ def _prefetch(builder: Any, address: Any) -> None:
 
 
 def _prefetching(memory: Any, emit: Callable[[Any, Any, Any, Any], None]) -> Any:
-    """The result of an intrinsic (memory, i) that prefetches by calling `emit(builder, type, memory, i)`."""
+    """Return the signature and code generator of an intrinsic (memory, i) whose prefetch code `emit` generates."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
         kind = sig.args[0]
@@ -324,7 +346,7 @@ def _prefetching(memory: Any, emit: Callable[[Any, Any, Any, Any], None]) -> Any
 
 @intrinsic
 def prefetch(typing: Any, memory: Any, i: Any) -> Any:
-    """Prefetch the cache line of entry i of all entries, for writing."""
+    """Prefetch the cache line of entry i of the flat storage, for writing."""
     return _prefetching(
         memory,
         lambda builder, kind, struct, i: _prefetch(builder, _advance(builder, struct.data, i, kind.stride)),
@@ -333,7 +355,7 @@ def prefetch(typing: Any, memory: Any, i: Any) -> Any:
 
 @intrinsic
 def prefetch_row(typing: Any, grid: Any, i: Any) -> Any:
-    """The same for row i of a grid."""
+    """Prefetch the beginning of row i of a grid."""
 
     def emit(builder: Any, kind: Any, struct: Any, i: Any) -> None:
         _prefetch(builder, _advance(builder, struct.data, builder.mul(i, struct.width), kind.stride))
@@ -343,7 +365,7 @@ def prefetch_row(typing: Any, grid: Any, i: Any) -> Any:
 
 @intrinsic
 def prefetch_inner(typing: Any, cube: Any, i: Any) -> Any:
-    """The same for the offset of inner row i of a cube."""
+    """Prefetch the offset of inner row i of a cube."""
     return _prefetching(
         cube, lambda builder, kind, struct, i: _prefetch(builder, _advance(builder, struct.inner, i, ENTRY))
     )
@@ -351,7 +373,7 @@ def prefetch_inner(typing: Any, cube: Any, i: Any) -> Any:
 
 @intrinsic
 def prefetch_offsets(typing: Any, cube: Any, v: Any) -> Any:
-    """The same for the offsets of the inner rows of table v of a cube; reads the offset of the table."""
+    """Prefetch the offsets of the inner rows of table v of a cube. This reads the offset of the table."""
 
     def emit(builder: Any, kind: Any, struct: Any, v: Any) -> None:
         _prefetch(builder, _advance(builder, struct.inner, _offset(builder, struct.outer, v), ENTRY))
@@ -361,7 +383,7 @@ def prefetch_offsets(typing: Any, cube: Any, v: Any) -> Any:
 
 @intrinsic
 def prefetch_inside(typing: Any, cube: Any, i: Any) -> Any:
-    """The same for the entries of inner row i of a cube; reads its offset."""
+    """Prefetch the first entries of inner row i of a cube. This reads the offset of the row."""
 
     def emit(builder: Any, kind: Any, struct: Any, i: Any) -> None:
         _prefetch(builder, _advance(builder, struct.data, _offset(builder, struct.inner, i), kind.stride))
@@ -371,7 +393,7 @@ def prefetch_inside(typing: Any, cube: Any, i: Any) -> Any:
 
 @intrinsic
 def prefetch_table(typing: Any, cube: Any, v: Any) -> Any:
-    """The same for the first entries of every inner row of table v of a cube; reads their offsets."""
+    """Prefetch the first entries of every inner row of table v of a cube. This reads the offsets of the rows."""
 
     def emit(builder: Any, kind: Any, struct: Any, v: Any) -> None:
         first, last = _bounds(builder, struct.outer, v)
@@ -386,7 +408,7 @@ def prefetch_table(typing: Any, cube: Any, v: Any) -> Any:
 
 
 class Flat:
-    """A field with one entry a node."""
+    """A state field with one entry per node, as Python holds it. Compiled code receives it as a `Row`."""
 
     kind: type[Memory] = Row
     arrays: tuple[str, ...] = ("data",)
@@ -432,7 +454,7 @@ class Ragged(Flat):
 
 
 class Ragged3(Flat):
-    """A table of rows a node: row j of node v is data[inner[outer[v] + j] : inner[outer[v] + j + 1]]."""
+    """A table of rows for each node: row j of node v is data[inner[outer[v] + j] : inner[outer[v] + j + 1]]."""
 
     kind = Cube
 
@@ -446,6 +468,8 @@ class Ragged3(Flat):
 
 
 def _unboxing(kind: type[Memory]) -> None:
+    """Tell numba how to convert a Python `Flat` into a value of this type, from its `addresses`."""
+
     @unbox(kind)
     def open_box(kind: Any, box: Any, c: Any) -> Any:
         result = new(c.context, c.builder, kind)
@@ -506,7 +530,10 @@ class Argument(types.Type):
 
 @unbox(Argument)
 def _unbox_argument(kind: Argument, box: Any, c: Any) -> Any:
+    """Generate code that copies a Python named tuple onto the stack, and yields its address."""
+
     def store(member: Any, item: Any, place: Any) -> None:
+        """Generate code that stores a Python object, or each member of a named tuple, at the address `place`."""
         if isinstance(member, types.NamedTuple):
             for i, part in enumerate(member):
                 store(part, c.pyapi.tuple_getitem(item, i), cgutils.gep_inbounds(c.builder, place, 0, i))
@@ -520,7 +547,7 @@ def _unbox_argument(kind: Argument, box: Any, c: Any) -> Any:
 
 
 def _storing(c: Any, kind: Any, pointer: Any) -> Any:
-    """The function that stores a Python object of this type at an address. It does not depend on the entries."""
+    """Return the LLVM function that stores a Python object of this type at an address. All entry types share it."""
     name = f"store {type(kind).__name__ if isinstance(kind, Memory) else kind}"
     taking = ir.FunctionType(ir.VoidType(), [c.pyapi.pyobj, pointer])
     function = cgutils.get_or_insert_function(c.builder.module, taking, name)
@@ -542,7 +569,7 @@ class _ReferenceModel(models.PrimitiveModel):
 
 
 def _inside(kind: Any) -> Any:
-    """The type of a member of a referenced tuple."""
+    """Return the numba type that a value has inside a referenced tuple, where arrays become rows and grids."""
     if isinstance(kind, types.NamedTuple):
         return types.NamedTuple([_inside(part) for part in kind], kind.instance_class)
     if isinstance(kind, types.Array) and kind.layout == "C" and kind.ndim <= 2:
@@ -551,6 +578,7 @@ def _inside(kind: Any) -> Any:
 
 
 def _converted(context: Any, builder: Any, kind: Any, value: Any) -> Any:
+    """Generate code that converts a value to the type that `_inside` gives."""
     inside = _inside(kind)
     if isinstance(kind, types.NamedTuple):
         parts = [
@@ -586,6 +614,7 @@ def reference(typing: Any, value: Any) -> Any:
 
 
 def _member(kind: Reference, name: str) -> tuple[int, Any] | None:
+    """Return the index and the type of the named field of a referenced tuple, or None if it has no such field."""
     fields = kind.inner.fields
     if name not in fields:
         return None
@@ -595,6 +624,8 @@ def _member(kind: Reference, name: str) -> tuple[int, Any] | None:
 
 @infer_getattr
 class _Attribute(AttributeTemplate):
+    """Tells numba the type of `reference.name`. A nested named tuple is again a reference."""
+
     key = Reference
 
     def generic_resolve(self, kind: Any, name: str) -> Any:
@@ -606,6 +637,7 @@ class _Attribute(AttributeTemplate):
 
 @lower_getattr_generic(Reference)
 def _load(context: Any, builder: Any, kind: Any, address: Any, name: str) -> Any:
+    """Generate code for `reference.name`."""
     member = _member(kind, name)
     assert member is not None
     place = cgutils.gep_inbounds(builder, address, 0, member[0])

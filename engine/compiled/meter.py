@@ -1,4 +1,4 @@
-"""Settles the bytes that nodes have sent (see `engine.core.meter`), on arrays."""
+"""Credits the bytes that nodes have sent to their receivers (see `engine.core.meter`), in the compiled engine."""
 
 from typing import Any
 
@@ -10,13 +10,13 @@ from engine.core.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
 
 
 def settle(net: Any, v: int) -> None:
-    """Add to v's receivers what it has sent since the last call."""
+    """Add the bytes that v has sent since the last call to the received bytes of each neighbour with a working link."""
     links = net.link[net.offset[v] : net.offset[v + 1]].tolist()
     meter.settle(net.traffic, v, (link[L_NODE] for link in links if link[L_WORKS] == WORKS))
 
 
 def settle_all(net: Any) -> None:
-    """The same for all nodes."""
+    """Add the bytes that each node has sent since the last call to the received bytes of its neighbours."""
     traffic = net.traffic
     new = traffic[UPKEEP] + traffic[PUBLISHED] - traffic[SETTLED]
     if new.any():

@@ -1,4 +1,4 @@
-"""The arrays of sparse tables, which grow between stretches of play. `engine.compiled.sparse` describes their layout."""
+"""Allocates and enlarges the arrays of sparse tables from Python. `engine.compiled.sparse` describes their layout."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -15,18 +15,18 @@ Ints = NDArray[np.int64]
 
 
 def runs(begins: Ints, sizes: Ints) -> Ints:
-    """The numbers from each of `begins` on, so many as `sizes` says."""
+    """Return the concatenation of `range(begin, begin + size)` for each begin and size."""
     return np.arange(int(sizes.sum())) + np.repeat(begins - (np.cumsum(sizes) - sizes), sizes)
 
 
 def _cells_for(sizes: Ints) -> Ints:
-    """The room that nodes with so many cells have."""
+    """Return the capacity that is reserved for each of these numbers of cells: a power of two, or 0 for no cells."""
     room: Ints = np.maximum(sparse.LEAST_CELLS, 1 << np.frexp(sizes - 1)[1].astype(np.int64)) * (sizes > 0)
     return room
 
 
 class Pool:
-    """The index and the records of n rows of this width. `blank`: an array of one record with the values of power-on."""
+    """The index and the records of n sparse rows of this width. `blank` is an array of one record with initial values."""
 
     def __init__(self, n: int, width: int, blank: NDArray[Any]) -> None:
         self.n, self.width, self.records = n, width, blank
@@ -36,11 +36,11 @@ class Pool:
 
     @property
     def used(self) -> int:
-        """How many records are in use, with record 0."""
+        """The number of records in use, including record 0."""
         return int(self.index[RECORDS])
 
     def make_room(self, records: int = 0, cells: int = 0) -> None:
-        """Make room for so many more records and cells, and for what two rules may write."""
+        """Make room for this many more records and cells, and for what two rules may write."""
         end = int(self.index[END])
         cells += end + sparse.SPARE_CELLS * (self.width + sparse.LEAST_CELLS)
         if cells > len(self.index):
@@ -54,18 +54,18 @@ class Pool:
         self.index[[LENGTH, RECORD_ROOM, sparse.NEARLY_FULL]] = len(self.index), len(self.records), 0
 
     def restore(self, index: bytes) -> None:
-        """Take the part in use of a saved index. The caller fills the records."""
+        """Restore the index from the saved bytes of its used part. The caller fills the records."""
         self.index, self.records = np.frombuffer(index, np.int64).copy(), self.records[:1]
         self.make_room()
 
     def stored(self, nodes: Ints) -> tuple[Ints, Ints, Ints]:
-        """The number of records of each of these nodes, and the places and the numbers of these records, in order."""
+        """Return how many records each of these nodes has, and the row positions and numbers of these records, in order."""
         sizes = self.index[HEADS + 2 * nodes + 1]
         cells = self.index[runs(self.index[HEADS + 2 * nodes], sizes)]
         return sizes, cells >> PLACE_SHIFT, cells & RECORD_MASK
 
     def records_for(self, nodes: Ints, places: Ints) -> Ints:
-        """The record of the i-th node for the i-th place; those that are missing are added."""
+        """Return the record number for each pair of a node and a row position. Missing records are added."""
         whose, wanted = np.unique(nodes), nodes * self.width + places
         sizes, had, records = self.stored(whose)
         had += np.repeat(whose * self.width, sizes)
@@ -79,7 +79,7 @@ class Pool:
         return records[np.searchsorted(codes, wanted)]
 
     def _replace_cells(self, nodes: Ints, before: Ints, codes: Ints, records: Ints) -> None:
-        """Give these nodes, which had `before` cells, the cells for these sorted `node · width + place`."""
+        """Rewrite the cells of these nodes, which had `before` cells. `codes` are sorted `node · width + position`."""
         sizes = np.diff(np.searchsorted(codes, nodes * self.width), append=len(codes))
         room, added = _cells_for(sizes), int((sizes - before).sum())
         room[room == _cells_for(before)] = 0  # these stay where they are
@@ -100,12 +100,12 @@ class Pooled(Flat):
 
     @property
     def data(self) -> NDArray[Any]:  # type: ignore[override]
-        """Its entry in each record, until the pool grows."""
+        """The field's value in each record. The array is valid until the pool grows."""
         return self.pool.records[self.name]
 
     @property
     def addresses(self) -> tuple[int, ...]:  # type: ignore[override]
-        """The values of the compiled type."""
+        """The addresses and sizes from which compiled code builds its `SparseTable`."""
         return self.data.ctypes.data, self.pool.n, self.pool.index.ctypes.data, self.pool.width
 
     def __len__(self) -> int:
@@ -120,14 +120,14 @@ class Pooled(Flat):
         self[v][:] = row
 
     def written(self, nodes: Ints) -> tuple[Ints, Ints, NDArray[Any]]:
-        """Node, place and value of each entry of these nodes that differs from its value of power-on."""
+        """Return the node, row position and value of each entry of these nodes that differs from its initial value."""
         sizes, places, records = self.pool.stored(nodes)
         values = self.data[records]
         differs = values != self.data[0]
         return np.repeat(nodes, sizes)[differs], places[differs], values[differs]
 
     def write(self, nodes: Ints, places: Ints, values: Any) -> None:
-        """Set these entries."""
+        """Set the entry at each pair of a node and a row position to its value."""
         records = self.pool.records_for(nodes, places)
         self.data[records] = values
 
@@ -139,7 +139,7 @@ class Pooled(Flat):
 
 
 class PooledRow:
-    """The row of node v, which is read and written like an array."""
+    """The sparse row of node v, which Python reads and writes like an array."""
 
     def __init__(self, table: Pooled, v: int) -> None:
         self._table, self._v = table, v
@@ -167,7 +167,7 @@ class PooledRow:
                 pool.make_room()
 
     def tolist(self) -> list[Any]:
-        """All its entries."""
+        """Return all entries of the row, including those that still have their initial value."""
         row = [self._table.data[0].item()] * len(self)
         _, places, values = self._table.written(np.array([self._v]))
         for i, value in zip(places.tolist(), values.tolist(), strict=True):

@@ -1,6 +1,6 @@
-"""What happens at every step of moving nodes, each in one pass: numpy would take several, and far longer.
+"""Updates the signal strengths and links of mobile nodes at each step, in compiled loops that are much faster than numpy.
 
-`hear` gives the same as `engine.core.signals.hear`, to the bit.
+`hear` gives the same result as `engine.core.signals.hear`, to the bit.
 """
 
 from collections.abc import Callable
@@ -30,7 +30,7 @@ _GOLD, _SHIFT = np.uint64(GOLD), np.uint64(64 - SHADOWING_BITS)
 
 
 def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
-    """See engine.core.signals."""
+    """Return the received power in mW for each ordered pair of nodes, and whether that power is enough for a link."""
     n = positions.shape[1]
     mw, linked = np.zeros(n * (n - 1)), np.zeros(n * (n - 1), np.bool_)
     _hearing()(signals, positions, np.empty((2, n), np.uint64), mw, linked)
@@ -38,16 +38,17 @@ def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
 
 
 def update_links(reach: Reach, net: Any) -> None:
-    """Write into the links of all slots whether they work.
+    """Update the state of every link in `net` from which nodes are in range and alive.
 
-    Few links change, so only these are settled (`engine.core.meter`): a receiver that leaves gets the sender's unsettled
-    bytes, and one that comes gives them back in advance.
+    Few links change, so only their received bytes are corrected (`engine.core.meter`). A receiver that leaves is credited
+    with the sender's pending bytes, and a new receiver has them subtracted in advance.
     """
     _updating()(reach.near, reach.works, net.alive, net.link, net.offset, net.traffic)
 
 
 @cache
 def _hearing() -> Any:
+    """Return the compiled version of `_hear`."""
     signals = Signals(steps_up_to(1.0), 1.0, np.ones(1), 1.0, np.uint64(0), 1.0, 1.0)
     return _compiled(
         _hear, signals, np.zeros((3, 1)), np.zeros((2, 1), np.uint64), np.zeros(0), np.zeros(0, np.bool_)
@@ -56,6 +57,7 @@ def _hearing() -> Any:
 
 @cache
 def _updating() -> Any:
+    """Return the compiled version of `_update_links`."""
     flags = np.zeros(0, np.bool_)
     arrays = (
         np.zeros(0, np.int8),
@@ -67,13 +69,14 @@ def _updating() -> Any:
 
 
 def _compiled(function: Callable[..., None], *examples: Any) -> Any:
-    """The function for arguments like these, compiled."""
+    """Compile the function for arguments of the same types as these examples, and return it."""
     made, types = compiled(function, _nrt=False), tuple(map(numba.typeof, examples))
     made.compile(types)
     return made.get_overload(types)
 
 
 def _update_links(near: Any, works: Any, alive: Any, link: Any, offset: Any, traffic: Any) -> None:
+    """Run the loop of `update_links` over all links."""
     v = 0
     for e in range(len(near)):
         state, before = works[e] & alive[link[e, L_NODE]] if near[e] else AWAY, link[e, L_WORKS]
@@ -86,6 +89,7 @@ def _update_links(near: Any, works: Any, alive: Any, link: Any, offset: Any, tra
 
 
 def _hear(signals: Any, positions: Any, keys: Any, mw: Any, linked: Any) -> None:
+    """Fill `mw` and `linked` for all pairs of nodes from path loss and shadowing. `keys` is scratch space."""
     x, y, z = positions[0], positions[1], positions[2]
     n, power, cell, key = len(x), signals.power_mw, keys[0], keys[1]
     for v in range(n):

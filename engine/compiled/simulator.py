@@ -1,4 +1,4 @@
-"""The compiled engine, with the same inputs, order, random numbers and digest as the interpreted one.
+"""Provides the compiled simulator, which has the same inputs, event order and digest as the interpreted simulator.
 
     sim = CompiledSimulator(spec, peers, par, root=0, seed=1)
     sim.run(60.0)
@@ -38,7 +38,7 @@ from engine.layers.truth import Truth, completed
 
 
 class CompiledSimulator:
-    """An `engine.core.engine.Engine`; arguments as for `engine.core.simulator.Simulator`.
+    """The compiled implementation of `engine.core.engine.Engine`, with the arguments of `engine.core.simulator.Simulator`.
 
     Raises OutsideSubset (a protocol that cannot be compiled) and ProtocolBug (a rule that exceeds a limit).
     """
@@ -135,7 +135,7 @@ class CompiledSimulator:
         self.watch(*self.watching)
 
     def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
-        """Trace these kinds of messages; None: nothing. With `nodes` the trace is brief: see `engine.compiled.trace`."""
+        """Trace these kinds of messages, or nothing if None. `nodes` makes the trace brief: see `engine.compiled.trace`."""
         self.watching = kinds, nodes
         if kinds is None:
             self.k[kernel.TRACING] = kernel.OFF
@@ -153,7 +153,7 @@ class CompiledSimulator:
         return bool(keys) and bool(held.keys.shape[1] != len(keys[0]))
 
     def _content_arrays(self) -> Content:
-        """The tables of `content`, which may grow between calls of `run`."""
+        """Return the tables of `content` as arrays. The tables may grow between calls of `run`."""
         matches, filter_keys, keys, covered_by = self.content
         most = max(map(len, covered_by), default=0) + 1
         rows = [np.frombuffer(bytes(row), np.int8) for row in matches]
@@ -204,6 +204,7 @@ class CompiledSimulator:
 
     @property
     def works(self) -> list[list[bool]]:
+        """Per node and slot, whether the link works."""
         if self.reach is not None:
             works = self.reach.works.tolist()
             self._works = [works[a:b] for a, b in pairwise(self.links.offset.tolist())]
@@ -224,34 +225,42 @@ class CompiledSimulator:
 
     @property
     def seq(self) -> int:
+        """The sequence number that the next event will get."""
         return int(self.k[kernel.SEQ])
 
     @property
     def events(self) -> int:
+        """The number of events that have been simulated."""
         return int(self.k[kernel.EVENTS])
 
     @property
     def events_before(self) -> int:
+        """The number of events that had been simulated before the latest frame or queue entry."""
         return min(int(self.k[kernel.EVENTS_BEFORE]), self.events - 1)
 
     @property
     def counts(self) -> list[int]:
+        """The number of messages sent, by kind of message."""
         return self.net.counts.tolist()
 
     @property
     def sent_by(self) -> list[int]:
+        """The number of messages sent, by node."""
         return self.net.sent_by.tolist()
 
     @property
     def dropped(self) -> list[int]:
+        """The number of dropped frames, by reason."""
         return self.net.dropped.tolist()
 
     @property
     def travel(self) -> list[list[int]]:
+        """For each kind of message to distant nodes, the counts of routed messages, hops and uses of access links."""
         return self.net.travel.tolist()
 
     @property
     def delayed(self) -> list[MessageCopy]:
+        """The message copies that a command has delayed."""
         if self._delayed:  # a run asks before each step, so only the copies with a new mark are converted
             marks = self.net.delayed[:, kernel.C_OVERTAKEN]
             for row in np.flatnonzero(marks != self._marks).tolist():
@@ -274,11 +283,13 @@ class CompiledSimulator:
         self.net, self._marks = self.net._replace(delayed=table), table[:, kernel.C_OVERTAKEN].copy()
 
     def meter(self) -> Meter:
+        """Return the bytes and the radio time that each node has used so far."""
         settle_all(self.net)
         return Meter(self.net.traffic.tolist(), self.net.radio_s.tolist())
 
     @property
     def observing(self) -> bool:
+        """Whether events are added to the digest."""
         return bool(self.k[kernel.OBSERVE])
 
     @observing.setter
@@ -291,7 +302,7 @@ class CompiledSimulator:
         return bool(self.k[kernel.LOSSY])
 
     def run(self, until: float, budget: int | None = None, *, sample_until: float = -np.inf) -> bool:
-        """Play all events up to and including `until`; False if it stopped after about `budget` events.
+        """Simulate all events up to and including `until`. Returns False if it stopped after about `budget` events.
 
         After `sample_layers`, samples that are due up to `sample_until` are taken on the way.
         """
@@ -315,6 +326,7 @@ class CompiledSimulator:
             self.make_room()
 
     def next_time(self) -> float | None:
+        """Return the time of the next event, or None if no event is pending."""
         net, k, x = self.net, self.k, kernel.first_entry(self.net)
         times = [] if x == NONE else [net.due[x, kernel.D_TIME]]
         if k[kernel.TAIL] > k[kernel.HEAD]:
@@ -322,18 +334,19 @@ class CompiledSimulator:
         return min(map(float, times), default=None)
 
     def step(self) -> bool:
-        """Play a timer, a local message, or a frame with all its receivers; False if there is none left."""
+        """Simulate one timer, local message, or frame with all its receivers. Returns False if no event is left."""
         if (t := self.next_time()) is not None:
             self.run(t, 1)
         return t is not None
 
     def make_room(self) -> None:
-        """Hash the words if there are many; enlarge arrays that are nearly full."""
+        """Hash the digest's buffer if it is full, and enlarge the arrays that are nearly full."""
         self._hash_if_full()
         self.net = arrays.enlarge(self.net)
         storage.make_room(self.columns)
 
     def _advance(self, until: float, sample_until: float) -> int:
+        """Call the compiled event loop, and return why it stopped. Turns the errors of rules into ProtocolBug."""
         try:
             reason: int = self.stack.advance(
                 self.type_key, self.st, self.net, self.truth, until, sample_until
@@ -350,7 +363,7 @@ class CompiledSimulator:
         return reason
 
     def _where(self) -> str:
-        """The rule that failed, and its node."""
+        """Return a phrase that names the rule that has failed, its node and the time."""
         net, k = self.net, self.k
         if k[kernel.HANDLING]:
             f = (
@@ -367,6 +380,7 @@ class CompiledSimulator:
         return f"`{rule.__name__}` of node {v} at {self.now:g} s"
 
     def _fault_message(self) -> str:
+        """Describe the limit that a rule has exceeded, from the details that `kernel.fault` has stored."""
         fault, kind, value, bound = (
             int(self.k[x]) for x in (kernel.FAULT, kernel.FAULT_KIND, kernel.FAULT_VALUE, kernel.FAULT_BOUND)
         )
@@ -397,7 +411,7 @@ class CompiledSimulator:
         return self.by_use or bool(self.env.crowded)
 
     def legitimate_structure(self) -> Truth:
-        """The legitimate structure of the present network."""
+        """Return the ground truth of the present network, which is recomputed only after a change."""
         works = self.judged_links()
         if not self.structure_valid or (self.follows_nodes and not np.array_equal(works, self._judged)):
             self.structure_valid, self._judged = True, works
@@ -407,7 +421,7 @@ class CompiledSimulator:
         return self._structure
 
     def parts(self) -> list[int]:
-        """Per node: its connected part, over all links that work."""
+        """Return the connected component of each node, over all links that work."""
         if not self.follows_nodes:
             return self.legitimate_structure().part.tolist()  # type: ignore[attr-defined]
         return self._work_out(self._whole, self.open_links(), NONE, self.n).part.tolist()  # type: ignore[attr-defined]
@@ -437,7 +451,10 @@ class CompiledSimulator:
         return used if self.by_use else self._completed(works, used)
 
     def _completed(self, works: NDArray[np.int8], used: NDArray[np.int8]) -> NDArray[np.int8]:
-        """`engine.layers.truth.completed`, which is plain Python and therefore called only after a change."""
+        """Return the links that count if nodes have more neighbours than their tables hold.
+
+        `engine.layers.truth.completed` chooses them. It is plain Python, and is therefore called only after a change.
+        """
         offset = self.links.offset
         if np.diff(storage.ends(works.astype(np.int64))[offset]).max() <= self._most:
             return works
@@ -448,15 +465,15 @@ class CompiledSimulator:
         return self._chosen
 
     def count_wrong(self) -> tuple[int, ...]:
-        """The wrong variables of each judged layer right now."""
+        """Run the judges now, and return the number of wrong variables in each judged layer."""
         self.k[kernel.SAMPLE_NOW] = 1
-        self.run(-1.0)  # plays nothing, not even the rest of this moment
+        self.run(-1.0)  # simulates nothing, not even the rest of this moment
         self.k[kernel.SAMPLE_NOW] = 0
         self.k[kernel.SAMPLES] -= 1
         return tuple(self.net.sample[self.k[kernel.SAMPLES], : len(self.stack.judged)].tolist())
 
     def take_samples(self) -> list[tuple[float, tuple[int, ...], list[int]]]:
-        """(time, wrong variables by layer, messages sent by kind) of the samples taken since the last call."""
+        """Return (time, wrong variables by layer, messages sent by kind) for each sample taken since the last call."""
         count, layers = int(self.k[kernel.SAMPLES]), len(self.stack.judged)
         self.k[kernel.SAMPLES] = 0
         rows = self.net.sample[:count].tolist()
@@ -466,14 +483,14 @@ class CompiledSimulator:
     # --- publications
 
     def add_publication(self, number: int, publisher: int) -> None:
-        """Add publication `number`, the next one, of this publisher."""
+        """Add the next publication, which has this number and publisher, to the log of publications."""
         rows = ("publication_t", "publication_counts", "delivered", "routed", "received", "last_copy")
         self.net = arrays.doubled(self.net, rows, number + 1)
         self.net.received[number, publisher] = 1
         self.k[kernel.PUBLICATIONS] = number
 
     def publication_totals(self, number: int) -> tuple[int, int, float]:
-        """Messages, duplicates, and the time of the last event of a publication (0.0: none)."""
+        """Return a publication's numbers of messages and duplicates, and the time of its last event (0.0 if none)."""
         messages, duplicates = self.net.publication_counts[number].tolist()
         return messages, duplicates, float(self.net.publication_t[number])
 
@@ -483,7 +500,7 @@ class CompiledSimulator:
         return set(np.flatnonzero(bits).tolist())
 
     def first_deliveries(self, known: int) -> list[tuple[int, int, float, int]]:
-        """(publication, node, time, hops) of every first delivery, in order, but for the first `known` ones."""
+        """Return (publication, node, time, hops) of each first delivery in order, skipping the first `known` deliveries."""
         new = slice(known, self.k[kernel.DELIVERIES])
         rows, times = self.net.deliveries[new].tolist(), self.net.deliveries_t[new].tolist()
         return [(number, v, t, hops) for (number, v, hops), t in zip(rows, times, strict=True)]
@@ -494,7 +511,7 @@ class CompiledSimulator:
         return {v: number for number, v in sends[np.isin(sends[:, 1], nodes), :2].tolist()}
 
     def publication_sends(self, numbers: list[int]) -> list[tuple[int, float, int, int, Any]]:
-        """(publication, time, from, to, message) of every message that carried one of these, in order."""
+        """Return (publication, time, from, to, message) of each message that carried these publications, in order."""
         chosen = np.flatnonzero(np.isin(self.net.sends[: self.k[kernel.SENDS], 0], numbers))
         rows, times = self.net.sends[chosen].tolist(), self.net.sends_t[chosen].tolist()
         return [
@@ -505,7 +522,7 @@ class CompiledSimulator:
     # --- the digest
 
     def hash_words(self) -> None:
-        """Hash all full chunks of words."""
+        """Add all full chunks of the buffered numbers to the digest, and remove them from the buffer."""
         words, count = self.net.words, int(self.k[kernel.WORDS])
         full = count - count % CHUNK
         for start in range(0, full, CHUNK):
@@ -519,10 +536,12 @@ class CompiledSimulator:
             self.hash_words()
 
     def digest_hex(self) -> str:
+        """Return the digest of the run so far in hexadecimal."""
         self.hash_words()
         return chained(self.digest, self.net.words[: self.k[kernel.WORDS]])
 
     def record(self, entry: Record) -> None:
+        """Add a record from outside the event loop to the trace and the digest."""
         self.trace.append(entry)
         for x in entry:
             self.net.words[self.k[kernel.WORDS]] = int(x * 1e9) if isinstance(x, float) else x
@@ -544,16 +563,18 @@ class CompiledSimulator:
         self._network_changed()
 
     def _network_changed(self) -> None:
+        """Invalidate the cached ground truth and routes."""
         self.structure_valid = False
         if self.spec.has_far_messages:
             self.net.known[:] = 0
 
     def _ratios_changed(self) -> None:
+        """Invalidate the cached routes if they depend on the delivery ratios of links (ETX)."""
         if self._etx:
             self.net.known[:] = 0
 
     def update_receivers_around(self, v: int) -> None:
-        """The same for v and its neighbours: v failed, was restored, or one of its links changed."""
+        """Update the links of v and of its neighbours, after v has failed or restarted, or one of its links has changed."""
         self.update_receivers(v)
         for w in self.peers[v]:
             self.update_receivers(w)
@@ -567,12 +588,14 @@ class CompiledSimulator:
         self.update_receivers_around(v)
 
     def set_links(self, works: Mapping[tuple[int, int], bool]) -> None:
+        """Set whether each of these directed links works."""
         for (v, w), is_open in works.items():
             self._works[v][bisect_left(self.peers[v], w)] = is_open
         for v in {v for v, _ in works}:
             self.update_receivers(v)
 
     def set_loss(self, share: float) -> None:
+        """Set the probability with which every link loses a frame."""
         self.net.loss[:] = share
         self.k[kernel.LOSSY] = share > 0.0
         self._ratios_changed()
@@ -585,11 +608,12 @@ class CompiledSimulator:
         self._ratios_changed()
 
     def inject(self, v: int, m: Any, slot: int = LOCAL) -> None:
+        """Queue a message that node v handles at the current time, as if it came from this slot."""
         x = self.add_entry(v, slot, self.kinds[type(m)], m)  # this may replace `net`
         kernel.push(self.net, x)
 
     def add_entry(self, v: int, slot: int, kind: int, m: Any) -> int:
-        """A new entry of the event queue with this message, not queued yet."""
+        """Allocate and return an entry of the event queue with this message. The caller queues it."""
         numbers, entries = self.split(kind, m)
         self.net = arrays.allow_lists(self.net, len(entries))
         if self.k[kernel.FREE] < self.k[kernel.NEED_LOCAL]:
@@ -604,15 +628,17 @@ class CompiledSimulator:
         return x
 
     def split(self, kind: int, m: Any) -> tuple[Sequence[int], Sequence[int]]:
-        """The numbers of a message, and the entries of its list."""
+        """Split a message into its integer fields and the entries of its list."""
         return (m[:-1], m[-1]) if self.listed[kind] else (m, ())
 
     def update_signals(self, medium: Medium) -> None:
+        """Replace the medium, and rebuild the arrays of signal strengths from it."""
         self.medium = medium
         self.net = self.net._replace(**arrays.signals(self.links, medium, plain_air(self.net)))
         self._ratios_changed()
 
     def set_reach(self, reach: Reach) -> None:
+        """Apply the links and signal strengths of mobile nodes after they have moved."""
         net, self.reach = self.net, reach
         signals.update_links(reach, net)
         self._network_changed()
@@ -622,6 +648,7 @@ class CompiledSimulator:
             clear_lists(net)
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
+        """Assign slots to new neighbours, and reset their state. Frames for the old neighbours move to the last slot."""
         net, links, left = self.net, self.links, []
         for v, j, w, back in changes:
             e = links.offset[v] + j
@@ -649,9 +676,11 @@ class CompiledSimulator:
         self.st = self.st._replace(par=self.st.par._replace(**{name: value}))
 
     def attach(self, v: int, router: int) -> None:
+        """Attach the client v to this router."""
         self.home[v] = self.net.home[v] = router
 
     def clear_queue(self, v: int) -> None:
+        """Discard the frames that node v is waiting to send on a shared medium."""
         if self.medium is not None:
             clear_queue(_MediumNet(self), v)
             if self.medium.mac.standard:
@@ -671,5 +700,5 @@ class _MediumNet:
         self._sim, self.queue, self.frames = sim, sim.net.queue, sim.net.frames
 
     def free_frame(self, x: int) -> None:
-        """Frame x is over."""
+        """Release the queue entry of frame x for reuse."""
         frames_in_flight.free_frame(self._sim.net, x)

@@ -1,4 +1,4 @@
-"""The loops that compiled code runs in place of the functions of `engine.layers._slices`."""
+"""Contains the loops that compiled code runs instead of the functions of the same names in `engine.layers._slices`."""
 
 from collections.abc import Callable
 from typing import Any
@@ -7,6 +7,7 @@ from engine.layers import _slices
 
 
 def _same_entries(row: Any, begin: int, other: Any, other_begin: int, count: int) -> bool:
+    """Return whether `count` entries of two rows are equal, starting at `begin` and `other_begin`."""
     for k in range(count):
         if row[begin + k] != other[other_begin + k]:
             return False
@@ -21,6 +22,7 @@ def _is_ascending(row: Any, begin: int, end: int) -> bool:
 
 
 def _end_of_run(row: Any, begin: int, end: int) -> int:
+    """Return the index of the first entry after `begin` that differs from row[begin], or `end` if none does."""
     k = begin + 1
     while k < end and row[k] == row[begin]:
         k += 1
@@ -28,6 +30,7 @@ def _end_of_run(row: Any, begin: int, end: int) -> int:
 
 
 def _move_entries(row: Any, begin: int, to: int, count: int) -> None:
+    """Move `count` entries within a row from index `begin` to index `to`. The two ranges may overlap."""
     for i in range(count):
         k = i if to < begin else count - 1 - i
         row[to + k] = row[begin + k]

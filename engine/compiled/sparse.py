@@ -1,11 +1,11 @@
-"""Sparse tables in compiled code, and the loops of `engine.core.search`. `engine.compiled.pool` creates the arrays.
+"""Implements sparse tables and the loops of `engine.core.search` in compiled code. `pool` creates the arrays.
 
-Theory of operation. The `Sparse` fields over the same axis share a pool of records. A node gets a record for a place of
-its row when a rule first writes there anything but the value of power-on. Record 0 and all unused records hold the values
-of power-on, so a place without a record reads record 0, and a new record needs no initialisation.
+Theory of operation. The `Sparse` fields over the same axis share a pool of records. A node gets a record for a position of
+its row when a rule first writes anything but the initial value there. Record 0 and all unused records hold the initial
+values, so a position without a record reads record 0, and a new record needs no initialisation.
 
 The index is one array of 64-bit numbers: the counters named below, a head for each node (where its cells begin, and how
-many it has), and the cells. A cell holds a place and its record. The cells of a node are sorted, and have room up to the
+many it has), and the cells. A cell holds a position and its record. The cells of a node are sorted, and have room up to the
 next power of two; beyond that they move to the end of the index. Records never move and are never freed.
 """
 
@@ -26,12 +26,12 @@ PLACE_SHIFT = 32
 RECORD_MASK = (1 << PLACE_SHIFT) - 1
 LEAST_CELLS = 4
 SPARE_ROWS, SPARE_CELLS = 2, 8
-"""Records and cells for each place of a row that two rules may use up; see `engine.compiled.kernel`."""
+"""Records and cells for each position of a row that two rules may use up; see `engine.compiled.kernel`."""
 INDEX = Row(types.int64, 8)
 
 
 def first_cell(index: Any, v: int, i: int) -> int:
-    """The first cell of node v whose place is at least i; the end of its cells if there is none."""
+    """Return the first cell of node v whose row position is at least i, or the end of its cells if there is none."""
     low, size = index[HEADS + 2 * v], index[HEADS + 2 * v + 1]
     if size == index[WIDTH]:
         return low + i
@@ -44,7 +44,7 @@ def first_cell(index: Any, v: int, i: int) -> int:
 
 
 def record_of(index: Any, v: int, i: int) -> int:
-    """The record of node v for place i; 0 if it has none."""
+    """Return the number of node v's record for row position i, or 0 if it has none."""
     cell = first_cell(index, v, i)
     if cell == index[HEADS + 2 * v] + index[HEADS + 2 * v + 1] or index[cell] >> PLACE_SHIFT != i:
         return 0
@@ -52,7 +52,7 @@ def record_of(index: Any, v: int, i: int) -> int:
 
 
 def add_record(index: Any, v: int, i: int) -> int:
-    """Give node v a record for place i, for which it has none."""
+    """Add a record for row position i of node v, which has none there yet, and return its number."""
     begin, size, record = index[HEADS + 2 * v], index[HEADS + 2 * v + 1], index[RECORDS]
     if not 0 <= i < index[WIDTH]:
         raise IndexError("index out of range")
@@ -75,15 +75,15 @@ def add_record(index: Any, v: int, i: int) -> int:
 
 
 def _next_in_row(row: Any, value: Any, equal: bool, i: int, end: int) -> int:
-    """The first place from i on that holds the value, or any other value; at least `end` if there is none before."""
+    """Return the first index from i on whose entry equals the value (or differs, if not `equal`), or at least `end`."""
     while i < end and (row[i] == value) != equal:
         i += 1
     return i
 
 
 def _next_in_records(index: Any, records: Any, v: int, value: Any, equal: bool, i: int, end: int) -> int:
-    """The same in a sparse row."""
-    if (records[0] == value) == equal:  # places without a record count too
+    """Return the first matching index from i on like `_next_in_row`, but in the sparse row of node v."""
+    if (records[0] == value) == equal:  # positions without a record count too
         while i < end and (records[record_of(index, v, i)] == value) != equal:
             i += 1
         return i
@@ -100,7 +100,7 @@ let_compile((first_cell, record_of))
 
 
 class _Parts:
-    """A sparse row or table, while code is generated: its index and its records as ordinary rows."""
+    """Generates code that accesses the index and the records of a sparse row or table as ordinary rows."""
 
     def __init__(self, context: Any, builder: Any, kind: Any, value: Any) -> None:
         self.context, self.builder = context, builder
@@ -109,26 +109,30 @@ class _Parts:
         self.records = self._row(self.kind, self.struct.data, self.counter(RECORD_ROOM))
 
     def _row(self, kind: Row, data: Any, size: Any) -> Any:
+        """Generate a `Row` value with this address and size."""
         row = new(self.context, self.builder, kind)
         row.data, row.size = data, size
         return row.whole
 
     def counter(self, which: int) -> Any:
+        """Generate code that loads one of the counters at the beginning of the index."""
         counters = self.builder.bitcast(self.struct.index, WORD.as_pointer())
         return self.builder.load(self.builder.gep(counters, [WORD(which)]))
 
     def call(self, function: Any, i: Any) -> Any:
-        """`function(index, v, i)`."""
+        """Generate the call `function(index, v, i)`."""
         signature = types.intp(INDEX, types.intp, types.intp)
         return self.context.compile_internal(
             self.builder, function, signature, (self.index, self.struct.v, i)
         )
 
     def read(self, record: Any) -> Any:
+        """Generate code that reads the field's value in this record."""
         read = self.context.get_function(operator.getitem, self.kind.value(self.kind, types.intp))
         return read(self.builder, (self.records, record))
 
     def write(self, record: Any, value: Any) -> None:
+        """Generate code that writes the field's value in this record."""
         write = self.context.get_function(
             operator.setitem, types.none(self.kind, types.intp, self.kind.value)
         )
@@ -137,6 +141,7 @@ class _Parts:
 
 @lower_builtin(operator.getitem, SparseTable, types.Integer)
 def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `table[v]`, which gives a sparse row."""
     table, row = new(context, builder, sig.args[0], args[0]), new(context, builder, sig.return_type)
     check_index(context, builder, args[1], table.size)
     row.data, row.size, row.index, row.v = table.data, table.width, table.index, args[1]
@@ -145,6 +150,7 @@ def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 
 @lower_builtin(operator.getitem, SparseRow, types.Integer)
 def _read(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for reading `row[i]` from a sparse row."""
     row = _Parts(context, builder, sig.args[0], args[0])
     check_index(context, builder, args[1], row.struct.size)
     return row.read(row.call(record_of, args[1]))
@@ -152,6 +158,7 @@ def _read(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 
 @lower_builtin(operator.setitem, SparseRow, types.Integer, types.Number)
 def _write(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    """Generate code for `row[i] = value` in a sparse row. A record is added only for a value other than the initial one."""
     row = _Parts(context, builder, sig.args[0], args[0])
     check_index(context, builder, args[1], row.struct.size)
     record = row.call(record_of, args[1])
@@ -180,7 +187,7 @@ def is_nearly_full(typing: Any, table: Any) -> Any:
 
 
 class Search(types.SimpleIteratorType):
-    """A loop over the places of such a row that hold a value of this type (`equal`), or any other value."""
+    """The numba type of an iterator over the indices of a row that hold a value (`equal`), or any other value."""
 
     def __init__(self, row: Any, value: Any, equal: bool) -> None:
         self.row, self.value, self.equal = row, value, equal
@@ -196,8 +203,12 @@ class _SearchModel(models.StructModel):
 
 
 def _provide(loop: type[where], equal: bool) -> None:
+    """Make the iterator `where` or `where_not` available in compiled code."""
+
     @type_callable(loop)
     def _type(context: Any) -> Any:
+        """Tell numba the result type of a call of the iterator."""
+
         def typer(row: Any, value: Any, begin: Any = None, end: Any = None) -> Search | None:
             if isinstance(row, Row | SparseRow) and isinstance(value, types.Integer | types.Float):
                 return Search(row, types.int64 if isinstance(value, types.Integer) else types.float64, equal)
@@ -209,6 +220,7 @@ def _provide(loop: type[where], equal: bool) -> None:
     @lower_builtin(loop, types.Any, types.Number, types.Integer)
     @lower_builtin(loop, types.Any, types.Number, types.Integer, types.Integer)
     def _begin(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        """Generate code that creates the iterator, with its range clipped to the row."""
         search = new(context, builder, sig.return_type)
         size = new(context, builder, sig.args[0], args[0]).size
         given = [
@@ -229,6 +241,7 @@ _provide(where_not, False)
 @lower_builtin("iternext", Search)
 @iternext_impl(RefType.UNTRACKED)
 def _next(context: Any, builder: Any, sig: Any, args: Any, result: Any) -> None:
+    """Generate code that advances a `Search` iterator to the next matching index."""
     kind, search = sig.args[0], new(context, builder, sig.args[0], args[0])
     given: list[tuple[Any, Any]] = [(kind.row, search.row)]
     function: Any = _next_in_row

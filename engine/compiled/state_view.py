@@ -1,6 +1,6 @@
-"""The state of a compiled run as nested lists, for judges in plain Python.
+"""Presents the state of a compiled run as nested lists, for judges in plain Python.
 
-Converting all columns takes much longer than playing until the next sample, in which little changes. So a column is
+Converting all columns takes much longer than simulating up to the next sample, in which little changes. So a column is
 converted when it is first read, and later only the rows that have changed are copied.
 """
 
@@ -14,7 +14,7 @@ from engine.compiled.storage import Column, SparseColumn
 
 
 class StateView:
-    """What has been asked for of a `CompiledSimulator`'s state. Readers must not change the lists."""
+    """List copies of those state fields of a `CompiledSimulator` that have been read. Readers must not change the lists."""
 
     def __init__(self, sim: CompiledSimulator) -> None:
         self._sim = sim
@@ -30,7 +30,7 @@ class StateView:
         return spec.state(env=self._sim.env, par=self._sim.par, **given, **layers)
 
     def column(self, key: str, name: str) -> list[Any]:
-        """A field as nested lists."""
+        """Return the field `name` of the layer `key` as nested lists, which are converted at the first call."""
         if (kept := self._kept.get((key, name))) is None:
             column = next(c for c in self._sim.columns if (c.layer, c.field.name) == (key, name))
             kept = _CopiedRecords(column) if isinstance(column, SparseColumn) else _CopiedColumn(column)
@@ -39,7 +39,7 @@ class StateView:
         return kept.lists
 
     def changed(self) -> bool:
-        """Bring all that was asked for up to date; whether anything is new since the last call."""
+        """Update all copied fields, and return whether any has changed or was first read since the last call."""
         changed, self._asked = self._asked, False
         if self._held is not self._sim.columns:  # another network: nothing is where it was
             self._held, changed = self._sim.columns, True
@@ -64,7 +64,7 @@ class _Layer:
 
 
 class _CopiedColumn:
-    """A column as it was the last time, and as lists; `rows` are the innermost of these."""
+    """A list copy of a column, with a snapshot of its array to detect changes. `_rows` has the innermost lists."""
 
     def __init__(self, column: Column) -> None:
         self._column, self._was = column, column.data.copy()
@@ -72,7 +72,7 @@ class _CopiedColumn:
         self._rows = [row for rows in self.lists for row in rows] if len(column.offsets) == 2 else self.lists
 
     def refresh(self) -> bool:
-        """Copy what has changed; whether anything has."""
+        """Copy the rows that have changed, and return whether any has."""
         data = self._column.data
         differs = self._was != data
         if not differs.any():
@@ -90,14 +90,14 @@ class _CopiedColumn:
 
 
 class _CopiedRecords:
-    """The same for a sparse column."""
+    """A list copy of a sparse column, with a snapshot of its records to detect changes."""
 
     def __init__(self, column: SparseColumn) -> None:
         self._column, self._was = column, column.data[: column.pool.used].copy()
         self.lists = column.table().lists()
 
     def refresh(self) -> bool:
-        """Copy what has changed; whether anything has."""
+        """Copy the entries that have changed, and return whether any has."""
         pool = self._column.pool
         data = self._column.data[: pool.used].copy()
         differs = np.append(self._was, np.full(len(data) - len(self._was), data[0])) != data

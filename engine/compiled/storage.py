@@ -1,4 +1,4 @@
-"""The state of a protocol in flat arrays, created from the same declarations as the nested lists of `engine.core.storage`.
+"""Stores the state of a protocol in flat arrays, from the same declarations as the lists of `engine.core.storage`.
 
 Integers take as many bits as their domain needs; times are doubles. Corruption draws the same numbers in the same order as
 `engine.core.storage`, many at a time.
@@ -42,15 +42,15 @@ LINE = 64  # bytes of a cache line
 
 
 class Links(NamedTuple):
-    """All links in flat arrays: the slots of node v are the places offset[v] … offset[v + 1] - 1."""
+    """All links in flat arrays. The slots of node v have the indices offset[v] … offset[v + 1] - 1."""
 
     offset: Offsets
     near: NDArray[np.int32]  # per slot: the neighbour
-    back: Ints  # per slot: the place of the reverse slot
+    back: Ints  # per slot: the index of the reverse slot
 
     @classmethod
     def of(cls, peers: Sequence[Sequence[int]]) -> Links:
-        """From rows of neighbours, each link named at both ends; a slot that leads to its own node is its own reverse."""
+        """Build the arrays from each node's neighbours, which must be mutual. A slot for the node itself is its reverse."""
         degree = np.array([len(row) for row in peers], np.int64)
         offset = ends(degree)
         near = np.fromiter((w for row in peers for w in row), np.int32, int(offset[-1]))
@@ -62,12 +62,12 @@ class Links(NamedTuple):
 
     @property
     def degree(self) -> Ints:
-        """Per node: its neighbours."""
+        """The number of neighbours of each node."""
         return np.diff(self.offset).astype(np.int64)
 
 
 def ends(sizes: Ints) -> Offsets:
-    """Where rows of these sizes begin, and where the last one ends; in 32 bits, because rules read them often."""
+    """Return the offsets at which rows of these sizes begin, and the end of the last row. They have 32 bits, for speed."""
     last = np.cumsum(sizes, dtype=np.int64)
     if last.size and last[-1] > MOST:
         raise ProtocolBug(f"{last[-1]:,} entries of one field: more than {MOST:,}")
@@ -103,7 +103,7 @@ def shape(axes: tuple[str, ...], needs: str, links: Links, env: Env, par: Any) -
 
 
 def entry(kind: Kind, env: Env) -> Any:
-    """The smallest type that holds the domain of an entry.
+    """Return the smallest numpy type that holds the declared domain of a variable.
 
     Domains that grow with the network have only two sizes, so all networks of up to LARGE nodes share one machine code.
     """
@@ -144,7 +144,7 @@ class Column:
 
     @property
     def data(self) -> NDArray[Any]:
-        """Its entries."""
+        """The field's entries for all nodes, in one flat array."""
         return self._table.data
 
     @property
@@ -157,7 +157,7 @@ class Column:
         return self._table
 
     def entries(self, nodes: Ints) -> tuple[Ints, Ints]:
-        """Where in `data` the entries of these nodes are, and how many each node has."""
+        """Return the indices in `data` of the entries of these nodes, and how many entries each node has."""
         if not self.offsets:
             return nodes, np.ones(len(nodes), np.int64)
         first, last = self.offsets[0][nodes], self.offsets[0][nodes + 1]
@@ -167,11 +167,11 @@ class Column:
         return runs(first.astype(np.int64), sizes), sizes
 
     def stored(self, nodes: Ints) -> tuple[Ints, Ints]:
-        """The same, but entries that have never left their value of power-on may be missing."""
+        """Return indices and counts like `entries`, but a sparse column omits entries that were never written."""
         return self.entries(nodes)
 
     def fill(self, rows: Mapping[int, Any], old: Column | None = None) -> None:
-        """Fill a new field with these parts of some nodes, as nested lists, and with the `old` parts of all others."""
+        """Fill a new field from `rows`, which has nested lists by node, and copy all other nodes from the `old` field."""
         changed = np.array(list(rows), np.int64)
         if old is not None:
             same = np.setdiff1d(np.arange(len(old.table())), changed)
@@ -179,11 +179,11 @@ class Column:
         self.data[self.entries(changed)[0]] = list(_flat(rows.values(), len(self.offsets)))
 
     def saved(self) -> Any:
-        """Plain data for `restore`."""
+        """Return the field's content as plain data for `restore`."""
         return self.data.tobytes()
 
     def restore(self, saved: Any) -> None:
-        """Take what a field of the same network has saved."""
+        """Restore the content that the same field of the same network has saved."""
         self.data[:] = np.frombuffer(saved, self.data.dtype)
 
 
@@ -232,14 +232,14 @@ class SparseColumn(Column):
 
 
 def _flat(column: Any, depth: int) -> Any:
-    """The entries of nested lists, in order."""
+    """Return the entries of lists that are nested `depth` deep, in order."""
     return column if depth == 0 else (x for row in column for x in _flat(row, depth - 1))
 
 
 def make(
     declared: Sequence[tuple[str, Field]], env: Env, links: Links, par: Any, *, sparse: bool = True
 ) -> list[Column]:
-    """Every one of these fields (with the key of its layer) at power-on. Without `sparse`, all entries are stored."""
+    """Create a column with initial values for each (layer key, field). Without `sparse`, all entries are stored."""
     groups: dict[tuple[Any, ...], list[tuple[str, Field]]] = {}
     for key, field in declared:
         alone = (key, field.name) if len(field.axes) == 2 else None  # read field by field
@@ -279,7 +279,7 @@ def make_room(held: list[Column]) -> None:
 
 
 def _records(types: list[Any], count: int) -> NDArray[Any]:
-    """Zeros for `count` records with fields f0, f1, … of these types. A record of up to a cache line is never in two lines.
+    """Allocate `count` zeroed records with fields f0, f1, … of these types. A small record never spans two cache lines.
 
     So a handler reads as few cache lines as possible for a slot. In large networks that determines its speed.
     """
@@ -301,7 +301,7 @@ def _records(types: list[Any], count: int) -> NDArray[Any]:
 
 
 def tables(shapes: Mapping[str, type], held: list[Column]) -> dict[str, Any]:
-    """The fields of every layer as handlers see them: by its key, a named tuple of this shape."""
+    """Return the state of each layer as its rules see it: a named tuple of its class in `shapes`, by the layer's key."""
     return {
         key: shape(**{c.field.name: c.table() for c in held if c.layer == key})
         for key, shape in shapes.items()
@@ -316,7 +316,7 @@ def reset_node(held: list[Column], env: Env, v: int) -> None:
 
 
 def reset_slots(held: list[Column], env: Env, nodes: Ints, slots: Ints) -> None:
-    """`engine.core.storage.reset_slot` for many: the i-th of these slots is one of the i-th node."""
+    """Reset slot `slots[i]` of node `nodes[i]` for each i, like `engine.core.storage.reset_slot`."""
     for column in held:
         kind, offsets = column.field.kind, column.offsets
         if isinstance(kind, Input) or (offsets and not offsets[0][-1]):
@@ -346,7 +346,7 @@ def corrupt(
     value: float | None = None,
     now: float = 0.0,
 ) -> None:
-    """The same as `engine.core.storage.corrupt`."""
+    """Write random values or `value` into the state of these nodes, exactly as `engine.core.storage.corrupt` does."""
     names = {part.key: part.name for part in spec.layers}
     for column in sorted(held, key=lambda column: column.field.kind.needs == CROWDED):
         field = column.field

@@ -1,4 +1,4 @@
-"""Check that a protocol uses only the subset of Python that compiles; errors name the line and what to write instead.
+"""Checks that a protocol uses only the subset of Python that compiles. Errors name the line and what to write instead.
 
 The subset has numbers, tuples, loops, conditions, calls of module functions, state fields and `net`. The check covers the
 rules of a protocol and all functions that they call.
@@ -75,13 +75,13 @@ def sends(rule: Callable[..., Any]) -> bool:
 
 
 def check(spec: ProtocolSpec) -> None:
-    """Raises OutsideSubset if the protocol cannot be compiled."""
+    """Check that the protocol's rules can be compiled; raise OutsideSubset otherwise."""
     if violations := _outside(rules(spec)):
         raise OutsideSubset(spec.name, violations)
 
 
 def _outside(called: list[Callable[..., Any]]) -> list[str]:
-    """What keeps these functions, and those that they call, from being compiled."""
+    """Return a message for each construct that keeps these functions, or functions that they call, from being compiled."""
     violations = []
     for f in called:
         if not isinstance(f, FunctionType) or f.__closure__ or "<locals>" in f.__qualname__:
@@ -94,6 +94,7 @@ def _outside(called: list[Callable[..., Any]]) -> list[str]:
 
 @cache
 def _violations_in(f: FunctionType) -> list[str]:
+    """Return a message with file and line for each construct in this function that cannot be compiled."""
     try:
         lines, first = inspect.getsourcelines(f)
     except (OSError, TypeError):
@@ -104,6 +105,7 @@ def _violations_in(f: FunctionType) -> list[str]:
 
 
 def _violations(tree: ast.AST, f: FunctionType) -> Iterator[tuple[int, str]]:
+    """Yield (line, problem) for each construct in a function's syntax tree that cannot be compiled."""
     for node in ast.walk(tree):
         if node is tree or isinstance(node, ast.operator):
             continue
@@ -119,6 +121,7 @@ def _violations(tree: ast.AST, f: FunctionType) -> Iterator[tuple[int, str]]:
 
 
 def _call(node: ast.Call, name: str, f: FunctionType) -> Iterator[tuple[int, str]]:
+    """Yield (line, problem) if a call by plain name uses a built-in or a `math` function that is not allowed."""
     if name in f.__globals__:
         yield from _inexact(node, f.__globals__[name])
         if isinstance(f.__globals__[name], ModuleType):
@@ -132,7 +135,7 @@ def _call(node: ast.Call, name: str, f: FunctionType) -> Iterator[tuple[int, str
 
 
 def _call_in_module(node: ast.Call, func: ast.Attribute, f: FunctionType) -> Iterator[tuple[int, str]]:
-    """Only functions that are called by their own name are found and compiled."""
+    """Yield (line, problem) for a call `module.f(…)` that is inexact, or that hides a function from the compiler."""
     module = f.__globals__.get(func.value.id) if isinstance(func.value, ast.Name) else None
     if not isinstance(module, ModuleType):
         return
@@ -146,6 +149,7 @@ def _call_in_module(node: ast.Call, func: ast.Attribute, f: FunctionType) -> Ite
 
 
 def _inexact(node: ast.Call, called: object) -> Iterator[tuple[int, str]]:
+    """Yield (line, problem) if the called function is a `math` function whose result differs between libraries."""
     if getattr(called, "__module__", None) == "math" and getattr(called, "__name__", "") not in EXACT:
         yield (
             node.lineno,
@@ -160,5 +164,6 @@ def _is_docstring(node: ast.Constant, tree: ast.AST) -> bool:
 
 
 def _first_line(node: ast.AST) -> str:
+    """Return the first line of a syntax node's source, cut to 50 characters."""
     text = ast.unparse(node).splitlines()[0]
     return text if len(text) <= 50 else text[:49] + "…"

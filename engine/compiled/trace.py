@@ -1,8 +1,9 @@
-"""The trace of the compiled engine: the records of `engine.core.trace`, written as whole numbers into `net.trace`.
+"""Decodes the trace of the compiled engine, which writes the records of `engine.core.trace` as integers into `net.trace`.
 
-A record there is the length of its message, the bits of its time, its code and five numbers; then the message's fields and
-list. It is written if its kind of message is `traced`, or its node `watched`. Most records tell that a message arrived. A
-brief trace has those only of watched nodes, since Python reads a record some twenty times as slowly as the engine plays it.
+A record there is the length of its message, the bits of its time, its code and five numbers, followed by the message's
+fields and list. It is written if its kind of message is `traced`, or its node is `watched`. Most records tell that a
+message has arrived. A brief trace has these records only for watched nodes, because Python reads a record some twenty times
+as slowly as the engine simulates it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -15,16 +16,16 @@ from engine.compiled.kernel import RECORD, TRACE_END
 from engine.core.trace import AIRBORNE, DELIVER, DROP, RECV, ROUTE, SEND, Record
 
 NUMBERS = {RECV: 4, DROP: 5, DELIVER: 4, ROUTE: 3}
-"""Of records without a message, after code and time."""
+"""How many numbers follow the code and the time in each kind of record that has no message."""
 
 
 def room(net: Any) -> int:
-    """The length of a trace whose second half has room for all that one rule may do."""
+    """Return a length for the trace array at which its second half has room for all that one rule may record."""
     return 2 * RECORD * len(net.words)
 
 
 def take(stack: Stack, net: Any) -> Iterator[Record]:
-    """The records that were written since the last call."""
+    """Yield the records that were written since the last call, and empty the trace array."""
     written = net.trace[: net.k[TRACE_END]]
     net.k[TRACE_END] = 0
     numbers, time_at, at = written.tolist(), written.view(np.float64).item, 0
@@ -40,6 +41,6 @@ def take(stack: Stack, net: Any) -> Iterator[Record]:
 
 
 def message(stack: Stack, kind: int, numbers: Sequence[int]) -> Any:
-    """The message with these numbers: as many fields as the widest message has, then the entries of its list."""
+    """Rebuild a message from its numbers: as many fields as the widest message has, and then the entries of its list."""
     make, fields = stack.spec.messages[kind].type, numbers[: len(stack.fields[kind])]
     return make(*fields, tuple(numbers[stack.width :])) if stack.lists[kind] else make(*fields)

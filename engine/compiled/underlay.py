@@ -1,4 +1,4 @@
-"""Routes over the routers in the compiled engine: the same as `engine.core.underlay`."""
+"""Routes messages to distant nodes in the compiled engine, on the same routes as `engine.core.underlay`."""
 
 from typing import Any
 
@@ -59,7 +59,7 @@ register_jitable(_nrt=False)(access_slot)
 
 
 def update_costs(net: Any, medium: Medium | None) -> None:
-    """Write `link_cost` of all links, with the same arithmetic. It runs between calls of the compiled code."""
+    """Compute the ETX cost of all links exactly as `link_cost` does. This runs between calls of the compiled code."""
     if len(net.cost) == 0 or net.known[-1]:
         return
     ratios = 1.0 - net.loss
@@ -72,7 +72,7 @@ def update_costs(net: Any, medium: Medium | None) -> None:
 
 @register_jitable(_nrt=False)
 def works(net: Any, e: Int) -> bool:
-    """Whether a link works both ways."""
+    """Return whether link e works in both directions."""
     link = net.link[e]
     return link[L_WORKS] == WORKS and net.link[link[L_BACK]][L_WORKS] == WORKS
 
@@ -89,7 +89,7 @@ def find_usable(net: Any) -> None:
 
 @not_inlined
 def find_routes(net: Any, goal: Int) -> None:
-    """Find the hops and the first slot from every router to this one, by a breadth-first search.
+    """Find the hop count and the first slot from every router to `goal`, by a breadth-first search.
 
     best[w] holds both in one number, so that the minimum is the first slot with the fewest hops, and no branch is needed.
     """
@@ -123,7 +123,7 @@ def find_routes(net: Any, goal: Int) -> None:
 
 @not_inlined
 def find_cheapest(net: Any, goal: Int) -> None:
-    """The same with costs, by Dijkstra's algorithm. `waiting` is a binary heap of cost · n + router."""
+    """Find the routes to `goal` with the least ETX cost (Dijkstra). `waiting` is a binary heap of cost · n + router."""
     least, slot, waiting, n = net.least, net.best, net.waiting, len(net.alive)
     hops, way = net.hops[goal], net.way[goal]
     for v in range(n):
@@ -158,7 +158,7 @@ def find_cheapest(net: Any, goal: Int) -> None:
 
 @not_inlined
 def remove_least(heap: Any, size: Int) -> None:
-    """Replace the root of a heap of `size` numbers by the number behind them."""
+    """Replace the root of a heap of `size` numbers by its former last number, heap[size], and restore the heap order."""
     last, at = heap[size], 0
     while 2 * at + 1 < size:
         child = 2 * at + 1
@@ -172,7 +172,7 @@ def remove_least(heap: Any, size: Int) -> None:
 
 @not_inlined
 def distance(net: Any, v: Int, w: Int) -> Int:
-    """Hops between the routers of two nodes; NONE: there is no route."""
+    """Return the number of hops between the routers of two nodes, or NONE if there is no route."""
     if w < 0 or w >= len(net.alive):
         return np.int64(NONE)
     goal = net.home[w]
@@ -191,7 +191,7 @@ def neighbour(net: Any, v: Int, j: Int) -> Int:
 
 @not_inlined
 def next_slot(net: Any, v: Int, w: Int) -> Int:
-    """The slot of v that leads to node w, or an access slot; NONE: there is no route."""
+    """Return the neighbour slot or access slot of v that leads towards node w, or NONE if there is no route."""
     home = net.home
     if w < 0 or w >= len(net.alive):
         return np.int64(NONE)
@@ -216,7 +216,7 @@ def next_slot(net: Any, v: Int, w: Int) -> Int:
 def prefetch_hops(net: Any) -> None:
     """Prefetch what the receivers of the next frames need to pass them on.
 
-    A prefetch waits for the translation of its address; in a batch these waits overlap. As a rule `to` is the first
+    A prefetch waits for the translation of its address; in a batch these waits overlap. Usually `to` is the first
     field of a message; if not, this is only useless.
     """
     head, mask = net.k[HEAD], len(net.frame_t) - 1
@@ -242,7 +242,7 @@ def prefetch_hops(net: Any) -> None:
 
 @not_inlined
 def start_hop(net: Any, v: Int, kind: Int, w: Int) -> Int:
-    """The `next_slot` for a message to node w. It counts the hop, or records that the message is lost."""
+    """Return the `next_slot` for a message to node w and count the hop, or record the message as lost and return NONE."""
     j = next_slot(net, v, w)
     if j == NONE:
         record_drop(net, (net.k[SEQ], v, kind), w, np.int64(DEAD_LINK))
