@@ -2,6 +2,7 @@
 
 import logging
 import re
+import secrets
 import select
 import shutil
 import socket
@@ -118,14 +119,15 @@ class Application:
 
     def __init__(self, broker, *filters):
         self.messages, is_ready = [], threading.Event()
-        name = f"application{id(self)}"
+        name = f"application{secrets.token_hex(6)}"
         self.client = client = Client(CallbackAPIVersion.VERSION2, name, protocol=MQTTProtocolVersion.MQTTv5)
         client.on_message = lambda _, __, message: self.messages.append(message)
         client.on_connect = lambda *_: client.subscribe([(x, SubscribeOptions(1)) for x in filters])
         client.on_subscribe = lambda *_: is_ready.set()
         client.reconnect_delay_set(0.1, 0.1)
         wishes = properties(PacketTypes.CONNECT, SessionExpiryInterval=3600, ReceiveMaximum=65_535)
-        client.connect("127.0.0.1", broker.port, properties=wishes)
+        # Mosquitto 2.0.11 does not save a session that began with a clean start.
+        client.connect("127.0.0.1", broker.port, clean_start=False, properties=wishes)
         client.loop_start()
         until(is_ready.is_set)
 
