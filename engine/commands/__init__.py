@@ -1,4 +1,5 @@
-"""Commands: what a scenario's timed events do. One file declares each, or a command and its undo.
+"""This package declares the commands that a scenario can schedule, such as `fail-node` and `publish`.
 
-A new command is a subclass of `Command` (in `command.py`) in a file of its own, and a line in `registry.py`.
+Each file declares one command, or a command and its inverse. A new command is a subclass of `Command` (in `command.py`)
+in a file of its own, and a line in `registry.py`.
 """

@@ -1,4 +1,4 @@
-"""Links that are new, and links that are taken away, wherever the nodes stand."""
+"""The commands `add-link` and `remove-link` add and remove a link, regardless of the positions of its nodes."""
 
 from typing import Literal
 
@@ -75,7 +75,7 @@ class RemoveLink(Command):
 
 
 def _check_ends(registry: NodeRegistry, link: tuple[str, str], path: str) -> None:
-    """Refuse clients, and nodes that meet by walking."""
+    """Raise ScenarioError if an end of the link is unknown or a client, or if the links depend on mobile nodes."""
     for node in link:
         registry.check_node(node, path)
         registry.check_router(node, path)

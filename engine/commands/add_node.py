@@ -1,4 +1,4 @@
-"""A node joins."""
+"""The command `add-node` adds a node to a running network."""
 
 from typing import Literal
 

@@ -1,4 +1,4 @@
-"""Random times: of events that come independently of each other, and of what takes a while."""
+"""Draws random times: the arrivals of a Poisson process, and exponentially distributed durations."""
 
 from collections.abc import Iterator
 
@@ -7,7 +7,7 @@ from engine.core.rng import Stream
 
 
 def poisson(stream: Stream, rate: float, start: float, end: float) -> Iterator[float]:
-    """Times of a Poisson process of this rate (a second) after `start` and up to `end`, in microseconds."""
+    """Yield the times of a Poisson process with `rate` events per second from `start` to `end`, rounded to microseconds."""
     t = start
     while rate > 0.0:
         t -= log(1.0 - stream.uniform()) / rate

@@ -1,4 +1,4 @@
-"""A client changes to another router."""
+"""The command `attach` moves a client to another router."""
 
 from typing import Literal
 

@@ -1,4 +1,4 @@
-"""Links appear, disappear or change their loss, as the trace of the network says."""
+"""The internal command `change-links` makes links appear, disappear or change their loss, following a link trace."""
 
 from collections.abc import Iterator
 from itertools import groupby
@@ -14,7 +14,7 @@ from engine.networks.network import Network
 
 
 class ChangeLinks(Command):
-    """All changes of one moment in `topology.trace`. No document has this command; a schedule writes it."""
+    """Applies all changes that `topology.trace` has for one time. Only the schedule creates this command."""
 
     title = "Links change"
     wording = Wording("the links", "change", "changed", "changes of links")
@@ -23,7 +23,7 @@ class ChangeLinks(Command):
 
     do: Literal["change-links"]
     ratios: tuple[tuple[str, str, float, float], ...]
-    """The two ends of each link that changes, and its new delivery ratios, there and back."""
+    """The two ends of each link that changes, and its new delivery ratios in the forward and the reverse direction."""
 
     @property
     def promises(self) -> tuple[Promise, ...]:
@@ -44,7 +44,7 @@ class ChangeLinks(Command):
 
 
 def changes_of(network: Network) -> Iterator[ChangeLinks]:
-    """A command for each moment after the start at which links change, in the order of time."""
+    """Yield one command for each time after the start at which the network's trace changes links, in order of time."""
     ids = network.ids
     for t, changes in groupby(network.changes, key=attrgetter("t")):
         if 0 < t <= MAX_TIME_S:

@@ -1,4 +1,4 @@
-"""What every command declares: its fields, what it needs, its effect, and how the page shows it."""
+"""Defines `Command`, the base class that declares a command's fields, checks, effect and appearance in the web UI."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from engine.networks.node_choice import draw
 from engine.radios.radio import Radio
 
 ANY = "*"
-"""In place of a node or layer: all of them."""
+"""The wildcard that selects all nodes or all layers."""
 
 Effect: TypeAlias = Literal["fault", "repair", "change", "none"]
-"""What a command does to the layers. change: they have something new to learn; none: they stay as they are."""
+"""How a command affects the protocol's layers. After a `change` they must adapt; after `none` they stay legitimate."""
 
 Symbol: TypeAlias = Literal[
     "cross", "restore", "corrupted", "pub", "sub", "storm", "loss", "move", "halt", "join"
@@ -30,7 +30,7 @@ Symbol: TypeAlias = Literal[
 
 
 class Wording(NamedTuple):
-    """A command as a sentence: "A – B fails", "A – B failed", "3 links fail".
+    """The phrases from which the web UI describes a command: "A – B fails", "A – B failed", "3 links fail".
 
     `{field}` stands for the value of a field. A part in [brackets] is left out if the command has no value for it.
     """
@@ -42,9 +42,9 @@ class Wording(NamedTuple):
 
 
 class Menu(NamedTuple):
-    """An entry in the menu of every node or link; `key` does the same for the selected one.
+    """A command's entry in the menu of every node or link. `key` is its keyboard shortcut.
 
-    The page fills in the node or link, the channel, and a place that the user points at.
+    The web UI fills in the node or link, the channel, and a position that the user points at.
     when: the state in which the entry is offered; fields: values of further fields.
     """
 
@@ -58,7 +58,7 @@ class Command(Part):
     """Something that happens at `t` seconds of virtual time; commands with equal times run in document order."""
 
     title: ClassVar[str]
-    """On buttons and in menus."""
+    """The label on buttons and in menus."""
     wording: ClassVar[Wording]
     symbol: ClassVar[Symbol]
     effect: ClassVar[Effect]
@@ -68,9 +68,9 @@ class Command(Part):
     """Whether messages may get lost before or after it."""
     menu: ClassVar[Menu | None] = None
     service: ClassVar[bool] = False
-    """Whether it needs a protocol with a service of the same name."""
+    """Whether the protocol must offer a service with the command's name, such as `publish`."""
     edits_network: ClassVar[bool] = False
-    """Whether it changes which nodes or links there are, so that later events may no longer fit."""
+    """Whether it changes which nodes or links there are, so that later events may become invalid."""
     reshapes: ClassVar[bool] = False
     """Whether it may add links or change pending events, for which a compiled run needs memory for an interpreted copy."""
 
@@ -79,23 +79,23 @@ class Command(Part):
 
     @classmethod
     def name(cls) -> str:
-        """What `do` says in a document."""
+        """Return the command's name, which is the value of `do` in a scenario."""
         return str(get_args(cls.model_fields["do"].annotation)[0])
 
     @classmethod
     def at(cls, t: float, **fields: Any) -> Self:
-        """This command at time t, unchecked, for those that the engine writes itself."""
+        """Create this command for time t without validation. The engine uses this for commands that it generates."""
         return cls.model_construct(do=cls.name(), t=t, **fields)
 
     @classmethod
     def describe(cls) -> dict[str, Any]:
-        """The declaration as plain data, for the page."""
+        """Return the command's declaration as JSON data for the web UI."""
         return {
             "title": cls.title,
             **cls.wording._asdict(),
             "symbol": cls.symbol,
             "effect": cls.effect,
-            **({"service": True} if cls.service else {}),  # the first screen loads all declarations
+            **({"service": True} if cls.service else {}),  # omitted if false, to keep the web UI small
             "fields": [f.alias or name for name, f in cls.model_fields.items() if name not in ("t", "do")],
             "menu": None if cls.menu is None else cls.menu._asdict(),
         }
@@ -107,36 +107,36 @@ class Command(Part):
 
     @property
     def promises(self) -> tuple[Promise, ...]:
-        """`covered_by`, as far as its fields tell. `engine.run.outlook` adds what depends on the network."""
+        """The promises that a protocol must make to recover from this command, given the values of its fields.
+
+        `engine.run.outlook` adds the promises that depend on the network.
+        """
         if getattr(self, "oneway", False) and self.covered_by:
             return (Promise.ONE_WAY,)
         return self.covered_by if self.disturbs else ()
 
     @property
     def corrupts(self) -> bool:
-        """Whether it can fill a node's tables with nonsense."""
+        """Whether the command can put arbitrary values into a node's tables."""
         return False
 
     @property
     def new_nodes(self) -> float:
-        """How many nodes it adds at most; of a random number, what that will hardly exceed."""
+        """The number of nodes that the command adds. If that number is random, this is a bound that it rarely exceeds."""
         return 0
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
-        """Refuse a service, layer, variable or message that the protocol does not have. Raises ScenarioError."""
+        """Raise ScenarioError if the command needs a service, layer, variable or message that the protocol lacks."""
         if self.service and self.do not in spec.services:
             services = " or ".join(spec.services) or "no such events"
             allowed = f"{services} with protocol {spec.name}, or another protocol"
             raise ScenarioError(f"{path}.do", self.do, allowed, f"{spec.title} has no {self.do}")
 
     def check_radio(self, radio: Radio, path: str) -> None:
-        """Refuse a radio on which the command cannot work. Raises ScenarioError."""
+        """Raise ScenarioError if the command cannot work with this radio model."""
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
-        """Refuse nodes and links that do not exist now: those in the fields `node`, `nodes` and `link`.
-
-        Raises ScenarioError.
-        """
+        """Raise ScenarioError if the field `node`, `nodes` or `link` names a node or link that does not exist now."""
         if (node := getattr(self, "node", None)) is not None:
             registry.check_node(node, f"{path}.node")
         if (nodes := getattr(self, "nodes", None)) is not None:
@@ -145,9 +145,9 @@ class Command(Part):
             registry.check_link(link, f"{path}.link")
 
     def named(self, registry: NodeRegistry, seed: int, index: int, path: str) -> Self:
-        """The same, with a list in `nodes` where the document has a number, a share, or the beginning of ids.
+        """Return this command with `nodes` resolved to a list of ids, if it is a count, a share or a prefix of ids.
 
-        It chooses among all nodes that exist now. Raises ScenarioError.
+        The ids are chosen among all nodes that exist now. Raises ScenarioError.
         """
         choice = getattr(self, "nodes", None)
         if choice is None or isinstance(choice, tuple):
@@ -157,29 +157,30 @@ class Command(Part):
 
     @property
     def node_ids(self) -> tuple[str, ...]:
-        """Those in `nodes`, after `named`."""
+        """The ids in the field `nodes`, which `named` must have resolved."""
         nodes = getattr(self, "nodes", None) or ()
         assert isinstance(nodes, tuple)
         return nodes
 
     def check_state(self, simulation: World, path: str) -> None:
-        """Refuse what the running network has no room for. Raises ScenarioError."""
+        """Raise ScenarioError if the running simulation cannot apply the command, for example because a table is full."""
 
     def check_live(self, simulation: World, path: str) -> None:
-        """Refuse a live command that would do nothing now; in a document it may. Raises ScenarioError."""
+        """Raise ScenarioError if a live command would have no effect now. A scenario may contain such a command."""
 
     def expand(
         self, registry: NodeRegistry, seed: int, index: int, taken: Iterable[str]
     ) -> Sequence[Command]:
-        """The later commands that this one, event `index` of the document, stands for.
+        """Return the further commands that this command generates, such as the faults of a fault storm.
 
-        registry: what exists now; seed: the scenario's; taken: ids that later events give to nodes.
+        registry: the nodes and links that exist now; seed: the scenario's seed; index: this command's index among the
+        scenario's events; taken: the ids that later events give to nodes.
         """
         return ()
 
     def follow(self, registry: NodeRegistry) -> None:
-        """Note in the registry what exists, works or is subscribed to after this command."""
+        """Update the registry with this command's effect on nodes, links and subscriptions, without simulating."""
 
     def apply(self, simulation: World, index: int) -> None:
-        """Take effect now; the command has been checked. Whatever is random comes from a stream of its `index`."""
+        """Apply the checked command to the simulation. Random choices come from a stream that is derived from `index`."""
         raise NotImplementedError

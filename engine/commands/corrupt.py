@@ -1,4 +1,4 @@
-"""A transient fault changes variables of nodes."""
+"""The command `corrupt` injects a transient fault, which overwrites variables of nodes."""
 
 from typing import Annotated, Literal
 
@@ -18,7 +18,7 @@ DEFINE_CORRUPT = "a class with a method corrupt(self) that gives its attributes 
 
 
 def why_not_corruptible(spec: ProtocolSpec) -> str:
-    """A clause that says why no fault can corrupt the whole memory of a node; empty if a fault can."""
+    """Return the reason why the protocol's state cannot be corrupted, for an error message, or "" if it can be."""
     if spec.objects is None or spec.objects.at_corruption is not None:
         return ""
     return (
@@ -116,6 +116,6 @@ class Corrupt(NodeCommand):
         return [simulation.network.index(node) for node in self.ids]
 
     def _kind(self, simulation: World) -> Kind:
-        """What the variable `field` can hold."""
+        """Return the declared type and range of the variable `field`."""
         declared = fields(simulation.spec.layer(self.layer).state)
         return next(f.kind for f in declared if f.name == self.field)

@@ -1,4 +1,4 @@
-"""Messages in flight change."""
+"""The command `corrupt-messages` gives random field values to messages in flight."""
 
 from typing import Literal
 

@@ -1,4 +1,4 @@
-"""A link fails, one way or both, and works again."""
+"""The commands `fail-link` and `restore-link` cut and restore a link, in one direction or both."""
 
 from typing import Literal
 

@@ -1,4 +1,4 @@
-"""Nodes fail, and work again."""
+"""The commands `fail-node` and `restore-node` switch nodes off and on again."""
 
 from typing import Literal
 

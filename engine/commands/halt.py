@@ -1,4 +1,4 @@
-"""Everybody stands still, and walks on."""
+"""The commands `halt` and `go` stop all mobile nodes and let them move again."""
 
 from typing import ClassVar, Literal
 
@@ -8,11 +8,11 @@ from engine.commands.world import World
 from engine.core.errors import ScenarioError
 
 
-class _Walking(Command):
-    """Of all nodes that move by themselves."""
+class _MobilityCommand(Command):
+    """The base class of the commands that stop or restart all mobile nodes."""
 
     stands: ClassVar[bool]
-    """Whether they stand from now on."""
+    """Whether the mobile nodes are stopped after this command."""
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         if not registry.moving:
@@ -23,7 +23,7 @@ class _Walking(Command):
         simulation.set_standing(self.stands)
 
 
-class Halt(_Walking):
+class Halt(_MobilityCommand):
     """Stops all mobile nodes."""
 
     title = "Stop all mobile nodes"
@@ -34,7 +34,7 @@ class Halt(_Walking):
     do: Literal["halt"]
 
 
-class Go(_Walking):
+class Go(_MobilityCommand):
     """All mobile nodes continue from their current positions."""
 
     title = "Let mobile nodes move"

@@ -1,4 +1,4 @@
-"""A made-up message arrives."""
+"""The command `inject` makes a node receive a message that no node has sent."""
 
 from typing import Annotated, Any, Literal
 
@@ -63,7 +63,7 @@ class Inject(Command):
         simulation.inject(to, self._message(simulation, "event"), sender)
 
     def _message(self, simulation: World, path: str) -> Any:
-        """The message; fields that are not given have their lowest value that is not negative."""
+        """Build the message, or raise ScenarioError. A field that is not given gets its lowest non-negative value."""
         message = next(m for m in simulation.spec.messages if m.name == self.message)
         declared = {f.name: f.kind for f in fields(message.type)}
         if unknown := [name for name in self.fields if name not in declared]:
@@ -87,7 +87,7 @@ class Inject(Command):
 
 
 def check_message(spec: ProtocolSpec, name: str, path: str) -> None:
-    """Refuse a name that is not a message between nodes. Raises ScenarioError."""
+    """Raise ScenarioError unless the protocol sends a message with this name between nodes."""
     names = [m.name for m in spec.messages if m.shape != "local"]
     if name not in names:
         raise ScenarioError(path, name, ", ".join(names), "unknown message")

@@ -1,4 +1,4 @@
-"""A node leaves gracefully, instead of crashing."""
+"""The command `leave` shuts a node down gracefully, in contrast to a crash."""
 
 from collections.abc import Iterable, Sequence
 from typing import Literal

@@ -1,6 +1,6 @@
-"""More messages are lost than by the radio itself: from now on, or for a while.
+"""The commands `set-loss` and `loss-burst` make links lose messages, permanently or for a limited time.
 
-Loss bursts may overlap, also with the loss that was set: the worst counts.
+Loss bursts may overlap with each other and with the loss that was set. The highest loss then applies.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ class SetLoss(Command):
     oneway: Boolean = Field(default=False, description="only from the first node of `link` to the second")
 
     @model_validator(mode="after")
-    def _way(self) -> SetLoss:
+    def _check_oneway(self) -> SetLoss:
         return _with_link(self)
 
     def apply(self, simulation: World, index: int) -> None:
@@ -80,7 +80,7 @@ class LossBurst(Command):
     )
 
     @model_validator(mode="after")
-    def _one_place(self) -> LossBurst:
+    def _check_link_or_nodes(self) -> LossBurst:
         if self.link is not None and self.nodes is not None:
             raise invalid("both a link and nodes", "link, or nodes, or neither (everywhere)")
         return _with_link(self)
@@ -98,7 +98,7 @@ class LossBurst(Command):
 
 
 class LossBurstOver(Command):
-    """The end of the loss burst that is event `burst` of the document; no document has it, a schedule writes it."""
+    """Ends the loss burst that is event number `burst` of the scenario. Only the schedule creates this command."""
 
     title = "End of a loss burst"
     wording = Wording("a loss burst", "is over", "was over", "loss bursts are over")
@@ -117,21 +117,25 @@ Losing = TypeVar("Losing", SetLoss, LossBurst)
 
 
 def _with_link(command: Losing) -> Losing:
+    """Return the command after checking that it does not have `oneway` without a `link`."""
     if command.oneway and command.link is None:
         raise invalid("oneway without a link", "a link, from its first node to its second; or no oneway")
     return command
 
 
 def _directed(simulation: World, link: Link, oneway: bool) -> set[Pair]:
+    """Return the affected directions of a link, as pairs of node indices."""
     a, b = map(simulation.network.index, link)
     return directions((a, b), oneway)
 
 
 def link_loss(simulation: Any, v: int, w: int) -> Any:
+    """Return the loss probability from node v to node w. This function is deprecated."""
     deprecated("link_loss()", "simulation.losses.of(v, w)")
     return simulation.losses.of(v, w)
 
 
 def set_losses(simulation: Any) -> None:
+    """Apply the current loss probabilities to all links. This function is deprecated."""
     deprecated("set_losses()", "simulation.set_loss(…)")
     simulation.losses.apply(simulation.sim, simulation.network.links)

@@ -1,4 +1,4 @@
-"""A node is somewhere else."""
+"""The command `move-node` moves a static node to a new position."""
 
 from typing import Literal
 

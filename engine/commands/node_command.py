@@ -1,4 +1,4 @@
-"""Commands for one node, or for several."""
+"""Defines the base class of commands that act on one node or on several, and the selection of nodes by role."""
 
 from typing import Annotated, ClassVar, Literal, Self, get_args
 
@@ -28,7 +28,7 @@ class NodesByRole(Part):
     )
 
     def chosen(self, registry: NodeRegistry, stream: Stream, *, failed: bool) -> list[str]:
-        """The nodes with this role, perhaps none. `failed`: choose among failed routers instead of working ones."""
+        """Return the ids of the selected nodes, possibly none. With `failed`, the role `router` means failed routers."""
         nodes = registry.ids()
         if self.role == "router":
             nodes = [v for v in nodes if registry.home(v) == v and (v in registry.failed) == failed]
@@ -41,7 +41,7 @@ class NodesByRole(Part):
 
 
 class _ChoiceOrRole(NodeChoiceType):
-    """Takes a role, too."""
+    """Validates a selection of nodes, which may also be a role such as {"role": "router"}."""
 
     def allowed(self) -> str:
         return f'{super().allowed()}, or a role such as {{"role": "router", "count": 1}}'
@@ -66,10 +66,10 @@ ChoiceOrRole = Annotated[
 
 
 class NodeCommand(Command):
-    """It has either `node` or `nodes`."""
+    """A command that names its targets in either `node` or `nodes`."""
 
     changes_failed_nodes: ClassVar[bool] = False
-    """It has an effect on nodes that are switched off, and on no others."""
+    """Whether the command affects only nodes that are switched off."""
 
     node: NodeId | None = Field(default=None, description="the node; give either this or `nodes`")
     nodes: ChoiceOrRole | None = Field(default=None, description="instead of `node`: several nodes")
@@ -90,5 +90,5 @@ class NodeCommand(Command):
 
     @property
     def ids(self) -> tuple[str, ...]:
-        """Whom it is for."""
+        """The ids of the nodes that the command acts on."""
         return self.node_ids if self.node is None else (self.node,)

@@ -1,7 +1,7 @@
-"""The nodes and links that exist at one moment of a scenario, before anything is played.
+"""Tracks which nodes and links exist at each point of a scenario, without simulating it.
 
-A registry starts as the network does and follows the commands in the order they play. So a document can be checked as a
-whole, and one live command as it comes.
+A registry starts from the initial network, and is updated by the commands in the order in which they run. So a whole
+scenario can be validated in advance, and a live command when it arrives.
 """
 
 from __future__ import annotations
@@ -16,26 +16,28 @@ from engine.networks.network import Network
 from engine.radios.radio import LinkQuality
 
 Subject: TypeAlias = tuple[tuple[str, Any], ...]
-"""A content as a key: its attributes by name."""
+"""A channel or content filter in hashable form: its (attribute, value) pairs, sorted by attribute."""
 
 
 class NodeRegistry:
-    """Nodes, links, which of them work, and who subscribes to what."""
+    """Records the nodes and links that exist, which of them have failed, and the subscriptions of each node."""
 
     def __init__(
         self, network: Network, link_quality: LinkQuality | None = None, moving: Iterable[str] = ()
     ) -> None:
-        """link_quality: how good links are by the positions of their ends, where positions make links; moving: nodes that
-        move by themselves.
+        """Start from the initial state of `network`.
+
+        link_quality: the quality of a link between two positions, if the radio derives links from positions; moving: the
+        ids of the mobile nodes.
         """
         self.network, self.link_quality, self.moving = network, link_quality, frozenset(moving)
         self.nodes_meet = (
             bool(self.moving) and network.home is None
-        )  # where there are clients, only they move
+        )  # whether any two nodes may come into range; in a network with clients, only the clients move
         self.joined: dict[str, frozenset[str]] = {}  # the links of nodes that joined
-        self.moved: dict[str, tuple[float, float]] = {}  # where nodes are that joined or moved
-        self.heights: dict[str, float] = {}  # of nodes that joined
-        self.router: dict[str, str] = {}  # of clients that changed it
+        self.moved: dict[str, tuple[float, float]] = {}  # the positions of nodes that joined or moved
+        self.heights: dict[str, float] = {}  # the z coordinates of nodes that joined
+        self.router: dict[str, str] = {}  # the routers of clients that have changed their router
         self.failed: set[str] = set()
         self.cut: set[tuple[str, str]] = set()  # failed links, directed
         self.silent = {  # directions in which nothing arrives, according to the trace
@@ -44,27 +46,27 @@ class NodeRegistry:
         self.cables: set[tuple[str, str]] = set()  # links that were added, see `pair`
         self.removed: set[tuple[str, str]] = set()
         self.removed_nodes: set[str] = set()
-        self.subscribers: dict[Subject, dict[str, None]] = {}  # by what they want, in order
-        self.reserved: set[str] = set()  # ids of nodes that a storm will add
+        self.subscribers: dict[Subject, dict[str, None]] = {}  # node ids, in order of subscribing
+        self.reserved: set[str] = set()  # ids of nodes that a fault storm will add
         self.later: dict[str, tuple[int, float]] = {}  # index and time of the event that adds a node
 
     def ids(self) -> list[str]:
-        """All nodes, in node order."""
+        """Return the ids of all existing nodes, in node order."""
         every = [*self.network.ids, *self.joined]
         return [node for node in every if node not in self.removed_nodes] if self.removed_nodes else every
 
     @property
     def by_place(self) -> bool:
-        """Whether links follow from where nodes are."""
+        """Whether the links are derived from the positions of the nodes."""
         return self.network.range_m is not None or self.link_quality is not None
 
     @staticmethod
     def pair(a: str, b: str) -> tuple[str, str]:
-        """A link as its two nodes, in one order."""
+        """Return the two ids in sorted order, as the key of an undirected link."""
         return (a, b) if a < b else (b, a)
 
     def links(self) -> list[tuple[str, str]]:
-        """All links, failed or not."""
+        """Return all existing links, including failed links."""
         found = self._original_links()
         if not self.cables and not self.removed and not self.removed_nodes:
             return found
@@ -74,7 +76,7 @@ class NodeRegistry:
         return [link for link in found if self.removed_nodes.isdisjoint(link)]
 
     def _original_links(self) -> list[tuple[str, str]]:
-        """Those of the network, and of nodes that joined or moved."""
+        """Return the links of the initial network, adjusted for nodes that joined, moved or changed their router."""
         net = self.network
         named = [(net.ids[a], net.ids[b]) for a, b in net.links]
         if not self.by_place:
@@ -87,7 +89,7 @@ class NodeRegistry:
         found = [
             link for link in self.router.items() if net.access_links and self.moved.keys().isdisjoint(link)
         ]
-        for node in self.moved:  # which holds all that joined
+        for node in self.moved:  # `moved` includes all nodes that joined
             later = [
                 other for other in self.ids() if other != node and (other not in self.moved or other > node)
             ]
@@ -116,14 +118,14 @@ class NodeRegistry:
         return net.index_by_id[b] in net.adjacency[net.index_by_id[a]]
 
     def home(self, node: str) -> str:
-        """The router that a client is attached to; a router is its own."""
+        """Return the router that a client is attached to. For a router, return the node itself."""
         i = self.network.index_by_id.get(node)
         if self.network.home is None or i is None:
             return node
         return self.router.get(node, self.network.ids[self.network.home[i]])
 
     def at(self, node: str) -> tuple[float, float, float]:
-        """Where a node is: x, y and height."""
+        """Return a node's position as (x, y, height)."""
         net = self.network
         i = net.index_by_id.get(node)
         z = net.z[i] if net.z is not None and i is not None else self.heights.get(node, 0.0)
@@ -133,7 +135,7 @@ class NodeRegistry:
         return net.x[i], net.y[i], z
 
     def subscribe(self, node: str, subject: Subject, on: bool) -> None:
-        """A node subscribes to something, or no longer does; a failed node has no application."""
+        """Record that a node subscribes (`on`) or unsubscribes. A request at a failed node is ignored."""
         if node in self.failed:
             return
         nodes = self.subscribers.setdefault(subject, {})
@@ -141,10 +143,10 @@ class NodeRegistry:
         if on:
             nodes[node] = None
 
-    # --- checks; all raise ScenarioError
+    # --- checks
 
     def check_node(self, node: str, path: str) -> None:
-        """Refuse a node that does not exist now."""
+        """Raise ScenarioError if the node does not exist now."""
         if self.has(node):
             return
         if node in self.removed_nodes:
@@ -158,7 +160,7 @@ class NodeRegistry:
         raise self.network.unknown(node, path)
 
     def check_nodes(self, nodes: Sequence[str], path: str) -> None:
-        """Refuse nodes that do not exist now, and a node given twice."""
+        """Raise ScenarioError if a node does not exist now, or is listed twice."""
         for k, node in enumerate(nodes):
             self.check_node(node, f"{path}[{k}]")
         if len(set(nodes)) != len(nodes):
@@ -166,7 +168,7 @@ class NodeRegistry:
             raise ScenarioError(path, twice, "each node once", "node given twice")
 
     def check_link(self, link: tuple[str, str], path: str) -> None:
-        """Refuse a link that does not exist now. Where nodes move, any two may meet."""
+        """Raise ScenarioError if the link does not exist now. If nodes are mobile, any pair of nodes is accepted."""
         for node in link:
             self.check_node(node, path)
         if not self.nodes_meet and not self.linked(*link):
@@ -174,7 +176,7 @@ class NodeRegistry:
             raise ScenarioError(path, list(link), allowed, "no such link")
 
     def check_client(self, node: str, path: str) -> None:
-        """Refuse a node that is not attached to a router."""
+        """Raise ScenarioError unless the node is a client."""
         clients = self.network.clients()
         if node not in clients:
             allowed = (
@@ -183,11 +185,11 @@ class NodeRegistry:
             raise ScenarioError(path, node, allowed, "not a client")
 
     def check_router(self, node: str, path: str) -> None:
-        """Refuse a client."""
+        """Raise ScenarioError if the node is a client."""
         if node in self.network.clients():
             raise ScenarioError(path, node, "a router", "this is a client")
 
     def neighbours_of(self, node: str) -> str:
-        """The nodes that a node is linked to, as errors list them."""
+        """Return a phrase that lists a node's neighbours, for error messages."""
         linked = [other for other in self.ids() if other != node and self.linked(node, other)]
         return f"{node!r} is linked to {listed(linked)}"

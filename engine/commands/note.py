@@ -1,4 +1,4 @@
-"""A remark in the document."""
+"""The command `note` adds a remark to the event log, and changes nothing else."""
 
 from typing import Annotated, Literal
 

@@ -1,4 +1,4 @@
-"""The network is cut into parts, and all failed links work again."""
+"""The command `partition` splits the network in two, and `restore-all` restores all failed links."""
 
 from typing import Literal
 

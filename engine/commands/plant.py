@@ -1,4 +1,7 @@
-"""A fault that the page does not show, and guesses where it is. `engine.run.hunt` judges them."""
+"""The command `plant` injects a fault that the web UI hides, and `guess` records a user's guess at its location.
+
+`engine.run.hunt` evaluates the guesses.
+"""
 
 from typing import Literal, Self
 
@@ -33,6 +36,7 @@ class Plant(Command):
 
     @model_validator(mode="after")
     def _fits(self) -> Self:
+        """Check that `where` names two different nodes for a link fault, and one node otherwise."""
         if not len(self.where) == len(set(self.where)) == (2 if self.fault == "one-way-link" else 1):
             raise invalid("`where` does not fit the fault", "two different node ids for a link, else one")
         return self
@@ -51,7 +55,7 @@ class Plant(Command):
             raise ScenarioError(f"{path}.fault", self.fault, "another fault, or another protocol", problem)
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
-        _check_place(self.where, registry, path)
+        _check_location(self.where, registry, path)
 
     def follow(self, registry: NodeRegistry) -> None:
         self._command().follow(registry)
@@ -60,7 +64,7 @@ class Plant(Command):
         self._command(_table_layer(simulation.spec)).apply(simulation, index)
 
     def _command(self, table_layer: str = "") -> Command:
-        """The same fault, not hidden."""
+        """Return the ordinary command that causes the same fault."""
         match self.fault:
             case "one-way-link":
                 return FailLink.at(self.t, link=self.where, oneway=True)
@@ -83,18 +87,19 @@ class Guess(Command):
     )
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
-        _check_place(self.where, registry, path)
+        _check_location(self.where, registry, path)
 
     def apply(self, simulation: World, index: int) -> None:
         pass
 
 
 def _table_layer(spec: ProtocolSpec) -> str:
-    """The name of the layer with the routing table; empty: there is none."""
+    """Return the name of the layer that has the routing table, or "" if there is none."""
     return next((layer.name for layer in spec.layers if layer.table is not None), "")
 
 
-def _check_place(where: tuple[str, ...], registry: NodeRegistry, path: str) -> None:
+def _check_location(where: tuple[str, ...], registry: NodeRegistry, path: str) -> None:
+    """Raise ScenarioError if `where` names a node or link that does not exist now."""
     match where:
         case (node,):
             registry.check_node(node, f"{path}.where")

@@ -1,4 +1,4 @@
-"""A node publishes."""
+"""The command `publish` makes a node's application publish an event."""
 
 from typing import Annotated, Literal
 

@@ -1,4 +1,4 @@
-"""All commands. Menus list them in this order."""
+"""This module lists all commands, in the order in which menus show them."""
 
 from typing import Annotated, TypeAlias, get_args
 

@@ -1,4 +1,4 @@
-"""A node is taken away, with all its links."""
+"""The command `remove-node` permanently removes a node and its links."""
 
 from typing import Literal
 

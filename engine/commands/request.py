@@ -1,4 +1,4 @@
-"""What subscribing, unsubscribing and publishing have in common."""
+"""Defines `Request`, the base class of the commands `subscribe`, `unsubscribe` and `publish`."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ from engine.documents.field_types import Channel, NodeId, invalid
 
 
 def fields_of(subject: Subject) -> dict[str, Any]:
-    """The fields by which a request names it."""
+    """Return the field `channel` or `content` with which a request refers to this subject."""
     about = dict(subject)
     return about if about.keys() == {"channel"} else {"content": about}
 
 
 class Request(Command):
-    """An application asks its node for something about a channel or a content. A failed node has no application."""
+    """A request from an application to its node, about a channel or a content. A failed node ignores requests."""
 
     service = True
 
@@ -39,7 +39,7 @@ class Request(Command):
     @model_validator(mode="before")
     @classmethod
     def _name_the_channel(cls, given: Any) -> Any:
-        """A content that is just a channel is one for protocols that know only channels, too."""
+        """Rewrite the content {"channel": name} as the field `channel`, which protocols without content filters accept."""
         if isinstance(given, Mapping) and given.get("channel") is None and is_channel(given.get("content")):
             return {**given, "content": None, **given["content"]}
         return given
@@ -52,23 +52,23 @@ class Request(Command):
 
     @property
     def about(self) -> dict[str, Any]:
-        """The content; a channel is the content {"channel": its name}."""
+        """The request's content attributes. A channel is represented as {"channel": name}."""
         return {"channel": self.channel} if self.content is None else self.content
 
     @property
     def channel_name(self) -> str | None:
-        """The channel, whichever field names it, also with wildcards; None for any other content."""
+        """The channel's name, which may contain wildcards, from `channel` or `content`; None for any other content."""
         name = self.about.get("channel")
         return name if isinstance(name, str) and len(self.about) == 1 else None
 
     @property
     def subject(self) -> Subject:
-        """The same as a key."""
+        """The content attributes in hashable form."""
         return tuple(sorted(self.about.items()))
 
     @property
     def topic(self) -> str:
-        """The channel, or the content in words."""
+        """The channel's name, or the content as readable text."""
         return in_words(self.about)
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
@@ -98,9 +98,9 @@ class Request(Command):
             simulation.ignore_request()
 
     def number(self, simulation: World) -> int:
-        """The number of what it is about."""
+        """Return the number under which the simulation knows this request's filter or event."""
         return simulation.topics.filter(self.about)
 
     def ask(self, simulation: World, v: int, number: int) -> None:
-        """Node v gets the request about this number."""
+        """Pass the request to node v. `number` identifies its filter or event."""
         raise NotImplementedError

@@ -1,4 +1,7 @@
-"""One message in flight arrives now, later or never. `engine.core.scheduling` explains how."""
+"""The commands `deliver-message`, `delay-message` and `drop-message` change when one message in flight arrives.
+
+`engine.core.scheduling` explains the mechanism.
+"""
 
 from math import inf
 from typing import Annotated, Literal

@@ -1,4 +1,4 @@
-"""A periodic timer fires at a chosen time."""
+"""The command `set-timer` makes a node's periodic timer fire at a chosen time."""
 
 from typing import Literal
 
@@ -46,7 +46,7 @@ class SetTimer(Command):
 
 
 def timer_names(spec: ProtocolSpec) -> list[str]:
-    """What `set-timer` calls each periodic timer, in the order in which the engines number them."""
+    """Return the names that `set-timer` uses for the periodic timers, in the order in which the engines number them."""
     rules = [(layer.key, rule.__name__) for layer in spec.layers for rule in layer.every]
     names = [name for _, name in rules]
     return [name if names.count(name) == 1 else f"{key}.{name}" for key, name in rules]

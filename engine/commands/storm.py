@@ -1,7 +1,7 @@
-"""A storm: a random schedule of faults, which are ordinary commands.
+"""The command `storm` expands into a fault storm: a random schedule of ordinary fault commands.
 
-The times come from Poisson processes, one stream of the storm's seed for each kind of fault: more crashes leave the link
-flaps when they were. What is hit is drawn from what works at that moment, as far as the document tells.
+The times come from Poisson processes. Each kind of fault has its own random stream, so a higher crash rate does not change
+the times of the link flaps. Each target is drawn from the nodes or links that work at that time, according to the scenario.
 """
 
 from __future__ import annotations
@@ -29,11 +29,11 @@ from engine.documents.limits import MAX_NODES, MAX_SEED, MAX_STORM, MAX_TIME_S
 from engine.networks.node_choice import NodeChoice
 
 MOST_LINKS = 4
-"""Links of a node that joins, where they do not follow from a range."""
+"""The largest number of links of a joining node, if links are not derived from a range."""
 BESIDE = 60.0
-"""How far from its first neighbour a new node is drawn; neighbours are about 100 apart."""
+"""The largest offset in x and in y of a new node from its first neighbour. Neighbours are about 100 apart."""
 TRIES = 32
-"""Random tries to find something that works, before all are looked through."""
+"""The number of random draws for a working node or link, after which all candidates are filtered instead."""
 
 Rate = Annotated[float, Number(0, 1_000, "a second")]
 T = TypeVar("T")
@@ -72,13 +72,13 @@ class Storm(Command):
 
     @property
     def rates(self) -> dict[str, float]:
-        """The rates above zero, by field."""
+        """The non-zero fault rates, by field name."""
         named = {name: value for name, value in self if name.endswith("_per_s")}
         return {name: rate for name, rate in named.items() if rate > 0.0}
 
     @property
     def disturbs(self) -> bool:
-        return False  # its commands do
+        return False  # only the commands that it generates disturb the protocol
 
     @property
     def new_nodes(self) -> float:
@@ -87,7 +87,7 @@ class Storm(Command):
 
     @model_validator(mode="after")
     def _some(self) -> Storm:
-        """Refuse a storm in which nothing happens, or far too much."""
+        """Check that the fault storm has at least one non-zero rate, and at most MAX_STORM expected faults."""
         if not self.rates:
             raise invalid(
                 "this fault storm has no faults", "at least one rate above 0, such as link_flaps_per_s"
@@ -110,15 +110,15 @@ class Storm(Command):
     def expand(
         self, registry: NodeRegistry, seed: int, index: int, taken: Iterable[str]
     ) -> Sequence[Command]:
-        """The faults in order. A storm without a seed of its own draws from the scenario's, by its `index`."""
+        """Return the faults in order of time. Without `seed`, they are drawn from the scenario's seed and `index`."""
         return _Writer(self, registry, seed, index, set(taken)).write()
 
     def apply(self, simulation: World, index: int) -> None:
-        """Nothing: its faults are commands of their own."""
+        """Do nothing, because the faults are separate commands."""
 
 
 class _Writer:
-    """Writes out a storm; notes what fails and works again as it goes on. The registry is read only."""
+    """Generates the commands of a fault storm, and tracks which nodes and links are down. It only reads the registry."""
 
     def __init__(self, storm: Storm, registry: NodeRegistry, seed: int, index: int, taken: set[str]) -> None:
         self.storm, self.registry, self.taken = storm, registry, taken
@@ -126,7 +126,7 @@ class _Writer:
         self.seed, self.stream = (seed, index) if storm.seed is None else (storm.seed, 0)
         self.prefix = f"storm{index + 1}"
         self.nodes = registry.ids()
-        self.served = registry.network.clients() or self.nodes  # whose applications subscribe
+        self.served = registry.network.clients() or self.nodes  # the nodes that can subscribe
         links = self.links = registry.links()
         self.near: dict[str, list[str]] = {}
         for a, b in links:
@@ -145,9 +145,10 @@ class _Writer:
                 for subject, nodes in self.subscribers.items()
             }
         self.events: list[Command] = []
-        self.index_by_id: dict[str, tuple[float, float, float]] = {}  # of nodes that join
+        self.index_by_id: dict[str, tuple[float, float, float]] = {}  # the positions of nodes that join
 
     def write(self) -> list[Command]:
+        """Return all commands of the fault storm, in order of time."""
         hits: dict[str, Callable[[float, Stream], None]] = {
             "link_flaps_per_s": self._flap,
             "crashes_per_s": self._crash,
@@ -169,10 +170,11 @@ class _Writer:
         return node not in self.down and self.repaired.get(node, 0.0) <= t
 
     def _at(self, node: str) -> tuple[float, float, float]:
+        """Return the position of a node, which may have joined during this fault storm."""
         return self.index_by_id[node] if node in self.index_by_id else self.registry.at(node)
 
     def _pick(self, stream: Stream, among: Sequence[T], fits: Callable[[T], bool]) -> T | None:
-        """Any of those that fit; None if none does."""
+        """Return a random element of `among` that satisfies `fits`, or None if there is none."""
         for _ in range(TRIES if among else 0):
             if fits(found := among[stream.below(len(among))]):
                 return found
@@ -180,13 +182,15 @@ class _Writer:
         return left[stream.below(len(left))] if left else None
 
     def _repair_time(self, t: float, stream: Stream) -> float | None:
-        """When what fails at t works again; None: not within the storm."""
+        """Draw the time at which a failure at time t is repaired. Return None if it is never repaired."""
         back = round(t + exponential(stream, self.storm.repair_s), 6)
         if back <= self.end:
             return max(t, back)
         return self.end if self.storm.repair_all else None
 
     def _flap(self, t: float, stream: Stream) -> None:
+        """Fail a random working link at time t, and schedule its repair."""
+
         def works(link: tuple[str, str]) -> bool:
             key = frozenset(link)
             ends = self._works(link[0], t) and self._works(link[1], t)
@@ -203,6 +207,7 @@ class _Writer:
             self.events.append(RestoreLink.at(back, link=link))
 
     def _crash(self, t: float, stream: Stream) -> None:
+        """Fail a random working node at time t, and schedule its restart."""
         node, back = self._pick(stream, self.nodes, lambda v: self._works(v, t)), self._repair_time(t, stream)
         if node is None:
             return
@@ -214,17 +219,20 @@ class _Writer:
             self.events.append(RestoreNode.at(back, node=node))
 
     def _corrupt(self, t: float, stream: Stream) -> None:
+        """Corrupt all layers of a random working node at time t."""
         node = self._pick(stream, self.nodes, lambda v: self._works(v, t))
         if node is not None:
             self.events.append(Corrupt.at(t, node=node, layer=ANY))
 
     def _leave(self, t: float, stream: Stream) -> None:
+        """Fail a random working node at time t, without a restart."""
         node = self._pick(stream, self.nodes, lambda v: self._works(v, t))
         if node is not None:
             self.events.append(FailNode.at(t, node=node))
             self.down.add(node)
 
     def _churn(self, t: float, stream: Stream) -> None:
+        """Move a random subscription to another working node at time t."""
         working = [v for v in self.served if self._works(v, t)]
         listening = {
             subject: [v for v in nodes if self._works(v, t)] for subject, nodes in self.subscribers.items()
@@ -237,10 +245,10 @@ class _Writer:
             self.events.append(event)
 
     def _join(self, t: float, stream: Stream) -> None:
-        """A node joins beside one that works: on a link of it where links follow from places, else linked to it."""
+        """Add a node near a random working node, and link the two unless links are derived from positions."""
         by_place, reach = self.registry.by_place, self.registry.network.range_m or inf
         first = self._pick(stream, self.nodes, lambda v: self._works(v, t) and self._at(v)[2] < reach)
-        # A network that a server can play remains one. Memory must not decide here: a run is the same everywhere.
+        # Joins stop at a server's node limit. Memory must not decide here, because a run is the same on every machine.
         if first is None or self.registry.network.n <= MAX_NODES <= len(self.nodes):
             return
         node = f"{self.prefix}-{len(self.index_by_id) + 1}"

@@ -1,4 +1,4 @@
-"""A node subscribes to a channel or a content, and unsubscribes."""
+"""The commands `subscribe` and `unsubscribe` start and end a node's subscription to a channel or a content filter."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from engine.documents.content import check_filter
 
 
 class _Subscription(Request):
-    """What the two have in common."""
+    """The base class of `Subscribe` and `Unsubscribe`."""
 
     on: ClassVar[bool]
 
@@ -77,9 +77,9 @@ class Unsubscribe(_Subscription):
 def churn(
     subscribers: dict[Subject, list[str]], nodes: Sequence[str], t: float, stream: Stream
 ) -> list[Unsubscribe | Subscribe]:
-    """One subscription passes from a node to another of `nodes`; none if that is impossible.
+    """Return the two commands that move a random subscription to another of `nodes`, or [] if that is impossible.
 
-    subscribers: nodes by what they want; it is changed accordingly.
+    subscribers: the ids of the subscribers of each subject; this function updates them.
     """
     subscriptions = [(subject, node) for subject, listening in subscribers.items() for node in listening]
     if not subscriptions:

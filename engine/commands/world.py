@@ -1,4 +1,7 @@
-"""What commands act on. `engine.run.simulation.Simulation` implements it for both engines."""
+"""Declares the interface through which commands act on a simulation.
+
+`engine.run.simulation.Simulation` implements it for both engines.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol, TypeAlias, TypeVar
@@ -13,13 +16,13 @@ T = TypeVar("T")
 
 
 def directions(link: tuple[T, T], oneway: bool) -> set[tuple[T, T]]:
-    """The directed links that a link stands for."""
+    """Return both directions of a link as (sender, receiver), or only the given direction if `oneway`."""
     a, b = link
     return {(a, b)} if oneway else {(a, b), (b, a)}
 
 
 class Burst(NamedTuple):
-    """Share that is lost on all links of `nodes`, or on `links`, from one node to another; both empty: everywhere."""
+    """A loss burst: the loss probability on all links of `nodes` or on the directed `links`, or else on all links."""
 
     loss: float
     nodes: frozenset[int] = frozenset()
@@ -27,16 +30,16 @@ class Burst(NamedTuple):
 
     @property
     def is_everywhere(self) -> bool:
-        """Whether all links suffer."""
+        """Whether the burst affects all links."""
         return not (self.nodes or self.links)
 
     def covers(self, v: int, w: int) -> bool:
-        """Whether what v sends to w suffers."""
+        """Return whether the burst affects messages from v to w."""
         return self.is_everywhere or v in self.nodes or w in self.nodes or (v, w) in self.links
 
 
 class Topology(Protocol):
-    """What commands read of `engine.run.live_network.LiveNetwork`."""
+    """The members of `engine.run.live_network.LiveNetwork` that commands read."""
 
     links: list[Pair]
 
@@ -44,7 +47,7 @@ class Topology(Protocol):
 
 
 class Topics(Protocol):
-    """The numbers of what subscriptions want and publications are about: see `engine.run.topics`."""
+    """Assigns numbers to the filters of subscriptions and the contents of publications; see `engine.run.topics`."""
 
     def filter(self, content: Mapping[str, Any]) -> int: ...
     def event(self, content: Mapping[str, Any]) -> int: ...
