@@ -1,7 +1,7 @@
-"""Takes a registered plug-in to another process, which needs neither its file nor its package.
+"""Sends a registered plug-in to another process, which needs neither the plug-in's file nor its package.
 
-A plug-in file travels as its source. A protocol that Python code has registered, as in a notebook, is pickled by value.
-Of a protocol in ordinary Python only the class travels, and the other process builds the layers from it again.
+A plug-in file is sent as source code. A protocol that Python code has registered, as in a notebook, is pickled by value.
+For a protocol in ordinary Python, only the class is sent, and the other process rebuilds the layers from it.
 """
 
 import base64
@@ -29,7 +29,7 @@ from engine.plugins.parts import own_classes, own_functions
 
 
 def packed(spec: ProtocolSpec, pickler: str) -> dict[str, Any]:
-    """The plug-in as JSON data. Raises ScenarioError.
+    """Return the plug-in as JSON data for `unpack`. Raises ScenarioError.
 
     pickler: the name of a copy of the module cloudpickle that both processes have.
     """
@@ -46,7 +46,8 @@ def packed(spec: ProtocolSpec, pickler: str) -> dict[str, Any]:
 
 
 def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
-    if spec.objects is not None:  # annotations in quotes need their module, which stays here
+    """Pickle the protocol together with its own functions and classes. Raises ScenarioError."""
+    if spec.objects is not None:  # annotations in quotes need their module, which is not sent
         _evaluate_annotations(spec.objects)
     else:
         for declared in own_classes(spec):
@@ -70,7 +71,7 @@ def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
 
 
 def _dumps(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
-    """The counter of loops remembers a frame of the stack, so the other process gets a new counter."""
+    """Serialise the protocol. Its loop counter refers to a stack frame, so the other process gets a new counter."""
     counters = {
         id(f.__globals__[loops.COUNTER]) for f in own_functions(spec) if loops.COUNTER in f.__globals__
     }
@@ -78,11 +79,12 @@ def _dumps(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
     modules = {f.__module__ for f in own_functions(spec)}
 
     def reduce(pickler: Any, value: object) -> Any:
+        """Tell pickle how to rebuild the values that cloudpickle cannot send by value."""
         if id(value) in counters:
             return loops.counter, ()
         if (
             isinstance(value, _lru_cache_wrapper) and value.__module__ in modules
-        ):  # it would travel by its name
+        ):  # pickle would store only its name
             return _cached, (value.__wrapped__, value.cache_parameters())
         if isinstance(value, cached_property):  # it has a lock before Python 3.12
             return cached_property, (value.func,), {"attrname": value.attrname}
@@ -94,11 +96,15 @@ def _dumps(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
 
 
 def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
+    """Wrap a function in a new `lru_cache` with these parameters, when it is unpickled."""
     return lru_cache(**parameters)(function)
 
 
 def _members(objects: NodeObjects) -> list[tuple[type, str, Any]]:
-    """cloudpickle sorts the attributes of a class, but the order of the methods decides the numbers of the messages."""
+    """Return (class, name, member) for the members of the protocol's classes, in order of definition.
+
+    cloudpickle sorts the attributes of a class, but the order of the methods decides the numbers of the messages.
+    """
     return [
         (cls, name, member)
         for cls in objects.classes
@@ -111,6 +117,7 @@ def _members(objects: NodeObjects) -> list[tuple[type, str, Any]]:
 
 
 def _restored(cls: type[Protocol], members: list[tuple[type, str, Any]]) -> ProtocolSpec:
+    """Put the members of an unpickled class back into their original order, and load the class as a protocol."""
     for holder, name, member in members:
         if name in vars(holder):
             delattr(holder, name)
@@ -119,7 +126,7 @@ def _restored(cls: type[Protocol], members: list[tuple[type, str, Any]]) -> Prot
 
 
 def _evaluate_annotations(objects: NodeObjects) -> None:
-    """An annotation that cannot be evaluated stays as it is, because the protocol has loaded without it."""
+    """Replace string annotations by their values. An annotation that fails stays, since the protocol loaded without it."""
     modules = {f.__globals__.get("__name__", "builtins"): f.__globals__ for f in objects.functions}
     classes = {cls.__name__: cls for cls in objects.classes}
     for thing in (*objects.classes, *objects.functions):

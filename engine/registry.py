@@ -1,4 +1,4 @@
-"""The protocols there are, their parameters checked, and their declarations as documents."""
+"""Registers the built-in protocols and plug-ins, validates their parameters, and describes them as JSON data."""
 
 import re
 from collections import namedtuple
@@ -77,18 +77,18 @@ _TOKEN_RING_PROFILE = Profile(
     "self-stabilising means.",
     assumes=(ASSUMES_ROOT,),
 )
-"""It stands here because docs/declared-protocols.md prints the protocol's whole file, which must stay short."""
+"""This profile is defined here to keep the protocol's file short, because docs/declared-protocols.md prints that file."""
 IN_ENV = (Role.ROOT, Role.LEADER, Role.CHANNELS)  # rules find these in `st.env`, all others in `st.par`
 
 
 def protocols() -> dict[str, ProtocolSpec]:
-    """All protocols by name, plug-ins last."""
+    """Return all protocols by name, with the plug-ins last."""
     _find_plugins()
     return dict(PROTOCOLS)
 
 
 def protocol(name: str) -> ProtocolSpec:
-    """The protocol with this name or title, in any letter case. Raises ScenarioError."""
+    """Return the protocol with this name or title, in any letter case. Raises ScenarioError."""
     spec = _named(name)
     if spec is None:
         allowed = f"{did_you_mean(name, PROTOCOLS)}{', '.join(PROTOCOLS)}, or one that --plugin FILE.py adds"
@@ -97,7 +97,7 @@ def protocol(name: str) -> ProtocolSpec:
 
 
 def _named(name: object) -> ProtocolSpec | None:
-    """The exact name comes first, then names, then titles. A spelling that fits two protocols means neither."""
+    """Find a protocol by its exact name, then by its normalised name or title. Return None unless exactly one matches."""
     if not isinstance(name, str):
         return None
     if (name in PROTOCOLS and name not in load.REPLACEABLE) or name in protocols():
@@ -109,11 +109,12 @@ def _named(name: object) -> ProtocolSpec | None:
 
 
 def _folded(name: str) -> str:
+    """Return the name in lower case, without spaces, underscores and hyphens."""
     return re.sub(r"[\s_-]", "", name.casefold())
 
 
 def _respelt(choice: Mapping[str, Any]) -> dict[str, Any]:
-    """A document's `protocol` with the protocol's own name, and with text for the ids in its parameters."""
+    """Return a scenario's `protocol` object with the canonical protocol name, and with node ids in parameters as text."""
     spec, params = _named(choice.get("name")), choice.get("params")
     if spec is None:
         return dict(choice)
@@ -129,7 +130,7 @@ def _respelt(choice: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _bools_as_numbers(spec: ProtocolSpec, params: Mapping[str, Any]) -> dict[str, Any]:
-    """A `bool` parameter of a class is declared as a whole number from 0 to 1."""
+    """Convert Booleans to 0 or 1, because a `bool` parameter of a protocol class is declared as such an integer."""
     flags = {p.name for p in spec.all_params() if spec.objects and (p.kind, p.lo, p.hi) == ("int", 0, 1)}
     return {name: int(x) if name in flags and isinstance(x, bool) else x for name, x in params.items()}
 
@@ -140,8 +141,7 @@ spelling.add_rule(_respelt)
 def register(plugin: ProtocolSpec | type[Protocol] | str | PathLike[str]) -> list[ProtocolSpec]:
     """Add a protocol, or run a file and add each protocol that it defines. Returns what was added.
 
-    A plug-in takes the place of an earlier one of the same name, but of no built-in protocol except `mpl`. Raises
-    ScenarioError.
+    A plug-in replaces an earlier plug-in of the same name, but no built-in protocol except `mpl`. Raises ScenarioError.
     """
     given: Any = plugin
     if isinstance(given, ProtocolSpec) or classes.is_protocol_class(given):
@@ -166,7 +166,7 @@ def add(plugins: list[ProtocolSpec]) -> list[ProtocolSpec]:
 
 
 def remove(name: str) -> None:
-    """Take a plug-in out. A built-in protocol that it has replaced comes back."""
+    """Unregister a plug-in, and restore the built-in protocol that it has replaced, if any."""
     if name in BUILT_IN:
         PROTOCOLS[name] = BUILT_IN[name]
     else:
@@ -174,7 +174,7 @@ def remove(name: str) -> None:
 
 
 def is_built_in(spec: ProtocolSpec) -> bool:
-    """The name alone does not tell, because a plug-in may have replaced the built-in protocol."""
+    """Return whether this is a built-in protocol, rather than a plug-in, which may have a built-in protocol's name."""
     return spec.origin is None and spec.name in BUILT_IN
 
 
@@ -185,7 +185,7 @@ def lacks_plugin(name: str) -> bool:
 
 
 def check_names(plugins: list[ProtocolSpec]) -> None:
-    """Raises PluginError if one has the name of another, or of a built-in protocol that it may not replace."""
+    """Raise PluginError if two plug-ins share a name, or a plug-in is named like an irreplaceable built-in protocol."""
     names = [spec.name for spec in plugins]
     for spec in plugins:
         assert spec.origin is not None
@@ -198,7 +198,7 @@ def check_names(plugins: list[ProtocolSpec]) -> None:
 
 @cache
 def _find_plugins() -> None:
-    """Add those of installed packages and of the parent process. What was registered here has priority."""
+    """Register the plug-ins of installed packages and of the parent process, unless their names are already registered."""
     built_in = BUILT_IN.values()
     for name, spec in {x.name: x for x in (*found.installed(built_in), *found.inherited(built_in))}.items():
         if name not in PROTOCOLS or (name in load.REPLACEABLE and is_built_in(PROTOCOLS[name])):
@@ -212,19 +212,19 @@ def digest_of(name: str) -> str | None:
 
 
 def plugins_among(names: Iterable[str]) -> dict[str, str]:
-    """The hash of each of these protocols that is a plug-in."""
+    """Return the source hash of each named protocol that is a plug-in, by name."""
     return {name: digest for name in sorted(set(names)) if (digest := digest_of(name))}
 
 
 def plugin_mistake(error: BaseException) -> PluginError | None:
-    """The exception as the mistake of a plug-in, if it has passed through one."""
+    """Return the exception as a PluginError if its traceback passes through a plug-in, and None otherwise."""
     return error if isinstance(error, PluginError) else blame.in_any(error, PROTOCOLS.values())
 
 
 def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str]) -> dict[str, Any]:
-    """Every parameter of the protocol: the given value if it is allowed, else the default.
+    """Validate the given parameters, and return all parameters of the protocol with defaults filled in.
 
-    Choices stay words; `ids` are the nodes a node parameter may name. Raises ScenarioError.
+    The value of a choice stays a string. `ids` are the nodes that a node parameter may name. Raises ScenarioError.
     """
     declared = {p.name: p for p in spec.all_params()}
     given = _bools_as_numbers(spec, migrated(spec.name, given))
@@ -239,7 +239,7 @@ def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str])
 
 
 def warnings(spec: ProtocolSpec, values: Mapping[str, Any]) -> list[str]:
-    """Warnings about these parameters. Raises ScenarioError if they cannot work together."""
+    """Return warnings about these parameter values. Raises ScenarioError if the values contradict each other."""
     root, leader = spec.name_of(Role.ROOT), spec.name_of(Role.LEADER)
     if values.get(leader) == "smallest" and values.get(root):
         problem = "the smallest node leads, whatever the root"
@@ -258,6 +258,7 @@ def warnings(spec: ProtocolSpec, values: Mapping[str, Any]) -> list[str]:
 
 
 def _value(p: Param, value: Any, ids: Sequence[str]) -> Any:
+    """Validate one parameter value, and return it converted to the parameter's type. Raises ScenarioError."""
     path = f"protocol.params.{p.name}"
     if p.kind == "choice":
         choices = [choice for choice, _ in p.choices]
@@ -288,7 +289,7 @@ def _value(p: Param, value: Any, ids: Sequence[str]) -> Any:
 
 
 def as_tuple(spec: ProtocolSpec, values: Mapping[str, Any]) -> Any:
-    """The parameters as rules see them in `st.par`: numbers only. A choice is its place in the list."""
+    """Return the parameters as the named tuple of numbers that rules read as `st.par`. A choice becomes its index."""
     steering = {p.name: p for p in spec.all_params() if p.role not in IN_ENV and not p.chooses_nodes}
     numbers = {
         name: [choice for choice, _ in p.choices].index(values[name]) if p.kind == "choice" else values[name]
@@ -298,7 +299,7 @@ def as_tuple(spec: ProtocolSpec, values: Mapping[str, Any]) -> Any:
 
 
 def profile_of(spec: ProtocolSpec) -> Profile:
-    """Its profile, with the defaults filled in. A changed copy of a built-in protocol does not inherit the profile."""
+    """Return the protocol's profile with defaults filled in. A changed copy of a built-in protocol does not inherit it."""
     if spec is TOKEN_RING:
         return _TOKEN_RING_PROFILE
     inherited = any(spec.profile is other.profile and spec.name != name for name, other in BUILT_IN.items())
@@ -314,7 +315,7 @@ def families() -> dict[Family, list[ProtocolSpec]]:
 
 
 def describe(spec: ProtocolSpec) -> dict[str, Any]:
-    """The protocol's declaration as a document: parameters, layers with their state, messages, overlays."""
+    """Return the protocol's declaration as JSON data: its parameters, layers and their state, messages and overlays."""
     profile = profile_of(spec)
     metrics = {x.column(name): {"title": x.label, "unit": x.unit} for name, x in spec.own_metrics}
     return {
@@ -373,6 +374,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
 
 
 def _param(p: Param, layer: str) -> dict[str, Any]:
+    """Return the declaration of a parameter as JSON data. `layer` is "" for a parameter of the whole protocol."""
     choices = [{"value": value, "title": title} for value, title in p.choices]
     plain = {name: value for name, value in p._asdict().items() if name not in ("size", "voids")}
     plain["title"] = p.title or p.name

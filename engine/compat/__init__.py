@@ -1,4 +1,7 @@
-"""The modules of earlier versions, and where their names are now. See docs/compatibility.md."""
+"""This package keeps the API of earlier versions working. See docs/compatibility.md.
+
+`MODULES` maps each module of an earlier version to the current location of its names.
+"""
 
 from engine.core.deprecation import Moved
 

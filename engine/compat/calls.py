@@ -1,4 +1,4 @@
-"""Functions of earlier versions whose successors take other arguments."""
+"""This module keeps functions of earlier versions whose successors take different arguments."""
 
 from typing import Any
 
@@ -33,6 +33,7 @@ def load_topology(data: dict[str, Any], what: str = "topology") -> Topology:
 
 
 def check_explicit(topology: Topology, at: str) -> None:
+    """Validate a topology. `at` is its path in the document, for error messages. Raises ScenarioError."""
     topology.check(at)
 
 
@@ -45,13 +46,16 @@ def read_network(data: bytes, filename: str = "", max_size: int = MAX_DOCUMENT) 
 
 
 def encode(scenario: Scenario, *, engine: str, digest: str | None = None, end_s: float | None = None) -> str:
+    """Encode a scenario for a share link."""
     return share_link.encode(share_link.Shared(scenario, engine, digest, end_s))
 
 
 def structure(peers: Any, works: Any, alive: Any, *, root: int, most_neighbours: int) -> Truth:
+    """Compute the ground truth of the tree and the ring, in the form of version 1.0.0."""
     return Truth(truth.structure(peers, works, alive, root=root, most=most_neighbours))
 
 
 def bits_of(net: Any, kind_fields: int, listed: int, carries: int) -> int:
+    """Return the size in bits of a frame with `kind_fields` fixed fields, `listed` list entries and `carries` payloads."""
     mac = net.mac
     return int(mac[OVERHEAD_BITS] + (kind_fields + listed) * mac[FIELD_BITS] + carries * mac[PAYLOAD_BITS])

@@ -1,4 +1,4 @@
-"""Protocols that are declared as in 1.0.0. Each converter takes the arguments of that version and returns today's.
+"""Converts protocol declarations of version 1.0.0. Each converter maps that version's arguments to the current arguments.
 
 The built-in layers are declared through this module, so it imports them only where it needs them.
 """
@@ -20,17 +20,17 @@ ROLES = {
     "max_depth": Role.MAX_DEPTH,
     "max_neighbours": Role.MOST_NEIGHBOURS,
 }
-"""1.0.0 knew these parameters by their names."""
+"""Version 1.0.0 recognised these parameters by name; they now have roles."""
 KNOWN_TABLES = (
     ("ring", {"wants", "ns"}, "engine.layers.next_subscribers:JUDGE"),
     ("tree", {"wants", "own", "behind"}, "engine.protocols.shen:PUBSUB.judge"),
     ("tree", {"wants", "behind"}, "engine.layers.branches:JUDGE"),
 )
-"""1.0.0 judged a layer `pubsub` by itself, if it stood on this layer and had these fields."""
+"""(Lower layer, fields, judge): version 1.0.0 applied the judge to any layer `pubsub` with that lower layer and fields."""
 
 
 class Truth:
-    """`engine.layers.truth.Truth` as the judges of 1.0.0 read it."""
+    """The ground truth (`engine.layers.truth.Truth`) in the form that the judges of version 1.0.0 expect."""
 
     def __init__(self, now: Any) -> None:
         self.up, self.part, self.dist, self.length, self.below = (
@@ -51,9 +51,11 @@ class Truth:
 
 
 def _judge(count: Callable[[Truth, Any], Sequence[int]], key: str) -> Judge:
+    """Wrap a judge function of version 1.0.0, which returns each node's number of wrong values, in a `Judge`."""
+
     def everywhere(st: Any, truth: Any, wrong: Any) -> None:
         old = getattr(truth, key)
-        if old.parent != truth.parent:  # the truth follows nodes that keep their parents
+        if old.parent != truth.parent:  # the ground truth adapts when nodes keep other valid parents
             vars(old).update(vars(Truth(truth)))
         wrong[:] = count(old, st)
 
@@ -61,10 +63,12 @@ def _judge(count: Callable[[Truth, Any], Sequence[int]], key: str) -> Judge:
 
 
 def _named(names: str, args: Sequence[Any], given: Arguments) -> Arguments:
+    """Merge positional and keyword arguments into one dictionary. `names` lists the positional names, space-separated."""
     return dict(**dict(zip(names.split()[: len(args)], args, strict=True)), **given)
 
 
 def _is_old_param(args: Sequence[Any], given: Arguments) -> bool:
+    """Return whether these arguments of `Param` have the form of version 1.0.0, which included the kind."""
     # Today a choice may have the default "node", and then a number follows the help.
     has_one_more = (
         isinstance(args[4], str)
@@ -75,6 +79,7 @@ def _is_old_param(args: Sequence[Any], given: Arguments) -> bool:
 
 
 def _param(*args: Any, **given: Any) -> Arguments:
+    """Convert the version 1.0.0 arguments of `Param`."""
     named = _named("name kind default title help lo hi unit choices symbol", args, given)
     number = {"int": int, "float": float}.get(named.pop("kind"))
     default = named["default"] if number is None else number(named["default"])
@@ -88,6 +93,7 @@ def _is_old_layer(args: Sequence[Any], given: Arguments) -> bool:
 
 
 def _layer(*args: Any, **given: Any) -> Arguments:
+    """Convert the version 1.0.0 arguments of `Layer`."""
     named = _named("name key title summary state every on params gate facts table judge check", args, given)
     if callable(named.get("judge")):
         named["judge"] = _judge(named["judge"], named["key"])
@@ -99,6 +105,7 @@ def _is_old_spec(args: Sequence[Any], given: Arguments) -> bool:
 
 
 def _spec(*args: Any, **given: Any) -> Arguments:
+    """Convert the version 1.0.0 arguments of `ProtocolSpec`, moving the messages and overlays into their layers."""
     order = "name title summary source state layers messages params overlays stabilises compiled"
     named = _named(f"{order} subscribe unsubscribe publish check", args, given)
     del named["state"]
@@ -120,6 +127,7 @@ def _spec(*args: Any, **given: Any) -> Arguments:
 
 
 def _overlays_of(layer: Layer, overlays: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
+    """Return the overlays that refer only to this layer's variables, with the layer's key removed from their paths."""
     prefix = f"{layer.key}."
     return {
         name: {part: path.removeprefix(prefix) for part, path in paths.items()}
@@ -129,6 +137,7 @@ def _overlays_of(layer: Layer, overlays: Mapping[str, Mapping[str, str]]) -> dic
 
 
 def _known_judge(layer: Layer, stack: Sequence[Layer]) -> Any:
+    """Return the judge that version 1.0.0 applied to this layer implicitly (see KNOWN_TABLES), or None."""
     has, keys = {f.name for f in fields(layer.state)}, {other.key for other in stack}
     for below, needs, judge in KNOWN_TABLES:
         if layer.name == layer.key == "pubsub" and below in keys and needs <= has:
@@ -137,11 +146,12 @@ def _known_judge(layer: Layer, stack: Sequence[Layer]) -> Any:
 
 
 def _on_the_ring(name: str, layer: Layer, *messages: Message, source: str) -> Arguments:
+    """Convert the version 1.0.0 arguments of `on_the_ring`, moving the messages into the layer."""
     return {"name": name, "layer": replace(layer, messages=messages), "source": source}
 
 
 def constants(module: Mapping[str, Any]) -> dict[str, Any]:
-    """MESSAGES and OVERLAYS of `on_tree`, `on_ring` or `application`, from its present names."""
+    """Compute the former constants MESSAGES and OVERLAYS from the globals of `on_tree`, `on_ring` or `application`."""
     layers = module.get("LAYERS", ())
     stack = ProtocolSpec("", "", "", "", layers, stabilises=True)
     messages = (*(m for layer in layers for m in layer.messages), *module.get("REQUESTS", ()))
@@ -154,4 +164,4 @@ CALLS: dict[str, tuple[Callable[[Sequence[Any], Arguments], bool], Callable[...,
     "ProtocolSpec": (_is_old_spec, _spec),
     "on_the_ring": (lambda args, given: any(isinstance(x, Message) for x in args), _on_the_ring),
 }
-"""By what is called: whether the arguments are those of 1.0.0, and their converter."""
+"""For each constructor or function: a test for the arguments of version 1.0.0, and the converter of such arguments."""

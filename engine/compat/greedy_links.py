@@ -1,10 +1,10 @@
-"""The choice of links in node order, for plug-ins with a copy of the neighbourhood's `hello` up to version 2.2.0."""
+"""Selects links in node order, for plug-ins that copied the neighbourhood's rule `hello` from version 2.2.0 or earlier."""
 
 from engine.layers.neighbourhood import NEVER, HoodState, slots, trusts
 
 
 def narrow(st: HoodState, v: int, most: int) -> tuple[int, int]:
-    """Keep the best-ranked candidates, which come first in node order; how many nodes are listed and links in use then."""
+    """Limit node v to the first `most` links that it wants. Return the size of its hello and its number of used links."""
     hood, wanted, size, used = st.hood, 0, 0, 0
     peer, last, want, in_use, said = hood.peer[v], hood.last[v], hood.want[v], hood.up[v], hood.said[v]
     for j in slots(st, v):

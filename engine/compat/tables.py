@@ -1,4 +1,4 @@
-"""The functions with which 2.1.0 recognised tables. They answer by today's rule, which lists the readings that fit."""
+"""Keeps the functions with which version 2.1.0 detected table formats. They call the current table reader."""
 
 from typing import NamedTuple
 
@@ -19,6 +19,7 @@ class Evidence(NamedTuple):
 
 
 def weigh(content: Content) -> Evidence:
+    """Return the table formats that fit a file's content, and the error that explains any ambiguity."""
     if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
         return Evidence()
     readings = [r for r in readings_of(content) if r.format in ("", *(form.name for form in TABLES))]
@@ -28,18 +29,22 @@ def weigh(content: Content) -> Evidence:
 
 
 def fits(content: Content) -> tuple[str, ...]:
+    """Return the names of the table formats that fit a file's content."""
     return weigh(content).fits
 
 
 def odd_end(table: Table, columns: tuple[int, int]) -> UnclearFormat | None:
+    """Return an error if the last row reads like a remark instead of a link in these two columns, and None otherwise."""
     return _unclear(evidence.odd_end(table, evidence.Ends(table, *columns)), ["edgelist"])
 
 
 def places_or_links(table: Table) -> tuple[bool, bool]:
+    """Return whether a table of numbers could hold node positions, and whether it could hold links."""
     return evidence.places_or_links(table, evidence.Ends(table, 0, 1), untitled_columns(table) or ())
 
 
 def _unclear(doubt: ScenarioError | None, candidates: list[str]) -> UnclearFormat | None:
+    """Convert an error to an UnclearFormat that lists the candidate formats. None stays None."""
     if doubt is None:
         return None
     return UnclearFormat(doubt.path, doubt.value, doubt.allowed, doubt.problem, candidates)

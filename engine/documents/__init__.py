@@ -1,1 +1,1 @@
-"""What every document is read with: JSON, field types, limits, and errors that name the path and what is allowed."""
+"""This package reads and validates JSON documents: field types, size limits, and errors that say what is allowed."""

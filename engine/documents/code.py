@@ -1,4 +1,4 @@
-"""Documents are data. One that brings code is refused, with the way in which code does get in."""
+"""Detects code in a document, which is never run, so that the error can explain how to load a plug-in instead."""
 
 import re
 
@@ -11,13 +11,13 @@ _PYTHON = re.compile(r"(?m)^(?:from [\w.]+ import |import [\w.]+|def \w+\(|class
 
 
 def refuse_python(text: str, name: str) -> None:
-    """Raises ScenarioError for the text of a Python file. `name` is the file's, or says where the text is from."""
+    """Raise ScenarioError if the text is a Python file. `name` is the file name, or describes the text's source."""
     if (name.lower().endswith(".py") or "ProtocolSpec" in text) and _PYTHON.search(text):
         raise ScenarioError(name, "Python", REMEDY, "this is code, not a document")
 
 
 def holds_code(place: Loc, value: object) -> bool:
-    """Whether an unknown field is meant for code. Within a network or an event, `source` is more likely a node."""
+    """Return whether the unknown field at this path is meant to hold code. In a network or an event, `source` is a node."""
     *above, name = place
     if name not in ("source", "plugin", "script", "python"):
         return name == "code"

@@ -1,10 +1,10 @@
-"""Filters and events by content, as documents write them.
+"""Validates, matches and hashes the filters and events of content-based publish/subscribe.
 
     filter   {"room": "3", "temp": [20, 30]}     every attribute must have this value, or lie in this range
              {"channel": "weather/#"}            text is a topic filter of MQTT: see `topic_filters`
     event    {"room": "3", "temp": 24}           an attribute may have several values: {"tags": ["fire", "east"]}
 
-A channel is the content {"channel": its name}, on both sides.
+In both filters and events, a channel is the content {"channel": its name}.
 """
 
 from collections.abc import Mapping
@@ -20,12 +20,12 @@ from engine.documents.limits import MAX_COORDINATE, MAX_ID
 
 MAX_ATTRIBUTES = 8
 MAX_VALUES = 16
-"""Of one event, in all its attributes."""
+"""The largest number of values in all attributes of one event."""
 _TEXT, _NUMBER = Text(MAX_ID, 1, printable=True), Number(-MAX_COORDINATE, MAX_COORDINATE)
 
 
 class _Values:
-    """Refuses what is neither text, nor a number, nor a list of either."""
+    """Validates the value of an attribute: text, a number, or a list of texts and numbers."""
 
     def allowed(self) -> str:
         return f"text, a number, or a list of up to {MAX_VALUES} of them"
@@ -44,6 +44,7 @@ class _Values:
 
 
 def _limited(content: dict[str, Any]) -> dict[str, Any]:
+    """Return the content after checking its numbers of attributes and values."""
     if not 1 <= len(content) <= MAX_ATTRIBUTES:
         raise invalid(f"{len(content)} attributes", f"1 to {MAX_ATTRIBUTES} attributes")
     if (count := sum(len(values(x)) for x in content.values())) > MAX_VALUES:
@@ -58,7 +59,7 @@ Content: TypeAlias = Annotated[
 
 
 def check_filter(content: Mapping[str, Any]) -> None:
-    """Refuse what no filter may say. Raises pydantic's error."""
+    """Raise a validation error if a list in the filter is not a numeric range [lowest, highest]."""
     for name, wanted in content.items():
         if isinstance(wanted, tuple) and (
             len(wanted) != 2
@@ -70,7 +71,7 @@ def check_filter(content: Mapping[str, Any]) -> None:
 
 
 def is_channel(content: object) -> bool:
-    """Whether a content says nothing but the name of one channel."""
+    """Return whether a content consists only of a channel name without wildcards."""
     if not isinstance(content, Mapping) or content.keys() != {"channel"}:
         return False
     name = content["channel"]
@@ -78,7 +79,7 @@ def is_channel(content: object) -> bool:
 
 
 def values(given: Any) -> tuple[Any, ...]:
-    """All values of an attribute."""
+    """Return an attribute's value or values as a tuple."""
     return given if isinstance(given, tuple) else (given,)
 
 
@@ -90,6 +91,7 @@ def matches(wanted: Mapping[str, Any], event: Mapping[str, Any]) -> bool:
 
 
 def _fits(wanted: Any, value: Any) -> bool:
+    """Return whether one value of an event satisfies a filter's range, topic filter or number."""
     if isinstance(wanted, tuple):
         return not isinstance(value, str) and wanted[0] <= value <= wanted[1]
     if not isinstance(wanted, str) or not isinstance(value, str):
@@ -103,6 +105,7 @@ def covers(wide: Mapping[str, Any], narrow: Mapping[str, Any]) -> bool:
 
 
 def _includes(wide: Any, narrow: Any) -> bool:
+    """Return whether the first condition on an attribute accepts every value that the second accepts."""
     if isinstance(wide, str) or isinstance(narrow, str):
         return isinstance(wide, str) and isinstance(narrow, str) and topic_filters.covers(wide, narrow)
     (low, high), (lowest, highest) = (x if isinstance(x, tuple) else (x, x) for x in (wide, narrow))
@@ -110,28 +113,28 @@ def _includes(wide: Any, narrow: Any) -> bool:
 
 
 def key(name: str, value: Any) -> int:
-    """The hash under which whoever wants this value looks for it, 31 bits.
+    """Return the 31-bit hash under which an attribute's value meets the filters that may match it.
 
-    Numbers are found by the name of the attribute, because filters name ranges of them; text by its first level, because
-    wildcards may follow.
+    For a number, only the attribute's name is hashed, because filters give ranges. For text, the name and the first topic
+    level are hashed, because wildcards may follow.
     """
     text = f"{name}={value.split('/')[0]}" if isinstance(value, str) else name
     return mix(stream_base(0, text)) >> 33
 
 
 def wildcard_key(name: str) -> int:
-    """The hash for filters whose first level is a wildcard, so that all they name is the attribute."""
+    """Return the hash for filters on this attribute whose first topic level is a wildcard."""
     return key(name, "#")
 
 
 def filter_key(name: str, wanted: Any) -> int:
-    """The hash under which this part of a filter is filed."""
+    """Return the hash under which a filter's condition on one attribute is stored."""
     is_open = isinstance(wanted, str) and topic_filters.begins_with_wildcard(wanted)
     return wildcard_key(name) if is_open else key(name, wanted)
 
 
 def in_words(content: Mapping[str, Any]) -> str:
-    """Content for readers; of a channel just its name."""
+    """Format a content as readable text. A channel is shown as its name alone."""
     if content.keys() == {"channel"}:
         return str(content["channel"])
     return ", ".join(

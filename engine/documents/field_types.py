@@ -1,7 +1,7 @@
-"""The field types of a document: each checks itself and says what it allows, in words.
+"""Defines the field types of documents. Each type validates a value, and describes the allowed values in words.
 
-pydantic's own constraints report one bound at a time and in its own language; these name the whole range. The
-JSON schema still gets the plain `minimum`, `maximum`, `maxLength`.
+pydantic's own constraints report one bound at a time, in pydantic's wording; these types name the whole range. The
+JSON schema still gets the plain `minimum`, `maximum` and `maxLength`.
 """
 
 import math
@@ -23,12 +23,12 @@ class Part(BaseModel):
 
 
 def invalid(problem: str, allowed: str) -> PydanticCustomError:
-    """An error that carries our words through pydantic."""
+    """Return a pydantic error that carries the problem and the allowed values for the final ScenarioError."""
     return PydanticCustomError("refused", "{problem}", {"problem": problem, "allowed": allowed})
 
 
 def readable(number: float) -> str:
-    """A bound as a person writes it: 10, 0.0001, 20,000, 1e7."""
+    """Format a number for an error message: 10, 0.0001, 20,000, 1e7."""
     if number == int(number):
         return f"{int(number):,}" if abs(number) < 1e6 else f"{number:.0e}".replace("e+0", "e")
     return f"{number:g}"
@@ -50,7 +50,7 @@ def is_printable(text: str) -> bool:
 
 
 def is_blank(text: str) -> bool:
-    """Whether a reader sees nothing of the text."""
+    """Return whether the text consists only of white space and invisible formatting characters."""
     return all(c.isspace() or unicodedata.category(c) == "Cf" for c in text)
 
 
@@ -58,15 +58,15 @@ class FieldType:
     """What a field may hold, as an annotation that pydantic understands."""
 
     def allowed(self) -> str:
-        """What is allowed."""
+        """Describe the allowed values, for error messages."""
         raise NotImplementedError
 
     def check(self, value: object) -> object:
-        """The value. Raises what `invalid` returns for one that is not allowed."""
+        """Return the value if it is allowed, and otherwise raise the error that `invalid` creates."""
         raise NotImplementedError
 
     def limits(self) -> dict[str, Any]:
-        """The same in words of JSON schema."""
+        """Return the constraints as JSON Schema keywords."""
         return {}
 
     def __get_pydantic_core_schema__(self, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
@@ -95,7 +95,7 @@ class Number(FieldType):
         )
 
     def check(self, value: object) -> object:
-        """Refuse text, flags, NaN and what is out of range."""
+        """Refuse text, Booleans, NaN and numbers out of range."""
         if isinstance(value, bool) or not isinstance(value, int | float):
             raise invalid("not a number", self.allowed())
         if not math.isfinite(value) if isinstance(value, float) else False:
@@ -110,7 +110,7 @@ class Number(FieldType):
 
 
 def as_whole(value: object) -> object:
-    """4 for 4.0, as in JSON Schema. Anything else stays as it is, also a float too large to have exact digits."""
+    """Convert a float such as 4.0 to an int, as JSON Schema does. Other values and floats from 2**53 on stay unchanged."""
     return int(value) if isinstance(value, float) and value.is_integer() and abs(value) < 2**53 else value
 
 
@@ -126,7 +126,7 @@ class WholeNumber(FieldType):
         return f"a whole number from {self.low:,} to {self.high:,}" + (f" ({self.unit})" if self.unit else "")
 
     def check(self, value: object) -> object:
-        """Refuse text, flags, fractions and what is out of range."""
+        """Refuse text, Booleans, fractions and numbers out of range."""
         value = as_whole(value)
         if isinstance(value, bool) or not isinstance(value, int):
             raise invalid("not a whole number", self.allowed())
@@ -191,14 +191,14 @@ class Text(FieldType):
 
 
 def as_id(value: object) -> object:
-    """A whole number as the id that it stands for: 1 and 1.0 are "1". Anything else stays as it is."""
+    """Convert a whole number to an id: 1 and 1.0 become "1". Other values stay unchanged."""
     value = as_whole(value)
     return str(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
 @dataclass(frozen=True)
 class Id(Text):
-    """Text that names something. A whole number stands for its digits; 1.10 could mean two ids."""
+    """An identifier. A whole number is accepted as its digits, but a fraction is not: 1.10 could be "1.1" or "1.10"."""
 
     def check(self, value: object) -> object:
         value = as_id(value)
@@ -209,7 +209,7 @@ class Id(Text):
 
 @dataclass(frozen=True)
 class Flag(FieldType):
-    """true or false, and nothing that merely looks like it."""
+    """A strict Boolean, which accepts only true and false."""
 
     def allowed(self) -> str:
         return "true or false"

@@ -1,7 +1,7 @@
-"""From bytes to plain JSON data. Errors name the place of whatever is malformed.
+"""Parses JSON strictly, with errors that give the path or the line of the malformed value.
 
-`json` alone keeps the last of two equal keys, reads NaN, and reports no path; so parsing leaves marks where
-something is wrong, and one walk over the finished tree turns the first mark into an error with its path.
+`json` alone keeps the last of two equal keys, accepts NaN, and reports no path. So the parser marks repeated keys, and one
+pass over the finished tree raises an error with the path of the first problem.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from engine.documents.text import decoded
 from engine.documents.wording import path_of
 
 HUGE = 10_000
-"""Bits of a whole number beyond which Python will not even print it."""
+"""The size in bits from which an integer is rejected, because Python refuses to print very long integers."""
 
 
 class _WithRepeatedKey(dict[str, Any]):
@@ -27,6 +27,7 @@ class _WithRepeatedKey(dict[str, Any]):
 
 
 def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    """Build a JSON object from its pairs, and mark the object if a key is repeated."""
     plain = dict(pairs)
     if len(plain) == len(pairs):
         return plain
@@ -41,14 +42,14 @@ def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 
 def text_of(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> str:
-    """The text of a document, without the note on its encoding. Raises: ScenarioError as `decoded`."""
+    """Decode a document, and discard the note about a guessed encoding. Raises ScenarioError like `decoded`."""
     return decoded(data, what, max_size)[0]
 
 
 def parse_json(
     data: bytes | str, what: str = "scenario", max_size: int = MAX_DOCUMENT, *, finite: bool = True
 ) -> Any:
-    """Plain JSON data. Unless `finite`, it may hold NaN and infinity, which Python programs write.
+    """Parse a JSON document. Unless `finite` is set, it may contain NaN and infinity, which Python programs write.
 
     Raises: ScenarioError with line and column for bad syntax, with a path for repeated keys, NaN, infinity,
     lone surrogates and nesting beyond the limit.
@@ -72,7 +73,7 @@ def parse_json(
 
 
 def plain_tree(data: object, what: str = "scenario", max_size: int = MAX_DOCUMENT) -> Any:
-    """Plain JSON data, from its text or as it is. Raises: ScenarioError as `parse_json`."""
+    """Return checked JSON data from bytes, text or already parsed data. Raises ScenarioError like `parse_json`."""
     if isinstance(data, bytes | str):
         return parse_json(data, what, max_size)
     check_tree(data, what)
@@ -88,8 +89,8 @@ def _too_deep(path: str) -> ScenarioError:
 
 
 def check_tree(tree: object, what: str = "scenario", *, finite: bool = True) -> None:
-    """Refuse what is not plain, finite, shallow JSON data; also for a tree that was never text."""
-    # (value, where it hangs): paths are put together only for an error.
+    """Raise ScenarioError unless `tree` is valid JSON data, with finite numbers and at most MAX_DEPTH levels of nesting."""
+    # Entries are (value, location). A path is built only for an error.
     stack: list[tuple[object, _Location | None]] = [(tree, None)]
     while stack:
         value, place = stack.pop()
@@ -153,6 +154,7 @@ class _Location:
 
 
 def _path(place: _Location | None, what: str) -> str:
+    """Format a location as a path such as `events[2].link`. The root of the document is called `what`."""
     loc: list[str | int] = []
     while place is not None:
         loc.append(place.key)

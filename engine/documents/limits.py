@@ -1,6 +1,6 @@
-"""How big a document, a file or a network may be; one place for all of them.
+"""Defines the size limits of documents, files and networks.
 
-The constants hold unless a caller asks for `by_memory`. A server never does, so it refuses a larger network when it reads
+The constants apply unless a caller uses `by_memory`. A server never does, so it refuses a larger network when it reads
 the document.
 """
 
@@ -13,7 +13,7 @@ MAX_NODES = 20_000
 MAX_LINKS = 400_000
 MAX_EVENTS = 100_000
 MAX_STORM = 10_000
-"""Faults of one storm, on average."""
+"""The expected number of faults in one fault storm."""
 
 MAX_SEED = 2**63 - 1
 MAX_ID = 64
@@ -26,7 +26,7 @@ MAX_TRACE = 40_000_000
 """Bytes of a K7 trace, of which only one channel enters a document."""
 
 MAX_LINK_CHANGES = 200_000
-"""Changes in the trace of a network. So many fit into a document."""
+"""Changes in the trace of a network. This many changes fit into a document."""
 
 MAX_DEPTH = 32
 """Nesting of a JSON document; the deepest legal scenario needs about six."""
@@ -39,7 +39,7 @@ MAX_TRACE_S = 1e9
 MAX_COORDINATE = 1e7
 
 NODE_BYTES, LINK_BYTES = 1_500, 500
-"""About what a run needs with the smallest protocol. Building the network alone needs less."""
+"""The approximate memory per node and per link with the smallest protocol. Building the network alone needs less."""
 
 _memory: ContextVar[int | None] = ContextVar("memory", default=None)
 _radio_memory: ContextVar[float | None] = ContextVar("radio_memory", default=None)
@@ -59,7 +59,7 @@ def by_memory(size: int) -> Iterator[None]:
 
 
 def memory() -> int | None:
-    """The bytes that a run may take; None: the constants limit it."""
+    """Return the memory limit in bytes that `by_memory` has set, or None if the constant limits apply."""
     return _memory.get()
 
 
@@ -89,6 +89,6 @@ def most_links() -> int:
 
 
 def reason() -> str:
-    """Where these two limits come from, as the end of an error message."""
+    """Return the end of an error message that names the memory behind `most_nodes` and `most_links`, or ""."""
     size = memory()
     return "" if size is None else f" with {size / 1e9:.3g} GB of memory"

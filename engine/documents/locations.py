@@ -1,4 +1,4 @@
-"""Tells a path from an address such as s3://bucket/x, which `Path` would take for a folder named `s3:`."""
+"""Distinguishes local paths from URLs such as s3://bucket/x, which `Path` would treat as a folder named `s3:`."""
 
 import os
 import re
@@ -11,13 +11,13 @@ from engine.core.errors import ScenarioError
 
 LOCAL = "a path on this machine"
 ADDRESS = re.compile(r"[^/\\]{2,}:[/\\]|\s*(s3[an]?|gs|hdfs|file):", re.IGNORECASE)
-"""One slash is enough: `Path` has often removed the second."""
+"""Matches the start of a URL. One slash is enough, because `Path` has often removed the second."""
 DRIVE = re.compile(r"[A-Za-z]:[/\\]")
 FILE_ADDRESS = re.compile(r"file:(?://(?:localhost)?)?(/(?!/).*)", re.IGNORECASE)
 
 
 def without_secrets(address: str) -> str:
-    """An address for a message: without user, password and options, however wrongly they are written."""
+    """Return a URL for an error message, without its user name, password and query, even if the URL is malformed."""
     scheme, rest = re.findall(r"(?s)^([^:]*:[/\\]*|)(.*)", address)[0]
     before, at, rest = rest.rpartition("@")
     if "?" in before:  # the @ may be part of an option
@@ -27,7 +27,7 @@ def without_secrets(address: str) -> str:
 
 
 def local_name(given: str | os.PathLike[str], option: str, allowed: str = LOCAL) -> str:
-    """A path as it is, or the path in a file:// address. Raises: ScenarioError for any other address."""
+    """Return a local path unchanged, or the path in a file:// URL. Raises ScenarioError for any other URL."""
     name, windows = os.fspath(given), sys.platform == "win32"
     if match := FILE_ADDRESS.fullmatch(name.strip()):
         name = unquote(match[1])
@@ -42,14 +42,14 @@ def local_name(given: str | os.PathLike[str], option: str, allowed: str = LOCAL)
 
 
 def local_path(given: str | os.PathLike[str], option: str, allowed: str = LOCAL) -> Path:
-    """`local_name` as a path. Raises: ScenarioError"""
+    """Return the result of `local_name` as a Path. Raises ScenarioError."""
     path = Path(local_name(given, option, allowed))
     looks_like_address = ADDRESS.match(str(path)) or DRIVE.match(str(path))  # ./a:/b, without its dot
     return path.absolute() if looks_like_address else path
 
 
 def output_name(text: str) -> str:
-    """The `type` of a command's option that names a file or folder to write."""
+    """Validate the name of an output file or folder, as the argparse `type` of a command-line option."""
     try:
         return local_name(text, "")
     except ScenarioError as error:
@@ -57,5 +57,5 @@ def output_name(text: str) -> str:
 
 
 def output_path(text: str) -> Path:
-    """`output_name` as a path."""
+    """Return the result of `output_name` as a Path."""
     return Path(output_name(text))

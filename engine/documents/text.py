@@ -1,4 +1,4 @@
-"""From bytes to text: the one step that decodes every file, whatever it holds.
+"""Detects the encoding of an input file, and decodes it to text.
 
 A byte order mark decides. Without one, zero bytes in a regular pattern mean UTF-16 or UTF-32. Anything else is UTF-8 if it
 can be, and Windows-1252 if not. The last is a guess, so it comes with a note.
@@ -18,7 +18,7 @@ _MARKS = (  # The mark of UTF-32 LE begins with that of UTF-16 LE, so it comes f
     (codecs.BOM_UTF8, "UTF-8"),
 )
 _CONTROL = re.compile("[\0-\x08\x0e-\x1f]")
-_LINE_END = re.compile("\r\r\n|\r\n?")  # The first is what Python's csv module writes on Windows by mistake.
+_LINE_END = re.compile("\r\r\n|\r\n?")  # Python's csv module can write the first form on Windows.
 _END_OF_FILE = "\x1a"
 """What DOS programs and `copy a+b` append."""
 _SAMPLE = 4_096
@@ -26,7 +26,7 @@ _SAVE = "text; save the file as UTF-8"
 
 
 def decoded(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> tuple[str, str]:
-    """The text, with line feeds as line ends and no byte order mark, and a note if the encoding was guessed (else "").
+    """Return the text, with line feeds and no byte order mark, and a note if the encoding was guessed (else "").
 
     Raises: ScenarioError if the data is too big, empty, binary or broken.
     """
@@ -43,6 +43,7 @@ def decoded(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> tuple
 
 
 def _decode(data: bytes, what: str) -> tuple[str, str]:
+    """Detect the encoding, and return the decoded text and a note about any guess. Raises ScenarioError."""
     marked = next((name for mark, name in _MARKS if data.startswith(mark)), None)
     if marked is None and (wide := _wide_encoding(data)) is not None:
         text = data.decode(wide, "replace")
@@ -67,7 +68,7 @@ def _has_controls(text: str) -> bool:
 
 
 def _wide_encoding(data: bytes) -> str | None:
-    """UTF-16 or UTF-32, from where the zero bytes are: digits, blanks and line ends have them in every script."""
+    """Detect UTF-16 or UTF-32 from the offsets of the zero bytes, which digits, spaces and line ends always produce."""
     start = data[:_SAMPLE]
     if b"\0" not in start:
         return None

@@ -1,4 +1,4 @@
-"""Topic filters and topic names, as in MQTT 3.1.1, section 4.7.
+"""Validates and matches topic filters and topic names, as in MQTT 3.1.1, section 4.7.
 
 `/` divides levels. `+` stands for one level; `#`, as the last level, for any number of levels, also for none. MQTT forbids
 these two signs anywhere else. Here they are plain characters there, and the run warns, so that older documents still open.
@@ -17,7 +17,7 @@ def begins_with_wildcard(wanted: str) -> bool:
 
 
 def is_valid_name(topic: str) -> bool:
-    """Whether one may publish on it: it has no wildcard character [MQTT-4.7.1-1]."""
+    """Return whether a topic is valid for publishing, which means that it has no wildcard character [MQTT-4.7.1-1]."""
     return "+" not in topic and "#" not in topic
 
 

@@ -1,7 +1,7 @@
-"""From pydantic's errors to ScenarioError: the path in the document, the value found, what is allowed.
+"""Converts pydantic's errors to a ScenarioError with the path in the document, the value, and the allowed values.
 
-Most field types already carry their own words (`engine.documents.field_types`); this module handles structure: missing
-and unknown fields, wrong kinds, lists and objects of the wrong shape.
+Most field types provide their own error text (`engine.documents.field_types`). This module handles structural errors:
+missing and unknown fields, wrong kinds, and lists and objects of the wrong shape.
 """
 
 from functools import cache
@@ -25,7 +25,7 @@ _adapter = cache(TypeAdapter)
 
 
 def load_part(kinds: Any, data: dict[str, Any], what: str) -> Any:
-    """A part of a document by itself, checked; `kinds` is its type, `what` its place. Raises ScenarioError."""
+    """Validate one part of a document against the type `kinds`, and return it. `what` is its path. Raises ScenarioError."""
     check_tree(data, what)
     try:
         return _adapter(kinds).validate_python(data)
@@ -36,16 +36,16 @@ def load_part(kinds: Any, data: dict[str, Any], what: str) -> Any:
 def explain(
     error: ValidationError, document: Any, annotation: Any, at: tuple[str | int, ...] = ()
 ) -> ScenarioError:
-    """The error a reader should see first; `at` is where `document` stands in the whole."""
+    """Return the most helpful of pydantic's errors as a ScenarioError. `at` is the path of `document` in its parent."""
     found = [_ranked(e, document, annotation, at) for e in error.errors(include_url=False)]
-    # A misspelt name shows up twice, as missing and as unknown: the unknown one carries the remedy.
+    # A misspelt field is reported both as missing and as unknown. Only the second error suggests the right name.
     return min(found, key=lambda f: f[0])[1]
 
 
 def _ranked(
     e: ErrorDetails, document: Any, annotation: Any, at: tuple[str | int, ...]
 ) -> tuple[int, ScenarioError]:
-    """The rank of this error (the lowest is reported), and the error itself."""
+    """Convert one pydantic error, and return it with its rank. The error with the lowest rank is reported."""
     loc, value, spec = _resolve(e["loc"], document, annotation)
     ctx = e.get("ctx", {})
     kind = e["type"]
@@ -76,7 +76,7 @@ def _ranked(
 
 
 def _wrong_tag(path: str, value: Any, spec: Any) -> ScenarioError:
-    """No `kind` or `do`, or an unknown one."""
+    """Return the error for an object whose `kind` or `do` is missing or unknown."""
     models = [m for m in _members(spec) if _is_model(m)]
     tag = next(t for t in TAGS if t in models[0].model_fields)
     known = [_tag_of(m, tag) for m in models]
@@ -91,6 +91,7 @@ def _wrong_tag(path: str, value: Any, spec: Any) -> ScenarioError:
 
 
 def _wrong_shape(value: Any) -> str:
+    """Describe a value of the wrong JSON type, as in "a list does not belong here"."""
     names = {
         dict: "an object",
         list: "a list",
@@ -103,7 +104,7 @@ def _wrong_shape(value: Any) -> str:
 
 
 def allowed_by(spec: Any) -> str:
-    """What a field allows, from its declaration."""
+    """Describe the values that a field or type annotation allows, for error messages."""
     if isinstance(spec, FieldInfo):
         for marker in spec.metadata:
             if hasattr(marker, "allowed"):
@@ -130,7 +131,7 @@ def allowed_by(spec: Any) -> str:
 
 
 def _resolve(loc: Loc, document: Any, annotation: Any) -> tuple[tuple[str | int, ...], Any, Any]:
-    """The place without pydantic's union tags, the value there, and the declaration it had to meet.
+    """Return an error's path without pydantic's union tags, the value at that path, and the value's declaration.
 
     For a missing field the value is None; for an unknown one the declaration is that of the object around it.
     """
@@ -160,7 +161,7 @@ def _resolve(loc: Loc, document: Any, annotation: Any) -> tuple[tuple[str | int,
 
 
 def _args(spec: Any, index: int) -> Any:
-    """The declaration of an entry of a list or of an object's values."""
+    """Return the declared type of a tuple's entry at `index`, or of a dictionary's values for the index -1."""
     spec = _bare(spec)
     for member in _members(spec):
         args = get_args(member)
@@ -170,6 +171,7 @@ def _args(spec: Any, index: int) -> Any:
 
 
 def _bare(spec: Any) -> Any:
+    """Return the underlying type, without FieldInfo and Annotated wrappers."""
     if isinstance(spec, FieldInfo):
         spec = spec.annotation
     while get_origin(spec) is Annotated:
@@ -190,6 +192,7 @@ def _is_model(spec: Any) -> bool:
 
 
 def _tag_of(model: Any, tag: str) -> str:
+    """Return the value of a model's discriminator field `tag` (`kind` or `do`), or "" if it has no such field."""
     field = model.model_fields.get(tag)
     return str(get_args(field.annotation)[0]) if field is not None else ""
 

@@ -1,4 +1,4 @@
-"""The kinds that a part of a scenario can be, such as generators and radios, with what the page needs for its forms."""
+"""Defines the base class of a scenario's alternatives, such as radio models, with the hints for the web UI's forms."""
 
 from typing import Any, ClassVar, NamedTuple
 
@@ -9,7 +9,7 @@ from engine.documents.field_types import Part
 
 
 class Preset(NamedTuple):
-    """Settings that the page offers under a title; all others keep their defaults."""
+    """Named settings that the web UI offers. All other settings keep their defaults."""
 
     title: str
     summary: str
@@ -17,14 +17,14 @@ class Preset(NamedTuple):
 
 
 class Variant(Part):
-    """A part of a document that its field `kind` tells apart from others."""
+    """One of several alternatives for a part of a document, selected by the field `kind`."""
 
     title: ClassVar[str]
     presets: ClassVar[tuple[Preset, ...]] = ()
 
     @classmethod
     def hints(cls) -> dict[str, Any]:
-        """What the JSON schema tells the page besides the fields."""
+        """Return the extra entries of the JSON schema that the web UI reads, such as the title and the presets."""
         return {"title": cls.title, "presets": [preset._asdict() for preset in cls.presets]}
 
     @classmethod

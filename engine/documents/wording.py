@@ -1,4 +1,4 @@
-"""Wording that errors share: the nearest known name, a shortened list, a place in a document."""
+"""Formats the common phrases of error messages: spelling suggestions, shortened lists, and paths in a document."""
 
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
@@ -7,7 +7,7 @@ Loc = Sequence[str | int]
 
 
 def path_of(loc: Loc) -> str:
-    """`("events", 2, "link")` as `events[2].link`; the empty place is `scenario`."""
+    """Format `("events", 2, "link")` as `events[2].link`. The empty path is `scenario`."""
     out = ""
     if len(loc) > 8:
         loc, out = loc[-8:], "…"
@@ -21,7 +21,7 @@ def path_of(loc: Loc) -> str:
 
 
 def nearest(name: object, known: Iterable[str], cutoff: float = 0.6) -> str | None:
-    """The known name a reader most likely meant, or None."""
+    """Return the known name that is most similar to `name`, or None if no name is similar."""
     if not isinstance(name, str) or len(name) > 200:
         return None
     pool = list(known)
@@ -31,24 +31,24 @@ def nearest(name: object, known: Iterable[str], cutoff: float = 0.6) -> str | No
 
 
 def listed(names: Sequence[str], limit: int = 8) -> str:
-    """Up to `limit` names, then how many there are in all."""
+    """Join up to `limit` names with commas, and add the total number if there are more."""
     if len(names) <= limit:
         return ", ".join(names) if names else "none"
     return ", ".join(names[:limit]) + f", … ({len(names):,} in all)"
 
 
 def did_you_mean(name: object, known: Iterable[str]) -> str:
-    """The question for the nearest known name, with a blank after it; empty if none is near."""
+    """Return "did you mean …? " with the most similar known name, or "" if no name is similar."""
     guess = nearest(name, known)
     return "" if guess is None else f"did you mean {guess!r}? "
 
 
 def one_of(name: object, known: Sequence[str], limit: int = 8) -> str:
-    """What is allowed where a known name is asked for, the nearest first."""
+    """List the known names for an error message, after a suggestion if one of them is similar to `name`."""
     question = did_you_mean(name, known)
     return (f"{question}Known: " if question else "one of: ") + listed(known, limit)
 
 
 def plural(count: int, noun: str) -> str:
-    """`1 row` or `1,200 rows`."""
+    """Format a count with its noun, as in `1 row` or `1,200 rows`."""
     return f"{count:,} {noun}{'' if count == 1 else 's'}"
