@@ -1,1 +1,1 @@
-"""Radio models: who hears whom, how loud, and how long a frame takes."""
+"""This package contains the radio models, which decide who receives a frame, at what power, and after what delay."""

@@ -1,4 +1,4 @@
-"""The ideal radio: every link has the same delay and loses messages independently."""
+"""Defines the ideal radio, on which every link has the same delay and loses messages independently."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from engine.radios.radio import Radio
 
 Order = Literal["fifo", "random", "newest-first", "slow-links", "stale"]
 ORDERS: tuple[Order, ...] = get_args(Order)
-"""By number, as in engine.core.medium."""
+"""The delivery orders, indexed by their numbers in `engine.core.medium`."""
 
 
 class IdealRadio(Radio):
@@ -57,20 +57,20 @@ class IdealRadio(Radio):
 
     @property
     def constant_delay_s(self) -> float | None:
-        """See Radio."""
+        """The delay of every message, or None if an unfair scheduler chooses the delays."""
         return self.delay_s if self.order == "fifo" else None
 
     @property
     def slow_hop_s(self) -> float:
-        """See Radio."""
+        """The longest delay of one hop."""
         return self.constant_delay_s or self.worst_delay_s
 
     @property
     def reorders(self) -> bool:
-        """See Radio. Under `slow-links`, each link has a constant delay."""
+        """Whether a message can overtake another on a link. Under `slow-links`, each link has a constant delay."""
         return self.order not in ("fifo", "slow-links") and self.worst_delay_s > self.delay_s
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
-        """See Radio. Only for the delays of an unfair scheduler."""
+        """Return a medium that only applies the delays of an unfair scheduler."""
         delays = Physical(min_delay_s=self.delay_s, max_delay_s=self.worst_delay_s)
         return Medium(delays, Mac(order=ORDERS.index(self.order)))

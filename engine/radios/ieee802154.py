@@ -1,4 +1,4 @@
-"""What IEEE 802.15.4 sets for a radio at 2.4 GHz without beacons: its settings, its times and its bit errors.
+"""Defines the settings, timing and bit error rate of IEEE 802.15.4 at 2.4 GHz without beacons.
 
 The rules by which nodes share the channel are in `engine.core.ieee802154`.
 """
@@ -14,7 +14,7 @@ NAME = "ieee802.15.4"
 BITRATE_BPS, TURNAROUND_S = 250_000.0, 192e-6
 FOLLOWED_BELOW_NOISE_DB = 5.0  # as in ns-3, a receiver follows frames from this far below the noise
 BELOW_CARRIER_SENSE_DB = 11.0  # weaker signals are left out: it takes a dozen to make the channel busy
-LEAST_QUALITY = 0.005  # of a link; over a worse one, four tries deliver less than 2 %
+LEAST_QUALITY = 0.005  # of a link; over a worse link, four attempts deliver less than 2 %
 
 FIXED: dict[str, Any] = {
     "bitrate_bps": BITRATE_BPS,
@@ -28,7 +28,7 @@ FIXED: dict[str, Any] = {
 """Settings that can have no other value."""
 
 DEFAULTS: dict[str, Any] = {"backoffs": 4, "sensitivity_dbm": -150.0}
-"""Settings with another default. Only the noise limits the sensitivity, as in ns-3."""
+"""Settings whose default differs under the standard. Only the noise limits the sensitivity, as in ns-3."""
 
 RANGES = {
     "backoffs": WholeNumber(0, 5),  # macMaxCSMABackoffs
@@ -39,7 +39,7 @@ RANGES = {
 
 
 def bit_error_rate(ratio: float) -> float:
-    """The share of wrong bits at this signal to interference and noise ratio, by + − × / alone.
+    """Return the bit error rate at this signal to interference and noise ratio, computed with + − × / alone.
 
     Source: O-QPSK with 16 spreading sequences, IEEE 802.15.4-2006, annex E, as in ns-3's `LrWpanErrorModel`.
     """
@@ -52,7 +52,7 @@ def bit_error_rate(ratio: float) -> float:
 
 
 def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
-    """The time of a message whose every fragment waits the longest, and gets the channel at its last try."""
+    """Return the time to send a message if each fragment has the longest backoffs and gets the channel at its last try."""
     slots = sum((1 << min(rules.MIN_EXPONENT + k, rules.MAX_EXPONENT)) - 1 for k in range(1 + backoffs))
     waiting_bits = slots * rules.BACKOFF_PERIOD + (1 + backoffs) * rules.CCA + rules.LONG_PAUSE
     fragments = 1
@@ -65,7 +65,7 @@ def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
 
 
 def schema_of_settings() -> dict[str, dict[str, Any]]:
-    """How the JSON schemas of the settings differ under the standard."""
+    """Return the JSON Schema constraints and defaults that the standard changes, by setting."""
     found = {name: {"const": value, "default": value} for name, value in FIXED.items()}
     found |= {name: allowed.limits() for name, allowed in RANGES.items()}
     for name, value in DEFAULTS.items():

@@ -1,4 +1,4 @@
-"""The log-distance radio: path loss grows with the logarithm of the distance.
+"""Defines the log-distance radio, whose path loss grows with the logarithm of the distance.
 
 Defaults are Castalia's: 55 dB at 1 m, exponent 2.4, shadowing of 4 dB, 0 dBm, 250 kbit/s, noise floor -100 dBm,
 sensitivity and carrier sense at -95 dBm. `mac` chooses between a simple CSMA and IEEE 802.15.4, which fixes some settings
@@ -77,10 +77,10 @@ class LogDistance(Propagation):
     )
 
     def loss_db(self, squared_m: Any, number: ModuleType) -> Any:
-        """See Propagation: exponent · 10 · log₁₀ of the distance, from its square."""
+        """Return `path_loss_db` + 10 · exponent · log₁₀(distance), given the squared distance."""
         return self.path_loss_db + 5.0 * self.exponent * number.log(squared_m) / LN10
 
-    # --- under the standard
+    # --- the differences under IEEE 802.15.4
 
     @property
     def follows_standard(self) -> bool:
@@ -89,48 +89,48 @@ class LogDistance(Propagation):
 
     @property
     def error_curve(self) -> ErrorCurve:
-        """See Propagation."""
+        """The table of bit errors by signal to interference and noise ratio, for the chosen `mac`."""
         return error_curve(standard.bit_error_rate) if self.follows_standard else super().error_curve
 
     @property
     def weakest_dbm(self) -> float:
-        """See Propagation."""
+        """The power below which a signal is ignored, even as interference."""
         if not self.follows_standard:
             return super().weakest_dbm
         return min(super().weakest_dbm, self.carrier_sense_dbm - standard.BELOW_CARRIER_SENSE_DB)
 
     @property
     def sensitivity_mw(self) -> float:
-        """See Propagation."""
+        """The power below which a frame is not received."""
         if not self.follows_standard:
             return super().sensitivity_mw
         return milliwatts(max(self.sensitivity_dbm, self.noise_dbm - standard.FOLLOWED_BELOW_NOISE_DB))
 
     @property
     def least_quality(self) -> float:
-        """See Propagation."""
+        """The delivery ratio below which two nodes have no link."""
         return standard.LEAST_QUALITY if self.follows_standard else super().least_quality
 
     @property
     def slow_hop_s(self) -> float:
-        """See Radio."""
+        """The time that a message takes to a neighbour when the channel is busy."""
         if not self.follows_standard:
             return super().slow_hop_s
         return standard.slow_hop_s(self.backoffs, BYTE * self.overhead_bytes, BYTE * self.payload_bytes)
 
     @property
     def ack_bits(self) -> int:
-        """See SharedMedium. The standard's preamble does not depend on the overhead."""
+        """The size of an ACK on the air. The standard's preamble does not depend on `overhead_bytes`."""
         if not self.follows_standard:
             return super().ack_bits
         return PREAMBLE_BITS + BYTE * self.ack_bytes
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
-        """See Propagation."""
+        """Return the shared medium, with the standard's channel access if `mac` selects it."""
         medium = super().medium(seed, peers, positions)
         return medium._replace(mac=medium.mac._replace(standard=int(self.follows_standard)))
 
-    # --- its settings in documents
+    # --- reading and writing the settings
 
     @model_validator(mode="before")
     @classmethod
@@ -141,6 +141,7 @@ class LogDistance(Propagation):
 
     @model_validator(mode="after")
     def _check(self) -> "LogDistance":
+        """Check that the settings have values that IEEE 802.15.4 allows, if `mac` selects the standard."""
         if self.follows_standard:
             for name, value in standard.FIXED.items():
                 if getattr(self, name) != value:
@@ -152,12 +153,13 @@ class LogDistance(Propagation):
         return self
 
     def _refusal(self, name: str, problem: str, allowed: str) -> ValidationError:
+        """Return a validation error for the setting `name`."""
         details = InitErrorDetails(type=invalid(problem, allowed), loc=(name,), input=getattr(self, name))
         return ValidationError.from_exception_data(self.title, [details])
 
     @model_serializer(mode="wrap")
     def _written(self, write: SerializerFunctionWrapHandler, info: SerializationInfo) -> Any:
-        """Under the standard, fixed settings are left out, and the defaults to leave out are the standard's."""
+        """Serialise the radio. Under the standard, omit the fixed settings, and compare with the standard's defaults."""
         written = write(self)
         if self.follows_standard:
             for name in standard.FIXED:
@@ -170,6 +172,6 @@ class LogDistance(Propagation):
 
     @classmethod
     def hints(cls) -> dict[str, Any]:
-        """See Variant. JSON schema's `if` and `then` say what the standard changes."""
+        """Extend the JSON schema with an `if` and `then` that describe what the standard changes."""
         chosen = {"properties": {"mac": {"const": standard.NAME}}, "required": ["mac"]}
         return {**super().hints(), "if": chosen, "then": {"properties": standard.schema_of_settings()}}

@@ -1,4 +1,4 @@
-"""The radio as measured: every link loses in each direction what its transmit quality says."""
+"""Defines the measured radio, which takes the loss in each direction of a link from its measured transmit quality."""
 
 from __future__ import annotations
 
@@ -38,16 +38,19 @@ class Measured(Radio):
 
     @property
     def constant_delay_s(self) -> float | None:
-        """See Radio."""
+        """The delay of every message."""
         return self.delay_s
 
     @property
     def tries(self) -> int:
-        """See Radio."""
+        """The number of attempts to send a unicast message, including the first."""
         return 1 + self.retries
 
     def link_losses(self, network: Network) -> dict[tuple[int, int], float]:
-        """See Radio. Where one direction was measured, the other is as good. Other links, such as tunnels, lose nothing."""
+        """Return the loss probability of each directed link that has a measurement.
+
+        If only one direction was measured, the other gets the same loss. Other links, such as tunnels, lose nothing.
+        """
         losses = {}
         for (a, b), (there, back) in zip(network.links, network.quality or (), strict=False):
             if there or back:

@@ -1,10 +1,10 @@
-"""Radios whose signals grow weaker with distance: who hears whom, and how loud, follows from positions in metres.
+"""Defines the base class of radios that derive the received power, and thus the links, from positions in metres.
 
 A model says how much power is lost over a distance (`loss_db`). Shadowing is drawn once per pair of 5 m cells, the same
 both ways; fading is slow. A bit is wrong with probability ½·erfc √(SINR · bandwidth / bit rate), as in Castalia,
 unless the model has another `error_curve`. Only + − × / and √ decide, so a run is the same on every machine.
 
-`engine.radios.scalar` works out one pair of positions, `engine.radios.vectorised` many at once: the same to the bit.
+`engine.radios.scalar` computes one pair of positions, and `engine.radios.vectorised` many pairs, with identical results.
 """
 
 from __future__ import annotations
@@ -39,8 +39,8 @@ if TYPE_CHECKING:
 FARTHEST_M = 1e9  # farther than any two positions of a document
 CELL_M = 5.0  # nodes in the same pair of cells of this width see the same shadowing
 STEP_DB = 0.05  # between entries of the table of bit error rates
-LOWEST_DB, HIGHEST_DB = -20.0, 20.0  # its ends: nothing survives below, everything above
-BELOW_NOISE_DB = 6.0  # weaker signals than this below the noise are left out
+LOWEST_DB, HIGHEST_DB = -20.0, 20.0  # the table's range: below it every frame is lost, above it none
+BELOW_NOISE_DB = 6.0  # signals that are further below the noise are ignored
 TYPICAL_BYTES = 30  # of the frame by which the quality of a link is measured
 SUMMARY_BYTES = 43  # of the frame whose range the summary gives: a publication of flooding
 LEAST_QUALITY = 0.1  # below this there is no link
@@ -49,12 +49,12 @@ PAIR_BYTES = 500  # of memory, for two nodes that may hear each other
 Decibels = Annotated[float, Number(0.0, 30.0, "dB")]
 Power = Annotated[float, Number(-150.0, 50.0, "dBm")]
 ErrorCurve: TypeAlias = tuple[list[float], list[float]]
-"""`ratios` and `bit_hazards` of a Medium."""
+"""A table of bit errors: ascending signal to interference and noise ratios, and the hazard -ln(1 - BER) between them."""
 
 
 @dataclass(frozen=True, eq=False)
 class Heard:
-    """Pairs of nodes that hear each other, as arrays: a node, another one, the mean power in mW."""
+    """A cached result of `Propagation._heard`. `pairs` has three arrays: a node, another node, and the mean power in mW."""
 
     radio: Propagation
     seed: int
@@ -97,28 +97,28 @@ class Propagation(SharedMedium):
 
     @property
     def error_curve(self) -> ErrorCurve:
-        """How likely bits are wrong."""
+        """The table of bit errors by signal to interference and noise ratio."""
         return _bit_hazards(self.bandwidth_hz / self.bitrate_bps)
 
     @property
     def weakest_dbm(self) -> float:
-        """Weaker signals count as silence."""
+        """The power below which a signal is ignored, even as interference."""
         return self.noise_dbm - BELOW_NOISE_DB
 
     @property
     def sensitivity_mw(self) -> float:
-        """Weaker frames are not received."""
+        """The power below which a frame is not received."""
         return milliwatts(self.sensitivity_dbm)
 
     @property
     def least_quality(self) -> float:
-        """Below this there is no link."""
+        """The delivery ratio below which two nodes have no link."""
         return LEAST_QUALITY
 
-    # --- see Radio
+    # --- the methods of Radio
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
-        """Every signal at its mean power."""
+        """Return the shared medium, with the mean received power between all nodes at these positions."""
         physical = Physical(
             noise_mw=milliwatts(self.noise_dbm),
             sensitivity_mw=self.sensitivity_mw,
@@ -133,7 +133,7 @@ class Propagation(SharedMedium):
         )
 
     def check_network(self, network: Network) -> None:
-        """It needs positions in metres."""
+        """Raise ScenarioError unless the network has positions in metres."""
         if not network.metric:
             allowed = (
                 f"unit-disk or ideal here; {self.kind} with positions in metres (geometric, IoT-LAB, range_m, "
@@ -142,7 +142,7 @@ class Propagation(SharedMedium):
             raise ScenarioError("radio.kind", self.kind, allowed, "this network has no positions in metres")
 
     def linked(self, network: Network, seed: int) -> Network:
-        """A link wherever enough frames get through."""
+        """Return the network with a link between every two nodes whose delivery ratio is at least `least_quality`."""
         self.check_network(network)
         import numpy as np
 
@@ -154,7 +154,7 @@ class Propagation(SharedMedium):
         return replace(network, links=links, quality=tuple((q, q) for q in quality[good].tolist()))
 
     def link_quality(self, seed: int) -> LinkQuality:
-        """By the mean power between two positions."""
+        """Return a function that gives the delivery ratio between two positions, or 0 if it is too low for a link."""
 
         @lru_cache(maxsize=100_000)
         def quality(a: Position, b: Position) -> float:
@@ -164,7 +164,7 @@ class Propagation(SharedMedium):
         return quality
 
     def signals(self, seed: int, range_m: float) -> Signals:
-        """See Radio."""
+        """Return the tables from which the engine computes the received power between mobile nodes."""
         import numpy as np
 
         from engine.core import signals
@@ -184,7 +184,7 @@ class Propagation(SharedMedium):
         )
 
     def summary(self) -> str:
-        """The range."""
+        """Return a sentence for the web UI that states the radio's range."""
         range_m = self.range_m()
         if range_m is None:
             return f"At any distance, fewer than half of the frames of {SUMMARY_BYTES} bytes arrive."
@@ -193,7 +193,7 @@ class Propagation(SharedMedium):
         return f"Half of the frames of {SUMMARY_BYTES} bytes arrive {metres} m away.{shadowing}"
 
     def range_m(self) -> float | None:
-        """See Radio."""
+        """Return the distance at which half of the frames arrive, or None if fewer arrive at every distance."""
         if self.loss > 0.5:
             return None
         least_mw = self._least_power(0.5 / (1.0 - self.loss), SUMMARY_BYTES)
@@ -204,7 +204,7 @@ class Propagation(SharedMedium):
     # --- power
 
     def reach_m(self, loss_db: float) -> float:
-        """The distance over which so much power is lost, found by halving; at least 1 m."""
+        """Return the distance, at least 1 m, at which the path loss is `loss_db`. It is found by bisection."""
         low, high = 1.0, FARTHEST_M
         for _ in range(100):
             middle = (low + high) / 2.0
@@ -215,7 +215,7 @@ class Propagation(SharedMedium):
         return low
 
     def mean_power(self, seed: int, a: Position, b: Position) -> float:
-        """What arrives at b of what a sends, in mW, over all fading; the same both ways."""
+        """Return the received power in mW between two positions, with shadowing but before fading. It is symmetric."""
         squared_m = sum((p - q) * (p - q) for p, q in zip(a, b, strict=True))
         cells = _cell(a), _cell(b)
         shadowing_db = self._shadowing(seed, (min(cells), max(cells)), scalar)
@@ -253,7 +253,7 @@ class Propagation(SharedMedium):
         return number.milliwatts(dbm + shadowing_db)
 
     def gain(self, seed: int, positions: Sequence[Position]) -> list[list[tuple[int, float]]]:
-        """Per node: (other node, mean power there in mW), by node, as far as it is not lost in the noise."""
+        """Return for each node the sorted list of (receiver, mean power in mW), omitting signals below `weakest_dbm`."""
         import numpy as np
 
         a, b, mw = self._heard(seed, np.array(positions))
@@ -264,9 +264,9 @@ class Propagation(SharedMedium):
         return [signals[begin:end] for begin, end in pairwise([0, *ends])]
 
     def _heard(self, seed: int, positions: Any) -> tuple[Any, Any, Any]:
-        """Pairs of nodes that hear each other, however faintly: a node, another one, the mean power in mW.
+        """Return the pairs of nodes with a signal of at least `weakest_dbm`, as arrays: node, other node, mean power in mW.
 
-        After the first time only nodes that are new or elsewhere are worked out.
+        After the first call, only the pairs with a node that is new or has moved are computed.
         """
         import numpy as np
 
@@ -294,11 +294,11 @@ class Propagation(SharedMedium):
 
     @cached_property
     def latest(self) -> list[Heard]:
-        """What `gain` worked out last, if anything. Copies of this radio with other settings share the list."""
+        """A cache with at most one entry, the latest result of `_heard`. Copies of this radio share the list."""
         return []
 
     def _least_power(self, quality: float, size: int) -> float:
-        """The least mean power with this quality, found by halving decibels."""
+        """Return the lowest mean power in mW at which frames of `size` bytes have this delivery ratio, by bisection."""
         low, high = -300.0, 200.0
         for _ in range(50):
             middle = (low + high) / 2.0
@@ -311,7 +311,7 @@ class Propagation(SharedMedium):
     # --- quality
 
     def quality(self, mw: float, size: int = TYPICAL_BYTES) -> float:
-        """The share of frames of `size` bytes that get through at this mean power, over all fading, in silence (0…1)."""
+        """Return the delivery ratio of frames of `size` bytes at this mean power, with fading but without interference."""
         ratios, bit_hazards = self.error_curve
         noise, weakest, total = milliwatts(self.noise_dbm), self.sensitivity_mw, 0.0
         fades = _fades(self.fading_db)
@@ -340,6 +340,7 @@ class Propagation(SharedMedium):
 
 
 def _cell(position: Position) -> int:
+    """Return the key of the shadowing cell, a square of width CELL_M, that contains a position."""
     return (int(position[0] // CELL_M) & 0xFFFFFF) << 24 | int(position[1] // CELL_M) & 0xFFFFFF
 
 
@@ -350,13 +351,14 @@ def _pair_word(seed: int, smaller: Any, larger: Any) -> Any:
 
 
 def _ratios() -> list[float]:
+    """Return the power ratios from LOWEST_DB to HIGHEST_DB in steps of STEP_DB."""
     count = int((HIGHEST_DB - LOWEST_DB) / STEP_DB) + 1
     return [milliwatts(LOWEST_DB + k * STEP_DB) for k in range(count)]
 
 
 @lru_cache(maxsize=4)
 def error_curve(bit_error_rate: Callable[[float], float]) -> ErrorCurve:
-    """The table of a bit error rate by ratio. Each step has the rate of its middle, since such curves are steep."""
+    """Tabulate a bit error rate by signal ratio. Each step uses the rate at its midpoint, because such curves are steep."""
     ratios, half_step = _ratios(), milliwatts(STEP_DB / 2.0)
     errors = [bit_error_rate(ratio * half_step) for ratio in ratios[:-1]]
     return ratios, [*(abs(scalar.log(1.0 - error)) for error in (0.5, *errors)), 0.0]
@@ -364,7 +366,7 @@ def error_curve(bit_error_rate: Callable[[float], float]) -> ErrorCurve:
 
 @lru_cache(maxsize=64)
 def _bit_hazards(gain: float) -> ErrorCurve:
-    """Ratios, ascending, and the hazard of a bit from each on: -ln(1 - ½·erfc √(ratio · gain)), the first below all."""
+    """Return the error curve for the bit error rate ½·erfc √(ratio · gain). The first hazard applies below all ratios."""
     ratios = _ratios()
     errors = [0.5 * erfc(math.sqrt(ratio * gain)) for ratio in ratios]
     hazards = [-scalar.log(1.0 - min(error, 0.5)) for error in errors]
@@ -373,7 +375,7 @@ def _bit_hazards(gain: float) -> ErrorCurve:
 
 @lru_cache(maxsize=64)
 def _fades(sigma_db: float) -> list[float]:
-    """256 equally likely factors: fading that is normal in decibels."""
+    """Return 256 equally likely power factors for log-normal fading with this standard deviation, or [1] without fading."""
     if sigma_db == 0.0:
         return [1.0]
     return [milliwatts(sigma_db * normal((k + 0.5) / 256)) for k in range(256)]

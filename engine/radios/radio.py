@@ -1,4 +1,4 @@
-"""The interface of all radio models: settings in the scenario document, and the answers that an engine needs.
+"""Defines `Radio`, the base class of all radio models, with the settings and methods that the engines use.
 
 A model is one file with a class derived from `Radio`, and one line in `engine.radios.registry`. Nothing else knows which
 models there are.
@@ -20,16 +20,16 @@ if TYPE_CHECKING:
     from engine.core.signals import Signals
 
 LinkQuality: TypeAlias = Callable[[Position, Position], float]
-"""The share of frames that get from one position to another in silence (0…1); 0: too few for a link."""
+"""A function that gives the delivery ratio between two positions without interference, or 0 if they have no link."""
 
 
 class ProtocolHints(NamedTuple):
-    """What suits a protocol on this radio, compared with an ideal one.
+    """Recommended changes to a protocol's parameters on this radio, compared with the ideal radio.
 
     The web UI offers the factors when a radio is chosen. The values are the thresholds of `engine.run.link_selection`.
     """
 
-    period_factor: float = 1.0  # for all periods, so that frames leave each other room
+    period_factor: float = 1.0  # for all periods, so that frames collide less often
     timeout_factor: float = 1.0  # for parameters with the role `timeout`
     values: dict[str, float] = {}  # noqa: RUF012 (by the role of the parameter)
 
@@ -47,17 +47,17 @@ class Radio(Variant):
     needs_quality: ClassVar[bool] = False
     """Whether it differs from an ideal radio only where links have transmit qualities."""
     sample_s: ClassVar[float] = 0.1
-    """How often it is worth judging the state of small networks."""
+    """The interval at which the legitimacy of a small network is sampled."""
     protocol_hints: ClassVar[ProtocolHints] = ProtocolHints()
 
     @property
     def constant_delay_s(self) -> float | None:
-        """The time that every message takes; None: frames travel through `medium`."""
+        """The delay of every message, or None if `medium` determines the delays."""
         return None
 
     @property
     def slow_hop_s(self) -> float:
-        """The time that a message takes to a neighbour under load. Memories of publications are sized by it."""
+        """The time that a message takes to a neighbour under load. It is used to size the caches of publications."""
         return self.constant_delay_s or 0.1
 
     @property
@@ -76,24 +76,24 @@ class Radio(Variant):
         """Raises ScenarioError for a network on which this radio cannot work."""
 
     def linked(self, network: Network, seed: int) -> Network:
-        """The network with the links that this radio makes. Raises ScenarioError."""
+        """Return the network with the links that this radio derives; by default, the given links. Raises ScenarioError."""
         return network
 
     def link_losses(self, network: Network) -> dict[tuple[int, int], float]:
-        """The share that is lost from one node to another, where that is known from the network."""
+        """Return the loss probability by (sender, receiver) for the links whose loss the network's data give."""
         return {}
 
     @property
     def tries(self) -> int:
-        """How often a message to one neighbour is sent until it is lost. A medium counts by itself."""
+        """The number of attempts to send a unicast message. A shared medium handles its retransmissions itself."""
         return 1
 
     def link_quality(self, seed: int) -> LinkQuality | None:
-        """How good links are by the positions of their ends; None: positions do not make links."""
+        """Return a function that gives the delivery ratio between two positions, or None if positions do not matter."""
         return None
 
     def signals(self, seed: int, range_m: float) -> Signals:
-        """Who hears whom how loud, for nodes that move; `range_m`: how far links of the network reach."""
+        """Return the tables of received power for mobile nodes. By default, all nodes within `range_m` hear each other."""
         import numpy as np  # only where nodes move
 
         from engine.core.signals import SHADOWING_BITS, Signals, steps_up_to
@@ -102,16 +102,16 @@ class Radio(Variant):
         return Signals(np.ones(len(steps_up_to(squared))), squared, shadowing, 1.0, np.uint64(0), 0.5, 0.5)
 
     def range_m(self) -> float | None:
-        """The distance at which half of the frames arrive, in silence and without shadowing; None: there is none."""
+        """Return the distance at which half of the frames arrive, without interference and shadowing, or None."""
         return None
 
     def summary(self) -> str:
-        """What these settings amount to, in a sentence for the page; empty: they speak for themselves."""
+        """Return a sentence for the web UI about the effect of these settings, or "" if they need no explanation."""
         return ""
 
     @classmethod
     def hints(cls) -> dict[str, Any]:
-        """See Variant."""
+        """Extend the JSON schema with what the radio needs from a network, and with its hints for protocols."""
         return {
             **super().hints(),
             "needs_metres": cls.needs_metres,

@@ -1,4 +1,4 @@
-"""The radio models there are. A new one is a file beside this one, and a name here."""
+"""This module lists all radio models. To add a model, write its file in this package and add its class to `Models`."""
 
 from typing import Annotated, Any, TypeAlias
 
@@ -23,9 +23,6 @@ AnyRadio: TypeAlias = Annotated[Models, Field(discriminator="kind"), BeforeValid
 
 
 def load_radio(data: dict[str, Any]) -> Radio:
-    """One checked radio.
-
-    Raises: ScenarioError
-    """
+    """Validate the `radio` object of a scenario, and return the radio model. Raises ScenarioError."""
     radio: Radio = load_part(AnyRadio, data, "radio")
     return radio

@@ -1,4 +1,7 @@
-"""The functions that radios need of one number: by + − × / and √ alone, as in `engine.core.portable_math`."""
+"""Provides the mathematical functions of radios for single numbers, using only + − × / and √ to be portable.
+
+`engine.core.portable_math` gives the reason.
+"""
 
 import math
 
@@ -12,7 +15,7 @@ at_least = max
 
 
 def milliwatts(dbm: float) -> float:
-    """10^(dbm / 10)."""
+    """Convert a power from dBm to milliwatts."""
     return exp(dbm / 10.0 * LN10)
 
 
@@ -33,9 +36,9 @@ def erfc(x: float) -> float:
 
 
 def normal(p: float) -> float:
-    """The value that a normal variable stays below with probability p, 0 < p < 1; by Newton's method.
+    """Return the p-quantile of the standard normal distribution, for 0 < p < 1, by Newton's method.
 
-    For p above a half the distribution is concave, so it comes ever closer from below.
+    For p above a half the distribution function is concave, so the iteration converges from below.
     """
     if p < 0.5:
         return -normal(1.0 - p)

@@ -1,4 +1,4 @@
-"""What all radios with one channel have in common: frames take time, collide, wait for silence, and are acknowledged."""
+"""Defines the base class of radios on one shared channel, with air time, collisions, carrier sense and ACKs."""
 
 from typing import Annotated, Any
 
@@ -15,7 +15,7 @@ Seconds = Annotated[float, Number(0.0, 10.0, "seconds")]
 
 
 class SharedMedium(Radio):
-    """One channel for all nodes."""
+    """A radio on which all nodes share one channel."""
 
     shares_medium = True
     sample_s = 0.5  # little settles faster, and links come and go
@@ -58,7 +58,7 @@ class SharedMedium(Radio):
 
     @property
     def slow_hop_s(self) -> float:
-        """See Radio: a publication that finds the medium busy at every try."""
+        """The time to send a publication that finds the medium busy at every attempt."""
         frame_s = BYTE * (self.overhead_bytes + self.payload_bytes) / self.bitrate_bps
         return self.jitter_s + (1 + self.backoffs) * (self.backoff_s + frame_s)
 
@@ -68,7 +68,7 @@ class SharedMedium(Radio):
         return BYTE * (max(0, self.overhead_bytes - HEADER_BYTES) + self.ack_bytes)
 
     def shared(self, physical: Physical, gain: list[list[tuple[int, float]]], **tables: Any) -> Medium:
-        """The medium: `physical` has the powers, `gain` and `tables` are described at Medium, the settings say the rest."""
+        """Build a Medium from the powers in `physical` and this radio's settings. Medium explains `gain` and `tables`."""
         physical = physical._replace(
             bit_s=1.0 / self.bitrate_bps,
             jitter_s=self.jitter_s,

@@ -1,4 +1,4 @@
-"""The unit-disk radio: linked nodes hear each other perfectly, others not at all."""
+"""Defines the unit-disk radio, on which linked nodes hear each other perfectly and other nodes not at all."""
 
 from collections.abc import Sequence
 from typing import Literal
@@ -26,7 +26,7 @@ class UnitDisk(SharedMedium):
     kind: Literal["unit-disk"]
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
-        """See Radio. Every signal has a power of 1 mW; a second one is far more noise than a frame survives."""
+        """Return a medium in which every signal has a power of 1 mW, so that any overlapping signal destroys a frame."""
         physical = Physical(noise_mw=1e-3, sensitivity_mw=0.5, carrier_sense_mw=0.5)
         gain = [[(w, 1.0) for w in row] for row in peers]
         return self.shared(physical, gain, ratios=[2.0], bit_hazards=[1e6, 0.0])

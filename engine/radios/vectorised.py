@@ -1,8 +1,8 @@
-"""The functions of `engine.radios.scalar`, and `survival`, for arrays: the same to the bit.
+"""Provides the functions of `engine.radios.scalar`, and `survival`, for NumPy arrays, with bit-identical results.
 
-An array's element goes through the same additions, multiplications and divisions in the same order as a single number
-does there, and IEEE 754 fixes each of these; what loops there until a number is good enough loops here for those numbers
-that are not yet. A network of a few hundred nodes has tens of thousands of pairs.
+Each element goes through the same additions, multiplications and divisions in the same order as a single number does, and
+IEEE 754 fixes the result of each operation. A loop that runs until convergence continues only for the elements that have
+not converged. Arrays are needed because a network of a few hundred nodes has tens of thousands of pairs.
 """
 
 from typing import Any, TypeAlias
@@ -14,7 +14,7 @@ from engine.core.medium import DECAY_STEPS
 from engine.core.portable_math import LN2_HIGH, LN2_LOW, LN10
 
 Array: TypeAlias = Any
-"""Of floats, one dimension."""
+"""A one-dimensional NumPy array of floats."""
 
 SQRT_PI, SQRT_2, SQRT_2_PI = (np.sqrt(x) for x in (np.pi, 2.0, 2.0 * np.pi))
 LOWEST = 0.7071067811865476
@@ -24,7 +24,7 @@ at_least = np.maximum
 
 
 def log(x: Array) -> Array:
-    """`scalar.log`, for x > 0 that are finite."""
+    """Return the natural logarithm of each element, which must be positive and finite."""
     m, k = np.frexp(x)
     low = m < LOWEST
     m, k = np.where(low, m * 2.0, m), np.where(low, k - 1, k)
@@ -39,7 +39,7 @@ def log(x: Array) -> Array:
 
 
 def exp(x: Array) -> Array:
-    """`scalar.exp`, for x from -700 to 700."""
+    """Return the exponential of each element, which must be between -700 and 700."""
     k = np.trunc(x / LN2_HIGH + np.where(x >= 0.0, 0.5, -0.5))
     high, low = x - k * LN2_HIGH, k * LN2_LOW
     r = high - low
@@ -52,7 +52,7 @@ def exp(x: Array) -> Array:
 
 
 def erfc(x: Array) -> Array:
-    """`scalar.erfc`, for x ≥ 0."""
+    """Return the complementary error function of each element, which must not be negative."""
     square, found, near = exp(-x * x), np.empty_like(x), x < 2.5
     found[near] = 1.0 - 2.0 / SQRT_PI * square[near] * _series(x[near])
     fraction = np.zeros(len(x) - int(near.sum()))
@@ -63,6 +63,7 @@ def erfc(x: Array) -> Array:
 
 
 def _series(x: Array) -> Array:
+    """Sum the power series that `erfc` uses below 2.5, for each element until its terms are negligible."""
     term, total, twice, k = x.copy(), x.copy(), 2.0 * x * x, 1
     while (on := term > 1e-17 * total).any():
         k += 2
@@ -72,7 +73,7 @@ def _series(x: Array) -> Array:
 
 
 def normal(p: Array) -> Array:
-    """`scalar.normal`, for 0 < p < 1."""
+    """Return the quantile of the standard normal distribution for each probability, 0 < p < 1."""
     low = p < 0.5
     high = np.where(low, 1.0 - p, p)
     x, on = np.zeros_like(p), np.ones(len(p), bool)
@@ -86,21 +87,21 @@ def normal(p: Array) -> Array:
 
 
 def survival(decay: Array, hazard: Array) -> Array:
-    """`medium.survival`, below MAX_HAZARD."""
+    """Return exp(-hazard) for each hazard below MAX_HAZARD, using the table `decay` like `medium.survival`."""
     k = (hazard * DECAY_STEPS).astype(np.int64)
     r = hazard - k / DECAY_STEPS
     return decay[k] * (1.0 - r * (1.0 - r * (0.5 - r * (1.0 / 6.0 - r / 24.0))))
 
 
 def milliwatts(dbm: Array) -> Array:
-    """`scalar.milliwatts`."""
+    """Convert each power from dBm to milliwatts."""
     return exp(dbm / 10.0 * LN10)
 
 
 def pairs_within(
     x: Array, y: Array, z: Array, reach: float, nodes: Array, most: float
 ) -> tuple[Array, Array]:
-    """All pairs of one of `nodes` and another point at most `reach` apart: each pair once, as an index in two arrays.
+    """Return two index arrays with each pair of points, at least one in `nodes`, that are at most `reach` apart.
 
     Raises: ScenarioError when there are more than `most`.
     """
