@@ -1,1 +1,1 @@
-"""The source of a protocol, and what its rules do line by line."""
+"""This package traces a protocol's rules line by line, so that the web UI can show their source, values and effects."""

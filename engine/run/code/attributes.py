@@ -1,4 +1,4 @@
-"""The attributes and timers of a node's object: what a rule has changed in them, and their tables."""
+"""Reports what a rule has changed in the attributes and timers of a node's object, for protocols in ordinary Python."""
 
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
@@ -13,18 +13,19 @@ from engine.run.simulation import Simulation
 CELL_LETTERS, LABEL_LETTERS = 40, 60
 DEEPEST = 4
 """Changes further inside an attribute are given for the whole value at this depth."""
-_WHOLE = 100_000  # letters, for comparisons
+_WHOLE = 100_000  # the number of characters that are compared when values are compared as text
 _MISSING: Any = object()
 
 
 class ObjectState:
-    """A copy of what the object of node v holds. For a protocol without objects, everything is empty."""
+    """A snapshot of the attributes and timers of node v's object. It is empty for a protocol without objects."""
 
     def __init__(self, simulation: Simulation, v: int) -> None:
         self._simulation, self._v = simulation, v
         self._old, self._old_timers = self._read(copied=True)
 
     def _read(self, *, copied: bool) -> tuple[dict[str, Any], Mapping[Any, Call]]:
+        """Return the node's current attributes, keyed as `self.name`, and its pending timers."""
         simulation, v = self._simulation, self._v
         if (objects := simulation.spec.objects) is None:
             return {}, {}
@@ -36,7 +37,10 @@ class ObjectState:
         return {f"self.{name}": value for name, value in found.items()}, objects.timers(st, v)
 
     def effects(self, handled: Any) -> tuple[list[dict[str, str]], list[dict[str, Any]]]:
-        """The changes so far and the tables, as plain data. `handled`: the rule's message, which may be a timer's."""
+        """Return the changes since the snapshot, and the tables of attributes and timers, as JSON data.
+
+        `handled` is the message that the rule handled, which may belong to a timer.
+        """
         if (objects := self._simulation.spec.objects) is None:
             return [], []
         (new, timers), old = self._read(copied=False), self._old
@@ -66,6 +70,7 @@ class ObjectState:
 def _table(
     title: str, index: str, columns: list[str], rows: Iterable[tuple[str, Any]], count: int
 ) -> dict[str, Any]:
+    """Return a table as JSON data, with at most MOST_ROWS of its `count` rows."""
     shown = zip(range(MOST_ROWS), rows, strict=False)
     return {
         "title": title,
@@ -78,17 +83,19 @@ def _table(
 
 
 def _cell(old: Any, new: Any, *, is_changed: bool) -> dict[str, str | None]:
+    """Return a table cell with the new value as text, and also the old value if it has changed."""
     return {"value": _text(new, CELL_LETTERS), "old": _text(old, CELL_LETTERS) if is_changed else None}
 
 
 def _text(value: Any, room: int) -> str:
+    """Format a value in about `room` characters, or return "not set" for a missing value."""
     return "not set" if value is _MISSING else text_of(value, room)
 
 
 def _differences(name: str, old: Any, new: Any, depth: int, node: type) -> Iterator[dict[str, str]]:
-    """Each entry of a dictionary or a list, and each attribute of an object, is a change of its own.
+    """Yield one change for each dictionary entry, list entry or attribute that differs between `old` and `new`.
 
-    A helper may refer back to its node, whose class is `node`. That reference is not followed.
+    A helper object may refer back to its node, whose class is `node`. That reference is not followed.
     """
     if _is_equal(old, new):
         return
@@ -112,7 +119,10 @@ def _is_equal(old: Any, new: Any) -> bool:
 
 
 def _parts(old: Any, new: Any) -> dict[str, tuple[Any, Any]] | None:
-    """The old and new parts of a value that may differ, by the code that selects them; None: it is compared as a whole."""
+    """Return the (old, new) entries or attributes that may differ, by a selector such as `[3]` or `.name`.
+
+    Return None for a value that is compared as a whole.
+    """
     if isinstance(new, list) and len(old) == len(new):
         return {f"[{k}]": pair for k, pair in enumerate(zip(old, new, strict=True)) if not _is_equal(*pair)}
     if isinstance(new, dict):
@@ -129,7 +139,7 @@ def _parts(old: Any, new: Any) -> dict[str, tuple[Any, Any]] | None:
 
 
 def _membership(old: Any, new: Any) -> str:
-    """What a set or a list has gained and lost. The values themselves may be cut off before the difference."""
+    """Describe the items that a set or list has gained and lost, because its shortened text may hide the difference."""
     gained, lost = [], []
     if isinstance(old, set | frozenset) and isinstance(new, set | frozenset):
         gained, lost = ([text_of(x) for x in a if x not in b] for a, b in ((new, old), (old, new)))

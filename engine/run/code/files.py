@@ -1,4 +1,7 @@
-"""The files that a protocol's rules stand in. They come from loaded modules: no name from outside becomes a path."""
+"""Finds the source files that contain a protocol's rules.
+
+The files come from loaded modules, so a name from a request never becomes a path.
+"""
 
 import inspect
 import sys
@@ -14,7 +17,7 @@ PACKAGES = ("engine.protocols.", "engine.layers.")
 
 
 class Place(NamedTuple):
-    """A line of a file; the first is 1."""
+    """A source line, with its file and function. Lines are numbered from 1."""
 
     file: str
     function: str
@@ -22,9 +25,9 @@ class Place(NamedTuple):
 
 
 class Files:
-    """The files of a protocol that may be shown. `plugin`: whether that of a plug-in is among them.
+    """The source files of a protocol that may be shown. `plugin` says whether a plug-in's own file is included.
 
-    `texts` has them by name: the protocol's own first, then its layers from the top down, then what these call.
+    `texts` maps file names to source text: the protocol's file first, then its layers from the top, then their helpers.
     """
 
     def __init__(self, spec: ProtocolSpec, *, plugin: bool = True) -> None:
@@ -42,21 +45,22 @@ class Files:
                 self.texts[file] = text_of_module(module)
 
     def _file(self, code: CodeType, namespace: dict[str, Any]) -> str | None:
+        """Return the name of the file that defines this code object, or None if that file is not shown."""
         if self._plugin is not None and code.co_filename == self._plugin.path:
             return self._plugin.file
         return self._modules.get(namespace.get("__name__", ""))
 
     def of_frame(self, frame: FrameType) -> str | None:
-        """The file that a frame runs in; None: none of these."""
+        """Return the name of the file that a stack frame executes, or None if that file is not shown."""
         return self._file(frame.f_code, frame.f_globals)
 
     def place_of_frame(self, frame: FrameType) -> Place | None:
-        """The line that a frame is at."""
+        """Return the source line that a stack frame is executing, or None if its file is not shown."""
         file = self.of_frame(frame)
         return None if file is None else Place(file, frame.f_code.co_name, frame.f_lineno)
 
     def place_of_rule(self, rule: object) -> Place | None:
-        """The line where a function begins, or the method that it calls for a message."""
+        """Return the first source line of a rule, or of the method that the rule calls; None if its file is not shown."""
         if (method := getattr(rule, "method", None)) is not None:
             rule = inspect.unwrap(method)
         if not isinstance(rule, FunctionType):
@@ -76,7 +80,7 @@ class Files:
 
 
 def file_of_module(module: str) -> str:
-    """Its name as in a clone, wherever it is installed."""
+    """Return a module's path relative to the repository's root, regardless of where the module is installed."""
     return module.replace(".", "/") + ".py"
 
 
@@ -87,14 +91,14 @@ def text_of_module(module: str) -> str:
 
 
 def _homes(spec: ProtocolSpec) -> Iterator[str]:
-    """The module of a built-in protocol."""
+    """Yield the names of the built-in modules that have this protocol as a global variable."""
     for name, module in list(sys.modules.items()):
         if name.startswith(PACKAGES) and any(value is spec for value in vars(module).values()):
             yield name
 
 
 def _called(rules: list[FunctionType]) -> list[FunctionType]:
-    """The rules, and what they may call by a name, through a module or through a closure; the nearest first."""
+    """Return the rules and the functions that they may call through globals, modules or closures, breadth first."""
     found, seen = list(rules), set(rules)
     for function in found:
         read = sorted(names(function.__code__))
@@ -109,4 +113,5 @@ def _called(rules: list[FunctionType]) -> list[FunctionType]:
 
 
 def _may_be_shown(function: FunctionType, caller: FunctionType) -> bool:
+    """Return whether a function is in its caller's module, or in a built-in protocol or layer."""
     return function.__globals__ is caller.__globals__ or str(function.__module__).startswith(PACKAGES)

@@ -1,4 +1,4 @@
-"""Which lines the interpreter executes."""
+"""Records which source lines Python executes while a rule runs."""
 
 import ast
 import sys
@@ -17,13 +17,14 @@ def recorded(
     on_first: Callable[[FrameType], None] = lambda _: None,
     on_event: Callable[[FrameType, str, Any], None] | None = None,
 ) -> Iterator[dict[str, set[int]]]:
-    """Note the lines that run meanwhile in this thread, by file. Frames without a file are left out.
+    """Record the lines that this thread executes in the block, by file. Frames for which `file_of` is None are skipped.
 
     `on_first` is called at the start of the first frame that has a file, and `on_event` for each event of such frames.
     """
     found: dict[str, set[int]] = {}
 
     def enter(frame: FrameType, event: str, arg: Any) -> Any:
+        """Start to trace a new stack frame, if it has a file."""
         if (file := file_of(frame)) is None:
             return None
         if not found:
@@ -31,6 +32,7 @@ def recorded(
         lines = found.setdefault(file, set())
 
         def note(frame: FrameType, event: str, arg: Any) -> Any:
+            """Record one trace event of the frame."""
             if event == "line":
                 lines.add(frame.f_lineno)
             if on_event is not None:
@@ -49,7 +51,7 @@ def recorded(
 
 @contextmanager
 def unfused(sim: Simulator) -> Iterator[None]:
-    """Call handlers as they are written. A fused one also runs parts of lines that no receiver reaches."""
+    """Disable loop fusion in the block, because a fused handler also runs parts of lines that no receiver reaches."""
     fused, sim.fused = sim.fused, dict.fromkeys(sim.fused)
     try:
         yield
@@ -58,14 +60,14 @@ def unfused(sim: Simulator) -> Iterator[None]:
 
 
 def whole_statements(text: str, lines: Iterable[int]) -> list[int]:
-    """These lines of a source with the rest of their statements, of which each Python version reports other lines."""
+    """Extend these line numbers to all lines of their statements, because Python versions report different lines."""
     spans = _statements(text)
     return sorted({k for line in lines for k in spans.get(line, (line,))})
 
 
 @lru_cache(maxsize=64)
 def _statements(text: str) -> dict[int, range]:
-    """By line: the lines of its statement. Of an `if` or a loop that is the head."""
+    """Map each line number to the lines of its statement. For an `if` or a loop, only the header counts."""
     found, lines = {}, text.split("\n")
     for node in ast.walk(ast.parse(text)):
         if isinstance(node, ast.If | ast.While | ast.For):

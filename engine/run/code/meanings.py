@@ -1,4 +1,4 @@
-"""Which integers in a declared rule stand for a node, a slot or a channel.
+"""Infers which integers in a declared rule stand for a node, a neighbour slot or a channel.
 
 Only declarations give a meaning: the arguments `v` and `j` of a rule, the fields of states and messages, and
 `net.sender`. A meaning follows its value through assignments, loops, arguments and results. Arithmetic ends it.
@@ -14,13 +14,16 @@ from engine.run.code.outputs import WatchedNet
 from engine.run.code.peek import look_up
 
 Meaning: TypeAlias = "str | tuple[Meaning, ...]"
-"""As `words.number` takes it; empty: none. A list has the meaning of its entries, and a tuple has one for each entry."""
+"""What an integer stands for, such as "node" or "slot", or "" if that is unknown; see `words.number`.
+
+A list has the meaning of its entries, and a tuple has one meaning for each entry.
+"""
 Declared: TypeAlias = dict[type, dict[str, str]]
 _DEGREE = "number of slots"
 
 
 def declared_meanings(spec: ProtocolSpec, st: Any) -> Declared:
-    """The meanings of the fields of each type of state and of message."""
+    """Return what each field stands for, such as "node" or "slot", by state or message type and field name."""
     found: Declared = {}
     for message in spec.message_types:
         found[message] = {f.name: words.stands_for(f.name, f.kind) for f in fields(message)}
@@ -34,7 +37,7 @@ def declared_meanings(spec: ProtocolSpec, st: Any) -> Declared:
 
 
 class Meanings:
-    """The meanings in one call of a function: of its variables, and of the results of the calls that it has made."""
+    """Tracks what the local variables and call results stand for during one call of a function."""
 
     def __init__(self, declared: Declared) -> None:
         self._declared = declared
@@ -42,7 +45,7 @@ class Meanings:
         self.of_results: dict[ast.Call, Meaning] = {}
 
     def of(self, x: ast.expr | None, variables: Mapping[str, Any]) -> Meaning:
-        """The meaning of an expression."""
+        """Return what the value of an expression stands for, such as "node", or "" if that is unknown."""
         match x:
             case ast.Name(name):
                 return self.of_names.get(name, "")
@@ -71,6 +74,7 @@ class Meanings:
 
 
 def _unpacked(target: ast.expr, meaning: Meaning) -> dict[str, Meaning]:
+    """Return the meaning of each variable in an assignment's target, unpacking nested tuples."""
     if isinstance(target, ast.Tuple) and isinstance(meaning, tuple) and len(target.elts) == len(meaning):
         pairs = zip(target.elts, meaning, strict=True)
         return {name: x for pair in pairs for name, x in _unpacked(*pair).items()}

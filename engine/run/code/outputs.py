@@ -1,4 +1,4 @@
-"""What rules ask of `net`, and in which line."""
+"""Records the calls that rules make to `net`, such as sends and deliveries, with their source lines."""
 
 import sys
 from collections.abc import Callable
@@ -12,7 +12,7 @@ from engine.core.underlay import access_slot
 from engine.run.code.files import Files, Place
 
 NEAREST_CALLERS = 4
-"""A method calls `net` through functions of Ringcast, so its line is that of the nearest caller in a file that is shown."""
+"""The number of stack frames that are searched for the protocol's line, since methods call `net` through Ringcast."""
 
 
 class Delivery(NamedTuple):
@@ -23,7 +23,11 @@ class Delivery(NamedTuple):
 
 
 class Output(NamedTuple):
-    """A call of the method `how`. `to`: a node, or NONE. `seq`: the sequence number of the message, if it leaves."""
+    """One call of the method `how` of `net`.
+
+    `to` is the destination node or NONE. `seq` is the message's sequence number, or NONE if no message was scheduled.
+    `place` is the source line of the call.
+    """
 
     how: str
     to: int
@@ -34,7 +38,7 @@ class Output(NamedTuple):
 
 
 class WatchedNet:
-    """Takes the place of an engine's `net`, and tells `on_output` of each call. It changes nothing in the run."""
+    """A proxy for an engine's `net` that reports each call to `on_output`. It does not change the run."""
 
     def __init__(self, sim: Simulator, files: Files, on_output: Callable[[Output], None]) -> None:
         self._sim, self._net, self._files, self._on_output = sim, sim.net, files, on_output
@@ -43,6 +47,7 @@ class WatchedNet:
         return getattr(self._net, name)
 
     def _note(self, v: int, how: str, to: int, m: Any, seq: int) -> None:
+        """Report a call with its source line. `seq` is the engine's next sequence number before the call."""
         callers = islice(walk_stack(sys._getframe(2)), NEAREST_CALLERS)
         place = next(filter(None, (self._files.place_of_frame(frame) for frame, _ in callers)), None)
         self._on_output(Output(how, to, m, seq if self._sim.seq > seq else NONE, place, v))
@@ -79,6 +84,6 @@ class WatchedNet:
 
 
 def watch_outputs(sim: Simulator, files: Files, on_output: Callable[[Output], None]) -> None:
-    """Watch an engine from now on."""
+    """Replace the simulator's `net` with a proxy that reports each call to `on_output`."""
     watched: Any = WatchedNet(sim, files, on_output)
     sim.net = watched

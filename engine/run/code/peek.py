@@ -1,4 +1,4 @@
-"""Read and describe values in the middle of a rule, without running any of the protocol's code.
+"""Reads and formats values in the middle of a rule, without running any of the protocol's code.
 
 `engine.core.value_text` calls `repr`, which is harmless after a rule. Between two lines, a `__repr__`, a property or a
 `defaultdict` could change what the rule does next. So this module uses only the methods of Python's own types.
@@ -20,7 +20,7 @@ MISSING: Any = object()
 ROOM, DEEPEST = 60, 3
 MOST_BITS = 200
 MOST_SORTED = 4096
-"""Numbers in a set whose items are shown. Other items cost more, because they are sorted by their text."""
+"""The largest set of numbers whose items are shown. Other sets have a lower limit, because they are sorted as text."""
 _SEQUENCES: tuple[Any, ...] = (list, tuple, deque)
 _OPERATORS: dict[type, Callable[[int, int], int]] = {ast.Add: operator.add, ast.Sub: operator.sub}
 
@@ -50,7 +50,7 @@ def look_up(path: ast.expr, variables: Mapping[str, Any], keys: list[Any]) -> An
 
 
 def _is_plain(key: Any) -> bool:
-    """Whether Python or Ringcast hashes and compares this key."""
+    """Return whether this key can be hashed and compared without running any of the protocol's code."""
     if type(key) is tuple:
         return all(map(_is_plain, key))
     if given_as(key) is Given.PUBLICATION:
@@ -59,6 +59,7 @@ def _is_plain(key: Any) -> bool:
 
 
 def _entry(container: Any, key: Any) -> Any:
+    """Return `container[key]`, or MISSING if the entry does not exist or the container overrides `__getitem__`."""
     kind = type(container)
     base = next((x for x in (dict, LongRow, *_SEQUENCES) if issubclass(kind, x)), None)
     if base is None or (kind.__getitem__.__class__ is FunctionType and kind is not LongRow):
@@ -70,7 +71,7 @@ def _entry(container: Any, key: Any) -> Any:
 
 
 def _attributes(value: Any) -> dict[str, Any]:
-    """What an object or a named tuple stores."""
+    """Return the stored attributes of an object or a named tuple by name, without evaluating properties."""
     found: dict[str, Any] = {}
     for base in type(value).__mro__[:-1]:
         members = vars(base)
@@ -88,12 +89,13 @@ def _attributes(value: Any) -> dict[str, Any]:
 
 
 def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, depth: int = 0) -> str:  # noqa: C901
-    """The value in about `room` letters. `number` gives the text of an integer, also within a list."""
+    """Format a value in about `room` characters. `number` formats each integer, also inside containers."""
 
     def inner(entry: Any, free: int = room) -> str:
         return describe(entry, number, free, depth + 1)
 
     def listed(left: str, items: Iterable[Any], count: int, right: str, text: Any = inner) -> str:
+        """Join as many items as fit between the brackets `left` and `right`, and add the number of omitted items."""
         shown, free = list[str](), room
         for item in items if depth < DEEPEST else ():
             if free <= 0 and count - len(shown) > 1:
@@ -136,7 +138,7 @@ def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, d
 
 
 def _single(value: Any, number: Callable[[int], str], room: int) -> str | None:
-    """The text of a value that has no parts; None for other values."""
+    """Format a value that is not a container. Return None for any other value."""
     kind, given = type(value), given_as(value)
     if issubclass(kind, Enum):
         return f"{kind.__name__}.{describe(_attributes(value).get('_name_')).strip(chr(39))}"

@@ -1,4 +1,4 @@
-"""Find the next or the previous step of a run in which a rule reaches a breakpoint.
+"""Finds the next or the previous step of a run in which a rule reaches a breakpoint.
 
 As in `step.py`, the run itself is never watched: a copy is replayed with traced rules. A simulation cannot run backwards,
 so a backward search replays ever longer windows of the past until a window contains a hit.
@@ -23,7 +23,7 @@ SLICE_EVENTS = 5_000
 
 @dataclass(frozen=True)
 class Target:
-    """What to stop at. `lines`: by file; an empty set means any line. `sends`: message names. `node`: an id."""
+    """A breakpoint. `lines` are line numbers by file (empty: any line), `sends` are message names, `node` is a node id."""
 
     lines: dict[str, Sequence[int]]
     sends: str | Sequence[str] | None = None
@@ -36,14 +36,14 @@ class Target:
 
 
 class Position(NamedTuple):
-    """A run at time t, after this number of engine events."""
+    """A point in a run: the time t, and the number of engine events that have been simulated."""
 
     t: float
     events: int
 
 
 class Outcome(NamedTuple):
-    """`hit`: the end of the step that was found. Otherwise `reached` is the time up to which the search has looked."""
+    """The result of a search. `hit` is the end of the step that was found; without a hit, the search got to `reached`."""
 
     hit: Position | None
     reached: float
@@ -63,7 +63,10 @@ class _RuleFailed(Exception):
 
 @dataclass
 class Search:
-    """`start` returns a copy of the run at or before a time. The search ends early once `is_over` returns True."""
+    """A search for a breakpoint in replays of a run.
+
+    `start` returns a copy of the run at or before a time. The search ends early once `is_over` returns True.
+    """
 
     start: Callable[[float], Run]
     files: Files
@@ -71,7 +74,7 @@ class Search:
     is_over: Callable[[], bool]
 
     def forwards(self, here: Position, until: float) -> Outcome:
-        """The first hit after `here`, up to the time `until`. Raises ScenarioError."""
+        """Find the first step after `here`, up to the time `until`, that reaches the breakpoint. Raises ScenarioError."""
         reached = here.t
         try:
             for step, hit in self._steps(here.t, until):
@@ -85,14 +88,14 @@ class Search:
         return Outcome(None, until)
 
     def ahead(self, here: Position, until: float) -> Iterator[tuple[Position, bool]]:
-        """Each step after `here`, and whether it is a hit. The steps end at the time `until`, or before an error."""
+        """Yield each step after `here`, and whether it reaches the breakpoint, up to the time `until` or an error."""
         with suppress(_OutOfTime, _RuleFailed, ScenarioError):
             for step, hit in self._steps(here.t, until):
                 if step > here:
                     yield step, hit < inf
 
     def backwards(self, here: Position, events_per_s: float, *, partly: bool = False) -> Outcome:
-        """The last hit that ends at or before `here`. Raises ScenarioError.
+        """Find the last step that reaches the breakpoint and ends at or before `here`. Raises ScenarioError.
 
         `partly`: a step also counts if only its hit lies before `here`. A live command can begin within a step, because
         a replay makes one step of all commands of an instant.
@@ -114,7 +117,7 @@ class Search:
             end, window_s = begin, 2 * window_s
 
     def _steps(self, begin: float, end: float) -> Iterator[tuple[Position, float]]:
-        """Each step from `begin` to `end`, both included, and the `first_hit` in it."""
+        """Replay from `begin` to `end` inclusive, and yield the end of each step with its `_Watch.first_hit`."""
         before = nextafter(begin, -inf)
         run = self.start(before)
         while run.now < before and not run.advance(before, SLICE_EVENTS):
@@ -140,6 +143,7 @@ class Search:
 
 
 def _next_time(run: Run) -> float:
+    """Return the time of the run's next event or command, or infinity if there is none."""
     times = run.simulation.sim.next_time(), run.schedule.due, run.simulation.next_release
     return min((t for t in times if t is not None), default=inf)
 
@@ -165,9 +169,12 @@ class _Watch:
         sim.fused.update(dict.fromkeys(sim.handlers))
 
     def _sent(self) -> int:
+        """Return the number of messages of the breakpoint's kinds that have been sent so far."""
         return sum(self.sim.counts[kind] for kind in self._kinds)
 
     def _watched(self, rule: Callable[..., None]) -> Callable[..., None]:
+        """Wrap a rule so that it sets `first_hit` when it reaches the breakpoint."""
+
         def call(st: Any, net: Any, v: int, *received: Any) -> None:
             if self._node is not None and self._run.network.ids[v] != self._node:
                 rule(st, net, v, *received)

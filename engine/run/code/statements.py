@@ -1,4 +1,4 @@
-"""What each statement of a function can do, according to its source.
+"""Analyses a function's source to find the variables that each statement may assign or change.
 
 A tracer learns only the numbers of lines, so all code that shares a line counts as one statement. Of `if`, `for` and
 other compound statements, only the head counts. The line that runs next tells whether the body was entered.
@@ -37,13 +37,13 @@ class Statement:
     yields: bool = False
 
     def enters(self, line: int | None) -> bool | None:
-        """Whether the body has run or runs now, if this line is the next; None: that is unknown."""
+        """Return whether the body was entered, given the line that runs next, or None if that is unknown."""
         if self.otherwise is not None:
             return line not in self.otherwise
         return None if self.body is None else line in self.body
 
     def include(self, node: Any, *, is_certain: bool) -> None:
-        """Add a statement or a head that stands in the same line."""
+        """Add the assignments and calls of a statement on this line. `is_certain`: it runs whenever the line does."""
         parts = list(_own_parts(node))
         optional = [x.target for x in parts if isinstance(x, ast.NamedExpr)]
         for x in parts:
@@ -66,7 +66,7 @@ class Statement:
 
 @dataclass
 class Function:
-    """`line` is that of `def`. `statements` has each statement under each of its lines."""
+    """A parsed function. `line` is the line of `def`, and `statements` maps each line number to its statement."""
 
     line: int
     parameters: list[str]
@@ -74,13 +74,13 @@ class Function:
 
 
 def label_of(path: ast.expr) -> str:
-    """The expression as it is written, but only `seen[v][k]` for `st.flood.seen[v][k]`."""
+    """Return an expression's source text, with a table such as `st.flood.seen[v][k]` shortened to `seen[v][k]`."""
     return re.sub(r"^st\.\w+\.(?=\w+\[)", "", ast.unparse(path))
 
 
 @lru_cache(maxsize=1024)
 def function_at(text: str, first_line: int) -> Function | None:
-    """The function of a source that begins in this line, with its first decorator."""
+    """Parse the function whose `def` or first decorator is on this line of the source, or return None."""
     if (node := _definitions(text).get(first_line)) is None:
         return None
     given = node.args
@@ -92,10 +92,12 @@ def function_at(text: str, first_line: int) -> Function | None:
 
 @lru_cache(maxsize=64)
 def _definitions(text: str) -> dict[int, ast.FunctionDef]:
+    """Return all function definitions in a source, by their first line."""
     return {_lines(x).start: x for x in ast.walk(ast.parse(text)) if isinstance(x, ast.FunctionDef)}
 
 
 def _add_block(block: list[Any], found: dict[int, Statement]) -> None:
+    """Add the statements of a block and its nested blocks to `found`, by line number."""
     block = _with_code(block)
     for node, following in zip(block, [*block[1:], None], strict=False):
         if not isinstance(node, ast.Try | ast.TryStar):
@@ -105,6 +107,7 @@ def _add_block(block: list[Any], found: dict[int, Statement]) -> None:
 
 
 def _add(node: Any, following: Any, found: dict[int, Statement]) -> None:
+    """Add one statement to `found` under each line of its header. `following` is the next statement in its block."""
     lines = _lines(node)
     inner = [] if isinstance(node, _SCOPES) else getattr(node, "body", getattr(node, "cases", []))
     if inner:
@@ -121,7 +124,7 @@ def _add(node: Any, following: Any, found: dict[int, Statement]) -> None:
 
 
 def _with_code(block: list[Any]) -> list[Any]:
-    """A declaration has no code, so it never runs."""
+    """Return the statements of a block without pure declarations, such as `global x` and `x: int`, which never run."""
     return [
         x
         for x in block
@@ -130,18 +133,20 @@ def _with_code(block: list[Any]) -> list[Any]:
 
 
 def _lines(node: Any) -> range:
+    """Return the line numbers that a syntax node spans, including its decorators."""
     if isinstance(node, ast.match_case):
         return range(node.pattern.lineno, _lines(node.body[-1]).stop)
     return range(min(x.lineno for x in [node, *getattr(node, "decorator_list", ())]), node.end_lineno + 1)
 
 
 def _own_children(node: ast.AST) -> Iterator[ast.AST]:
+    """Return the children of a syntax node, without its nested statements."""
     blocks = ast.stmt | ast.ExceptHandler | ast.match_case
     return (child for child in ast.iter_child_nodes(node) if not isinstance(child, blocks))
 
 
 def _own_parts(node: ast.AST) -> Iterator[ast.AST]:
-    """A node and what it contains, without its blocks, and without code in which names have another meaning."""
+    """Yield a syntax node and its descendants, without nested statements and nested scopes such as comprehensions."""
     if not isinstance(node, _SCOPES + _COMPREHENSIONS):
         yield node
         for child in _own_children(node):

@@ -1,8 +1,8 @@
-"""What the rules did in the latest step of a run.
+"""Reports what the rules did in the latest step of a run: their lines, values, messages and changes of state.
 
-The run itself is never watched. A copy is replayed to the events in question, and only their rules are traced, always on
-the interpreted engine. Only calls of rules are told, which the nodes know themselves: no lost message and no failed node
-gives a hidden fault away.
+The run itself is never traced. A copy is replayed to the events in question, and only their rules are traced, always on
+the interpreted engine. The report contains only calls of rules, which the nodes themselves know about, so that no lost
+message or failed node reveals a hidden fault.
 """
 
 from __future__ import annotations
@@ -27,14 +27,14 @@ from engine.run.code.variables import NodeState
 from engine.run.run import Progress, Run
 
 MOST_EVENTS = 300_000
-"""Engine events that a replay plays."""
+"""The largest number of engine events that a replay simulates."""
 MOST_CALLS, MOST_LISTED = 64, 32
-"""Calls of rules in an answer; outputs and changes of a call."""
+"""The largest number of rule calls in a report, and of outputs or changes that are listed for one call."""
 
 
 @dataclass(frozen=True)
 class Step:
-    """The events at time t up to `end`: from `begin` on, or else all."""
+    """The events at time t between `begin` and `end`. Without `begin`, the step starts with the first event at time t."""
 
     t: float
     begin: Progress | None
@@ -42,16 +42,19 @@ class Step:
 
     @classmethod
     def latest(cls, run: Run) -> Step:
-        """The step or command that has brought a run to where it is; after anything else, its whole moment."""
+        """Return the run's latest single step or command. If the run advanced otherwise, return all events at its time."""
         return cls(run.now, run.before_step, run.progress)
 
     def untraced(self) -> dict[str, Any]:
-        """The answer without any call."""
+        """Return the report for this step with empty lists of commands and calls."""
         return {"t": self.t, "events": self.end.events, "commands": [], "calls": [], "more_calls": 0}
 
 
 def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any]:
-    """What ran in a step, as plain data. `start` gives a copy of the run at a time or before it. Raises ScenarioError."""
+    """Replay a step, and return its commands and rule calls as JSON data. Raises ScenarioError.
+
+    `start` returns a copy of the run at or before a time.
+    """
     run = _before(start, step)
     begin = step.begin or run.progress
     _step_to(run, step.t, begin.events)
@@ -59,14 +62,14 @@ def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[
     with unfused(calls.sim):
         _step_to(run, step.t, step.end.events)
         if run.progress != step.end:
-            run.advance(step.t)  # commands come last in their moment
+            run.advance(step.t)  # commands run after all other events of the same time
     commands = (run.event(index)[1].do for index in run.applied[begin.commands : step.end.commands])
     found = {"commands": list(dict.fromkeys(commands)), "calls": calls.found, "more_calls": calls.more}
     return step.untraced() | found
 
 
 def trace_failure(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any] | None:
-    """The call of a rule that has stopped the run, as far as it got; None: a replay does not fail. Raises ScenarioError."""
+    """Trace the rule call whose error stopped the run. Return None if the replay does not fail. Raises ScenarioError."""
     run = _before(start, step)
     if (since := _events_before_error(run, step.t)) is None:
         return None
@@ -79,7 +82,7 @@ def trace_failure(start: Callable[[float], Run], step: Step, files: Files) -> di
 
 
 def _before(start: Callable[[float], Run], step: Step) -> Run:
-    """An interpreted copy of the run just before the moment of a step."""
+    """Return a copy of the run on the interpreted engine, just before the time of a step. Raises ScenarioError."""
     before = nextafter(step.t, -inf)
     run = start(before)
     if step.end.events - run.events > MOST_EVENTS:
@@ -104,13 +107,13 @@ def _events_before_error(run: Run, t: float) -> int | None:
 
 
 def _step_to(run: Run, t: float, events: int) -> None:
-    """Step until so many events are played, or none is left at time t."""
+    """Step the run until it has simulated `events` events in total, or no event is left up to time t."""
     while run.events < events and (due := run.simulation.sim.next_time()) is not None and due <= t:
         run.step_event()
 
 
 class _Calls:
-    """Traces the rules of a run, once it has played `since` events."""
+    """Wraps the rules of a run, and records each call in `found` once the run has simulated `since` events."""
 
     def __init__(self, run: Run, files: Files, since: int) -> None:
         self.found: list[dict[str, Any]] = []
@@ -120,7 +123,7 @@ class _Calls:
         self.sim = sim = self.simulation.sim
         self._files, self._since = files, since
         self._outputs: list[Output] = []
-        # What comes over the link between a client and its router has no slot that would tell its sender.
+        # A message between a client and its router has no neighbour slot that identifies its sender.
         self._access_senders = {seq: v for _, seq, v, j, _, _ in sim.frames_in_flight if j < NONE}
         self._access_senders |= {copy.seq: copy.sender for copy in sim.delayed if copy.is_access}
         watch_outputs(sim, files, self._note)
@@ -137,18 +140,20 @@ class _Calls:
             sim.fused[sim.handlers[kind]] = None
 
     def _call_of(self, v: int, m: Any) -> Call | None:
-        """What node v calls when it gets m; None unless m belongs to a pending timer of its object."""
+        """Return the call that timer message m triggers at node v, or None unless m belongs to a pending timer."""
         objects = self.sim.spec.objects
         is_timer = objects is not None and type(m) is objects.timer_type
         return objects.timers(self.sim.st, v).get(m) if objects and is_timer else None
 
     def _note(self, output: Output) -> None:
-        """A timer is looked up at once, because the same rule may cancel it."""
+        """Record a call to `net`. A timer is looked up at once, because the same rule may cancel it."""
         if len(self._outputs) < MOST_LISTED and (call := self._call_of(output.sender, output.message)):
             output = output._replace(how="timer", message=call)
         self._outputs.append(output)
 
     def _watched(self, handler: Callable[..., None], rule: object, cause: str) -> Callable[..., None]:
+        """Wrap a handler so that each call is traced and appended to `found`. `cause` says what triggers the handler."""
+
         def handle(st: Any, net: Any, v: int, *received: Any) -> None:
             self._outputs.clear()
             m = received[-1] if received else None
@@ -191,6 +196,7 @@ class _Calls:
         return handle
 
     def _received(self, v: int, cause: str, j: int, m: Any) -> dict[str, Any]:
+        """Return the cause, sender, neighbour slot and fields of the message m that node v handles, as JSON data."""
         sim = self.sim
         sender = sim.peers[v][j] if j >= 0 else self._access_senders.get(sim.cause, NONE)
         if sender == NONE and cause == "message":
@@ -201,6 +207,7 @@ class _Calls:
     def _effects(
         self, v: int, m: Any, lines: dict[str, set[int]], state: NodeState, own: ObjectState
     ) -> dict[str, Any]:
+        """Return the executed lines, outputs, changed variables and tables of the finished call, as JSON data."""
         texts, outputs, changes = self._files.texts, self._outputs, list(state.changes())
         own_changes, own_tables = own.effects(m)
         for table in own_tables:
@@ -226,9 +233,11 @@ class _Calls:
         }
 
     def _id(self, v: int) -> str | None:
+        """Return the id of the node with index v, or None if there is no such node."""
         ids = self.simulation.network.ids
         return ids[v] if 0 <= v < len(ids) else None
 
 
 def _plain(place: Place | None) -> dict[str, Any] | None:
+    """Convert a source line to JSON data."""
     return None if place is None else place._asdict()

@@ -1,4 +1,4 @@
-"""A node's variables as tables, with the entries that a rule has changed.
+"""Formats a node's declared variables as tables, and marks the entries that a rule has changed.
 
 Variables of one layer that have the same axes share a table: a column for each variable, and a row for each index.
 Rows that are not in use are left out: ring positions that a node does not have, and the untouched rows of a store.
@@ -27,7 +27,7 @@ MEANINGFUL = {"slot", "channel", "pos", "near"}
 def tables(
     simulation: Simulation, v: int, changes: Sequence[Change], files: Files | None = None
 ) -> list[dict[str, Any]]:
-    """The declared tables of node v as plain data: those with a change first, then the layers from the top down."""
+    """Return node v's declared tables as JSON data: the changed tables first, then the layers from the top down."""
     found = []
     for layer in reversed(simulation.spec.layers):
         groups: defaultdict[tuple[str, ...], list[Field]] = defaultdict(list)
@@ -44,13 +44,14 @@ def tables(
 
 
 def changed_first(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """These tables, beginning with those that have a changed entry."""
+    """Sort the tables so that those with a changed entry come first."""
     return sorted(found, key=lambda t: all(cell["old"] is None for row in t["rows"] for cell in row["cells"]))
 
 
 def _table(
     simulation: Simulation, v: int, key: str, axes: tuple[str, ...], group: list[Field], changes: list[Change]
 ) -> dict[str, Any]:
+    """Return one table as JSON data, for the variables in `group`, which belong to the layer `key` and share `axes`."""
     state = getattr(simulation.sim.st, key)
     values = {field.name: getattr(state, field.name)[v] for field in group}
     group = [field for field in group if not field.axes or values[field.name] != []]
@@ -93,7 +94,7 @@ def _table(
 
 
 def _row_of(field: Field, indices: Indices) -> Indices:
-    """An axis of length 1 needs no rows."""
+    """Return the indices that identify an entry's row, which omit the axes of length 1."""
     return tuple(k for axis, k in zip(field.axes, indices, strict=False) if axis != "1")
 
 
@@ -111,7 +112,7 @@ def _indices(
 
 
 def _in_use(simulation: Simulation, v: int, axis: str, outer: Indices) -> Any:
-    """How many entries at the start of this axis are in use; None: all."""
+    """Return the number of entries at the start of this axis that are in use, or None if all are."""
     if axis == "channel" and not simulation.spec.by_content:
         return max(1, len(simulation.topics.names))
     keys = [layer.key for layer in simulation.spec.layers if layer.state is Ring]
@@ -122,6 +123,7 @@ def _in_use(simulation: Simulation, v: int, axis: str, outer: Indices) -> Any:
 
 
 def _read(field: Field, value: Any, row: Indices) -> Any:
+    """Return the entry of a variable's `value` that belongs in this row."""
     indices = iter(row)
     for axis in field.axes:
         value = _entry(value, 0 if axis == "1" else next(indices))
@@ -129,7 +131,7 @@ def _read(field: Field, value: Any, row: Indices) -> Any:
 
 
 def _entry(value: Any, k: int) -> Any:
-    """A plug-in may have replaced a row with any value."""
+    """Return `value[k]`, or None if that fails, because a plug-in may have replaced a row with any value."""
     try:
         return value[k]
     except (LookupError, TypeError):

@@ -1,4 +1,4 @@
-"""The values that the lines of a rule have computed.
+"""Records the values that each line of a rule computes.
 
 Python reports a line before it runs. So a statement is described when its function reaches another statement or returns,
 and each call of a function has its own open statement. The values become text at once, because later lines may change
@@ -22,15 +22,15 @@ from engine.run.code.statements import Function, Statement, function_at
 from engine.run.simulation import Simulation
 
 MOST_STATEMENTS = 2_000
-"""Executed statements that are described in one call of a rule."""
+"""The largest number of executed statements whose values are recorded in one call of a rule."""
 MOST_VALUES = 4
-"""Values of one name in one line: the first ones and the last."""
+"""The largest number of values that are kept for one name on one line: the first values and the last."""
 _ITERATING = ("FOR_ITER", "END_FOR", "SEND", "END_SEND")  # here, StopIteration only ends a loop
 
 
 @dataclass
 class _Series:
-    """The values of a name in a line. Equal values in a row are counted."""
+    """The values that a name had on one line. Consecutive equal values are stored once, with a count."""
 
     values: list[dict[str, Any]] = field(default_factory=list)
     omitted: int = 0
@@ -46,7 +46,7 @@ class _Series:
 
 @dataclass
 class _Call:
-    """One call of a function. `before` has the indices and the texts from before its open statement, by label."""
+    """One call of a function. `before` has each watched expression's indices and text from before the current statement."""
 
     file: str
     function: Function
@@ -58,7 +58,7 @@ class _Call:
 
 
 class LineValues:
-    """Follows one call of `rule` at node v. `trace` must get the events of all frames in the protocol's files."""
+    """Records the values in one call of `rule` at node v. `trace` must get all trace events in the protocol's files."""
 
     def __init__(self, simulation: Simulation, files: Files, v: int, rule: object) -> None:
         self._simulation, self._files, self._v = simulation, files, v
@@ -83,7 +83,7 @@ class LineValues:
         return {"values": values, "lines_without_values": self._skipped}
 
     def trace(self, frame: FrameType, event: str, arg: Any) -> None:
-        """Takes the arguments of a trace function of `sys.settrace`."""
+        """Handle one trace event, with the arguments of a trace function of `sys.settrace`."""
         if self._left < 0:
             self._skipped += event == "line"
             return
@@ -97,6 +97,7 @@ class LineValues:
             self._left = -1
 
     def _enter(self, frame: FrameType) -> None:
+        """Start to follow a function call, and record the values of its parameters."""
         code, file = frame.f_code, self._files.of_frame(frame)
         if file is None or code.co_name.startswith("<"):
             return
@@ -122,7 +123,7 @@ class LineValues:
                 self._note(call, function.line, label, self._read(call, path, variables)[1])
 
     def _site_of(self, frame: FrameType) -> tuple[_Call, ast.Call] | None:
-        """The caller and its expression that has called this function, if there is no doubt."""
+        """Return the calling function and its call expression for this stack frame, or None if that is ambiguous."""
         caller = self._calls.get(frame.f_back) if frame.f_back else None
         if caller is None or caller.statement is None:
             return None
@@ -133,6 +134,7 @@ class LineValues:
         return (caller, calls[0]) if len(calls) == 1 else None
 
     def _follow(self, call: _Call, frame: FrameType, event: str, arg: Any) -> None:
+        """Handle a `line`, `exception` or `return` event in a function call that is being followed."""
         statement = call.statement
         if event == "line":
             following = call.function.statements.get(frame.f_lineno)
@@ -159,6 +161,7 @@ class LineValues:
             del self._calls[frame]
 
     def _begin(self, call: _Call, statement: Statement | None, variables: Mapping[str, Any]) -> None:
+        """Make `statement` the current statement, and remember the values that it may change."""
         self._left -= 1
         self._skipped += self._left < 0
         call.statement, call.has_raised, call.before = statement, False, {}
@@ -167,6 +170,7 @@ class LineValues:
             call.before = {label: self._read(call, path, variables) for label, path in paths.items()}
 
     def _finish(self, call: _Call, variables: Mapping[str, Any], next_line: int | None) -> None:
+        """Record the outcome of the current statement: its condition, its assignments and the values that it changed."""
         if (statement := call.statement) is None or call.has_raised:
             return
         node, line, enters = statement.node, statement.line, statement.enters(next_line)
@@ -196,14 +200,17 @@ class LineValues:
         variables: Mapping[str, Any],
         unless: Any = None,
     ) -> bool:
-        """Note a value after its statement. If the statement has changed an index, the entry is another one."""
+        """Record an expression's value after its statement, and return whether it was recorded.
+
+        It is skipped if its text equals `unless`, or if the statement changed an index, so that it names another entry.
+        """
         keys, text = self._read(call, path, variables)
         is_shown = text not in (None, unless) and keys == call.before[label][0]
         self._note(call, line, label, text if is_shown else None)
         return is_shown
 
     def _refusal(self, node: Any, variables: Mapping[str, Any]) -> str | None:
-        """Why the statement `self.deliver(p)` has done nothing; None for any other statement."""
+        """Return the reason why a statement `self.deliver(p)` delivered nothing, or None for any other statement."""
         match node:
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(name), "deliver"), [argument])):
                 st = self._simulation.sim.st
@@ -216,12 +223,13 @@ class LineValues:
     def _read(
         self, call: _Call, path: ast.expr, variables: Mapping[str, Any]
     ) -> tuple[list[Any], str | None]:
+        """Evaluate an expression without side effects, and return its indices and its value as text."""
         keys: list[Any] = []
         value = look_up(path, variables, keys)
         return keys, self._text(value, call.meanings.of(path, variables))
 
     def _text(self, value: Any, meaning: Meaning) -> str | None:
-        """None for what is no value of this node, such as `st` and `net`."""
+        """Format a value. Return None for a missing value, and for engine objects such as `st` and `net`."""
         if value is MISSING or issubclass(type(value), self._hidden) or is_node_object(value):
             return None
         if isinstance(meaning, tuple) and type(value) is tuple and len(value) == len(meaning) > 1:
@@ -229,12 +237,15 @@ class LineValues:
         return describe(value, self._numbers(meaning if isinstance(meaning, str) else ""))
 
     def _numbers(self, meaning: str) -> Callable[[int], str]:
+        """Return a function that formats an integer with the name of the node or channel that it stands for."""
         return (lambda number: words.number(self._simulation, self._v, meaning, number)) if meaning else str
 
     def _note(self, call: _Call, line: int, name: str, text: str | None) -> None:
+        """Record a value's text for a name on a line, unless the text is None."""
         if text is not None:
             self._found.setdefault((call.file, line, name), _Series()).add(text)
 
 
 def _instruction(frame: FrameType) -> str:
+    """Return the name of the bytecode instruction that a stack frame is executing."""
     return dis.opname[frame.f_code.co_code[frame.f_lasti]]

@@ -1,4 +1,4 @@
-"""The entries of a node's state that have changed."""
+"""Finds the entries of a node's declared variables that a rule has changed."""
 
 from collections.abc import Iterator
 from copy import deepcopy
@@ -11,7 +11,7 @@ from engine.core.storage import columns
 
 
 class Change(NamedTuple):
-    """`st.key.field[v]` has another value at these further indices."""
+    """One changed entry of `st.<key>.<field>[v]`, at the further `indices`, with its old and new value."""
 
     key: str
     field: Field
@@ -21,7 +21,7 @@ class Change(NamedTuple):
 
 
 class NodeState:
-    """A copy of the declared variables of node v. `attributes.py` has the same for a node's object."""
+    """A snapshot of the declared variables of node v. `attributes.ObjectState` is the equivalent for a node's object."""
 
     def __init__(self, sim: Simulator, v: int) -> None:
         self._sim, self._v = sim, v
@@ -33,7 +33,7 @@ class NodeState:
         return getattr(getattr(self._sim.st, key), field.name)[self._v]
 
     def changes(self) -> Iterator[Change]:
-        """What differs by now, in the order of the declarations."""
+        """Yield the entries that have changed since the snapshot, in the order of their declarations."""
         for key, field, old in self._copies:
             for found in _differences(old, self._read(key, field), ()):
                 yield Change(key, field, *found)
@@ -48,6 +48,7 @@ def _copy(value: Any) -> Any:
 
 
 def _differences(old: Any, new: Any, indices: tuple[int, ...]) -> Iterator[tuple[tuple[int, ...], Any, Any]]:
+    """Yield (indices, old value, new value) for each entry that differs between two nested lists."""
     if isinstance(old, LongRows) and isinstance(new, LongRows):  # only stored entries can differ
         slots = {row.first >> PLACE: j for j, row in enumerate(new)}
         for j, i in sorted((slots[place >> PLACE], place % (1 << PLACE)) for place in new.stored):

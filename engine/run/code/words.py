@@ -1,4 +1,4 @@
-"""Messages and variables as plain data: each value as the code sees it, and what it means."""
+"""Formats messages and variables for display, adding the name of the node or channel that a number stands for."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -13,13 +13,13 @@ from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
 
 MOST_ENTRIES, MOST_LETTERS = 32, 200
-"""Of a list, and of a value. A plug-in may store anything."""
+"""The most entries shown for a list, and the most characters for a value, because a plug-in may store anything."""
 BRIEF_LETTERS = 40
 _TOPICS = ("channel", "filter", "event")
 
 
 def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
-    """A message that node v handles or sends, a `Delivery`, or the `Call` of a timer."""
+    """Return the name and formatted fields of a message at node v, a `Delivery`, or the `Call` of a timer."""
     name = next((x.name for x in simulation.spec.messages if x.type is type(m)), type(m).__name__)
     if isinstance(m, Call):
         name, texts = m.name, {key: text_of(value) for key, value in m.arguments.items()}
@@ -34,12 +34,13 @@ def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
 
 
 def _arguments(simulation: Simulation, m: Packed, room: int) -> dict[str, str]:
+    """Format the arguments of a message of a protocol class by name, each in about `room` characters."""
     values = m.arguments(partial(views.node_name, simulation)) if m.is_well_formed() else {}
     return {name: text_of(value, room) for name, value in values.items()}
 
 
 def brief(simulation: Simulation, v: int, m: Any, shown: Sequence[str]) -> dict[str, Any]:
-    """Some fields of a message that node v sends. A node, neighbour or topic is given by its name alone."""
+    """Return the fields `shown` of a message that node v sends, with names instead of node, slot and topic numbers."""
     if isinstance(m, Packed):
         return _arguments(simulation, m, BRIEF_LETTERS)
     kinds, found = {f.name: f.kind for f in fields(m.__class__)}, {}
@@ -51,7 +52,7 @@ def brief(simulation: Simulation, v: int, m: Any, shown: Sequence[str]) -> dict[
 
 
 def change(simulation: Simulation, v: int, found: Change) -> dict[str, str]:
-    """A change at node v."""
+    """Return the name, label, old value and new value of a changed entry at node v, as text."""
     field = found.field
     about = (_meaning(simulation, v, axis, k) for axis, k in zip(field.axes, found.indices, strict=False))
     return {
@@ -63,17 +64,18 @@ def change(simulation: Simulation, v: int, found: Change) -> dict[str, str]:
 
 
 def entry(simulation: Simulation, v: int, field: Field, value: Any) -> str:
-    """An entry of a variable of node v, for a table. Times are rounded to milliseconds."""
+    """Format an entry of a variable of node v for a table. Times are rounded to milliseconds."""
     return _value(simulation, v, "", field.kind, round(value, 3) if isinstance(value, float) else value)
 
 
 def index(simulation: Simulation, v: int, axis: str, k: int) -> str:
-    """An index into a variable of node v, with the neighbour, node or channel that it stands for."""
+    """Format an index into a variable of node v, with the neighbour, node or channel that it stands for."""
     meaning = _meaning(simulation, v, axis, k)
     return str(k) if meaning in ("", str(k)) and axis != "slot" else f"{k} ({meaning})"
 
 
 def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) -> str:
+    """Format the value of a field of this name and kind. Long lists and values are shortened."""
     if isinstance(value, list | tuple):
         shown = [_value(simulation, v, name, kind, x) for x in value[:MOST_ENTRIES]]
         return f"[{', '.join(shown + ['…'] * (len(value) > MOST_ENTRIES))}]"
@@ -87,20 +89,20 @@ def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) ->
 
 
 def number(simulation: Simulation, v: int, kind: str, value: Any) -> str:
-    """An integer at node v, with the name of what it stands for, such as `2 (c)`. `kind` is a result of `stands_for`."""
+    """Format an integer with the name of what it stands for at node v, as in `2 (c)`. `kind` comes from `stands_for`."""
     meaning = _meaning(simulation, v, kind, int(value))
     return f"{value} ({meaning})" if meaning not in ("", str(value)) else str(value)
 
 
 def stands_for(name: str, kind: Kind) -> str:
-    """What the values of a field mean. A number without a unit that ranges over exactly the nodes is a node."""
+    """Return what a field's values mean, such as "channel". A unitless number that ranges over the nodes is a "node"."""
     if name in _TOPICS:
         return name
     return "node" if (kind.lo, kind.hi, kind.unit) == (0, "node", "") else kind.name
 
 
 def _meaning(simulation: Simulation, v: int, kind: str, number: int) -> str:
-    """The name of the node, of the neighbour at a slot, or of the topic; empty: the number is none of these."""
+    """Return the name of the node, neighbour or topic that a number of this kind stands for at node v, or ""."""
     names = simulation.network.names
     if kind in ("node", "slot") and number == NONE:
         return "none"

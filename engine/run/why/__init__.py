@@ -1,1 +1,1 @@
-"""Why a publication reached some subscribers late and others not at all; `answer.why` begins."""
+"""This package explains why a publication reached some subscribers late or not at all. Its entry point is `answer.why`."""

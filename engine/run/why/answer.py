@@ -1,8 +1,9 @@
-"""Why a publication reached some subscribers late and others not at all.
+"""Replays a publication to explain why it reached some subscribers late or not at all.
 
-A run follows from its document, so any stretch of it can be played again. This replays the publication and reads the
-routing tables on its way. If messages were lost, it is replayed once more with them: who gets it then had missed it because
-of them. Only if old entries may be the reason, some seconds before it are replayed, too, to find out who had set them.
+A run is determined by its scenario, so any part of it can be simulated again. This module replays the publication, and
+reads the routing tables along its route. If messages were lost, a second replay delivers them: a subscriber that now gets
+the publication had missed it because of that loss. If stale entries may be the reason, a few seconds before the publication
+are replayed too, to find out which node had caused those entries.
 """
 
 from __future__ import annotations
@@ -36,17 +37,17 @@ from engine.run.why.story import Hop, Story, read
 from engine.run.why.table_watch import Look, TableWatch
 
 LOOK_BACK_S = 8.0
-"""So long before the publication the replay begins that finds out who had set old entries."""
+"""How long before the publication the replay begins that searches for the origin of stale entries."""
 SETTLE_S = 0.1
 MOST_EVENTS = 300_000
-"""Engine events that a replay plays; what happens after them is not told."""
+"""The largest number of engine events that a replay simulates. Later events are not reported."""
 BY_CHANCE = ("loss", "fading", "collision", "busy")
 CAN_BE_SAVED = (*BY_CHANCE, "dead-link", "command")
 
 
 @dataclass
 class Answer:
-    """What became of a publication until time `until`, with a reason for each expected subscriber that lacks it."""
+    """The fate of a publication up to time `until`, with a reason for each expected subscriber that has not received it."""
 
     publication: Publication
     until: float
@@ -55,7 +56,7 @@ class Answer:
     case: Case
     columns: tuple[tuple[str, str], ...]
     simulation: Simulation
-    """As it is at `until`."""
+    """The replayed simulation at time `until`."""
     sent_at: dict[int, Place] = field(default_factory=dict)
     """The line that sent a message, by its sequence number."""
     failed_nodes: tuple[int, ...] = ()
@@ -64,11 +65,11 @@ class Answer:
     """The links that were cut then, in at least one direction."""
 
     def decided_by(self, hop: int) -> tuple[Look, int] | None:
-        """What the sender of a hop knew, and the entry in that which it followed; None if it is not known."""
+        """Return the sender's routing table at a hop, and the key of the entry that it followed; None if unknown."""
         return decided_by(self.case, self.story.hops[hop])
 
     def way_of_missed(self, v: int) -> list[int]:
-        """The hops as far as the publication came towards v, if the reason tells."""
+        """Return the hops of the route that the publication took towards v, which missed it, as far as it is known."""
         reason = self.reasons[v]
         if reason.hop != NONE or reason.entry is None:
             return self.story.way(reason.hop)
@@ -83,12 +84,12 @@ def why(
     waiting: Mapping[int, DeliveryState] | None = None,
     files: Files | None = None,
 ) -> Answer:
-    """The answer for a publication of a run that is at time `now`. Raises ScenarioError if it is too long ago.
+    """Explain the fate of a publication in a run that is at time `now`. Raises ScenarioError if the replay is too long.
 
-    `waiting`: its `pending` deliveries at that time; None: a replay finds them. `files`: those whose lines may be named;
-    None: all of the protocol.
+    `waiting` has the publication's pending deliveries at that time; if it is None, a replay finds them. `files` has the
+    source files whose lines may be named; None means all files of the protocol.
     """
-    before = nextafter(publication.t, 0.0)  # a snapshot of that very moment may have its first messages
+    before = nextafter(publication.t, 0.0)  # a snapshot at time t may already include the first sends
     run = start(before)
     missed = publication.missing()
     watch = TableWatch(run, publication.number, publication.channel, missed)
@@ -105,7 +106,9 @@ def why(
     cut = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
     network = NetworkMap.of(run.simulation)
     records = run.drain()
-    left = _play(run, publication, now, events + MOST_EVENTS, records, missed - set(waiting or ()))
+    left = _replay_publication(
+        run, publication, now, events + MOST_EVENTS, records, missed - set(waiting or ())
+    )
     if waiting is None:
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
@@ -117,7 +120,7 @@ def why(
         publication.node,
         in_sentences(run.network.names),
         watch.looks,
-        _teller(start, watch, publication, run.now),
+        _originator_finder(start, watch, publication, run.now),
         parents,
         next_column,
         any("ep" in names for names in fields),
@@ -154,7 +157,7 @@ def _advance(run: Run, t: float, budget: int | None = None) -> bool:
 
 
 def _watch_sends(run: Run, number: int, files: Files) -> tuple[dict[int, Place], list[Unroutable]]:
-    """Both results fill up: the lines that send messages of this publication, and the messages that found no route."""
+    """Return two collections that fill as the run advances: this publication's sending lines and unroutable messages."""
     sim = run.simulation.interpreted().sim
     places: dict[int, Place] = {}
     unroutable: list[Unroutable] = []
@@ -184,10 +187,13 @@ def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int,
     return pending(replay, replay.publications[number - 1])
 
 
-def _play(
+def _replay_publication(
     run: Run, publication: Publication, now: float, last_event: int, records: list[Record], missed: set[int]
 ) -> Departures:
-    """Play until the publication has got as far as it gets by `now`, and no copy is left for those who `missed` it."""
+    """Simulate until the publication stops spreading or `now` is reached, and append the trace to `records`.
+
+    The replay continues while a copy may still reach a subscriber in `missed`. Return the departures during that time.
+    """
     left, replayed = Departures(), run.publications[publication.number - 1]
     kinds, end = run.simulation.deliveries.kinds, min(now, publication.last)
     left.note(run.simulation, publication, missed)
@@ -196,6 +202,7 @@ def _play(
         return _advance(run, t, max(1, last_event - run.events))
 
     def waiting() -> set[int]:
+        """Return the subscribers in `missed` whose deliveries are still pending."""
         return missed & pending(run, replayed).keys() if missed else set()
 
     while run.events < last_event:
@@ -216,13 +223,14 @@ def _play(
     return left
 
 
-def _teller(
+def _originator_finder(
     start: Start, watch: TableWatch, publication: Publication, until: float
 ) -> Callable[[Look, int], int]:
-    """Finds the node that began to spread an entry; NONE if that was too long ago."""
+    """Return a function that finds the node whose message first caused a table entry, or NONE if that was too long ago."""
 
     @cache
     def replayed() -> ChangeWatch | None:
+        """Replay from LOOK_BACK_S before the publication, watching nodes with wrong entries; None if that is too long."""
         assert watch.layer is not None
         run = start(max(0.0, publication.t - LOOK_BACK_S))
         nodes = {look.node for look in watch.looks.values() if look.wrong}
@@ -243,17 +251,20 @@ def _teller(
 
 
 def _can_be_saved(hop: Hop) -> bool:
-    """Tables tell whom a message to a failed neighbour was for. Of a routed one, only trying it does."""
+    """Return whether a second replay should deliver this lost message.
+
+    A message to a failed node qualifies only if it is routed. Otherwise, the tables show which subscribers it was for.
+    """
     return hop.outcome in CAN_BE_SAVED or (hop.outcome == "dead-node" and hop.is_routed)
 
 
 def _with_lost_messages(  # noqa: C901
     run: Run, publication: Publication, story: Story, until: float, *, further: bool = False
 ) -> dict[int, int]:
-    """Who gets the publication if its lost messages arrive after all: each node with the last of these on its way.
+    """Replay with the lost messages delivered. Map each node that now gets the publication to the last lost hop before it.
 
-    A receiver that was off goes on with the state that it had. `further`: the messages that follow from them arrive too, if
-    the radio loses them.
+    A receiver that was off continues with the state that it had. With `further`, the messages that follow from the lost
+    messages are also delivered if the radio loses them.
     """
     sim, number, kinds = run.simulation.sim, publication.number, run.simulation.deliveries.kinds
     by_event: dict[int, int] = {}  # the lost hop that a message follows from; NONE: from none
@@ -263,12 +274,13 @@ def _with_lost_messages(  # noqa: C901
     messages: dict[int, object] = {}
 
     def save(k: int, node: int, to: int, message: object) -> None:
+        """Deliver a lost message from `node` to `to`, and attribute its consequences to the lost hop k."""
         by_event[sim.seq] = by_node[to] = k
         peers = sim.peers[to]
         sim.inject(to, message, peers.index(node) if node in peers else LOCAL)
 
     def play(t: float) -> bool:
-        """True if a further message was saved, which has yet to be handled."""
+        """Simulate up to time t. Return True if a further lost message was injected, which has yet to be handled."""
         run.advance(t)
         has_saved = False
         for record in run.drain():

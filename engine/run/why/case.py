@@ -1,4 +1,4 @@
-"""What the replays of a publication have shown, and how a reason for missing it is put."""
+"""Defines `Case`, the evidence from the replays of a publication, and `Reason`, the explanation of a missed delivery."""
 
 from __future__ import annotations
 
@@ -28,10 +28,10 @@ LOST = {
 
 @dataclass(frozen=True)
 class Reason:
-    """Why node v missed it: a short sentence with its name, and the details.
+    """The explanation of why a subscriber missed a publication: a short sentence in `title`, and the details in `text`.
 
-    `nodes` are the others that this is about. `hop`: the one that went wrong; `entry`: the look and the entry of a routing
-    table that decided it.
+    `nodes` are the other nodes involved, and `hop` is the index of the hop that went wrong. `entry` is the snapshot of a
+    routing table with the key of the decisive entry.
     """
 
     kind: str
@@ -57,16 +57,21 @@ class Unroutable:
 
 @dataclass
 class Case:
-    """What the replays have shown, nodes by index.
+    """The evidence from the replays of one publication. Nodes are given by index.
 
-    `parents`: in the tree as each node believed when it was published; None: there is no tree. `next_column`: the column of
-    the routing table with the next position on the ring, if it has one; `branches`: whether a publication branches there.
-    `told_by`: the node that began to spread an entry; NONE: that is not known. `left`: who left while it travelled.
-    `rescued`: who gets it if nothing is lost, each with the lost hop before it. `routed`: whom the nodes knew how to reach;
-    None: the protocol does not tell. `waiting`: who may still get it. `is_cut_short`: the replay stopped before the
-    publication had got as far as it did. `only_for`: by type of message, the field with its one subscriber.
-    `network`: as it was at the time of the publication. `has_keys`: whether publications are routed by a key to a node
-    whose table lists subscribers. `is_buffered`: whether nodes store publications for anybody who lacks them.
+    `parents`: each node's parent variable at the time of the publication, or None without a tree.
+    `next_column`: the routing table's column with the next subscriber's ring position, if it has such a column.
+    `branches`: whether a publication branches on the ring.
+    `told_by`: finds the node that first caused a table entry, or NONE if that is unknown.
+    `left`: the nodes that failed or unsubscribed while the publication travelled.
+    `rescued`: the subscribers that get the publication if nothing is lost, each with the last lost hop on its route.
+    `routed`: the subscribers to which the nodes had a route, or None if the protocol does not report that.
+    `waiting`: the subscribers that may still get the publication.
+    `is_cut_short`: whether the replay stopped before the publication had got as far as in the run.
+    `only_for`: for each message type that serves a single subscriber, the field that names the subscriber.
+    `network`: the network at the time of the publication.
+    `has_keys`: whether publications are routed by a key to a node whose table lists the subscribers.
+    `is_buffered`: whether nodes store publications for any node that lacks them.
     """
 
     story: Story
@@ -90,12 +95,12 @@ class Case:
 
 
 def addressee(case: Case, hop: Hop) -> int:
-    """The node that a message is for, however far it is; NONE: the message does not say."""
+    """Return the final destination that a hop's message names, or NONE if it names none."""
     return int(getattr(hop.message, case.only_for.get(type(hop.message), "to"), NONE))
 
 
 def decided_by(case: Case, hop: Hop) -> tuple[Look, int] | None:
-    """The entry of the sender's routing table that it followed; None if there is none, or more than one may be meant."""
+    """Return the sender's routing table at a hop, and the key of the entry that it followed; None if that is unclear."""
     look = case.looks.get((hop.cause, hop.node))
     if look is None or hasattr(hop.message, "to") or isinstance(hop.message, Flood):
         return None
@@ -105,13 +110,13 @@ def decided_by(case: Case, hop: Hop) -> tuple[Look, int] | None:
 
 
 def positions_of_receiver(case: Case, hop: Hop) -> list[int]:
-    """Those of the receiver when it had handled this message."""
+    """Return the ring positions that the hop's receiver had after it handled the message."""
     look = case.looks.get((hop.seq, hop.to))
     return [] if look is None else look.positions
 
 
 def lost(case: Case, v: int, k: int, entry: tuple[Look, int] | None = None) -> Reason:
-    """The reason that hop k was lost."""
+    """Return the explanation that subscriber v missed the publication because hop k was lost."""
     hop = case.story.hops[k]
     title = f"The message to {case.names[hop.to]} was lost."
     if hop.to != v:

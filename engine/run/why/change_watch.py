@@ -1,7 +1,7 @@
-"""Watches what some nodes show while a run is replayed: which event changed it, and which messages had led to that.
+"""Watches values of some nodes during a replay, to find the event that changed a value and the messages that led to it.
 
-What a node shows is a fact about it, such as its parent, or an entry of its routing table. Only its own rules, a command,
-or a movement change that. So it is compared after each of them.
+A watched value is one that the web UI shows: a fact about a node, such as its parent, or an entry of its routing table.
+Only the node's own rules, a command or a movement can change it, so the values are compared after each of these.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from engine.run.simulation import Simulation
 from engine.run.why.without import Memories
 
 Shown: TypeAlias = dict[Any, Any]
-"""What a node shows: values by their keys."""
+"""The watched values of a node, by key."""
 Read: TypeAlias = Callable[[Simulation, int], Shown]
-"""Reads what a node shows. It must not depend on the time of the run."""
+"""A function that reads the watched values of a node. Its result must not depend on the current time."""
 
 
 @dataclass(frozen=True)
 class Change:
-    """A node shows something else since time t. `event`: what its rule handled; NONE: no rule, but perhaps a command."""
+    """A change of a node's watched values at time t. `event` is the event whose rule caused it, or NONE without a rule."""
 
     t: float
     event: int
@@ -35,7 +35,7 @@ class Change:
 
 @dataclass(frozen=True)
 class Carried:
-    """A message that came to `receiver` at time `received`. On its way to a far node it has one of these each hop."""
+    """One hop of a message, with its times of sending and receiving. A message to a distant node has several such hops."""
 
     name: str
     sender: int
@@ -46,17 +46,17 @@ class Carried:
 
 @dataclass(frozen=True)
 class Beginning:
-    """What made a node act that no message of another had asked: a timer with its period, or a request by its name."""
+    """The trigger of a chain of messages: an application's request, given by name, or a timer, given by its period."""
 
     request: str = ""
     every_s: float = 0.0
 
 
 class ChangeWatch:
-    """Watches these nodes from where the run is until it is no longer played.
+    """Records each change of the watched values of these nodes while the run advances.
 
-    `key`: for this part of what a single node shows, `acted_on` has the message that each of its timers acted on, by the
-    event of the timer, if one alone decided.
+    `key` selects one value of a single node. For each timer event that changed this value, `acted_on` then has the event of
+    the message that decided the outcome, if a single message did.
     """
 
     def __init__(self, run: Run, nodes: Collection[int], read: Read, key: Any = None) -> None:
@@ -83,6 +83,7 @@ class ChangeWatch:
         sim.on_record = self._watch_commands
 
     def _watched(self, rule: Callable[..., None], beginning: Beginning | None) -> Callable[..., None]:
+        """Wrap a rule so that it records its trigger, and compares a watched node's values after each call."""
         sim, shown, moves = self._sim, self._shown, self._run.scenario.mobility.moves
 
         def handle(st: Any, net: Any, v: int, *rest: Any) -> None:
@@ -104,6 +105,7 @@ class ChangeWatch:
         return handle
 
     def _timer_ran(self, v: int, rule: Callable[..., None], before: Shown) -> None:
+        """If the timer has changed the value under `key`, record the message that decided the change."""
         assert self._memories is not None
         if before.get(self._key) != self._shown[v].get(self._key):
             event = self._memories.decisive(rule, lambda: self._read(self._run.simulation, v).get(self._key))
@@ -114,7 +116,7 @@ class ChangeWatch:
     def _together(
         self, one: Callable[..., None], fused: Callable[..., None] | None
     ) -> Callable[..., None] | None:
-        """The rule for all receivers of a broadcast, which is quicker, unless one of them is watched."""
+        """Return a broadcast handler that uses the faster `fused` rule, or `one` for each receiver if any is watched."""
         if fused is None:
             return None
 
@@ -128,19 +130,20 @@ class ChangeWatch:
         return handle_all
 
     def _watch_commands(self, entry: Record) -> None:
-        """A command is recorded right after it has taken effect."""
+        """Compare all watched nodes when the trace records a command, which is right after the command took effect."""
         if entry[0] == COMMAND:
             for v in self._shown:
                 self._compare(v, NONE, entry[2])
 
     def _compare(self, v: int, event: int, command: int | None = None) -> None:
+        """Record a Change if node v's watched values differ from those that were last read."""
         before, after = self._shown[v], self._read(self._run.simulation, v)
         if before != after:
             self._shown[v] = after
             self.changes[v].append(Change(self._run.now, event, before, after, command))
 
     def take_records(self) -> None:
-        """Read the trace of what was played since the last call."""
+        """Store the sends and receptions that the run has traced since the last call."""
         for record in self._run.drain():
             if record[0] == SEND:
                 self._sent[record[2]] = record
@@ -148,14 +151,14 @@ class ChangeWatch:
                 self._received[record[2], record[3]] = record[1]
 
     def latest(self, v: int, key: Any, until: tuple[float, int]) -> Change | None:
-        """The latest change of what v shows under this key, before this time and event."""
+        """Return the last change of node v's value under `key` before the (time, event) in `until`, or None."""
         for change in reversed(self.changes[v]):
             if (change.t, change.event) < until and change.before.get(key) != change.after.get(key):
                 return change
         return None
 
     def causes(self, event: int, v: int) -> tuple[list[Carried], Beginning | None]:
-        """The messages that led to an event at node v, the latest first, and how it began; None: that is not known."""
+        """Return the messages that led to an event at node v, the latest first, and their trigger (None if unknown)."""
         found, messages = list[Carried](), self._run.protocol.messages
         while (record := self._sent.get(event)) is not None and (event, v) in self._received:
             _, sent, _, cause, sender, _, kind, _ = record

@@ -1,4 +1,4 @@
-"""Who unsubscribed or went off while a publication could still reach a subscriber."""
+"""Records the nodes that unsubscribed or failed while a publication could still reach a subscriber."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Removed:
 
 @dataclass
 class Departures:
-    """By subscriber: when it went `off`, when it `unsubscribed`, and the node that went off as `holder` of its copy."""
+    """The departures by subscriber: its failure (`off`), its unsubscribing, and the failure of its copy's `holder`."""
 
     off: dict[int, Departure] = field(default_factory=dict)
     unsubscribed: dict[int, Departure] = field(default_factory=dict)
@@ -42,7 +42,7 @@ class Departures:
         return next((removed for since, removed in reversed(self._removals) if since <= t), Removed())
 
     def note(self, simulation: Simulation, publication: Publication, waiting: Collection[int]) -> None:
-        """To be called after the commands of a moment. `waiting`: who could still get it right before them."""
+        """Record the departures caused by the latest commands. `waiting`: the subscribers pending before them."""
         now, alive = simulation.sim.now, simulation.sim.alive
         after_s, subscribers = now - publication.t, simulation.topics.matching(publication.channel)
         removed = Removed(frozenset(simulation.network.removed_nodes), frozenset(simulation.network.removed))
@@ -71,6 +71,7 @@ def _held_for(simulation: Simulation, w: int, number: int) -> set[int]:
 
 
 def _owed(numbers: Any, owed: Any, number: int) -> set[int]:
+    """Return the subscribers in the nested list `owed` whose corresponding entry in `numbers` is this publication."""
     if not isinstance(owed, list):
         return {owed} if numbers == number else set()
     return {v for pair in zip(numbers, owed, strict=True) for v in _owed(pair[0], pair[1], number)}

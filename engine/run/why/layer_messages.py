@@ -1,4 +1,4 @@
-"""What the nodes said in one layer for a while, each message with the one that caused it."""
+"""Lists the messages of one layer in a time interval, each with the message that caused it."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from engine.run.why.plain import hop_as_plain
 from engine.run.why.story import read
 
 MOST = 1_500
-"""Messages to one receiver. More of them could not be told apart in a diagram."""
+"""The largest number of hops that are listed. More hops could not be told apart in a diagram."""
 
 
 def layer_messages(start: Start, layer: Layer, t: float, until: float) -> dict[str, Any]:
-    """The messages that are sent after time t and come by `until`, in the order of their ends, as plain data."""
+    """Replay from time t to `until`, and return the layer's messages as JSON data, in order of arrival or loss."""
     run = start(t)
     run.advance(t)
     run.watch(",".join(message.name for message in layer.messages))

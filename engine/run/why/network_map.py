@@ -1,4 +1,4 @@
-"""The positions and links of a network at one moment of a replay, for the map beside an answer."""
+"""Captures the positions and links of a network at one time of a replay, for the map beside an explanation."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from engine.run.simulation import Simulation
 
 @dataclass(frozen=True)
 class NetworkMap:
-    """Nodes by index. `links`: as (smaller, larger), including cut links and the links of failed nodes."""
+    """A snapshot of a network, by node index. `links` are (smaller, larger), and include cut links and failed nodes."""
 
     x: tuple[float, ...]
     y: tuple[float, ...]
@@ -18,7 +18,7 @@ class NetworkMap:
 
     @classmethod
     def of(cls, simulation: Simulation) -> NetworkMap:
-        """The network as it is now."""
+        """Take a snapshot of the simulation's current network."""
         network = simulation.network
         if simulation.nodes_meet:  # `network.links` has a link for every two nodes that may ever meet
             sim = simulation.interpreted().sim

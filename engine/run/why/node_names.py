@@ -1,4 +1,4 @@
-"""Names of nodes in sentences, where a bare number could be mistaken for a ring position or a time."""
+"""Formats node names for sentences, in which a bare number could be mistaken for a ring position or a time."""
 
 import re
 from collections.abc import Sequence

@@ -1,11 +1,11 @@
-"""Why a subscriber missed a publication while the ring was being rebuilt, and no table could lead to it."""
+"""Explains a missed delivery while the ring was being rebuilt, so that no routing table could lead to the subscriber."""
 
 from engine.core.declare import NONE
 from engine.run.why.case import Case, Reason
 
 
 def no_position(case: Case, v: int) -> Reason | None:
-    """The publisher or v had no position on the ring, or v was on the ring of another root."""
+    """Explain the miss if the publisher or v had no ring position, or if v was on the ring of another root."""
     looks = list(case.looks.values())
     if case.next_column is None or not looks or any(look.others.get(v) for look in looks):
         return None

@@ -1,4 +1,4 @@
-"""Why a subscriber missed a publication on the ring: what the tables of next subscribers said."""
+"""Explains a missed delivery on the virtual ring from the nodes' tables of next subscribers."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from engine.run.why.table_watch import Look
 
 
 def old_number(case: Case, v: int) -> Reason | None:
-    """A message went towards a ring position that v had once, and had told."""
+    """Explain the miss if a message went towards a ring position that v had announced but no longer had."""
     for k, hop in enumerate(case.story.hops):
         found = decided_by(case, hop)
         if found is None or case.next_column is None:
@@ -30,7 +30,7 @@ def old_number(case: Case, v: int) -> Reason | None:
 
 
 def next_subscriber(case: Case, v: int) -> Reason | None:
-    """The table of the node that had to find v on the ring."""
+    """Explain the miss from the table of the node that was responsible for v's part of the ring."""
     looks = [look for look in case.looks.values() if look.length and look.others.get(v)]
     if case.next_column is None or not looks:
         return None
@@ -73,7 +73,10 @@ def next_subscriber(case: Case, v: int) -> Reason | None:
 
 
 def responsible(looks: Sequence[Look], v: int, branches: bool) -> tuple[Look, int, int] | None:
-    """The entry that had to lead to v, and the position of v that it was for: of several, the one closest before it."""
+    """Return the table snapshot and entry that should have led to v, with v's ring position, or None.
+
+    If several entries qualify, choose the entry that is closest before that position.
+    """
     fewest, found = 0, None
     for look in looks:
         for key, end in duties(look, branches).items():
@@ -86,7 +89,7 @@ def responsible(looks: Sequence[Look], v: int, branches: bool) -> tuple[Look, in
 
 
 def duties(look: Look, branches: bool) -> dict[int, int]:
-    """The entries that a node had to follow, each with the position up to which it had to find subscribers by it.
+    """Map each table entry that a node had to follow to the end of the ring segment that the entry had to cover.
 
     A publication that branches does so at every own position before its end point `ep`. Any other goes around the ring from
     `start` to `start`. Both begin at the publisher's first position.

@@ -1,9 +1,9 @@
-"""Who set what a node shows, such as its parent or an entry of its routing table, and what had caused that.
+"""Finds when and why a value of a node, such as its parent or an entry of its routing table, was set.
 
-Theory of operation. Most of what a node knows was set long ago, and to replay all the time since would take too long. So
-snapshots are compared: ever older ones until one shows something else, then those in between. What is left is replayed and
-watched. The event that is found did set what is shown. If that has changed since and changed back between two snapshots,
-there was a later one, too.
+Theory of operation. Most values were set long ago, and replaying all the time since then would take too long. So snapshots
+are compared: ever older snapshots until one has a different value, then the snapshots in between, by bisection. The
+remaining interval is replayed and watched. The event that is found did set the value. If the value has since changed and
+changed back between two snapshots, a later event set it again, and is not found.
 """
 
 from __future__ import annotations
@@ -23,23 +23,23 @@ from engine.run.why.change_watch import Beginning, Carried, ChangeWatch, Read, S
 from engine.run.why.node_names import capitalised, in_sentences
 
 FIRST_S, FURTHER = 1.0, 4.0
-"""How old the first snapshot is, and how many times as old each further one."""
+"""The age of the first snapshot, and the factor by which each further snapshot is older."""
 SHORT_S = 1.5
-"""A stretch is replayed rather than divided."""
+"""An interval up to this length is replayed instead of being bisected."""
 CAUSES_S = 1.0
-"""The replay begins so much earlier, to have the messages that had led there."""
+"""The replay begins this much earlier, to include the messages that led to the change."""
 
 Start = Callable[[float], Run]
-"""Gives a run of the document, at a time of its choice but not after the one given. It is played on."""
+"""A function that returns a copy of the run at or before the given time, which the caller may advance."""
 
 
 @dataclass(frozen=True)
 class Origin:
-    """What node v shows is so since time t.
+    """The time t at which a value of a node was set, and the cause.
 
-    `messages` had led to it, the latest first, and `beginning` to the first of them. `on_timer`: v did not do it when the
-    latest message came, but then on a timer. `command`: the title of the one that changed it. Without any of these it
-    was so at the start (t = 0), or followed from a movement.
+    `messages` led to the change, the latest first, and `beginning` triggered the first of them. `on_timer` says that the
+    node set the value on a timer after the latest message. `command` is the title of the command that changed the value.
+    Without any of these, the value is the initial value (t = 0) or followed from a movement.
     """
 
     node: int
@@ -51,7 +51,7 @@ class Origin:
 
 
 def origin(start: Start, read: Read, v: int, key: Any, at: float) -> Origin:
-    """Since when node v has shown what it shows under this key at time `at`, and why. Raises ScenarioError."""
+    """Find when and why node v's value under `key` got the value that it has at time `at`. Raises ScenarioError."""
     run = start(at)
     run.advance(at)
     shown = read(run.simulation, v)
@@ -61,6 +61,7 @@ def origin(start: Start, read: Read, v: int, key: Any, at: float) -> Origin:
         )
 
     def same(run: Run) -> bool:
+        """Return whether the value in this copy of the run equals the value at time `at`."""
         return bool(read(run.simulation, v).get(key) == shown[key])
 
     age, since = FIRST_S, at
@@ -82,7 +83,7 @@ def origin(start: Start, read: Read, v: int, key: Any, at: float) -> Origin:
 
 
 def latest(watch: ChangeWatch, run: Run, v: int, key: Any, until: tuple[float, int]) -> Origin | None:
-    """Why node v showed what it did under this key right before a time and event; None: it did not change while watched."""
+    """Return the origin of node v's value under `key` before the (time, event) in `until`; None if no change was seen."""
     change = watch.latest(v, key, until)
     if change is None:
         return None
@@ -93,11 +94,11 @@ def latest(watch: ChangeWatch, run: Run, v: int, key: Any, until: tuple[float, i
     return Origin(v, change.t, *watch.causes(event, v), on_timer=message is not None)
 
 
-# --- what nodes show
+# --- functions that read the values of a node
 
 
 def facts(layer: Layer) -> Read:
-    """The facts of a layer, by their labels."""
+    """Return a function that reads a node's facts in this layer, such as its parent, by label."""
 
     def read(simulation: Simulation, v: int) -> Shown:
         if v >= simulation.sim.n:
@@ -108,9 +109,9 @@ def facts(layer: Layer) -> Read:
 
 
 def entries(layer: Layer, channel: int, now: float) -> Read:
-    """The entries of the routing table, without what decides nothing: counts, and positions that are only candidates.
+    """Return a function that reads a node's routing table, without the counts and candidate positions that decide nothing.
 
-    `now`: an age is that at this time, whenever it is read. So it changes only when the entry is renewed.
+    Ages are computed for the fixed time `now`, so an age changes only when its entry is renewed.
     """
 
     def read(simulation: Simulation, v: int) -> Shown:
@@ -131,7 +132,7 @@ def entries(layer: Layer, channel: int, now: float) -> Read:
 
 
 def in_words(origin: Origin, names: Sequence[str]) -> str:
-    """Who set it, and what had caused that. Goes on from "At 58.2 s", unless it was so at the start."""
+    """Describe the cause of a value, as the rest of a sentence that begins "At 58.2 s", unless it is the initial value."""
     beginning, names = origin.beginning, in_sentences(names)
     if origin.command:
         return f"the command “{origin.command}” set this."

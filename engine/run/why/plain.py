@@ -1,4 +1,4 @@
-"""The answer as plain data: what the server sends, and what can be written to a file."""
+"""Converts the explanation of a publication to JSON data, which the server sends or a program writes to a file."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -13,11 +13,14 @@ from engine.run.why.story import Hop
 from engine.run.why.table_watch import Look
 
 MOST_HOPS = 3_000
-"""Of a publication that floods, only hops on the way to a subscriber are listed if it has more."""
+"""If a publication has more hops, as in a flood, only the hops on the routes to its subscribers are listed."""
 
 
 def as_plain(answer: Answer) -> dict[str, Any]:
-    """Nodes by id, times in seconds after publishing. Rows: missed, then pending, then the slowest first."""
+    """Return the explanation as JSON data, with node ids, and with times in seconds after the publication.
+
+    There is one row for each subscriber: missed deliveries first, then pending deliveries, then the rest, slowest first.
+    """
     p, ids, hops = answer.publication, answer.simulation.network.ids, answer.story.hops
     rows: list[dict[str, Any]] = [
         {
@@ -62,7 +65,7 @@ def as_plain(answer: Answer) -> dict[str, Any]:
 
 
 def _network(answer: Answer) -> dict[str, Any]:
-    """A node that joined while the publication travelled may be on its route, so it gets its later position."""
+    """Return the network at the publication as JSON data. Nodes that joined later are added, as the route may use them."""
     then, later = answer.case.network, answer.simulation.network
     assert then is not None
     n = len(then.x)
@@ -76,7 +79,7 @@ def _network(answer: Answer) -> dict[str, Any]:
 
 
 def hop_as_plain(hop: Hop, simulation: Simulation, since: float, parent: int | None) -> dict[str, Any]:
-    """A message to one receiver, in seconds after `since`; `parent`: the place of the hop that caused it."""
+    """Return a hop as JSON data, with times in seconds after `since`. `parent` is the index of the hop that caused it."""
     ids, kinds = simulation.network.ids, simulation.sim.kinds
     return {
         "message": simulation.spec.messages[kinds[type(hop.message)]].name,
@@ -90,6 +93,7 @@ def hop_as_plain(hop: Hop, simulation: Simulation, since: float, parent: int | N
 
 
 def _hop(answer: Answer, k: int, place: dict[int, int]) -> dict[str, Any]:
+    """Return hop k as JSON data, with its table entry and source line. `place` maps hops to their indices in the output."""
     hop, entry = answer.story.hops[k], answer.decided_by(k)
     rule = answer.sent_at.get(hop.seq)
     positions = [getattr(hop.message, name, None) for name in ("from_pos", "goal")]
@@ -102,6 +106,7 @@ def _hop(answer: Answer, k: int, place: dict[int, int]) -> dict[str, Any]:
 
 
 def _entry(answer: Answer, look: Look, key: int) -> dict[str, Any]:
+    """Return one entry of a routing table's snapshot as JSON data."""
     return {
         "node": answer.simulation.network.ids[look.node],
         "t": look.t,
@@ -116,7 +121,7 @@ def _entry(answer: Answer, look: Look, key: int) -> dict[str, Any]:
 
 
 def origin_as_plain(origin: Origin, ids: Sequence[str], names: Sequence[str]) -> dict[str, Any]:
-    """Since when a node shows what it shows, and why; messages the latest first, times as in the run."""
+    """Return the origin of a value as JSON data, with the latest message first and with the run's absolute times."""
     return {
         "t": origin.t,
         "text": in_words(origin, names),

@@ -1,8 +1,8 @@
-"""Why a subscriber missed a publication, in plain words.
+"""Explains in plain words why a subscriber missed a publication.
 
-Each rule looks for one reason in what the replays have shown, and says nothing when it does not find that. The first one
-that speaks gives the answer. So a sentence always states facts of this run: messages of the trace, entries of tables, and
-what was true at that time.
+Each function in `RULES` looks for one cause in the evidence from the replays, and returns None if it does not find that
+cause. The first result is the answer. So an explanation always states facts of this run: messages from the trace, entries
+of tables, and the true state at that time.
 """
 
 from collections.abc import Callable
@@ -23,7 +23,7 @@ NOTHING_CAME = ("not-reached", "not-sent")
 
 
 def reason(case: Case, v: int) -> Reason:
-    """Why v does not have the publication."""
+    """Return the first explanation that applies to why subscriber v does not have the publication."""
     for rule in RULES:
         found = rule(case, v)
         if found is not None:
@@ -34,7 +34,7 @@ def reason(case: Case, v: int) -> Reason:
 
 
 def _cause_unknown(case: Case, v: int) -> Reason:
-    """What can be said without a cause. It names a lost message that may have been for v."""
+    """Describe the miss when no cause was found, and mention a lost message that may have been for v."""
     name, hops = case.names[v], case.story.hops
     gone = [hop for hop in hops if hop.lost and type(hop.message) not in case.only_for]
     text = f"A message was lost, perhaps one for others: {how_lost(case, gone[0])}" if gone else ""
@@ -50,7 +50,7 @@ def _cause_unknown(case: Case, v: int) -> Reason:
 
 
 def left(case: Case, v: int) -> Reason | None:
-    """The subscriber failed or unsubscribed while the publication was on its way, and had not missed it before."""
+    """Explain the miss if v failed or unsubscribed while the publication was in transit, and had not missed it before."""
     ways = (("off", case.left.off), ("unsubscribed", case.left.unsubscribed))
     found = [(kind, by_node[v]) for kind, by_node in ways if v in by_node]
     if not found:
@@ -64,7 +64,7 @@ def left(case: Case, v: int) -> Reason | None:
 
 
 def holder_went_off(case: Case, v: int) -> Reason | None:
-    """The copy for v waited in the queue or store of a node that failed."""
+    """Explain the miss if the copy for v waited in the queue or store of a node that failed."""
     departure = case.left.holder.get(v)
     if departure is None:
         return None
@@ -75,6 +75,7 @@ def holder_went_off(case: Case, v: int) -> Reason | None:
 
 
 def _went_off(case: Case, departure: Departure) -> str:
+    """Return "was removed" or "was switched off", whichever describes this departure."""
     return "was removed" if departure.node in case.left.removed_at(departure.t).nodes else "was switched off"
 
 
@@ -83,7 +84,7 @@ def _when(departure: Departure) -> str:
 
 
 def not_delivered(case: Case, v: int) -> Reason | None:
-    """It came, but the node did not pass it to its application."""
+    """Explain the miss if v received the publication but did not pass it to its application."""
     hop = min(_heard(case, v), default=NONE)
     if hop == NONE:
         return None
@@ -97,7 +98,7 @@ def not_delivered(case: Case, v: int) -> Reason | None:
 
 
 def _heard(case: Case, v: int) -> set[int]:
-    """The hops that brought v the publication, except those that it only passes on to another node."""
+    """Return the indices of the hops that brought v the publication, except hops that v only relays to another node."""
     return {
         k
         for k, hop in enumerate(case.story.hops)
@@ -106,21 +107,21 @@ def _heard(case: Case, v: int) -> set[int]:
 
 
 def _is_for_others(case: Case, hop: Hop) -> bool:
-    """Whether a message names another node than its receiver, or is one of those that are routed and was sent on."""
+    """Return whether a hop's message is addressed to another node, or is a routed message that the receiver forwarded."""
     if addressee(case, hop) not in (hop.to, NONE):
         return True
     return hop.outcome == PASSED_ON and hop.is_routed
 
 
 def was_lost(case: Case, v: int) -> Reason | None:
-    """A message was lost, and with it v gets the publication: that was tried."""
+    """Explain the miss by a lost message, if v got the publication in the replay that delivered the lost messages."""
     if v not in case.rescued:
         return None
     return lost(case, v, case.rescued[v])
 
 
 def on_its_way(case: Case, v: int) -> Reason | None:
-    """It may still come."""
+    """Explain a pending delivery whose publication is still in transit."""
     if case.waiting.get(v) is not DeliveryState.ON_ITS_WAY:
         return None
     text = "Messages are still on their way." if case.story.under_way() else "A node may still send it on."
@@ -132,7 +133,7 @@ def on_its_way(case: Case, v: int) -> Reason | None:
 
 
 def kept(case: Case, v: int) -> Reason | None:
-    """It waits in a store."""
+    """Explain a pending delivery whose publication a node has stored for later."""
     if case.waiting.get(v) is not DeliveryState.KEPT:
         return None
     name = case.names[v]
@@ -145,7 +146,7 @@ def kept(case: Case, v: int) -> Reason | None:
 
 
 def _silent_neighbours(case: Case, v: int) -> Reason | None:
-    """Neighbours of v have received it, but nobody has sent it to v."""
+    """Explain the miss if a neighbour of v had the publication but sent nothing, or if the messages to v were lost."""
     hops = case.story.hops
     if case.network is None or any(hop.to == v for hop in hops):
         return lost_to_it(case, v)
@@ -159,12 +160,12 @@ def _silent_neighbours(case: Case, v: int) -> Reason | None:
 
 
 def suppressed(case: Case, v: int) -> Reason | None:
-    """A neighbour had it in its buffer and stayed silent, and nothing can repair that any more."""
+    """Explain the miss if a neighbour had the publication in its buffer but never forwarded it."""
     return _silent_neighbours(case, v) if case.is_buffered else None
 
 
 def cut_short(case: Case, v: int) -> Reason | None:
-    """The rules below need the whole story."""
+    """Report that the replay was too long to finish, because the later rules need all hops."""
     if not case.is_cut_short:
         return None
     return Reason(
@@ -173,7 +174,7 @@ def cut_short(case: Case, v: int) -> Reason | None:
 
 
 def flooded(case: Case, v: int) -> Reason | None:
-    """A node gave up routing and flooded it, so tree and tables are not the reason."""
+    """Explain the miss if a node gave up routing and flooded the publication, so that tree and tables are not the cause."""
     first = next((hop.node for hop in case.story.hops if isinstance(hop.message, Flood)), NONE)
     if first == NONE:
         return None
@@ -182,22 +183,23 @@ def flooded(case: Case, v: int) -> Reason | None:
 
 
 def circle(case: Case, v: int) -> Reason | None:
-    """Parents above v led in a circle, so that its part of the tree had no root."""
+    """Explain the miss if the parent pointers above v formed a loop, so that its subtree had no root."""
     return _cut_off(case, v, case.publisher, "circle", f"{case.names[v]} was cut off.")
 
 
 def publisher_circle(case: Case, v: int) -> Reason | None:
-    """The same above the publisher."""
+    """Explain the miss if the parent pointers above the publisher formed a loop."""
     title = f"The publisher, {case.names[case.publisher]}, was cut off."
     return _cut_off(case, case.publisher, v, "publisher-circle", title)
 
 
 def _cut_off(case: Case, v: int, other: int, kind: str, title: str) -> Reason | None:
-    way = _up(case, v)
+    """Return an explanation of this kind and title if v's parent pointers lead into a loop that `other` does not share."""
+    way = _path_to_root(case, v)
     if not way or case.parents is None or case.parents[way[-1]] == NONE:
         return None
     around = way[way.index(case.parents[way[-1]]) :]
-    if set(_up(case, other)) & set(around):
+    if set(_path_to_root(case, other)) & set(around):
         return None  # both are below the same circle
     names = [case.names[w] for w in around]
     if len(around) == 2:
@@ -208,8 +210,8 @@ def _cut_off(case: Case, v: int, other: int, kind: str, title: str) -> Reason | 
 
 
 def apart(case: Case, v: int) -> Reason | None:
-    """The tree above v ended at another root than that above the publisher."""
-    tops = [way[-1] for way in (_up(case, v), _up(case, case.publisher)) if way]
+    """Explain the miss if v and the publisher were in trees with different roots."""
+    tops = [way[-1] for way in (_path_to_root(case, v), _path_to_root(case, case.publisher)) if way]
     if case.parents is None or len(tops) < 2 or tops[0] == tops[1]:
         return None
     if any(case.parents[top] != NONE for top in tops):
@@ -219,8 +221,8 @@ def apart(case: Case, v: int) -> Reason | None:
     return Reason("apart", f"{name} was in another tree.", text, tuple(tops))
 
 
-def _up(case: Case, v: int) -> list[int]:
-    """From v from parent to parent, as far as that leads to further nodes."""
+def _path_to_root(case: Case, v: int) -> list[int]:
+    """Return v and its ancestors, up to the root or until the parent pointers repeat a node. Without a tree, return []."""
     way: list[int] = []
     while case.parents is not None and v != NONE and v not in way:
         way.append(v)
@@ -232,10 +234,10 @@ def _up(case: Case, v: int) -> list[int]:
 
 
 def not_passed_on(case: Case, v: int) -> Reason | None:
-    """On the way over the tree, the last node that had it did not send it on to the next one."""
+    """Explain the miss by the last node on the tree path to v that had the publication."""
     if case.parents is None or case.next_column is not None:
         return None
-    up, down = _up(case, case.publisher), _up(case, v)
+    up, down = _path_to_root(case, case.publisher), _path_to_root(case, v)
     common = next((w for w in up if w in down), NONE)
     if common == NONE:
         return None
@@ -260,14 +262,14 @@ def not_passed_on(case: Case, v: int) -> Reason | None:
 
 
 def no_route(case: Case, v: int) -> Reason | None:
-    """The protocol tells whom its nodes knew how to reach, and v is not among them."""
+    """Explain the miss if the protocol reports the subscribers that it has routes to, and v is not among them."""
     if case.routed is None or v in case.routed:
         return None
     return Reason("no-route", f"No node had a route to {case.names[v]}.", "")
 
 
 def lost_to_it(case: Case, v: int) -> Reason | None:
-    """Messages to v itself, and none of them arrived."""
+    """Explain the miss if a message that was sent directly to v was lost."""
     hops = [
         k
         for k, hop in enumerate(case.story.hops)
@@ -277,7 +279,7 @@ def lost_to_it(case: Case, v: int) -> Reason | None:
 
 
 def addressed_to_it(case: Case, v: int) -> Reason | None:
-    """The last message that named v was lost, or ended at another node."""
+    """Explain the miss if the last message addressed to v was lost, or ended at another node."""
     hops = [k for k, hop in enumerate(case.story.hops) if addressee(case, hop) == v]
     if not hops:
         return None

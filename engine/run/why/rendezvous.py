@@ -1,4 +1,4 @@
-"""Why a subscriber missed a publication that first travels to the node which is responsible for its key.
+"""Explains a missed delivery in protocols that first route a publication to the node that is responsible for its key.
 
 This search for subscribers uses messages with a field `key`. The node at its end notifies the subscribers in its table.
 """
@@ -9,7 +9,7 @@ from engine.run.why.table_watch import Look
 
 
 def unroutable(case: Case, v: int) -> Reason | None:
-    """A node found no route for the only search, or for a notification of v."""
+    """Explain the miss if a node found no route for the only search message, or for a notification of v."""
     if not case.has_keys:
         return None
     searches = [unsent for unsent in case.unroutable if _is_search(unsent.message)]
@@ -29,7 +29,7 @@ def unroutable(case: Case, v: int) -> Reason | None:
 
 
 def no_record(case: Case, v: int) -> Reason | None:
-    """The only search ended at a node without a subscription of v."""
+    """Explain the miss if the only search ended at a node that had no subscription of v."""
     ends, hops = _ends(case) if case.has_keys else [], case.story.hops
     if len(ends) != 1 or _next_hops(ends[0], v):
         return None
@@ -52,7 +52,7 @@ def _is_search(message: object) -> bool:
 
 
 def _ends(case: Case) -> list[Look]:
-    """Where a search began or arrived, and the node did not try to send it on."""
+    """Return the table snapshots of the nodes at which a search began or arrived, and which did not try to forward it."""
     tried = {(hop.cause, hop.node) for hop in case.story.hops if _is_search(hop.message)}
     tried |= {(unsent.event, unsent.node) for unsent in case.unroutable if _is_search(unsent.message)}
     return [
@@ -63,5 +63,5 @@ def _ends(case: Case) -> list[Look]:
 
 
 def _next_hops(look: Look, v: int) -> list[int]:
-    """Where the node's records of v lead."""
+    """Return the next hops of the entries for subscriber v in a node's table."""
     return [entry.place for entry in look.entries.values() if entry.cells[0] == v]

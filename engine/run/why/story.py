@@ -1,4 +1,4 @@
-"""The story of one publication, from the trace: every hop with its cause, and the ways to its subscribers."""
+"""Reconstructs from the trace every hop of one publication, with its cause, and the routes to the subscribers."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
@@ -14,11 +14,11 @@ ON_ITS_WAY = "on-its-way"
 
 @dataclass(slots=True)
 class Hop:
-    """A message of the publication to one receiver.
+    """One transmission of a message from `node` to one receiver.
 
     `outcome`: delivered to the receiver's application, duplicate (delivered there before), passed-on, ignored, on-its-way,
     or why it was lost (`engine.core.trace.REASONS`). `parent`: the hop that brought the publication to the sender, by its
-    place in the story; NONE at the publisher. `cause`: the event in which the sender sent it. `to`: NONE for a broadcast
+    index in `Story.hops`; NONE at the publisher. `cause`: the event in which the sender sent it. `to`: NONE for a broadcast
     that is on its way. `due`: when a message that a command has delayed will arrive.
     """
 
@@ -46,15 +46,15 @@ class Hop:
 
 @dataclass
 class Story:
-    """Hops in the order of their ends; of a publication also the hop that reached each subscriber first."""
+    """All hops in order of arrival or loss. For a publication, it also has the first hop that reached each subscriber."""
 
     hops: list[Hop] = field(default_factory=list)
-    arrivals: dict[int, int] = field(default_factory=dict)  # node that it was delivered to: hop
-    delivered: dict[int, float] = field(default_factory=dict)  # node: time
+    arrivals: dict[int, int] = field(default_factory=dict)  # by subscriber: the hop that it delivered
+    delivered: dict[int, float] = field(default_factory=dict)  # by subscriber: the time of the delivery
     received: dict[tuple[int, int], int] = field(default_factory=dict)  # by sequence number and receiver
 
     def way(self, hop: int) -> list[int]:
-        """The hops from the publisher to the end of this one."""
+        """Return the route from the publisher up to and including this hop, as indices into `hops`."""
         found = []
         while hop != NONE:
             found.append(hop)
@@ -62,14 +62,14 @@ class Story:
         return found[::-1]
 
     def under_way(self) -> bool:
-        """Whether a message has not ended yet."""
+        """Return whether any message is still in flight."""
         return any(hop.end is None for hop in self.hops)
 
 
 def read(records: Iterable[Record], kinds: Collection[int], number: int | None) -> Story:  # noqa: C901
-    """The story of a publication, or of all messages of these kinds.
+    """Collect from trace records the hops of publication `number`, or of all messages of `kinds` if `number` is None.
 
-    `kinds`, whose records must all be there, are then those of messages that carry a publication.
+    For a publication, `kinds` are the kinds of message that carry publications. The trace must have all their records.
     """
     story, sent = Story(), dict[int, Record]()
     received = story.received
@@ -78,9 +78,11 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
     delayed: dict[tuple[int, int], float] = {}  # by sequence number and receiver: when the copy is due
 
     def parent(cause: int, v: int) -> int:
+        """Return the hop that caused the event `cause` at node v, or else the first hop that brought v the publication."""
         return received.get((cause, v), NONE if number is None else first.get(v, NONE))
 
     def add(record: Record, to: int, end: float | None, outcome: str) -> int:
+        """Append a hop for this send record, and return its index."""
         _, t, seq, cause, v, _, _, m = record
         story.hops.append(Hop(seq, cause, parents[seq], t, v, to, m, end, outcome))
         return len(story.hops) - 1

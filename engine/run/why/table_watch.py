@@ -1,4 +1,4 @@
-"""Routing tables while a publication travels: what they said when a node handled it."""
+"""Takes a snapshot of a node's routing table whenever the node handles a given publication."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from engine.run.run import Run
 
 @dataclass(frozen=True)
 class Entry:
-    """An entry of a routing table, see `Layer.table`."""
+    """An entry of a routing table. `place` is the ring position or neighbour that it belongs to; see `Layer.table`."""
 
     place: int
     cells: tuple[Any, ...]
@@ -20,12 +20,12 @@ class Entry:
 
 @dataclass(frozen=True)
 class Look:
-    """What a node knew when it had handled the publication in this event.
+    """A snapshot of a node's routing state after it handled the publication in this event.
 
-    `message` is what it handled: its application's request, or a message of another node. `wrong`: the entries that were
-    not as they should have been. `positions` are its own on the ring; `others` those of the missed subscribers that were on
-    its ring. `wants`: whether it knew that it subscribes to the channel; None if that cannot be told. `roots`: the
-    root that the node and each missed subscriber believed in; empty without a tree.
+    `message` is what the node handled: its application's request, or a message from another node. `wrong` has the keys of
+    the entries that differed from the ground truth. `positions` are the node's ring positions, and `others` are those of
+    the subscribers on its ring that missed the publication. `wants` says whether the node knew that it subscribes to the
+    channel (None if unknown). `roots` has the root variable of the node and of each such subscriber, if there is a tree.
     """
 
     event: int
@@ -42,7 +42,7 @@ class Look:
 
 
 class TableWatch:
-    """Watches a run from where it is until it is no longer played. `number`, `channel`: of the publication."""
+    """Collects table snapshots while the run advances, for the publication with this `number` and `channel`."""
 
     def __init__(self, run: Run, number: int, channel: int, missed: Iterable[int]) -> None:
         run.leave_compiled(judged=False)
@@ -56,6 +56,7 @@ class TableWatch:
             self._watch_rules()
 
     def _watch_rules(self) -> None:
+        """Wrap the routing layer's handlers of all messages that carry a publication."""
         assert self.layer is not None
         sim, spec = self.simulation.sim, self.simulation.spec
         for kind, message in enumerate(spec.message_types):
@@ -66,6 +67,8 @@ class TableWatch:
                 sim.fused[sim.handlers[kind]] = None
 
     def _watched(self, rule: Callable[..., None], message: Message) -> Callable[..., None]:
+        """Wrap a rule so that it takes a snapshot after handling the publication, unless the node only relays it."""
+
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
             rule(st, net, v, j, m)
             if m.publication == self.number and (not message.is_far or m.to in (v, NONE)):
@@ -74,7 +77,7 @@ class TableWatch:
         return handle
 
     def _rows(self, v: int) -> dict[int, Entry]:
-        """The table of node v as it is."""
+        """Return the current entries of node v's routing table, by key."""
         simulation = self.simulation
         if self.layer is None or self.layer.table is None or self.channel >= len(simulation.topics.names):
             return {}
@@ -83,7 +86,7 @@ class TableWatch:
         return {entry: Entry(place, tuple(cells)) for entry, place, cells in found["rows"]}
 
     def _look(self, v: int, m: Any) -> None:
-        """Note what v knows."""
+        """Store a snapshot of node v's routing state after it has handled the message m."""
         assert self.layer is not None
         simulation, sim, entries = self.simulation, self.simulation.sim, self._rows(v)
         simulation.truth()
@@ -106,6 +109,6 @@ class TableWatch:
         )
 
     def positions(self, v: int) -> list[int]:
-        """Node v's ring positions as it believes now."""
+        """Return the ring positions that node v currently believes it has."""
         own, sizes = self.simulation.overlay("ring", "positions"), self.simulation.overlay("ring", "size")
         return [] if own is None or sizes is None else list(own[v][: sizes[v]])

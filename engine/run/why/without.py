@@ -1,7 +1,7 @@
-"""Finds the message that a node's timer acted on: without it, the timer would have had another result.
+"""Finds the message that a node's timer acted on: without that message, the timer would have had a different result.
 
-Many protocols note what neighbours say, and draw conclusions on a timer. A rule depends only on the state of its own node.
-So a node can live through the time since its timer's last run again, all by itself, with one message left out.
+Many protocols store what their neighbours send, and evaluate it on a timer. A rule depends only on the state of its own
+node. So the time since the timer last fired can be replayed for that node alone, with one message left out.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from engine.run.simulation import InterpretedSimulation
 
 @dataclass
 class Memory:
-    """A node's state after the latest run of a timer, and the rules it has followed since: event, time, rule, arguments."""
+    """A node's state after a timer last fired, and the rule calls since then, as (event, time, rule, arguments)."""
 
     rows: list[Any]
     since: list[tuple[int, float, Callable[..., None], tuple[Any, ...]]] = field(default_factory=list)
 
 
 class Silence:
-    """A `net` that sends nothing."""
+    """A stand-in for `net` that sends nothing, and has a fixed time and a fixed random number."""
 
     def __init__(self, simulation: InterpretedSimulation, now: float) -> None:
         self._now, net = now, simulation.sim.net
@@ -49,7 +49,7 @@ class Silence:
 
 
 class Memories:
-    """What is needed to let one node live through the latest runs of its timers again."""
+    """Records one node's state and rule calls, so that the time since each timer last fired can be replayed."""
 
     def __init__(self, simulation: InterpretedSimulation, v: int) -> None:
         self._simulation, self._v = simulation, v
@@ -64,31 +64,32 @@ class Memories:
         self._by_timer: dict[Any, Memory] = {}
 
     def note(self, event: int, rule: Callable[..., None], *rest: Any) -> None:
-        """The node follows a rule."""
+        """Record that the node calls a rule with these arguments."""
         for memory in self._by_timer.values():
             memory.since.append((event, self._simulation.sim.now, rule, rest))
 
     def timer_ran(self, rule: Callable[..., None]) -> None:
-        """The next time, this is where the node's second life begins."""
+        """Save the node's state after this timer has fired, as the start of the timer's next replay."""
         self._by_timer[rule] = Memory(self._rows())
 
     def decisive(self, timer: Callable[..., None], read: Callable[[], Any]) -> int:
-        """The latest event without which the timer that just ran would have had another result; NONE: there is none.
+        """Return the latest event without which the timer that just fired would have had another result, or NONE.
 
-        `read` gives the result.
+        `read` returns the result.
         """
         memory, result, rows = self._by_timer.get(timer), read(), self._rows()
         if memory is None:
             return NONE
         try:
             if self._again(memory, NONE, read) != result:
-                return NONE  # chance has a part in it
+                return NONE  # the result depends on random numbers
             events = (event for event, _, _, rest in reversed(memory.since) if rest)
             return next((event for event in events if self._again(memory, event, read) != result), NONE)
         finally:
             self._restore(rows)
 
     def _again(self, memory: Memory, left_out: int, read: Callable[[], Any]) -> Any:
+        """Replay the recorded rule calls without the event `left_out`, and return the result of `read` or the exception."""
         self._restore(deepcopy(memory.rows))
         try:
             for event, t, rule, rest in memory.since:
@@ -99,12 +100,14 @@ class Memories:
         return read()
 
     def _rows(self) -> list[Any]:
+        """Return a copy of all the node's variables."""
         pairs = zip(self._columns, self._objects, strict=True)
         return [
             (deepcopy if objects is None else objects.saved)(column[self._v]) for column, objects in pairs
         ]
 
     def _restore(self, rows: list[Any]) -> None:
+        """Set the node's variables to a copy that `_rows` has returned."""
         sim = self._simulation.sim
         for column, objects, row in zip(self._columns, self._objects, rows, strict=True):
             column[self._v] = row if objects is None else objects.restored(row, sim.st, sim.net)
