@@ -1,4 +1,4 @@
-"""Settings for all tests."""
+"""Configures Hypothesis and garbage collection for all tests, and resets the protocol registry after each test."""
 
 import gc
 import os

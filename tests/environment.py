@@ -1,4 +1,4 @@
-"""An empty environment outside the clone, and what a user does with the Ringcast that is installed in it."""
+"""Creates an empty virtual environment outside the repository, installs Ringcast in it, and checks the installation."""
 
 import json
 import os
@@ -42,7 +42,7 @@ spark.stop()
 
 
 def scenario(protocol: str) -> dict:
-    """One publication for the other end of a line."""
+    """Return a scenario that sends one publication from one end of a line of four nodes to the other."""
     events = [
         {"t": 0, "do": "subscribe", "node": "3", "channel": "a"},
         {"t": 50, "do": "publish", "node": "0", "channel": "a"},
@@ -58,7 +58,7 @@ def scenario(protocol: str) -> dict:
 
 
 def built_wheel() -> Path:
-    """As `make wheel` builds it."""
+    """Build the wheel as `make wheel` does, and return its path."""
     install.build()
     static_page.build()
     docs.build()
@@ -66,6 +66,7 @@ def built_wheel() -> Path:
 
 
 def succeed(*command: str | Path, **options) -> str:
+    """Run a command, assert that it exits with status 0, and return its standard output."""
     done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
     assert done.returncode == 0, f"{done.stdout[-4000:]}\n{done.stderr[-8000:]}"
     return done.stdout
@@ -78,6 +79,7 @@ def playwright(*arguments: str, **variables: str) -> None:
 
 
 def uv_pip(*arguments: str | Path) -> str:
+    """Run `uv pip` with these arguments, and return its output."""
     command, env = uv.prepare(*arguments)
     return succeed(*command, env=env, cwd=ROOT)
 
@@ -102,25 +104,27 @@ class Environment:
         }
 
     def install(self, requirement: str, *, locked: bool) -> None:
-        """With pip. `locked`: the versions that are tested elsewhere; else the newest, as a user gets them."""
+        """Install with pip: the locked versions if `locked`, and otherwise the newest versions, as a user gets them."""
         pip = [sys.executable, "-m", "pip", f"--python={self.python}", "install", "--no-compile"]
         succeed(*pip, *([self._constraint()] if locked else []), requirement, cwd=self.home)
 
     def install_with_uv(self, wheel: Path) -> None:
-        """The locked versions, which uv has in its cache."""
+        """Install the wheel with uv and the locked versions, which uv has in its cache."""
         uv_pip("install", f"--python={self.python}", self._constraint(), wheel)
 
     def _constraint(self) -> str:
+        """Write the locked versions to a constraints file, and return the option that selects the file."""
         constraints = self.folder / "constraints.txt"
         constraints.write_text("\n".join(VERSIONS.findall((ROOT / "requirements.lock").read_text())))
         return f"--constraint={constraints.as_uri()}"  # uv would split a path at spaces
 
     def run(self, *command: str | Path) -> str:
+        """Run a command in this environment, assert that it succeeds, and return its output."""
         return succeed(*command, cwd=self.home, env=self.env, timeout=1200)
 
     @contextmanager
     def serving(self) -> Iterator[httpx2.Client]:
-        """A client of `ringcast serve`, which must print no traceback and stop cleanly."""
+        """Start `ringcast serve`, and yield an HTTP client for it. The server must print no traceback and stop cleanly."""
         command, log = [self.ringcast, "serve", "--port", "0"], self.folder / "server.log"
         with (
             log.open("w") as errors,
@@ -139,7 +143,7 @@ class Environment:
         assert server.returncode == 0
 
     def check_parts(self) -> None:
-        """The server has the page, the documentation, the one file and the examples."""
+        """Check that the server provides the web UI, the documentation, the standalone HTML file and the examples."""
         with self.serving() as http:
             assert '<div id="app">' in http.get("/").text
             health = http.get("/api/health").json()
@@ -152,7 +156,7 @@ class Environment:
             assert http.get(f"/api/originals/psvr/{0xBFBDF5A0}").json() == released_psvr
 
     def check_browser(self, *paths: str) -> None:
-        """On each of these pages a browser sees a publication arrive."""
+        """Check that a browser sees a publication arrive at each of these URL paths."""
         with self.serving() as http:
             urls = [str(http.base_url.join(path)) for path in paths]
             printed = succeed(BIN / "node", ROOT / "e2e" / "publicationArrives.ts", *urls)
@@ -161,21 +165,22 @@ class Environment:
         assert min(arrived) > 0
 
     def check_example(self) -> None:
-        """The example of `import ringcast` gives the clone's digest."""
+        """Check that the example of the Python API gives the same digest as in the repository."""
         assert self.run(self.python, "-c", EXAMPLE) == succeed(sys.executable, "-c", EXAMPLE, cwd=ROOT)
 
     def write_sweep(self, protocol: str) -> None:
-        """sweep.json: four runs."""
+        """Write a sweep of four runs to sweep.json in the home folder."""
         axes = [{"path": "topology.n", "values": [4, 5]}]
         sweep = {"version": 1, "base": scenario(protocol), "axes": axes, "repetitions": 2}
         (self.home / "sweep.json").write_text(json.dumps(sweep | {"metrics": ["delivery_ratio"]}))
 
     def check_sweep_in_own_session(self) -> None:
+        """Check that a sweep runs in a Spark session that the user's program has created."""
         self.write_sweep("flooding")
         assert self.run(self.python, "-c", SWEEP_IN_OWN_SESSION).split()[-1] == "4"
 
     def check_plugin_sweep(self) -> None:
-        """A new protocol delivers in each run of a sweep on Spark."""
+        """Check that a protocol from `ringcast new` delivers in each run of a sweep on Spark."""
         self.run(self.ringcast, "new", "mine")
         self.write_sweep("mine")
         self.run(self.ringcast, "sweep", "sweep.json", "--plugin", "mine.py", "--out", "swept")

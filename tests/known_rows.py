@@ -1,4 +1,4 @@
-"""Rows with every metric, whose worst and unhealed runs are known without the code that finds them."""
+"""Provides sweep results with every metric, for which the worst run and the runs that never recovered are known."""
 
 from engine.run.metrics import METRICS
 from engine.sweeps import load_sweep
@@ -31,7 +31,7 @@ ROWS = [
 
 
 def expected(point, metric):
-    """(worst run, unhealed runs). Points 2 and 3 play Shen, which has no ring to heal."""
+    """Return the worst run and the number of runs that never recovered. Points 2 and 3 use Shen, which has no ring."""
     if metric == "healed_s" or (metric in RING_TIMES and point < 2):
         return 5 * point + NULL, 1
     return 5 * point + (LOWEST if metric in MORE_IS_BETTER else HIGHEST), 0

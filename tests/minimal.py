@@ -1,4 +1,4 @@
-"""The least a protocol can be: one layer, nobody to judge it, no parameter but a period, nothing to draw."""
+"""Defines the smallest possible protocol for tests: one layer and one timer, without a judge or an overlay."""
 
 from typing import Annotated, Any, NamedTuple
 
@@ -6,7 +6,7 @@ from engine.core.declare import Column, Input, Int, Layer, Message, Net, Period,
 
 
 class Heard(NamedTuple):
-    """What a node keeps."""
+    """The state of a node: its neighbours, and the number of pings that it has received."""
 
     degree: Annotated[Column[int], Input("neighbours")]
     peer: Annotated[Table[int], "slot", Input("neighbour")]
@@ -14,7 +14,7 @@ class Heard(NamedTuple):
 
 
 class Ping(NamedTuple):
-    """I am here."""
+    """A periodic broadcast that announces its sender."""
 
     number: Annotated[int, Int("number", 0, 9)]
 

@@ -1,4 +1,4 @@
-"""Plays the notebook. `python -m tests.notebook` also writes its outputs anew."""
+"""Runs the example notebook. `python -m tests.notebook` also rewrites its stored outputs."""
 
 import ast
 import base64
@@ -20,13 +20,13 @@ FORMS = {"text/plain": "__repr__", "text/html": "_repr_html_", "image/svg+xml": 
 
 
 def play_notebook(results: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    """All variables of the notebook at its end. `results`: a folder, or a file exported from the page."""
+    """Run the notebook, and return its variables. `results` is a sweep's folder, or a file exported from the web UI."""
     monkeypatch.setenv("SWEEP_RESULTS", str(results))
     return executed()[1]
 
 
 def executed() -> tuple[dict[str, Any], dict[str, Any]]:
-    """The notebook with new outputs, and its variables."""
+    """Run all code cells, and return the notebook with its new outputs, and its variables."""
     matplotlib.use("agg")
     plt.close("all")
     notebook, scope = json.loads(NOTEBOOK.read_text("utf-8")), dict[str, Any]()
@@ -38,7 +38,7 @@ def executed() -> tuple[dict[str, Any], dict[str, Any]]:
 
 
 def _outputs(cell: dict[str, Any], count: int, scope: dict[str, Any]) -> list[dict[str, Any]]:
-    """As Jupyter shows them: what was printed, the value of the last line, and figures."""
+    """Run a cell, and return its outputs in Jupyter's format: printed text, the value of the last line, and figures."""
     code = ast.parse("".join(cell["source"]))
     last = code.body.pop().value if isinstance(code.body[-1], ast.Expr) else None
     with redirect_stdout(io.StringIO()) as printed:

@@ -1,4 +1,4 @@
-"""`ringcast serve` as a process, started as a user does, and what a visitor does with it."""
+"""Starts `ringcast serve` as a separate process, and acts as a visitor of that server."""
 
 import os
 import re
@@ -32,13 +32,13 @@ def like_macos(home):
 
 
 def start(*arguments, cwd=None, env=None):
-    """A command of Ringcast, in a process group of its own."""
+    """Start `ringcast` with these arguments in its own process group, and return the process."""
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     return subprocess.Popen([RINGCAST, *arguments], cwd=cwd, env=env, start_new_session=True, **pipes)
 
 
 def run(*arguments, cwd=None, env=None):
-    """What a command prints. It must succeed."""
+    """Run `ringcast` with these arguments, assert that it succeeds, and return its output."""
     with start(*arguments, cwd=cwd, env=env) as process:
         out, errors = process.communicate()
     assert process.returncode == 0, errors.decode()
@@ -47,7 +47,7 @@ def run(*arguments, cwd=None, env=None):
 
 @contextmanager
 def visiting(process):
-    """An HTTP client for the server in a process. Then Ctrl-C must end the server without an error."""
+    """Yield an HTTP client for the server in this process. Afterwards, check that Ctrl-C stops the server cleanly."""
     with process:
         try:
             line = process.stdout.readline().decode()
@@ -66,17 +66,19 @@ def visiting(process):
 
 
 def viewer_of(http, session):
+    """Return a WebSocket client that is connected to a session as its owner."""
     return Viewer(f"ws://127.0.0.1:{http.base_url.port}{session['ws']}", session["token"])
 
 
 def create(http, **changes):
+    """Create a paused session from the test scenario with these changes, and return the server's JSON response."""
     response = http.post("/api/sessions", json={"scenario": scenario(**changes), "play": False})
     assert response.status_code == 201, response.text
     return response.json()
 
 
 def publish_and_pause(http, session):
-    """Play a session of `create` over its WebSocket until a publication has arrived. Returns the state of the run."""
+    """Run a session from `create` until a publication has arrived, pause it, and return the state of the run."""
     with viewer_of(http, session) as viewer:
         viewer.until("welcome")
         viewer.send(type="speed", value=20)
@@ -94,7 +96,7 @@ def publish_and_pause(http, session):
 
 
 def outgrow_200_mb(http):
-    """Ask for a session that needs more, and return what its visitor is told."""
+    """Request a session that needs more than 200 MB, and return the error message that the visitor gets."""
     large = scenario(topology={"kind": "gnp", "n": 20_000, "mean_degree": 12.0})
     response = http.post("/api/sessions", json={"scenario": large})
     if response.status_code != 201:
@@ -104,7 +106,7 @@ def outgrow_200_mb(http):
 
 
 def sweep_to_its_end(http):
-    """Press the sweep button, and return the sweep as it ends."""
+    """Start a small sweep as the web UI does, wait until it ends, and return its final status."""
     estimate = http.post("/api/sweeps/estimate", json=SWEEP)
     assert (estimate.status_code, estimate.json()["runs"]) == (200, 4)
     address = f"/api/sweeps/{http.post('/api/sweeps', json=SWEEP).json()['id']}"

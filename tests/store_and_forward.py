@@ -1,4 +1,4 @@
-"""A tiny store-and-forward protocol: nodes keep the latest publication, and their timers pass it on."""
+"""Defines a tiny store-and-forward protocol: each node stores the latest publication, and forwards it on a timer."""
 
 from typing import Annotated, Any, NamedTuple
 
@@ -8,7 +8,7 @@ from engine.layers.application import Publish, Subscribe, Unsubscribe
 
 
 class Store(NamedTuple):
-    """What a node keeps."""
+    """The state of a node: its subscriptions, and the latest publication that it has received."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     publication: Annotated[Column[int], Int("publication", 0, 1 << 30)]
@@ -37,6 +37,7 @@ def on_pub(st: Any, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def pass_on(st: Any, net: Net, v: int) -> None:
+    """If the stored publication is new, deliver it if the node subscribes, and broadcast it."""
     if st.store.waiting[v]:
         st.store.waiting[v] = 0
         if st.store.wants[v] >> st.store.channel[v] & 1:

@@ -1,4 +1,4 @@
-"""A pytest plug-in that completes pytest-timeout, so that no test can wait for ever.
+"""This pytest plug-in extends pytest-timeout, so that no test can wait for ever.
 
 pytest-timeout raises an exception in the test. That is not enough: `with Popen(…)` then waits for its process, the
 timer is off while a failed test is torn down, and compiled code does not notice signals.
@@ -19,6 +19,7 @@ STDERR, SETTINGS = pytest.StashKey[int](), pytest.StashKey[object]()
 
 
 def pytest_configure(config):
+    """Save the real standard error for traceback dumps, and make child processes react to signals."""
     config.stash[STDERR] = os.dup(2)  # pytest redirects the descriptor during a test
     config.add_cleanup(lambda: os.close(config.stash[STDERR]))
     # A script starts its background jobs with SIGINT ignored. Child processes inherit that, unless a handler is set.
@@ -28,6 +29,7 @@ def pytest_configure(config):
 
 @pytest.hookimpl(wrapper=True)
 def pytest_timeout_set_timer(item, settings):
+    """Make a timeout kill the test's processes first, and exit pytest if the test still hangs a minute later."""
     result = yield
     fail = signal.getsignal(signal.SIGALRM)
     if SETTINGS not in item.stash:
@@ -56,12 +58,13 @@ def pytest_timeout_cancel_timer(item):
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_teardown(item):
+    """Restart the timeout for the teardown, if a failure has stopped the timer."""
     if SETTINGS in item.stash and not signal.getitimer(signal.ITIMER_REAL)[0]:
         item.ihook.pytest_timeout_set_timer(item=item, settings=item.stash[SETTINGS])
 
 
 def _started_since(earlier, owner):
-    """The processes of the running test. Servers of earlier tests are shared, so they and their children stay."""
+    """Return the processes that the running test started. Shared servers of earlier tests are not included."""
     found = set()
     for child in psutil.Process().children():
         if child.pid not in earlier:

@@ -1,4 +1,4 @@
-"""Plays random cases with compiled code that checks every index. That is other code, so it needs its own process.
+"""Simulates random scenarios with compiled code that checks every array index. That build needs its own process.
 
 RINGCAST_BOUNDS=1 python -m tests.engine.bounds 18 36
 """
@@ -15,7 +15,7 @@ CORRUPTIONS = ({"do": "corrupt", "node": "*", "layer": "*"}, {"do": "corrupt-mes
 
 
 def check(numbers):
-    """Fails if an index is out of range in one of these cases."""
+    """Simulate these cases in a subprocess with bounds checks, and fail if any index is out of range."""
     root = Path(__file__).parents[2]
     done = subprocess.run(
         [sys.executable, "-m", "tests.engine.bounds", *map(str, numbers)],
@@ -30,7 +30,7 @@ def check(numbers):
 
 
 def play(number, counts):
-    """Play a case, then corrupt everything and make requests in that state. A wrong index raises ProtocolBug."""
+    """Simulate a case, corrupt all state, and then issue requests. An index out of range raises ProtocolBug."""
     document, middle, command = case(number)
     run = made(document, "compiled")
     if isinstance(run, str):

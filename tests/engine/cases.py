@@ -1,4 +1,4 @@
-"""Both engines play random scenarios alike. This command prints where cases 0 to 1,999 differ:
+"""Compares the two engines on random scenarios. This command prints the differences in cases 0 to 1,999:
 
     python -m tests.engine.cases 0 2000
 
@@ -21,11 +21,11 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.random_scenarios import NAMES, Document, case, name_of, radio_of
 
-MOST_EVENTS = 60_000  # of the engine; a case that floods is cut short there
+MOST_EVENTS = 60_000  # engine events; a case with a message storm stops after this many
 
 
 def seen(run: Run) -> Document:
-    """All that a reader of a run can see, and all that its future depends on."""
+    """Return everything that can be observed in a run, and all the state that its future depends on."""
     report = run_report(run)  # settles the digest
     kept = run.snapshot()
     del kept["last_send"]  # the compiled engine forgets it where a publication goes in circles
@@ -47,7 +47,7 @@ def seen(run: Run) -> Document:
 
 
 def differences(a: Any, b: Any, path: str = "") -> list[str]:
-    """Where two pieces of plain data differ, at most a few places."""
+    """Return descriptions of the first few differences between two nested values, with their paths."""
     if type(a) is not type(b) and {type(a), type(b)} != {list, tuple}:
         return [f"{path}: {a!r} is not {b!r}"[:200]]
     if isinstance(a, dict):
@@ -65,7 +65,7 @@ def differences(a: Any, b: Any, path: str = "") -> list[str]:
 
 
 def attempt(act: Callable[[], Any]) -> str:
-    """What a user is told: nothing, or the refusal."""
+    """Call `act`, and return the message of its ScenarioError, or "" if it succeeds."""
     try:
         act()
     except ScenarioError as refused:
@@ -74,7 +74,7 @@ def attempt(act: Callable[[], Any]) -> str:
 
 
 def made(document: Document, engine: str) -> Run | str:
-    """A run, or why there is none."""
+    """Create a run on this engine, or return the error message if the scenario is invalid."""
     try:
         return Run(load_scenario(document), engine=engine, trace="all")
     except ScenarioError as refused:
@@ -82,7 +82,7 @@ def made(document: Document, engine: str) -> Run | str:
 
 
 def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
-    """Play case `number` on both engines; where they differ. `counts` counts what happened."""
+    """Simulate case `number` on both engines, and return their differences. `counts` collects statistics."""
     document, middle, command = case(number)
     counts = Counter() if counts is None else counts
     slow, fast = made(document, "interpreted"), made(document, "compiled")
@@ -128,18 +128,19 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
 
 
 def play_to(run: Run, until: float) -> tuple[str, float]:
-    """Play towards `until`, but not too many events; what was refused on the way, and when it came to a stop."""
+    """Advance towards `until` by at most MOST_EVENTS events. Return the error message (or "") and the time reached."""
     refusal = attempt(lambda: run.advance(until, MOST_EVENTS))
     return refusal, until if refusal else run.now
 
 
 def in_slices(run: Run, until: float, budget: int | None) -> None:
-    """Play to `until`, `budget` events at a time."""
+    """Advance the run to `until`, `budget` events at a time."""
     while not run.advance(until, budget):
         pass
 
 
 def say(line: str) -> None:
+    """Print a line and flush it."""
     sys.stdout.write(line + "\n")
     sys.stdout.flush()
 

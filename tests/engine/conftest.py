@@ -1,4 +1,4 @@
-"""Fixtures for the engine's tests."""
+"""Defines the fixtures for the engine's tests."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Small random scenarios in which deliveries are late, kept or lost, and moments to look at them."""
+"""Generates small random scenarios in which deliveries are late, stored or lost, and times at which to inspect them."""
 
 import random
 
@@ -15,11 +15,11 @@ RADIOS = (
     {"kind": "ideal", "delay_s": 0.05, "order": "random", "worst_delay_s": 1.5},
 )
 FIRST_S, LAST_S, END_S = 30.0, 50.0, 110.0
-"""Publications and faults lie between the first two."""
+"""Publications and faults happen between FIRST_S and LAST_S, and the run ends at END_S."""
 
 
 def document(protocol, seed):
-    """Successive seeds take the radios in turn. Every third has nodes that walk, or clients that change their router."""
+    """Return a random scenario. The seeds cycle through RADIOS, and every third has mobile nodes or a moving client."""
     dice, spec = random.Random(f"{protocol} {seed}"), BUILT_IN.get(protocol)
     n, moves, more = dice.randint(6, 9), seed % 3 == 2, {}
     has_clients = spec is not None and spec.has_far_messages
@@ -52,6 +52,7 @@ def document(protocol, seed):
     events += [{"t": t, "do": "publish", "node": dice.choice(users), "channel": "x"} for t in times]
 
     def near():
+        """Return a random time shortly before or after one of the publications."""
         return round(dice.choice(times) + dice.choice((-3, -0.5, 0.015, 0.3)), 3)
 
     t, victim = near(), dice.choice(subscribers + ids[:2])
@@ -76,7 +77,7 @@ def document(protocol, seed):
 
 
 def moments(document):
-    """Times soon and long after each publication, and the end."""
+    """Return sorted times shortly and long after each publication, and the end of the run."""
     dice = random.Random(document["seed"])
     times = [event["t"] for event in document["events"] if event["do"] == "publish"]
     after = [t + dice.uniform(low, high) for t in times for low, high in ((0, 0.04), (0, 1.5), (5, 7))]

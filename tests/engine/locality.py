@@ -1,4 +1,4 @@
-"""Check locality and layering in the source of rules, also where a guard at run time would not get to.
+"""Checks statically that rules respect locality and layering, even in code that a run-time check would never reach.
 
 The first index of every state field must be the acting node `v`. A rule may write only fields of its own layer. The check
 follows names for a layer (`tree = st.tree`) or for one of its rows (`near = st.ring.near[v][j]`).
@@ -26,10 +26,11 @@ def violations(source: str, own: str, name: str = "<source>") -> list[str]:
 
 
 def _in_function(function: ast.FunctionDef, own: str) -> Iterator[tuple[int, str]]:
+    """Yield (line, problem) for each access to another node's state, and each write to a layer other than `own`."""
     bound: dict[str, str] = {}  # local name: its layer
 
     def layer(node: ast.expr) -> str | None:
-        """The layer that an expression is: `st.tree`, or a name for it."""
+        """Return the key of the layer that an expression such as `st.tree`, or an alias of it, refers to."""
         if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name) and node.value.id == "st":
             return node.attr
         return bound.get(node.id) if isinstance(node, ast.Name) else None
@@ -64,6 +65,7 @@ def _in_function(function: ast.FunctionDef, own: str) -> Iterator[tuple[int, str
 
 
 def _pairs(target: ast.expr, value: ast.expr) -> list[tuple[ast.expr, ast.expr]]:
+    """Return the (target, value) pairs of an assignment, with a tuple assignment split into its elements."""
     if isinstance(target, ast.Tuple) and isinstance(value, ast.Tuple):
         return list(zip(target.elts, value.elts, strict=False))
     return [(target, value)]

@@ -1,4 +1,4 @@
-"""Protocols that break a bound, or that are hard on the event queue: for tests of the engines."""
+"""Defines protocols that violate the engines' limits or stress the event queue, for tests of the engines."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -35,7 +35,7 @@ from engine.layers.routing import routed
 
 
 class Odd(NamedTuple):
-    """What a node keeps."""
+    """The state of a node in these test protocols."""
 
     degree: Annotated[Column[int], Input("neighbours", 0, "n")]
     peer: Annotated[Table[int], "slot", Input("neighbour", 0, "node")]
@@ -45,20 +45,20 @@ class Odd(NamedTuple):
 
 
 class Ping(NamedTuple):
-    """A number."""
+    """A message with one number."""
 
     number: Annotated[int, Int("number", 0, 1 << 40)]
 
 
 class Roll(NamedTuple):
-    """Some of my neighbours."""
+    """A message with a list of the sender's neighbours."""
 
     size: Annotated[int, Int("nodes", 0, "n")]
     who: Annotated[Ints, Int("node", 0, "node")]
 
 
 def stray(st: Any, net: Net, v: int) -> None:
-    """Do what the parameter says; node 1 only."""
+    """At node 1, commit the violation that the parameter `fault` selects, such as an invalid slot or endless sends."""
     fault, odd = st.par.fault, st.odd
     if v != 1:
         return
@@ -96,7 +96,7 @@ def on_roll(st: Any, net: Net, v: int, j: int, m: Roll) -> None:
 
 
 def hurry(st: Any, net: Net, v: int) -> None:
-    """Every millisecond: a message to itself at any time of the next hour, one at a full second, and a list soon."""
+    """Schedule four messages to this node: within an hour, within 5 s, at a full second, and a list in 0.25 s."""
     number = st.odd.heard[v]
     net.after(v, 3600.0 * net.uniform(v), Ping(number))
     u = net.uniform(v)
@@ -106,12 +106,12 @@ def hurry(st: Any, net: Net, v: int) -> None:
 
 
 def rest(st: Any, net: Net, v: int) -> None:
-    """Every quarter of an hour."""
+    """Broadcast the node's checksum of received messages. This timer has a very long period."""
     net.broadcast(v, Ping(st.odd.latest[v]))
 
 
 def spec(name: str, every: Mapping[Any, str], params: tuple[Param, ...]) -> ProtocolSpec:
-    """A protocol of one layer with these timers."""
+    """Return a protocol with one layer that has these periodic timers and parameters."""
     layer = Layer(
         name="odd",
         key="odd",
@@ -142,13 +142,13 @@ UNEVEN = spec(
 
 
 def with_timer(rule: Any, name: str = "made-up") -> ProtocolSpec:
-    """STRAYING with another rule."""
+    """Return the protocol STRAYING with this rule as its periodic timer."""
     (layer,) = STRAYING.layers
     return replace(STRAYING, name=name, layers=(replace(layer, every={rule: "stray_s"}),))
 
 
 class Ask(NamedTuple):
-    """Any node is asked, and answers."""
+    """A routed request to any node, or the reply to such a request."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -156,6 +156,7 @@ class Ask(NamedTuple):
 
 
 def ask(st: Any, net: RoutedNet, v: int) -> None:
+    """Send a request to a random node."""
     net.send(v, Ask(int(net.uniform(v) * st.env.n), v, 1))
 
 
@@ -178,4 +179,4 @@ _ASKING = replace(
     ),
 )
 ASKING = routed(_ASKING)
-"""Messages to far nodes, and nothing else."""
+"""A protocol that sends only routed messages to distant nodes."""

@@ -1,4 +1,4 @@
-"""Random scenarios by number. The same number is the same scenario on every machine.
+"""Generates a random scenario for each case number. The same number gives the same scenario on every machine.
 
 Protocols and kinds of radio take turns, so any `ROUND` numbers in a row have every pair of them. MPL came
 later and has the negative numbers, so that the cases of the other protocols, which tests refer to, stay the same.
@@ -39,7 +39,7 @@ FILTERS: list[Document] = [{"p": 3}, {"p": [0, 5], "q": "z/#"}, {"q": "z/+"}, {"
 
 
 def topology(r: Random) -> Document:
-    """Any kind of network, of 1 to 60 nodes, most of them small; some in several parts."""
+    """Return a random topology of any kind, with 1 to 60 nodes. Most are small, and some are partitioned."""
     n = r.choice([r.randint(1, 8), r.randint(2, 20), r.randint(2, 60)])
     apart = r.random() < 0.5
     match r.randrange(10):
@@ -80,7 +80,7 @@ def topology(r: Random) -> Document:
 
 
 def parameters(r: Random, spec: ProtocolSpec, ids: list[str]) -> Document:
-    """Some of the protocol's parameters, within reason: periods not so short that a case takes long."""
+    """Return random values for some of the protocol's parameters. Periods are long enough to keep the case fast."""
     given: Document = {}
     for p in spec.all_params():
         if r.random() < 0.5:
@@ -117,7 +117,7 @@ def parameters(r: Random, spec: ProtocolSpec, ids: list[str]) -> Document:
 
 
 def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
-    """A radio of this kind, one of `RADIOS`."""
+    """Return random settings for a radio of this kind, one of `RADIOS`. `calm` means short delays and little loss."""
     delay = r.choice([0.01, 0.01, 0.0001] if calm else [0.01, 0.0001, 0.3, 2.5])
     loss = r.choice([0, 0, 0.05] if calm else [0, 0.05, 0.5])
     ideal = {"kind": "ideal", "delay_s": delay, "loss": loss}
@@ -140,7 +140,7 @@ def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
 
 
 def under_the_standard(r: Random, radio: Document) -> Document:
-    """This log-distance radio with IEEE 802.15.4, about as far-reaching. Long messages go in fragments."""
+    """Convert a log-distance radio to IEEE 802.15.4 with a similar range, sometimes with fragmented messages."""
     free = {name: value for name, value in radio.items() if name not in FIXED}
     sizes = {"payload_bytes": r.choice([20, 300]), "field_bytes": r.choice([2, 2, 16])}
     return (
@@ -149,7 +149,7 @@ def under_the_standard(r: Random, radio: Document) -> Document:
 
 
 def any_mobility(r: Random, network: Network, spec: ProtocolSpec) -> Document:
-    """Often some nodes move, where they can: clients, if they can change their router, or all with a radio."""
+    """Return a random mobility model, or a static model if the network and the protocol do not let nodes move."""
     clients_move = spec.has_far_messages or "brokers" in spec.overlays
     can_move = clients_move if network.clients() else network.range_m is not None
     if not can_move or r.random() < 0.4:
@@ -173,7 +173,7 @@ def any_mobility(r: Random, network: Network, spec: ProtocolSpec) -> Document:
 
 
 def halts(r: Random, duration: float) -> list[Document]:
-    """Sometimes everybody stops, and perhaps walks on."""
+    """Return no event, a `halt` command, or a `halt` followed by a `go`, at random times."""
     if r.random() < 0.3:
         return []
     t = r.uniform(0, duration)
@@ -183,7 +183,7 @@ def halts(r: Random, duration: float) -> list[Document]:
 
 
 def any_value(r: Random, kind: Kind, n: int) -> Any:
-    """A value that this kind of field may hold, or just not."""
+    """Return a random value for a field of this kind, often at a limit, and sometimes just beyond the upper limit."""
     if isinstance(kind, Seconds):
         return r.choice([0, 0.5, 1e6, -3.0, r.uniform(0, 100)])
     named = {"n": n, "node": n - 1, "ring": 2 * (n - 1), "pairs": n * n, "channel": 1, "channels": 3}
@@ -194,7 +194,7 @@ def any_value(r: Random, kind: Kind, n: int) -> Any:
 
 
 class Maker:
-    """Makes the events of one case; `registry` follows them, so that most are possible."""
+    """Generates the random events of one case. `registry` tracks their effects, so that most events are valid."""
 
     def __init__(self, r: Random, spec: ProtocolSpec, network: Network, moving: Sequence[str] = ()) -> None:
         self.r, self.spec, self.registry = r, spec, NodeRegistry(network, moving=moving)
@@ -202,9 +202,11 @@ class Maker:
         self.joined: list[str] = []
 
     def node(self) -> str:
+        """Return the id of a random node."""
         return self.r.choice([*self.network.ids, *self.joined])
 
     def link(self) -> list[str]:
+        """Return a random pair of node ids, which is usually an existing link."""
         ids = self.network.ids
         if self.network.links and self.r.random() < 0.9:
             a, b = self.r.choice(self.network.links)
@@ -212,7 +214,7 @@ class Maker:
         return [self.node(), self.node()]
 
     def event(self, t: float) -> Document:
-        """A possible event, as a rule."""
+        """Return a random event for time t, which is nearly always valid."""
         for _ in range(30):
             event = {"t": t, **self._draft(self.r.choice(KINDS))}
             try:
@@ -229,6 +231,7 @@ class Maker:
         return {"t": t, "do": "restore-all"}
 
     def _draft(self, do: str) -> Document:
+        """Return a command of this name with random fields, without validating it."""
         r = self.r
         made: Document = {"do": do}
         if do in ("subscribe", "unsubscribe", "publish"):
@@ -269,6 +272,7 @@ class Maker:
         return made
 
     def _corruption(self) -> Document:
+        """Return random fields for a `corrupt` command."""
         r = self.r
         made: Document = {"node": r.choice(["*", self.node()]), "layer": "*"}
         if r.random() < 0.6:
@@ -283,6 +287,7 @@ class Maker:
         return made
 
     def _injection(self) -> Document:
+        """Return random fields for an `inject` command."""
         r = self.r
         to, sender = self.link()
         message = r.choice([m for m in self.spec.messages if m.shape != "local"])
@@ -297,7 +302,7 @@ class Maker:
 
 
 def with_qualities(r: Random, network: Network) -> Document:
-    """The same nodes and links, with a transmit quality each way; 0: not measured."""
+    """Return the network as an explicit topology with a random quality for each link direction (0: not measured)."""
     ids = network.ids
     return {
         "kind": "explicit",
@@ -323,22 +328,22 @@ def any_network(r: Random, radio: str) -> tuple[int, Document, Network]:
 
 
 def name_of(number: int) -> str:
-    """The protocol of a case."""
+    """Return the name of the protocol that case `number` uses."""
     return "mpl" if number < 0 else NAMES[number % len(NAMES)]
 
 
 def radio_of(number: int) -> str:
-    """Its kind of radio."""
+    """Return the kind of radio that case `number` uses."""
     return RADIOS[(number if number < 0 else number // len(NAMES)) % len(RADIOS)]
 
 
 def has_medium(number: int) -> bool:
-    """Whether its frames go through the medium. For that, a protocol is compiled a second time."""
+    """Return whether the case's radio uses a Medium, for which its protocol must be compiled a second time."""
     return radio_of(number) not in ("ideal", "measured")
 
 
 def case(number: int) -> tuple[Document, float, Document]:
-    """Case `number`: the document, a time in the middle, and a command given then."""
+    """Return the scenario of case `number`, a time during its run, and a live command to issue at that time."""
     r, spec = Random(number), protocol(name_of(number))
     seed, drawn, network = any_network(r, radio_of(number))
     calm = r.random() < 0.4  # few faults and much time, so that publications find their way
@@ -354,7 +359,7 @@ def case(number: int) -> tuple[Document, float, Document]:
         network = Clients(**clients).attached(network, seed)
     mobility = any_mobility(
         Random(f"mobility {number}"), network, spec
-    )  # draws of its own: other cases stay as they are
+    )  # a separate random stream, so that the other choices stay the same
     ways = TypeAdapter(AnyMobility).validate_python(mobility).ways(network, seed)
     maker = Maker(r, spec, network, [network.ids[v] for v in ways.legs])
     params = parameters(Random(f"parameters {number}"), spec, list(network.ids))

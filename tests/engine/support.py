@@ -1,4 +1,4 @@
-"""Small networks, a fake `net`, and a stack to poke at."""
+"""Provides helpers for the engine's tests: scenario builders, a fake `net`, and checks of a run."""
 
 import json
 import pathlib
@@ -23,7 +23,7 @@ SHORT_LEASES = {"lease_s": 3.0, "forget_s": 8.0}
 
 
 class FakeNet:
-    """Notes what a handler does."""
+    """A fake `net` that records a handler's calls in `sent`."""
 
     def __init__(self, now: float = 0.0) -> None:
         self.sent: list[tuple[Any, ...]] = []
@@ -52,7 +52,7 @@ class FakeNet:
 
 
 def stack(links: list[tuple[int, int]], n: int, spec: ProtocolSpec = PSVR, **params: Any) -> Any:
-    """The state of a protocol's stack at power-on, all links in use."""
+    """Return the initial state `st` of all the protocol's layers on this graph, with every link in use."""
     peers: list[list[int]] = [[] for _ in range(n)]
     for a, b in links:
         peers[a].append(b)
@@ -94,7 +94,7 @@ def scenario(
 def walkers(
     places: dict[str, list[float]], paths: dict[str, Path], protocol: str = "mft", **more: Any
 ) -> dict[str, Any]:
-    """Nodes that hear each other up to 12 m, and walk; those whose ids begin with b are brokers."""
+    """Return a scenario with mobile nodes on these paths and a range of 12 m. Nodes whose ids begin with b are brokers."""
     params = {"brokers": "b*", **more.pop("params", {})}
     return {
         "version": 1,
@@ -111,14 +111,14 @@ def walkers(
 
 
 def subscriber_away(until: float, protocol: str = "mft") -> dict[str, Any]:
-    """Subscriber s is out of reach from 21 s on; it comes back to another broker."""
+    """Return a scenario in which subscriber s is out of range from 21 s on, and reaches another broker at `until`."""
     path: Path = [[20, -5, 0], [21, 0, 90], [until - 1, 20, 90], [until, 25, 0]]
     events = [subscribe("s", t=10), *(publish("p", t) for t in range(15, 60))]
     return walkers(THREE_BROKERS, {"s": path}, protocol, events=events)
 
 
 def play(document: dict[str, Any], until: float | None = None, **options: Any) -> Run:
-    """The run of a document, played to `until` or its end."""
+    """Simulate a scenario document up to `until` or its end, and return the run."""
     run = Run(load_scenario(document), **options)
     run.advance(document["duration_s"] if until is None else until)
     return run
@@ -135,7 +135,7 @@ def publish(node: str, t: float, channel: str = "c") -> dict[str, Any]:
 
 
 def messages_of(kinds: Iterable[str], run: Run, *commands: dict[str, Any]) -> dict[str, int]:
-    """How many messages of these kinds the commands cause."""
+    """Issue the commands, simulate 0.9 s, and return how many messages of each of these kinds were sent."""
     before = dict(run.counts)
     for command in commands:
         run.command(command)
@@ -144,7 +144,7 @@ def messages_of(kinds: Iterable[str], run: Run, *commands: dict[str, Any]) -> di
 
 
 def publish_from(run: Run, nodes: Iterable[str], channels: Iterable[str]) -> None:
-    """Every node publishes on every channel; each publication must arrive exactly once at each subscriber."""
+    """Publish from each node on each channel, and assert that each subscriber gets each publication exactly once."""
     for node, channel in product(nodes, channels):
         run.command({"do": "publish", "node": node, "channel": channel})
     run.advance(run.now + 1.0)
@@ -154,13 +154,13 @@ def publish_from(run: Run, nodes: Iterable[str], channels: Iterable[str]) -> Non
 
 
 def reached(run: Run) -> list[list[str]]:
-    """By publication: who got it. Nobody may get one twice."""
+    """Return the sorted ids of each publication's receivers, and assert that there were no duplicates."""
     assert not any(p.duplicates for p in run.publications)
     return [sorted(run.network.ids[v] for v in p.delivered) for p in run.publications]
 
 
 def rings(truth: Any) -> list[list[int]]:
-    """Per connected part: the node at each position of its ring."""
+    """Return for each partition the node at each position of its virtual ring, according to the ground truth."""
     tops = [nodes[0] for nodes in parts(truth)]
     return [truth.owner[truth.ring[v] :][: max(1, truth.length[v])] for v in tops]
 
@@ -171,7 +171,7 @@ def legitimate(run: Run) -> bool:
 
 
 def converge(run: Run, within: float) -> None:
-    """Play until every layer has been legitimate for two seconds. Fails after `within` seconds."""
+    """Simulate until every layer has been legitimate for two seconds. Fail after `within` seconds."""
     end = run.now + within
     calm = 0.0
     while calm < 2.0:
@@ -181,7 +181,7 @@ def converge(run: Run, within: float) -> None:
 
 
 class Guarded(list[Any]):
-    """A field that only the acting node may index."""
+    """A column of state that raises ProtocolBug if a rule accesses the entry of another node."""
 
     sim: Simulator | None = None
 
@@ -200,12 +200,12 @@ class Guarded(list[Any]):
 
 
 def slow_unless(fast, value):
-    """A test's parameter, which belongs to `./test` if `fast` is true, and otherwise to `./test all`."""
+    """Return a test parameter that is marked `slow` unless `fast` is true, so that only `./test all` runs it."""
     return pytest.param(value, marks=() if fast else pytest.mark.slow)
 
 
 def long_unless(usual, value):
-    """A test's parameter, which belongs to `./test long` unless `usual` is true."""
+    """Return a test parameter that is marked `long` unless `usual` is true, so that only `./test long` runs it."""
     return pytest.param(value, marks=() if usual else pytest.mark.long)
 
 

@@ -1,4 +1,4 @@
-"""Declarations as documents."""
+"""Tests the protocol registry: descriptions of protocols, their parameters, and look-up by name."""
 
 import json
 from dataclasses import replace
@@ -17,7 +17,7 @@ ALL = list(protocols().values())
 
 
 @pytest.mark.parametrize("spec", ALL, ids=lambda spec: spec.name)
-def test_a_protocol_describes_itself_completely(spec: ProtocolSpec) -> None:
+def test_a_protocols_description_documents_every_parameter_field_and_message(spec: ProtocolSpec) -> None:
     described = json.loads(json.dumps(describe(spec)))
     assert all(p["title"] and p["help"] for p in described["params"])
     assert all(f["label"] for layer in described["layers"] for f in layer["fields"])
@@ -31,18 +31,20 @@ def test_a_protocol_describes_itself_completely(spec: ProtocolSpec) -> None:
 
 
 @pytest.mark.parametrize("spec", ALL, ids=lambda spec: spec.name)
-def test_defaults_are_allowed_and_become_numbers(spec: ProtocolSpec) -> None:
+def test_default_parameters_are_valid_and_convert_to_numbers(spec: ProtocolSpec) -> None:
     values = parameters(spec, {}, ["a"])
     assert parameters(spec, {p.name: p.default for p in spec.all_params()}, ["a"]) == values
     assert all(isinstance(x, (int, float)) for x in as_tuple(spec, values))
 
 
-def test_an_unknown_protocol_is_refused_with_the_known_ones() -> None:
+def test_the_error_for_an_unknown_protocol_lists_the_known_protocols() -> None:
     with pytest.raises(ScenarioError, match="psvr"):
         protocol("gossip")
 
 
-def test_parameters_are_known_by_their_role_not_their_name(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_engine_finds_root_leader_and_channel_parameters_by_role_not_by_name(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     names = {Role.ROOT: "sink", Role.LEADER: "chief", Role.CHANNELS: "topics"}
     layers = tuple(replace(layer, params=renamed(layer.params, names)) for layer in PSVR.layers)
     spec = replace(PSVR, params=renamed(PSVR.params, names), layers=layers)
@@ -55,6 +57,7 @@ def test_parameters_are_known_by_their_role_not_their_name(monkeypatch: pytest.M
 
 
 def renamed(params: tuple[Param, ...], names: dict[Role, str]) -> tuple[Param, ...]:
+    """Return the parameters with new names for those whose role is in `names`."""
     return tuple(p if p.role is None else p._replace(name=names.get(p.role, p.name)) for p in params)
 
 

@@ -17,11 +17,14 @@ _setrlimit = resource.setrlimit
 
 
 def _package(frame):
+    """Return the name of the top-level package whose code a stack frame executes."""
     spec = frame.f_globals.get("__spec__")
     return spec.name.partition(".")[0] if spec else ""
 
 
 class _System(ModuleType):
+    """A class for the module `sys` that makes `sys.platform` depend on the caller."""
+
     @property
     def platform(self):
         return "darwin" if _package(sys._getframe(1)) in (*OURS, "platformdirs") else "linux"
@@ -32,6 +35,7 @@ class _System(ModuleType):
 
 
 def _hide_linux_folders(event, arguments):
+    """Raise FileNotFoundError when Ringcast's code opens a path in /proc or /sys. This is an audit hook."""
     if event in ("open", "os.listdir", "os.scandir") and str(arguments[0]).startswith(("/proc", "/sys/")):
         frame = sys._getframe(1)
         while frame and _package(frame) in sys.stdlib_module_names:
@@ -41,6 +45,7 @@ def _hide_linux_folders(event, arguments):
 
 
 def _set_limit(kind, limits):
+    """Act as `resource.setrlimit`, but refuse the limits that macOS refuses."""
     if kind == resource.RLIMIT_DATA or (kind == resource.RLIMIT_NOFILE and limits[0] > MOST_FILES):
         raise ValueError("current limit exceeds maximum limit")
     _setrlimit(kind, limits)

@@ -1,4 +1,4 @@
-"""The runs whose digests are pinned: a small one for each protocol and kind of radio.
+"""Defines the runs whose digests are pinned: one small run for each protocol and kind of radio.
 
     python -m tests.pinned.runs psvr mft      rewrites the pins of these protocols
 
@@ -42,6 +42,7 @@ REQUESTS = [
 
 
 def document(name, radio):
+    """Return the pinned scenario for this protocol and kind of radio."""
     links = {"links": LINKS, "quality": [[0.95, 0.9]] * len(LINKS)}
     return {
         "version": 1,
@@ -65,10 +66,12 @@ def outcome(scenario, engine="interpreted"):
 
 
 def pins(name):
+    """Return a protocol's stored results, by kind of radio."""
     return json.loads((FOLDER / f"{name}.json").read_text("utf-8"))
 
 
 def rewrite(name):
+    """Simulate a protocol's pinned scenarios, and overwrite its stored results."""
     found = {radio: outcome(load_scenario(document(name, radio))) for radio in RADIOS}
     (FOLDER / f"{name}.json").write_text(json.dumps(found, indent=2) + "\n", "utf-8")
     sys.stdout.write(f"{name}: {', '.join(str(pin['deliveries']) for pin in found.values())} deliveries\n")

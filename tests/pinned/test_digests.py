@@ -1,4 +1,4 @@
-"""Runs keep their digests. A change of shared code alters both engines alike, so only a pin notices it."""
+"""Tests that runs keep their digests. A change to shared code affects both engines alike, so only a pin detects it."""
 
 from pathlib import Path
 from typing import get_args
@@ -25,7 +25,7 @@ def test_every_protocol_and_kind_of_radio_is_pinned():
     assert {type(load_radio(radio)) for radio in RADIOS.values()} == set(get_args(Models))
 
 
-def test_a_link_of_the_first_format_plays_as_in_2_0_1():
+def test_a_share_link_of_the_first_format_gives_the_same_run_as_in_version_2_0_1():
     link = (Path(__file__).parents[1] / "world" / "link.s1").read_text("utf-8").strip()
     assert outcome(share_link.decode(link).scenario) == {
         "digest": "9c78068c5e72e77c",

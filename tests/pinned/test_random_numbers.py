@@ -1,9 +1,9 @@
-"""The random generator against values from other implementations."""
+"""Tests the random number generator against values from other implementations."""
 
 from engine.core.rng import Stream, Streams
 
 
-def test_words_are_the_test_vector_of_splitmix64():
+def test_the_random_generator_reproduces_the_test_vector_of_splitmix64():
     stream = Stream(0, "")
     stream.key = 1234567
     assert [stream.word() for _ in range(3)] == [
@@ -13,7 +13,7 @@ def test_words_are_the_test_vector_of_splitmix64():
     ]
 
 
-def test_a_named_stream_draws_what_java_draws():
+def test_a_named_random_stream_equals_javas_splittable_random():
     """The values are those of java.util.SplittableRandom. 0x85944171f73967e8 is the FNV-1a hash of "foobar".
 
     var keys = new SplittableRandom(new SplittableRandom((7 ^ 0x85944171f73967e8L) - 0x9E3779B97F4A7C15L).nextLong());

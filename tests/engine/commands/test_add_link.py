@@ -1,4 +1,4 @@
-"""Links that are added and removed, also where links follow from a range; and nodes that are removed."""
+"""Tests the commands `add-link`, `remove-link` and `remove-node`, also where links are derived from a range."""
 
 from typing import Any
 
@@ -27,7 +27,9 @@ def working(run: Run) -> set[str]:
 
 
 @pytest.mark.parametrize("topology", [MOTES, LINE], ids=["range", "given"])
-def test_links_come_and_go(topology: dict[str, Any]) -> None:
+def test_links_can_be_added_and_removed_before_and_after_resuming_a_snapshot(
+    topology: dict[str, Any],
+) -> None:
     run = Run(load_scenario(scenario(topology, [])))
     run.command({"do": "add-link", "link": ["4", "0"]})
     assert working(run) == {"01", "12", "23", "34", "04"}
@@ -44,7 +46,7 @@ def test_links_come_and_go(topology: dict[str, Any]) -> None:
         assert working(again) == {"01", "12", "23", "34"}
 
 
-def test_a_cable_holds_when_its_ends_move() -> None:
+def test_added_and_removed_links_stay_so_when_their_nodes_move() -> None:
     run = Run(load_scenario(scenario(MOTES, [])))
     run.command({"do": "add-link", "link": ["0", "4"]})
     run.command({"do": "remove-link", "link": ["0", "1"]})
@@ -53,7 +55,7 @@ def test_a_cable_holds_when_its_ends_move() -> None:
 
 
 @pytest.mark.slow
-def test_both_engines_agree_on_new_links() -> None:
+def test_both_engines_give_the_same_run_when_links_are_added_and_removed() -> None:
     events = [
         {"t": 4, "do": "subscribe", "node": "4", "channel": "c"},
         {"t": 12, "do": "add-link", "link": ["0", "4"]},
@@ -86,20 +88,22 @@ def test_both_engines_agree_on_new_links() -> None:
         ),
     ],
 )
-def test_what_makes_no_sense_is_refused(event: dict[str, Any], more: dict[str, Any], says: str) -> None:
+def test_an_impossible_add_link_or_remove_link_is_refused(
+    event: dict[str, Any], more: dict[str, Any], says: str
+) -> None:
     with pytest.raises(ScenarioError, match=says) as caught:
         Run(load_scenario(scenario(MOTES, [{"t": 1, **event}], **more)))
     assert caught.value.path == "events[0].link"
 
 
-def test_a_removed_link_is_known_to_later_events() -> None:
+def test_a_later_event_can_add_a_removed_link_but_cannot_fail_it() -> None:
     remove = {"t": 1, "do": "remove-link", "link": ["0", "1"]}
     with pytest.raises(ScenarioError, match="no such link"):
         Run(load_scenario(scenario(MOTES, [remove, {"t": 2, "do": "fail-link", "link": ["0", "1"]}])))
     Run(load_scenario(scenario(MOTES, [remove, {"t": 2, "do": "add-link", "link": ["0", "1"]}])))
 
 
-def test_a_removed_node_takes_its_links_along() -> None:
+def test_remove_node_permanently_removes_the_node_and_its_links() -> None:
     run = Run(load_scenario(scenario(MOTES, [])))
     run.command({"do": "remove-node", "node": "2"})
     assert working(run) == {"01", "34"}
@@ -122,7 +126,7 @@ def test_a_removed_node_takes_its_links_along() -> None:
         {"do": "move-node", "node": "2", "x": 50, "y": 50},
     ],
 )
-def test_what_a_later_event_needs_stays_until_then(command: dict[str, Any]) -> None:
+def test_a_live_command_cannot_remove_a_link_that_a_later_event_needs(command: dict[str, Any]) -> None:
     run = Run(load_scenario(scenario(MOTES, [{"t": 5, "do": "fail-link", "link": ["1", "2"]}])))
     with pytest.raises(ScenarioError, match=r"a later event.*after 5 s.*events\[0\]"):
         run.command(command)
@@ -132,7 +136,7 @@ def test_what_a_later_event_needs_stays_until_then(command: dict[str, Any]) -> N
     assert Run.resume(run.snapshot()).digest == run.digest
 
 
-def test_the_last_node_stays() -> None:
+def test_the_last_node_cannot_be_removed() -> None:
     events = [{"t": k, "do": "remove-node", "node": str(k)} for k in range(5)]
     Run(load_scenario(scenario(MOTES, events[:4])))
     with pytest.raises(ScenarioError, match="the last node"):

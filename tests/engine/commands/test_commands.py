@@ -1,4 +1,4 @@
-"""What each command does, and what it refuses."""
+"""Tests the effect of each command, and the validation of its fields."""
 
 from typing import Any, Literal
 
@@ -17,14 +17,14 @@ LINE: dict[str, Any] = {"kind": "line", "n": 6}
 
 
 def calm(topology: dict[str, Any] = LINE, **more: Any) -> Run:
-    """A legitimate run with subscriber 4."""
+    """Return a PSVR run that is legitimate after 20 s, in which node 4 subscribes to channel "c"."""
     run = play(scenario(topology, [subscribe("4")], **more), 20.0)
     assert legitimate(run)
     return run
 
 
 @pytest.mark.slow
-def test_a_failed_node_neither_sends_nor_hears_and_starts_afresh() -> None:
+def test_a_failed_node_receives_nothing_and_restarts_with_only_its_subscriptions() -> None:
     run = calm()
     run.command({"do": "fail-node", "node": "4"})
     assert not run.simulation.sim.alive[4]
@@ -56,7 +56,7 @@ class Isolate(Command):
         simulation.refresh_links([(1, 2)])
 
 
-def test_a_command_of_a_user_gets_the_whole_simulation() -> None:
+def test_a_user_defined_command_can_use_all_methods_of_the_simulation() -> None:
     run = calm()
     run.take(Isolate.at(run.now))
     assert [run.simulation.receivers(v) for v in (0, 1, 2, 3, 5)] == [[1], [0], [3], [2], []]
@@ -77,7 +77,7 @@ def test_a_link_that_fails_one_way_is_not_used() -> None:
     assert run.simulation.link_bytes()[k] == 15
 
 
-def test_partition_and_restore_all() -> None:
+def test_partition_splits_the_network_and_restore_all_reconnects_it() -> None:
     run = calm({"kind": "grid", "rows": 3, "cols": 3})
     run.command({"do": "partition", "nodes": ["0", "1", "2"]})
     assert sorted(set(run.simulation.part())) == [0, 1]
@@ -95,7 +95,7 @@ GROUPS: dict[str, Any] = {
 
 
 @pytest.mark.parametrize("choice", ["b*", 5, {"share": 0.5}])
-def test_a_command_names_its_nodes_in_any_way(choice: Any) -> None:
+def test_a_command_selects_nodes_by_prefix_count_or_share(choice: Any) -> None:
     commands = [
         {"t": 3, "do": "partition", "nodes": choice},
         {"t": 4, "do": "restore-all"},
@@ -115,7 +115,7 @@ def test_a_command_names_its_nodes_in_any_way(choice: Any) -> None:
         assert {run.network.ids[v][0] for v in burst.nodes | run.simulation.corrupted} == {"b"}
 
 
-def test_several_nodes_fail_and_work_again_at_once() -> None:
+def test_fail_node_and_restore_node_accept_several_nodes() -> None:
     events = [
         {"t": 2, "do": "fail-node", "nodes": "b*"},
         {"t": 4, "do": "restore-node", "nodes": ["b1", "b2"]},
@@ -126,7 +126,7 @@ def test_several_nodes_fail_and_work_again_at_once() -> None:
     assert run.simulation.sim.alive == [True] * 2 + [False] * 4 + [True] * 6
 
 
-def test_a_live_command_is_kept_with_the_nodes_it_chose() -> None:
+def test_a_live_command_is_stored_with_the_ids_of_its_randomly_chosen_nodes() -> None:
     run = calm()
     run.command({"do": "corrupt", "layer": "*", "nodes": 2})
     kept = run.scenario.events[-1].node_ids
@@ -134,7 +134,7 @@ def test_a_live_command_is_kept_with_the_nodes_it_chose() -> None:
     assert {run.network.index(node) for node in kept} >= run.simulation.corrupted
 
 
-def test_a_storm_hits_only_the_nodes_it_names() -> None:
+def test_a_fault_storm_affects_only_the_selected_nodes() -> None:
     storm = {"t": 1, "do": "storm", "duration_s": 20, "nodes": "b*"}
     rates = {"crashes_per_s": 1, "corruptions_per_s": 1, "link_flaps_per_s": 1, "leaves_per_s": 0.1}
     run = play(scenario(GROUPS, [storm | rates]), 21.0)
@@ -145,7 +145,7 @@ def test_a_storm_hits_only_the_nodes_it_names() -> None:
         assert any(node.startswith("b") for node in link)
 
 
-def test_loss_on_one_link_only() -> None:
+def test_set_loss_with_a_link_affects_only_that_link() -> None:
     run = calm()
     run.command({"do": "set-loss", "loss": 1.0, "link": ["4", "5"]})
     run.advance(30.0)
@@ -167,7 +167,9 @@ def test_a_new_node_joins_and_gets_messages() -> None:
 
 
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "log-distance"}])
-def test_a_new_node_is_linked_to_those_in_range_of_its_height(radio: dict[str, Any]) -> None:
+def test_the_height_of_an_added_node_counts_towards_its_distance_from_other_nodes(
+    radio: dict[str, Any],
+) -> None:
     nodes = [{"id": str(v), "x": 30.0 * v, "y": 0.0} for v in range(3)]
     run = Run(load_scenario(scenario({"kind": "explicit", "nodes": nodes, "range_m": 35.0}, [], radio=radio)))
     run.command({"do": "add-node", "id": "near", "x": 0, "y": 10})
@@ -178,7 +180,7 @@ def test_a_new_node_is_linked_to_those_in_range_of_its_height(radio: dict[str, A
         run.command({"do": "fail-link", "link": ["0", "above"]})
 
 
-def test_moving_changes_links_where_they_follow_from_a_range() -> None:
+def test_move_node_changes_the_links_of_a_range_based_network() -> None:
     nodes = [{"id": str(v), "x": 10.0 * v, "y": 0.0} for v in range(6)]
     run = calm({"kind": "explicit", "nodes": nodes, "range_m": 12.0})
     assert run.network.link(0, 2) is None
@@ -191,7 +193,7 @@ def test_moving_changes_links_where_they_follow_from_a_range() -> None:
     assert legitimate(run)
 
 
-def test_corrupting_one_variable_with_a_value() -> None:
+def test_corrupt_sets_one_variable_to_the_given_value_and_the_protocol_recovers() -> None:
     run = calm()
     run.command({"do": "corrupt", "node": "3", "layer": "tree", "field": "dist", "value": 0})
     assert run.simulation.sim.st.tree.dist[3] == 0
@@ -245,7 +247,7 @@ def test_corrupting_one_variable_with_a_value() -> None:
         ({"do": "add-node", "id": "0", "x": 0, "y": 0}, "event.id", "already taken"),
     ],
 )
-def test_refusals_name_the_place_and_leave_the_run_as_it_was(
+def test_an_invalid_command_names_the_wrong_field_and_leaves_the_run_unchanged(
     event: dict[str, Any], path: str, words: str
 ) -> None:
     run = Run(play(scenario(LINE, []), 1.0).scenario)
@@ -257,7 +259,7 @@ def test_refusals_name_the_place_and_leave_the_run_as_it_was(
     assert (run.digest, len(run.scenario.events)) == before
 
 
-def test_the_application_of_a_failed_node_is_refused_live_and_ignored_in_a_script() -> None:
+def test_publishing_at_a_failed_node_is_refused_live_and_ignored_in_a_scenario() -> None:
     run = calm()
     run.command({"do": "fail-node", "node": "1"})
     with pytest.raises(ScenarioError, match="has failed"):
@@ -266,7 +268,7 @@ def test_the_application_of_a_failed_node_is_refused_live_and_ignored_in_a_scrip
     assert play(scenario(LINE, events), 3.0).publications == []
 
 
-def test_channels_have_room() -> None:
+def test_using_more_channels_than_the_parameter_allows_is_refused() -> None:
     run = play(scenario(LINE, [subscribe("1", "a")], params={"channels": 2}), 1.0)
     run.command({"do": "subscribe", "node": "2", "channel": "b"})
     with pytest.raises(ScenarioError, match="too many channels"):
@@ -290,13 +292,15 @@ def test_channels_have_room() -> None:
         ({"speed": 1}, "speed", "no such parameter"),
     ],
 )
-def test_parameters_are_checked(params: dict[str, Any], path: str, words: str) -> None:
+def test_an_invalid_protocol_parameter_is_refused_with_its_path(
+    params: dict[str, Any], path: str, words: str
+) -> None:
     with pytest.raises(ScenarioError, match=words) as refused:
         play(scenario(LINE, [], params=params))
     assert refused.value.path == f"protocol.params.{path}"
 
 
-def test_links_that_come_after_a_loss_was_set_lose_broadcasts_too() -> None:
+def test_set_loss_also_applies_to_broadcasts_on_links_that_are_added_later() -> None:
     document = scenario(
         {"kind": "explicit", "nodes": [{"id": "a"}, {"id": "b"}], "links": []},
         [
@@ -307,7 +311,7 @@ def test_links_that_come_after_a_loss_was_set_lose_broadcasts_too() -> None:
     assert views.dropped(play(document, 20.0).simulation)["loss"] > 10
 
 
-def test_a_command_leaves_room_for_the_channels_that_the_document_still_needs() -> None:
+def test_a_live_command_cannot_use_up_a_channel_that_a_later_event_needs() -> None:
     later = [subscribe("1", "a"), subscribe("2", "b", 20.0)]
     run = play(scenario({"kind": "line", "n": 4}, later, 30.0, params={"channels": 2}), until=5.0)
     with pytest.raises(ScenarioError) as caught:
@@ -320,14 +324,14 @@ def test_a_command_leaves_room_for_the_channels_that_the_document_still_needs() 
     assert again.digest == run.digest
 
 
-def test_a_note_changes_nothing() -> None:
+def test_the_note_command_does_not_affect_the_run() -> None:
     note = {"t": 3.0, "do": "note", "text": "nothing happens"}
     plain, noted = (play(scenario(LINE, [subscribe("1", "a"), *more]), 20.0) for more in ([], [note]))
     assert noted.applied == [0, 1]
     assert (noted.events, noted.counts, noted.recoveries.last.t) == (plain.events, plain.counts, 0.0)
 
 
-def test_a_command_of_an_earlier_version_sets_losses_as_set_loss_does():
+def test_the_deprecated_loss_functions_give_the_same_run_as_set_loss():
     document = {
         "version": 1,
         "topology": {"kind": "line", "n": 4},

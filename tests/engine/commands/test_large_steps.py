@@ -1,4 +1,4 @@
-"""What one command does to a large network stays cheap: entries are drawn together, nodes are looked at once."""
+"""Tests that a command stays cheap on a large network: random values are drawn in bulk, and each node is updated once."""
 
 import json
 from typing import Any
@@ -25,7 +25,7 @@ def run_of(protocol: str, n: int = 60) -> Run:
 
 
 def drawn(row: Any, kind: Kind, stream: Stream, env: Any, width: int) -> Any:
-    """This row, or single entry, with every entry drawn for itself."""
+    """Return a row of the same shape, or a single entry, with each random value drawn individually."""
     if isinstance(row, list):
         return [drawn(x, kind, stream, env, width) for x in row]
     return NOW if isinstance(kind, Stopwatch) else kind.draw(stream, env, width)
@@ -33,7 +33,9 @@ def drawn(row: Any, kind: Kind, stream: Stream, env: Any, width: int) -> Any:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", protocols())
-def test_corrupt_values_are_those_drawn_one_by_one(protocol: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_bulk_corruption_gives_the_same_values_as_drawing_them_individually(
+    protocol: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     sim = run_of(protocol).simulation.sim
     nodes = [v for v in range(sim.n) if v % 7]
     one_by_one, expected = Stream(5, "corrupt"), {}
@@ -52,13 +54,15 @@ def test_corrupt_values_are_those_drawn_one_by_one(protocol: str, monkeypatch: p
     assert together.drawn == one_by_one.drawn
 
 
-def test_a_large_corruption_draws_together(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_corrupting_a_large_network_draws_its_random_values_in_bulk(monkeypatch: pytest.MonkeyPatch) -> None:
     run = run_of("psvr", 200)
     monkeypatch.setattr(Stream, "word", lambda _: pytest.fail("drawn one by one"))
     run.command({"do": "corrupt", "node": "*", "layer": "*"})
 
 
-def test_a_partition_looks_at_each_node_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_partition_and_restore_all_update_each_nodes_receivers_only_once(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     run, heard = run_of("psvr"), list[int]()
     listen = Simulator.update_receivers
 
@@ -80,7 +84,9 @@ def test_a_partition_looks_at_each_node_once(monkeypatch: pytest.MonkeyPatch) ->
     assert all(byte & 3 == 3 for byte in run.simulation.link_bytes())
 
 
-def test_a_node_with_many_links_looks_at_each_node_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_adding_a_node_with_many_links_updates_each_nodes_receivers_only_once(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     topology = {"kind": "gnp", "n": 60, "mean_degree": 6}
     document = {"version": 1, "topology": topology, "protocol": {"name": "psvr"}, "duration_s": 60}
     run, heard = Run(load_scenario(document)), list[int]()
@@ -96,7 +102,9 @@ def test_a_node_with_many_links_looks_at_each_node_once(monkeypatch: pytest.Monk
 
 
 @pytest.mark.slow
-def test_long_rows_hold_what_lists_would(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sparse_storage_of_long_rows_gives_the_same_run_as_plain_lists(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     outcomes = []
     for long in (1000, 3):
         monkeypatch.setattr(storage, "LONG", long)
@@ -117,7 +125,7 @@ def test_long_rows_hold_what_lists_would(monkeypatch: pytest.MonkeyPatch) -> Non
 
 
 @pytest.mark.slow
-def test_positions_of_neighbours_in_a_dense_network_are_drawn_when_they_are_read(
+def test_corrupting_a_dense_network_draws_the_neighbours_ring_positions_lazily(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     document = {"version": 1, "topology": {"kind": "gnp", "n": 80, "mean_degree": 78}, "events": []}
@@ -134,7 +142,7 @@ def test_positions_of_neighbours_in_a_dense_network_are_drawn_when_they_are_read
 
 
 @pytest.mark.slow
-def test_only_the_signals_of_a_changed_node_are_worked_out(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_received_power_is_recomputed_only_for_a_moved_or_added_node(monkeypatch: pytest.MonkeyPatch) -> None:
     topology = {"kind": "builtin", "name": "iotlab-grenoble", "range_m": 3}
     document = {"version": 1, "topology": topology, "radio": {"kind": "log-distance"}, "events": []}
     run = Run(load_scenario({**document, "protocol": {"name": "shen"}, "duration_s": 60}))
@@ -159,7 +167,9 @@ def test_only_the_signals_of_a_changed_node_are_worked_out(monkeypatch: pytest.M
     assert radio.gain(2, positions[:9]) == afresh.gain(2, positions[:9])
 
 
-def test_a_node_with_too_many_neighbours_looks_at_each_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_node_with_too_many_neighbours_ranks_its_links_in_linear_time(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     document = {"version": 1, "topology": {"kind": "star", "n": 120}, "events": [], "duration_s": 60}
     run = Run(load_scenario({**document, "protocol": {"name": "psvr", "params": {"max_neighbours": 20}}}))
     score, ranked = link_choice.score, list[int]()
@@ -173,7 +183,9 @@ def test_a_node_with_too_many_neighbours_looks_at_each_once(monkeypatch: pytest.
     assert 0 < len(ranked) < 5 * 3 * 120
 
 
-def test_a_wrong_record_is_compared_with_subscribers_only(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_judging_a_corrupt_subscription_record_does_not_search_all_nodes(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     run, found = run_of("sf"), list[int]()
     run.command({"do": "subscribe", "node": run.network.ids[0], "channel": "c"})
     run.advance(1.0)

@@ -1,4 +1,4 @@
-"""A node that leaves ends its subscriptions, and is switched off a second later."""
+"""Tests the command `leave`, which ends a node's subscriptions and switches the node off a second later."""
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ LEAVES = {"t": 1, "do": "leave", "node": "2"}
 
 
 @pytest.mark.parametrize("name", [slow_unless(name == "flooding", name) for name in BUILT_IN])
-def test_it_is_the_same_as_unsubscribing_and_failing_a_second_later(name):
+def test_leave_equals_unsubscribing_and_failing_a_second_later(name):
     wanted = [("2", "x"), ("3", "x"), ("2", "y")] if BUILT_IN[name].services else []
     first = [subscribe(node, channel) for node, channel in wanted]
     ends = [subscribe("2", channel, 1) | {"do": "unsubscribe"} for node, channel in wanted if node == "2"]
@@ -28,7 +28,7 @@ def test_it_is_the_same_as_unsubscribing_and_failing_a_second_later(name):
     assert left.simulation.topics.of_node(2) == []
 
 
-def test_a_live_command_is_replayed_with_the_same_digest():
+def test_a_live_leave_command_is_replayed_with_the_same_digest():
     run = play(document_of("flooding", RING, [subscribe("1"), subscribe("2")], 3), 1)
     run.command({"do": "leave", "nodes": ["1", "2"]})
     run.advance(1.99)
@@ -38,7 +38,7 @@ def test_a_live_command_is_replayed_with_the_same_digest():
     assert play(run.scenario.model_dump(mode="json", by_alias=True, exclude_none=True)).digest == run.digest
 
 
-def test_a_node_that_is_off_does_not_leave():
+def test_leave_has_no_effect_on_a_failed_node():
     events = [{"t": 0, "do": "fail-node", "node": "2"}, LEAVES, {"t": 1.5, "do": "restore-node", "node": "2"}]
     assert all(play(document_of("flooding", RING, events, 3)).simulation.sim.alive)
 
@@ -48,7 +48,7 @@ def test_a_node_may_be_removed_while_it_leaves():
     assert play(document_of("flooding", RING, events, 3)).simulation.sim.alive == [True, True, False, True]
 
 
-def test_a_protocol_that_cannot_unsubscribe_refuses_it():
+def test_leave_is_refused_for_a_protocol_without_unsubscribe():
     spec = BUILT_IN["flooding"]
     spec = replace(spec, requests=tuple(m for m in spec.requests if m.name != "unsubscribe"))
     with pytest.raises(ScenarioError, match="has no unsubscribe"):
@@ -70,7 +70,7 @@ RESTORE = {"t": 1.4, "do": "restore-node", "node": "2"}
         ([CRASH], False),
     ],
 )
-def test_switching_a_node_on_cancels_its_switch_off_and_no_other(events, stays):
+def test_restore_node_cancels_the_pending_shutdown_of_only_that_leaving_node(events, stays):
     run = play(document_of("flooding", RING, [LEAVES, LEAVES | {"node": "3"}, *events], 3))
     assert run.simulation.sim.alive == [True, True, stays, False]
 
@@ -85,7 +85,7 @@ def test_switching_a_node_on_cancels_its_switch_off_and_no_other(events, stays):
         ({"t": 1.5, "do": "restore-all"}, [(1, "leave"), (1.5, "restore-all"), (2, "fail-node")], 0),
     ],
 )
-def test_a_node_is_switched_off_once_and_a_failed_node_ignores_the_command(event, faults, ignored):
+def test_a_leaving_node_is_switched_off_once_and_a_failed_node_ignores_leave(event, faults, ignored):
     run = play(document_of("flooding", RING, [LEAVES, event], 4))
     report = run_report(run)
     found = [(x["t"], cause) for x in report["stabilisation"]["faults"] if x["t"] for cause in x["caused_by"]]

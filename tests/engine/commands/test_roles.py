@@ -1,4 +1,4 @@
-"""Commands that choose their nodes by role."""
+"""Tests commands that select their nodes by role, such as "router" or "centre"."""
 
 from collections import Counter
 
@@ -13,6 +13,7 @@ ANY_ROUTER = {"role": "router", "count": 1}
 
 
 def started(nodes, topology=LATTICE, protocol="flooding", seed=1):
+    """Return a run at 0.1 s, when the selected nodes have just failed. All failed nodes are restored at 0.2 s."""
     events = [
         {"t": 0.1, "do": "fail-node", "nodes": nodes},
         {"t": 0.2, "do": "restore-node", "nodes": {"role": "failed"}},
@@ -24,18 +25,19 @@ def started(nodes, topology=LATTICE, protocol="flooding", seed=1):
 
 
 def off(run):
+    """Return the ids of the nodes that are switched off."""
     return [node for node, alive in zip(run.network.ids, run.simulation.sim.alive, strict=True) if not alive]
 
 
 @pytest.mark.slow
-def test_the_seed_draws_every_router_and_no_client():
+def test_the_router_role_can_select_every_router_but_never_a_client():
     drawn = Counter(node for seed in range(40) for node in off(started(ANY_ROUTER, seed=seed)))
     assert drawn.keys() == {"r0-0", "r0-1", "r1-0", "r1-1"}
     assert drawn.total() == 40
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_the_same_router_fails_under_every_protocol_and_returns(seed):
+def test_a_role_selects_the_same_router_under_every_protocol(seed):
     runs = [started(ANY_ROUTER, protocol=name, seed=seed) for name in ("flooding", "hash", "mft")]
     assert off(runs[0]) == off(runs[1]) == off(runs[2])
     for run in runs:
@@ -44,7 +46,7 @@ def test_the_same_router_fails_under_every_protocol_and_returns(seed):
 
 
 @pytest.mark.parametrize("seed", range(10))
-def test_each_command_draws_a_router_that_it_changes(seed):
+def test_fail_node_selects_a_working_router_and_restore_node_a_failed_router(seed):
     steps = ["fail-node"] * 3 + ["restore-node"] * 2
     events = [{"t": (k + 1) / 10, "do": do, "nodes": ANY_ROUTER} for k, do in enumerate(steps)]
     document = {"version": 1, "topology": LATTICE, "protocol": {"name": "flooding"}, "seed": seed}
@@ -54,12 +56,12 @@ def test_each_command_draws_a_router_that_it_changes(seed):
         assert len(off(run)) == failed
 
 
-def test_the_centre_is_the_middle_of_a_grid_and_the_root():
+def test_the_centre_role_selects_the_middle_of_a_grid_which_is_the_trees_root():
     run = started({"role": "centre"}, {"kind": "grid", "rows": 3, "cols": 3}, "shen")
     assert off(run) == ["4"] == [run.network.ids[run.root]]
 
 
-def test_a_role_may_mean_fewer_nodes_than_its_count_or_none():
+def test_a_role_selects_fewer_nodes_than_its_count_if_too_few_match():
     assert len(off(started({"role": "router", "count": 9}))) == 4
     run = started({"role": "failed"})
     assert off(run) == []
@@ -67,7 +69,7 @@ def test_a_role_may_mean_fewer_nodes_than_its_count_or_none():
     assert not run.simulation.corrupted
 
 
-def test_a_role_survives_the_document_and_a_snapshot():
+def test_a_selection_by_role_is_kept_in_a_saved_scenario_and_a_snapshot():
     run = started(ANY_ROUTER)
     assert as_document(run.scenario)["events"][0]["nodes"] == ANY_ROUTER
     resumed = Run.resume(run.snapshot())
@@ -86,7 +88,7 @@ def test_a_role_survives_the_document_and_a_snapshot():
         ({"count": 1}, "or a role"),
     ],
 )
-def test_a_wrong_role_is_refused(nodes, says):
+def test_an_invalid_selection_by_role_is_refused(nodes, says):
     with pytest.raises(ScenarioError, match=says) as refusal:
         started(nodes)
     assert refusal.value.path == "events[0].nodes"

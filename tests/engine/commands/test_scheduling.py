@@ -1,4 +1,4 @@
-"""Commands that deliver, delay or drop one message, and that set a timer. Expected times follow from the radio's delay."""
+"""Tests the commands that deliver, delay or drop one message, and `set-timer`. Times follow from the radio's delay."""
 
 import json
 from dataclasses import replace
@@ -26,20 +26,23 @@ STAR = {"kind": "explicit", "nodes": [{"id": node} for node in "ABCDE"], "links"
 
 
 def act(do, t=10.125, to="C", **more):
+    """Return a `deliver-message`, `delay-message` or `drop-message` event for the PUB from B to a neighbour."""
     return {"t": t, "do": f"{do}-message", "from": "B", "to": to, "message": "PUB", **more}
 
 
 def flood(*events, publications=1, **more):
-    """B broadcasts publications at 10 s, which are due at C, D and E at 10.25 s."""
+    """Return a flooding scenario in which B broadcasts publications at 10 s, which are due at C, D and E at 10.25 s."""
     start = [*(subscribe(node) for node in "CDE"), *[publish("B", 10)] * publications]
     return document_of("flooding", STAR, [*start, *events], 20, **{"radio": {"delay_s": 0.25}, **more})
 
 
 def arrivals(run, number=1):
+    """Return the time at which each subscriber got a publication, by node id."""
     return {run.network.ids[v]: t for v, (t, _) in run.publications[number - 1].delivered.items()}
 
 
 def lost(run):
+    """Return the numbers of lost messages by reason, without zeros."""
     return {reason: count for reason, count in views.dropped(run.simulation).items() if count}
 
 
@@ -62,7 +65,7 @@ def lost(run):
         ([{"t": 10.1, "do": "fail-link", "link": ["B", "C"]}, act("deliver")], None),
     ],
 )
-def test_only_one_copy_of_a_broadcast_is_affected(events, at_c):
+def test_rescheduling_a_broadcast_affects_only_the_named_receiver(events, at_c):
     run = play(flood(*events))
     assert arrivals(run) == {"D": 10.25, "E": 10.25} | ({"C": at_c} if at_c else {})
     assert {hops for _, hops in run.publications[0].delivered.values()} == {1}
@@ -70,7 +73,7 @@ def test_only_one_copy_of_a_broadcast_is_affected(events, at_c):
 
 
 @pytest.mark.parametrize("order", ORDERS)
-def test_every_order_of_the_ideal_radio(order):
+def test_messages_can_be_rescheduled_under_every_delivery_order_of_the_ideal_radio(order):
     radio = {"delay_s": 0.25, "order": order, "worst_delay_s": 1}
     usual = arrivals(play(flood(radio=radio)))
     run = play(flood(act("deliver"), act("delay", to="D", by_s=2), act("drop", to="E"), radio=radio))
@@ -83,7 +86,7 @@ def test_nth_counts_from_the_oldest_and_includes_delayed_messages():
     assert [arrivals(run, k).get("C") for k in (1, 2, 3)] == [12.25, None, 10.125]
 
 
-def test_the_other_copies_keep_their_order():
+def test_dropping_one_copy_of_a_broadcast_keeps_the_order_at_other_receivers():
     run = play(flood(act("drop", nth=2), publications=3), trace="publications")
     sent, received = [], []
     for record in run.drain():
@@ -102,7 +105,7 @@ def test_a_command_that_finds_no_message_gives_a_warning():
     assert run_report(run)["warnings"] == Run.resume(run.snapshot()).warnings() == [expected]
 
 
-def test_a_delayed_publication_is_not_finished_and_a_dropped_one_is_missed():
+def test_a_delayed_delivery_stays_in_transit_and_a_dropped_delivery_is_missed():
     run = play(flood(act("delay", by_s=5), act("drop", to="D")), 15)
     (publication,) = run.publications
     expected = {2: DeliveryState.ON_ITS_WAY, 3: DeliveryState.ON_ITS_WAY, 4: DeliveryState.ARRIVED}
@@ -112,7 +115,7 @@ def test_a_delayed_publication_is_not_finished_and_a_dropped_one_is_missed():
     assert is_final(run, publication)
 
 
-def test_the_trace_shows_what_the_commands_did():
+def test_the_trace_records_delayed_and_dropped_messages():
     run = play(flood(act("delay", by_s=2), act("drop", to="D")))
     names = [m.name for m in run.protocol.messages]
     lines = [as_json(record, run.network.ids, names) for record in run.drain()]
@@ -129,7 +132,7 @@ def test_the_trace_shows_what_the_commands_did():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "stale"])
-def test_snapshots_steps_live_commands_and_links_give_the_same_run(order):
+def test_rescheduling_gives_the_same_run_when_resumed_stepped_live_or_shared(order):
     commands = [act("delay", by_s=2), act("delay", to="D", by_s=1), act("deliver", 11, "D")]
     radio = {"delay_s": 0.25, "order": order, "worst_delay_s": 1}
     whole = play(flood(*commands, radio=radio))
@@ -150,7 +153,7 @@ def test_snapshots_steps_live_commands_and_links_give_the_same_run(order):
         assert run.digest == whole.digest
 
 
-def test_a_copy_of_a_broadcast_is_not_sent_again():
+def test_delaying_one_copy_of_a_broadcast_causes_no_retransmissions():
     """The measured radio repeats lost unicasts, which would add to the bytes that B sends."""
     cut, radio = {"t": 10.1, "do": "fail-link", "link": ["B", "D"]}, {"kind": "measured", "delay_s": 0.25}
     usual, split = (play(flood(cut, *more, radio=radio), 10.3) for more in ([], [act("delay", by_s=2)]))
@@ -159,14 +162,14 @@ def test_a_copy_of_a_broadcast_is_not_sent_again():
     ]
 
 
-def test_corruption_reaches_delayed_messages():
+def test_corrupt_messages_also_affects_delayed_messages():
     run = play(flood(act("delay", by_s=2), {"t": 11, "do": "corrupt-messages", "share": 1}))
     assert arrivals(run).keys() == {"D", "E"}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hop", [("c0", "0"), ("0", "1"), ("1", "2"), ("2", "c1")], ids="-".join)
-def test_each_hop_of_a_routed_message(hop):
+def test_each_hop_of_a_routed_message_can_be_delivered_delayed_or_dropped(hop):
     def delivery(*events):
         start = [subscribe("c1", t=20), publish("c0", 40)]
         more = {"clients": {"at": ["0", "2"]}, "radio": {"delay_s": 0.25}}
@@ -187,7 +190,7 @@ def test_each_hop_of_a_routed_message(hop):
 
 @pytest.mark.parametrize("radio", [{}, {"kind": "unit-disk"}])
 @pytest.mark.parametrize("in_s", [0, 0.5, 4])
-def test_a_timer_fires_when_it_is_set_to_and_then_keeps_its_period(radio, in_s):
+def test_set_timer_moves_the_next_firing_and_keeps_the_period(radio, in_s):
     command = {"t": 5, "do": "set-timer", "node": "C", "timer": "hello", "in_s": in_s}
     run = play(flood(command, radio=radio), trace="HELLO")
     hello = next(k for k, m in enumerate(run.protocol.messages) if m.name == "HELLO")
@@ -196,7 +199,7 @@ def test_a_timer_fires_when_it_is_set_to_and_then_keeps_its_period(radio, in_s):
     assert 0.9 <= times[1] - times[0] <= 1.1
 
 
-def test_every_timer_has_a_name_of_its_own():
+def test_timer_names_are_unique_within_each_protocol():
     for spec in protocols().values():
         assert len(set(timer_names(spec))) == sum(len(layer.every) for layer in spec.layers)
 
@@ -215,7 +218,7 @@ def test_every_timer_has_a_name_of_its_own():
         ({"t": 1, "do": "set-timer", "node": "A", "timer": "x", "in_s": 1}, {}, "timer", "unknown timer"),
     ],
 )
-def test_refusals(event, radio, path, problem):
+def test_an_invalid_scheduling_command_is_refused_in_a_scenario_and_live(event, radio, path, problem):
     with pytest.raises(ScenarioError, match=problem or None) as in_document:
         Run(load_scenario(flood(event, radio=radio)))
     assert in_document.value.path == f"events[4].{path}"
@@ -227,12 +230,13 @@ def test_refusals(event, radio, path, problem):
 
 
 def why_not(document, until):
+    """Simulate a scenario, and return (kind, text) of the explanation for each subscriber that lacks the publication."""
     run = play(document, until)
     answer = why(lambda _: Run(run.scenario, trace="none", judged=False), run.publications[0], run.now)
     return {run.network.ids[v]: (reason.kind, reason.text) for v, reason in answer.reasons.items()}
 
 
-def test_why_names_the_command():
+def test_the_explanation_of_a_missing_delivery_names_the_drop_or_delay_command():
     assert why_not(flood(act("delay", by_s=2), act("drop", 11)), 20) == {
         "C": ("lost", "B sent it to C. The command drop-message dropped it at 11 s.")
     }
@@ -254,4 +258,5 @@ def test_a_lost_copy_of_a_broadcast_is_not_returned_to_its_sender(engine, own_re
 
 
 def on_back(st, net, v, j, m):
+    """Deliver a message that was returned to its sender, so that a test can see the return."""
     net.deliver(v, m.channel, m.publication)

@@ -1,4 +1,4 @@
-"""Storms and loss bursts written out: what fails, when, and that it works again."""
+"""Tests the commands that fault storms and loss bursts expand into, without simulating them."""
 
 from typing import Any
 
@@ -25,6 +25,7 @@ STORM: dict[str, Any] = {
 
 
 def schedule(*events: dict[str, Any], topology: dict[str, Any] = GRID, **more: Any) -> Schedule:
+    """Validate a scenario with two subscribers and these events, and return its schedule."""
     document = {
         "version": 1,
         "topology": topology,
@@ -39,20 +40,21 @@ def schedule(*events: dict[str, Any], topology: dict[str, Any] = GRID, **more: A
 
 
 def played(made: Schedule) -> list[Any]:
-    """All that was written out, in order."""
+    """Consume the whole schedule, and return the commands that it generated, in order."""
     while made.due is not None:
         made.pop()
     return [x.event for x in made.written]
 
 
 def counted(events: list[Any]) -> dict[str, int]:
+    """Return the number of events by command name."""
     found: dict[str, int] = {}
     for event in events:
         found[event.do] = found.get(event.do, 0) + 1
     return found
 
 
-def test_everything_that_fails_works_again_within_the_storm() -> None:
+def test_a_fault_storm_repairs_all_failed_nodes_and_links_before_it_ends() -> None:
     made = schedule(STORM | {"leaves_per_s": 0.0})
     events = played(made)
     found = counted(events)
@@ -67,7 +69,7 @@ def test_everything_that_fails_works_again_within_the_storm() -> None:
     assert [event.t for event in events] == sorted(event.t for event in events)
 
 
-def test_unless_asked_otherwise() -> None:
+def test_a_fault_storm_without_repair_all_leaves_nodes_and_links_failed() -> None:
     made = schedule(STORM | {"repair_all": False, "repair_s": 300.0})
     found = counted(played(made))
     assert found["fail-link"] > found.get("restore-link", 0)
@@ -75,12 +77,12 @@ def test_unless_asked_otherwise() -> None:
     assert made.registry.cut
 
 
-def test_who_leaves_stays_away() -> None:
+def test_nodes_that_leave_in_a_fault_storm_are_not_restored() -> None:
     made = schedule({**STORM, "crashes_per_s": 0.0, "leaves_per_s": 0.2})
     assert counted(played(made))["fail-node"] == len(made.registry.failed) > 5
 
 
-def test_only_what_works_is_hit() -> None:
+def test_a_fault_storm_affects_only_working_nodes_and_links() -> None:
     failed: set[str] = set()
     cut: set[frozenset[str]] = set()
     for event in played(schedule(STORM | {"crashes_per_s": 2.0, "link_flaps_per_s": 2.0})):
@@ -98,7 +100,7 @@ def test_only_what_works_is_hit() -> None:
                 cut.remove(frozenset(event.link))
 
 
-def test_more_of_one_fault_leaves_the_moments_of_the_others() -> None:
+def test_changing_one_fault_rate_keeps_the_times_of_other_kinds_of_fault() -> None:
     def flaps(storm: dict[str, Any]) -> list[float]:
         return [event.t for event in played(schedule(storm)) if event.do == "fail-link"]
 
@@ -107,14 +109,14 @@ def test_more_of_one_fault_leaves_the_moments_of_the_others() -> None:
     assert flaps(STORM) == flaps(STORM), "equal documents, equal storms"
 
 
-def test_without_a_seed_of_its_own_the_scenarios_counts() -> None:
+def test_a_fault_storm_without_a_seed_uses_the_scenarios_seed() -> None:
     storm = {name: value for name, value in STORM.items() if name != "seed"}
     one, other = played(schedule(storm)), played(schedule(storm, seed=2))
     assert one != other
     assert played(schedule(STORM)) == played(schedule(STORM, seed=2))
 
 
-def test_nodes_that_join_are_within_reach_where_links_follow_from_a_range() -> None:
+def test_a_fault_storm_adds_nodes_within_radio_range_of_an_existing_node() -> None:
     geometric = {"kind": "geometric", "n": 30, "range_m": 300.0}
     made = schedule(STORM, topology=geometric)
     joined = [event for event in played(made) if event.do == "add-node"]
@@ -124,14 +126,14 @@ def test_nodes_that_join_are_within_reach_where_links_follow_from_a_range() -> N
         assert any(made.registry.linked(event.id, other) for other in made.registry.network.ids)
 
 
-def test_ids_of_joining_nodes_are_free() -> None:
+def test_a_fault_storm_gives_new_nodes_ids_that_no_other_event_uses() -> None:
     taken = {"t": 90, "do": "add-node", "id": "storm3-1", "x": 0, "y": 0, "links": ["1"]}
     ids = [event.id for event in played(schedule(STORM, taken)) if event.do == "add-node"]
     assert ids[:2] == ["storm3-1'", "storm3-2"]
     assert len(set(ids)) == len(ids)
 
 
-def test_a_document_may_name_nodes_that_a_storm_adds() -> None:
+def test_a_later_event_may_name_a_node_that_a_fault_storm_added() -> None:
     events = played(schedule(STORM))
     first = next(event for event in events if event.do == "add-node")
     made = schedule(STORM, {"t": 80, "do": "corrupt", "node": first.id, "layer": "*"})
@@ -140,7 +142,7 @@ def test_a_document_may_name_nodes_that_a_storm_adds() -> None:
         schedule(STORM, {"t": first.t - 0.5, "do": "corrupt", "node": first.id, "layer": "*"})
 
 
-def test_what_is_written_out_comes_before_the_document_at_the_same_moment() -> None:
+def test_a_generated_command_runs_before_a_scenario_event_of_the_same_time() -> None:
     burst = {"t": 10, "do": "loss-burst", "loss": 0.5, "duration_s": 5}
     made = schedule(burst, {"t": 15, "do": "set-loss", "loss": 0.1})
     order = []
@@ -182,14 +184,18 @@ def test_what_is_written_out_comes_before_the_document_at_the_same_moment() -> N
         ({"do": "loss-burst-over", "burst": 0}, "events[2].do", "unknown do"),
     ],
 )
-def test_what_cannot_be_is_refused_in_words(event: dict[str, Any], path: str, words: str) -> None:
+def test_an_invalid_fault_storm_or_loss_burst_is_refused_with_its_path_and_reason(
+    event: dict[str, Any], path: str, words: str
+) -> None:
     with pytest.raises(ScenarioError) as caught:
         schedule({"t": 1.0, **event})
     assert caught.value.path == path
     assert words in str(caught.value)
 
 
-def test_too_many_commands_in_all_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_fault_storms_that_together_exceed_the_command_limit_are_refused(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr("engine.scenario.schedule.MAX_EVENTS", 150)
     schedule(STORM)
     with pytest.raises(ScenarioError, match="at most 150 commands"):

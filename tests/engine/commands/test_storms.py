@@ -1,4 +1,4 @@
-"""Storms, loss bursts and workloads in runs: live and replayed, kept and resumed, undone, and on both engines alike."""
+"""Tests fault storms, loss bursts and workloads in runs: live, replayed, resumed, undone, and on both engines."""
 
 from typing import Any
 
@@ -36,6 +36,7 @@ WORKLOAD = {
 
 
 def stormy(duration: float = 50.0) -> dict[str, Any]:
+    """Return a scenario with a workload, a fault storm and two overlapping loss bursts."""
     events = [
         {"t": 10.0, **WILD, "seed": 3},
         {"t": 12.0, "do": "loss-burst", "loss": 0.5, "duration_s": 6.0},
@@ -45,7 +46,7 @@ def stormy(duration: float = 50.0) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-def test_both_engines_play_storms_and_workloads_alike() -> None:
+def test_both_engines_give_the_same_run_with_a_fault_storm_and_a_workload() -> None:
     document = stormy()
     compiled, interpreted = (
         Run(load_scenario(document), engine=name) for name in ("compiled", "interpreted")
@@ -58,7 +59,7 @@ def test_both_engines_play_storms_and_workloads_alike() -> None:
 
 
 @pytest.mark.slow
-def test_a_run_is_resumed_in_the_middle_of_a_storm() -> None:
+def test_a_run_that_is_resumed_during_a_fault_storm_gives_the_same_report() -> None:
     whole = play(stormy())
     for t in (10.0, 15.0, 19.99):
         run = Run.resume(play(stormy(), t).snapshot())
@@ -66,7 +67,7 @@ def test_a_run_is_resumed_in_the_middle_of_a_storm() -> None:
         assert run_report(run) == run_report(whole)
 
 
-def test_a_snapshot_of_other_commands_is_refused() -> None:
+def test_a_snapshot_whose_commands_do_not_match_its_scenario_is_refused() -> None:
     saved = play(stormy(), 15.0).snapshot()
     saved["scenario"]["workload"]["rate_per_s"] = 0.5
     with pytest.raises(ValueError, match="not those of its document"):
@@ -74,7 +75,7 @@ def test_a_snapshot_of_other_commands_is_refused() -> None:
 
 
 def live() -> Run:
-    """A storm and a burst given by hand, and a command for a node that the storm added."""
+    """Return a run with live commands: a fault storm, a loss burst, and the corruption of a node that the storm added."""
     run = play(scenario(GNP, [subscribe("3"), subscribe("9")], 60.0), 10.0)
     run.command(WILD)
     run.command({"do": "loss-burst", "loss": 0.6, "duration_s": 4.0, "link": _link(run)})
@@ -95,7 +96,7 @@ def joined(run: Run) -> list[str]:
 
 
 @pytest.mark.slow
-def test_what_was_clicked_in_a_storm_replays_exactly_also_from_a_link() -> None:
+def test_live_commands_during_a_fault_storm_replay_exactly_from_a_share_link() -> None:
     run = live()
     assert len(joined(run)) > 1
     link = share_link.encode(share_link.Shared(run.scenario, engine="1", digest=run.digest, end_s=run.now))
@@ -108,7 +109,7 @@ def test_what_was_clicked_in_a_storm_replays_exactly_also_from_a_link() -> None:
 
 
 @pytest.mark.slow
-def test_without_its_line_a_storm_never_happened() -> None:
+def test_undoing_a_fault_storm_removes_all_its_generated_faults() -> None:
     run = play(scenario(GNP, [subscribe("3")], 60.0), 10.0)
     kept = run.snapshot()
     run.command(WILD)
@@ -121,7 +122,7 @@ def test_without_its_line_a_storm_never_happened() -> None:
 
 
 @pytest.mark.slow
-def test_a_node_of_the_storm_has_its_id_even_before_it_joins() -> None:
+def test_a_fault_storm_reserves_the_ids_of_nodes_that_it_will_add() -> None:
     run = play(scenario(GNP, [], 60.0), 10.0)
     run.command({**WILD, "joins_per_s": 1.0})
     future = play_on(run)
@@ -130,17 +131,18 @@ def test_a_node_of_the_storm_has_its_id_even_before_it_joins() -> None:
 
 
 def play_on(run: Run) -> str:
-    """The first node that a copy of this run sees join."""
+    """Simulate a copy of the run for 12 s more, and return the id of the first node that joins."""
     ahead = Run.resume(run.snapshot())
     ahead.advance(run.now + 12.0)
     return joined(ahead)[0]
 
 
 def losses(run: Run) -> set[float]:
+    """Return the distinct loss probabilities of all links."""
     return {loss for row in run.simulation.sim.loss for loss in row}
 
 
-def test_loss_bursts_overlap_and_the_worst_counts() -> None:
+def test_the_highest_loss_applies_when_loss_bursts_overlap() -> None:
     events = [
         {"t": 5, "do": "set-loss", "loss": 0.2, "link": ["0", "1"]},
         {"t": 10, "do": "loss-burst", "loss": 0.5, "duration_s": 10},
@@ -153,7 +155,7 @@ def test_loss_bursts_overlap_and_the_worst_counts() -> None:
         assert losses(run) == expected, f"at {t} s"
 
 
-def test_a_burst_at_a_node_reaches_links_that_come_later() -> None:
+def test_a_loss_burst_at_a_node_also_affects_links_that_are_added_later() -> None:
     events = [
         {"t": 5, "do": "loss-burst", "loss": 1.0, "duration_s": 10, "nodes": ["2"]},
         {"t": 6, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["2", "4"]},
@@ -166,7 +168,7 @@ def test_a_burst_at_a_node_reaches_links_that_come_later() -> None:
 
 
 @pytest.mark.slow
-def test_after_a_storm_that_repairs_all_the_stack_is_legitimate() -> None:
+def test_all_layers_become_legitimate_after_a_fault_storm_that_repairs_everything() -> None:
     storm = {"t": 20.0, **WILD, "leaves_per_s": 0.0}
     run = play(scenario(GNP, [subscribe("3"), subscribe("9"), storm], 90.0))
     assert legitimate(run)
@@ -175,7 +177,7 @@ def test_after_a_storm_that_repairs_all_the_stack_is_legitimate() -> None:
     assert faults[-1]["layers"]["all"]["rounds"] > 0
 
 
-def test_storms_and_workloads_need_a_protocol_that_serves_applications() -> None:
+def test_churn_and_workloads_are_refused_for_a_protocol_without_subscriptions() -> None:
     with pytest.raises(ScenarioError, match="has no subscriptions"):
         load_event({"t": 1, **WILD}).check_protocol(protocol("token-ring"), "event")
     document = scenario(GNP, [], workload=WORKLOAD) | {"protocol": {"name": "token-ring"}}
@@ -183,13 +185,13 @@ def test_storms_and_workloads_need_a_protocol_that_serves_applications() -> None
         Run(load_scenario(document))
 
 
-def test_a_workload_needs_room_for_its_channels() -> None:
+def test_a_workload_with_more_channels_than_the_protocol_allows_is_refused() -> None:
     document = scenario(GNP, [], workload={"channels": 9}, params={"channels": 4})
     with pytest.raises(ScenarioError, match=r"workload.channels: .*at most 4"):
         Run(load_scenario(document))
 
 
-def test_a_refused_storm_changes_nothing() -> None:
+def test_a_refused_fault_storm_leaves_the_run_unchanged() -> None:
     run = play(scenario(GNP, [], 60.0), 10.0)
     before = run.snapshot()
     with pytest.raises(ScenarioError, match="at least one rate"):

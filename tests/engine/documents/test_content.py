@@ -1,4 +1,4 @@
-"""Filters and events by content: what matches, what is refused, and the keys by which they find each other."""
+"""Tests the matching, validation and hash keys of content filters and events."""
 
 from itertools import product
 from typing import Any
@@ -29,7 +29,9 @@ PAIRS: list[tuple[dict[str, Any], dict[str, Any], bool]] = [
 
 
 @pytest.mark.parametrize(("wanted", "event", "expected"), PAIRS)
-def test_what_matches(wanted: dict[str, Any], event: dict[str, Any], expected: bool) -> None:
+def test_filters_match_the_expected_events_and_share_their_hash_keys(
+    wanted: dict[str, Any], event: dict[str, Any], expected: bool
+) -> None:
     assert matches(wanted, event) == expected
     if expected:
         found = {key(name, x) for name, given in event.items() for x in values(given)}
@@ -71,7 +73,7 @@ def test_a_filter_covers_another_if_it_matches_all_its_events() -> None:
             assert f == other or (f in topics.tables.covered_by[other]) == expected
 
 
-def test_the_tables_agree_with_the_contents_in_any_order() -> None:
+def test_the_match_tables_are_correct_whether_filters_or_events_are_added_first() -> None:
     for filters_first in (True, False):
         topics = Contents()
         for wanted, event, _ in PAIRS:
@@ -101,13 +103,13 @@ def test_the_tables_agree_with_the_contents_in_any_order() -> None:
         ({"content": {"a": [[1]]}}, "event.content.a"),
     ],
 )
-def test_what_no_filter_may_say(given: dict[str, Any], path: str) -> None:
+def test_an_invalid_subscription_filter_is_refused_with_its_path(given: dict[str, Any], path: str) -> None:
     with pytest.raises(ScenarioError) as refused:
         load_event({"t": 0, "do": "subscribe", "node": "a", **given})
     assert refused.value.path == path
 
 
-def test_protocols_that_know_only_channels_say_so() -> None:
+def test_a_channel_based_protocol_refuses_a_publication_by_content() -> None:
     events = [{"t": 0, "do": "publish", "node": "1", "content": {"room": "3"}}]
     document = {"version": 1, "topology": {"kind": "line", "n": 3}, "events": events, "duration_s": 1}
     with pytest.raises(ScenarioError, match="PSVR supports only channels"):
@@ -115,7 +117,7 @@ def test_protocols_that_know_only_channels_say_so() -> None:
     Run(load_scenario({**document, "protocol": {"name": "hash"}})).advance(1)
 
 
-def test_the_content_of_just_a_channel_is_one() -> None:
+def test_a_content_with_only_a_channel_name_equals_the_channel_field() -> None:
     event = {"t": 0, "do": "subscribe", "node": "1"}
     named = load_event({**event, "channel": "news"})
     assert load_event({**event, "content": {"channel": "news"}}) == named

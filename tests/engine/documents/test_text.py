@@ -1,4 +1,4 @@
-"""The one step that decodes text."""
+"""Tests how input files are decoded to text."""
 
 import gzip
 import random
@@ -18,13 +18,13 @@ WIDE = ["utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"]
 @pytest.mark.parametrize("encoding", ["utf-8", *WIDE])
 @pytest.mark.parametrize("mark", ["", "\ufeff"])
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r", "\r\r\n"])
-def test_unicode_comes_back(text, encoding, mark, end):
+def test_text_is_decoded_from_every_unicode_encoding_and_line_ending(text, encoding, mark, end):
     found, note = decoded((mark + text.replace("\n", end)).encode(encoding), "x")
     assert found == text
     assert note == ("" if mark or encoding == "utf-8" else f"read as {encoding[:6].upper()}")
 
 
-def test_windows_1252_comes_with_a_note():
+def test_windows_1252_is_decoded_with_a_note_about_the_guess():
     text, note = decoded(b"Gr\xfc\xdfe \x80 \x84so\x93\r\n\x1a", "x")
     assert text == "Grüße € „so“\n"
     assert note.startswith("read as Windows-1252")
@@ -46,13 +46,13 @@ def test_windows_1252_comes_with_a_note():
         (b"a" * 1001, "too big"),
     ],
 )
-def test_what_is_no_text_is_refused(data, problem):
+def test_binary_broken_empty_or_oversized_data_is_refused(data, problem):
     with pytest.raises(ScenarioError) as caught:
         decoded(data, "x", 1000)
     assert caught.value.problem.startswith(problem)
 
 
-def test_printable_text_may_have_any_space_and_joiners():
+def test_is_printable_accepts_unicode_spaces_and_joiners_but_no_control_characters():
     for text in ("a\xa0b", "Quoi\u202f?", "東\u3000京", "می\u200cخواهم", "👩\u200d🔬", "\U0001fae9"):
         assert is_printable(text)
     for text in ("a\nb", "a\tb", "\x1b[0m", "a\u2028b", "\u202eabc", "\x85", "\ud800", "\uffff"):

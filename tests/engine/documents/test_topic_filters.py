@@ -1,4 +1,4 @@
-"""Topic filters. The examples are those of MQTT 3.1.1, section 4.7."""
+"""Tests topic filters with the examples of MQTT 3.1.1, section 4.7."""
 
 from itertools import product
 
@@ -30,11 +30,11 @@ EXAMPLES = [
 
 
 @pytest.mark.parametrize(("wanted", "topic", "expected"), EXAMPLES)
-def test_matching(wanted, topic, expected):
+def test_topic_filters_match_as_in_the_examples_of_the_mqtt_standard(wanted, topic, expected):
     assert matches(wanted, topic) == expected
 
 
-def test_valid_filters_and_names():
+def test_wildcards_are_valid_only_as_whole_levels_of_a_filter():
     assert all(map(is_valid_filter, ["#", "sport/tennis/#", "+", "+/tennis/#", "sport/+/player1", "/"]))
     assert not any(map(is_valid_filter, ["sport/tennis#", "sport/tennis/#/ranking", "sport+"]))
     assert [is_valid_name(topic) for topic in ("Accounts payable", "a/+", "a#")] == [True, False, False]

@@ -1,4 +1,4 @@
-"""Documents as people type them mean the same as their canonical form."""
+"""Tests that a hand-typed document, with loose spelling or numeric ids, means the same as its canonical form."""
 
 import json
 from dataclasses import replace
@@ -17,6 +17,7 @@ LINE = {"version": 1, "topology": {"kind": "line", "n": 4}, "protocol": {"name":
 
 
 def numbered(as_id):
+    """Return a scenario whose node ids and channel names are numbers, converted with `as_id`."""
     a, b, c, d = map(as_id, (1, 2, 3, 4))
     return {
         **LINE,
@@ -34,7 +35,7 @@ def numbered(as_id):
 
 
 @pytest.mark.parametrize("as_id", [int, float])
-def test_numbers_are_ids_and_counts_stay_counts(as_id):
+def test_numeric_node_ids_become_text_while_node_counts_stay_numbers(as_id):
     scenario = load_scenario(numbered(as_id))
     assert canonical(scenario) == canonical(load_scenario(numbered(str)))
     assert (scenario.workload.publishers, scenario.workload.subscribers) == (("1",), 2)
@@ -56,13 +57,13 @@ def test_numbers_are_ids_and_counts_stay_counts(as_id):
         ({"protocol": {"name": "psvr", "params": {"root": "n2"}}}, "did you mean '2'"),
     ],
 )
-def test_mistakes_get_a_remedy(change, words):
+def test_the_error_for_a_mistyped_id_or_name_says_how_to_fix_it(change, words):
     with pytest.raises(ScenarioError, match=words):
         Run(load_scenario(LINE | change))
 
 
 @pytest.mark.parametrize("spec", registry.BUILT_IN.values(), ids=list(registry.BUILT_IN))
-def test_a_protocol_in_any_case_or_by_its_title(spec):
+def test_a_protocol_can_be_named_in_any_letter_case_or_by_its_title(spec):
     for name in (spec.name.upper(), spec.title, spec.title.lower()):
         scenario = load_scenario(
             LINE | {"protocol": {"name": name}, "compare": [{"protocol": {"name": name}}]}
@@ -70,7 +71,7 @@ def test_a_protocol_in_any_case_or_by_its_title(spec):
         assert scenario.protocol.name == scenario.compare[0].protocol.name == spec.name
 
 
-def test_plug_ins_too_and_the_exact_name_wins(monkeypatch):
+def test_plug_in_names_ignore_letter_case_but_an_exact_name_takes_priority(monkeypatch):
     for name in ("MyGossip", "HASH"):
         monkeypatch.setitem(registry.PROTOCOLS, name, replace(registry.FLOODING, name=name, title="Talk"))
     assert load_scenario(LINE | {"protocol": {"name": "mygossip"}}).protocol.name == "MyGossip"
@@ -80,7 +81,7 @@ def test_plug_ins_too_and_the_exact_name_wins(monkeypatch):
 
 
 @pytest.mark.parametrize("path", ["protocol", "protocol.name"])
-def test_the_id_of_a_sweep_does_not_depend_on_the_spelling(path):
+def test_the_id_of_a_sweep_does_not_depend_on_the_letter_case_of_protocol_names(path):
     def sweep(*names):
         values = [{"name": name} if path == "protocol" else name for name in names]
         base = LINE | {"protocol": {"name": names[0]}}
@@ -90,7 +91,7 @@ def test_the_id_of_a_sweep_does_not_depend_on_the_spelling(path):
     assert sweep("PSVR", "Flooding").shown(1) == {path: "flooding"}
 
 
-def test_an_event_after_the_end_gets_a_warning_but_a_live_command_none():
+def test_an_event_after_the_end_of_the_run_gives_a_warning_unless_it_is_live():
     late = LINE | {"events": [{"t": t, "do": "fail-node", "node": "1"} for t in (35, 50)]}
     expected = [
         "events[1] at 50 s comes after the end of the run, so it affects only publications that are still travelling then. "
@@ -106,7 +107,7 @@ def test_an_event_after_the_end_gets_a_warning_but_a_live_command_none():
 
 
 @pytest.mark.parametrize("encoding", ["utf-16", "utf-16-be", "utf-32", "utf-8-sig", "cp1252"])
-def test_scenarios_and_sweeps_in_any_encoding(encoding):
+def test_scenarios_and_sweeps_load_from_every_supported_text_encoding(encoding):
     def saved(document):
         return json.dumps(document | {"name": "Grüße"}, ensure_ascii=False).encode(encoding)
 
@@ -114,7 +115,7 @@ def test_scenarios_and_sweeps_in_any_encoding(encoding):
 
 
 @pytest.mark.parametrize("text", ["Salle\xa01", "東京\u3000駅", "می\u200cخواهم", "👩\u200d🔬"])
-def test_names_and_questions_in_any_script(text):
+def test_a_share_link_keeps_node_names_and_questions_in_any_writing_system(text):
     topology = {"kind": "explicit", "nodes": [{"id": text, "name": text}]}
     shared = share_link.Shared(load_scenario(LINE | {"topology": topology}), "1.0.0", question=text)
     assert share_link.decode(share_link.encode(shared)) == shared

@@ -1,4 +1,4 @@
-"""4.0 is a whole number in every field, as it is in JSON Schema. NumPy and spreadsheets write such numbers."""
+"""Tests that 4.0, which NumPy and spreadsheets write, counts as a whole number in every field, as in JSON Schema."""
 
 import json
 from argparse import ArgumentTypeError
@@ -24,17 +24,18 @@ MORE = [
 
 
 def with_floats(document):
+    """Return a copy of the document in which every integer is a float."""
     return json.loads(json.dumps(document), parse_int=float)
 
 
 @pytest.mark.parametrize("name", examples.ORDER)
-def test_an_example_with_floats_is_the_same_document(name):
+def test_an_example_scenario_is_unchanged_if_its_integers_are_written_as_floats(name):
     document = examples.scenario(name)
     assert canonical(load_scenario(with_floats(document))) == canonical(load_scenario(document))
 
 
 @pytest.mark.parametrize("fields", MORE)
-def test_a_scenario_with_floats_is_the_same_run(fields):
+def test_a_scenario_has_the_same_digest_if_its_integers_are_written_as_floats(fields):
     runs = [Run(load_scenario(document)) for document in (BASE | fields, with_floats(BASE | fields))]
     for run in runs:
         run.advance(3)
@@ -45,7 +46,7 @@ def test_a_scenario_with_floats_is_the_same_run(fields):
 @pytest.mark.parametrize(
     "steps", [{"values": [2, 4]}, {"from": 2, "to": 4, "step": 2}, {"from": 2, "to": 4, "count": 2}]
 )
-def test_an_axis_of_floats_has_whole_numbers_in_its_rows(path, steps):
+def test_a_sweep_axis_written_as_floats_gives_integers_for_an_integer_field(path, steps):
     base = BASE | {"workload": {"subscribers": 1}}
     document = {"version": 1, "base": base, "axes": [{"path": path, **steps}], "repetitions": 2}
     sweep = load_sweep(with_floats(document))
@@ -62,17 +63,17 @@ def test_an_axis_of_floats_has_whole_numbers_in_its_rows(path, steps):
         {"workload": {"subscribers": 2.5}},
     ],
 )
-def test_other_floats_are_still_refused(fields):
+def test_fractions_and_huge_floats_are_refused_in_integer_fields(fields):
     with pytest.raises(ScenarioError, match="not a whole number"):
         load_scenario(BASE | fields)
 
 
-def test_a_value_is_on_an_axis_only_once_however_it_is_written():
+def test_a_sweep_axis_refuses_the_same_value_as_an_integer_and_a_float():
     with pytest.raises(ScenarioError, match="value given twice"):
         load_sweep({"version": 1, "base": BASE, "axes": [{"path": "topology.n", "values": [4, 4.0]}]})
 
 
-def test_an_option_takes_a_whole_number_with_a_decimal_point():
+def test_a_command_line_option_accepts_a_whole_number_with_a_decimal_point():
     assert (terminal.count("4.0"), terminal.seed("0.00")) == (4, 0)
     for text in ("4.5", "4.01", ".0", "4.0.0"):
         with pytest.raises(ArgumentTypeError):

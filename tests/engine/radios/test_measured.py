@@ -1,4 +1,4 @@
-"""The radio as measured: what links lose, each way, in both engines; and losses in one direction by command."""
+"""Tests the measured radio's loss in each direction of a link, in both engines, and commands that set one-way loss."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ def measured(events: list[dict[str, Any]] | None = None, **radio: Any) -> dict[s
 
 
 def losses(run: Run) -> dict[str, float]:
-    """By link and direction, such as "ab": from a to b."""
+    """Return the loss probability of each link direction, keyed as "ab" for the direction from a to b."""
     sim, ids = run.simulation.sim, run.network.ids
     return {
         ids[v] + ids[w]: round(share, 6)
@@ -31,7 +31,7 @@ def losses(run: Run) -> dict[str, float]:
     }
 
 
-def test_every_direction_loses_what_was_measured() -> None:
+def test_each_link_direction_has_its_measured_loss_unless_a_command_raises_it() -> None:
     run = Run(load_scenario(measured()))
     own = {"ab": 0, "ba": 0.4, "bc": 0.1, "cb": 0.1, "cd": 0, "dc": 0, "ad": 0.3, "da": 0.5}
     assert losses(run) == own
@@ -47,8 +47,8 @@ def test_every_direction_loses_what_was_measured() -> None:
 
 
 @pytest.mark.slow
-def test_a_message_to_one_neighbour_is_repeated() -> None:
-    """Of the broadcasts half are lost; of messages to one neighbour, with three more tries, one of sixteen."""
+def test_the_measured_radio_retransmits_lost_unicast_messages() -> None:
+    """With a loss of 0.5, half of the unicasts are lost without retries, and one in sixteen with three retries."""
     line = {**NETWORK, "nodes": [{"id": "a"}, {"id": "b"}], "links": [["a", "b"]], "quality": [[0.5, 0.5]]}
     events = [{"t": 20, "do": "subscribe", "node": "b", "channel": "c"}]
     events += [{"t": 40 + k / 10, "do": "publish", "node": "a", "channel": "c"} for k in range(400)]
@@ -64,7 +64,7 @@ def test_a_message_to_one_neighbour_is_repeated() -> None:
 
 
 @pytest.mark.slow
-def test_both_engines_lose_the_same() -> None:
+def test_both_engines_lose_the_same_messages_on_the_measured_radio() -> None:
     events = [
         {"t": 5, "do": "subscribe", "node": "d", "channel": "c"},
         {"t": 12, "do": "set-loss", "loss": 0.6, "link": ["b", "a"], "oneway": True},
@@ -89,7 +89,7 @@ def test_links_that_were_not_measured_lose_nothing() -> None:
 
 
 @pytest.mark.parametrize("do", ["set-loss", "loss-burst"])
-def test_one_way_needs_a_link(do: str) -> None:
+def test_a_loss_command_with_oneway_but_no_link_is_refused(do: str) -> None:
     event = {"t": 1, "do": do, "loss": 0.5, "oneway": True} | (
         {"duration_s": 2} if do == "loss-burst" else {}
     )

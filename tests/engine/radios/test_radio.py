@@ -1,4 +1,4 @@
-"""The shared medium: what is heard, what is lost and why, and that everything else goes on as it should."""
+"""Tests the radio models: path loss, collisions and retransmissions on a shared medium, and unfair schedulers."""
 
 import math
 from itertools import pairwise
@@ -25,22 +25,22 @@ from tests.minimal import MINIMAL, Ping
 
 
 @pytest.mark.parametrize("x", [0.0, 0.1, 1.0, 2.4999, 2.5, 4.0, 6.0])
-def test_erfc_is_the_c_librarys(x: float) -> None:
+def test_the_portable_erfc_agrees_with_the_c_library(x: float) -> None:
     assert erfc(x) == pytest.approx(math.erfc(x), rel=1e-9)
 
 
-def test_normal_inverts_the_distribution() -> None:
+def test_normal_returns_the_quantiles_of_the_standard_normal_distribution() -> None:
     for p in (0.001, 0.2, 0.5, 0.841344746, 0.999):
         assert 0.5 * math.erfc(-normal(p) / math.sqrt(2)) == pytest.approx(p, abs=1e-9)
 
 
-def test_survival_is_the_exponential() -> None:
+def test_the_survival_probability_of_a_frame_is_exp_of_minus_its_hazard() -> None:
     for hazard in (0.0, 1e-9, 0.003, 0.5, 1.0, 7.77, 39.9):
         assert medium.survival(medium.DECAY, hazard) == pytest.approx(math.exp(-hazard), rel=1e-10)
 
 
 @pytest.mark.parametrize(("size", "metres"), [(23, 39.7), (35, 38.1), (125, 34.2)])
-def test_half_of_the_frames_are_lost_where_castalia_loses_them(size: int, metres: float) -> None:
+def test_half_of_the_frames_are_lost_at_the_same_distance_as_in_castalia(size: int, metres: float) -> None:
     radio = LogDistance(kind="log-distance", shadowing_db=0.0)
     power = radio.mean_power(1, (0.0, 0.0, 0.0), (metres, 0.0, 0.0))
     assert radio.quality(power, size) == pytest.approx(0.5, abs=0.03)
@@ -53,7 +53,7 @@ def test_carrier_sense_reaches_46_metres() -> None:
     assert "37 m away" in radio.summary()
 
 
-def test_shadowing_is_fixed_for_a_pair_of_places_and_normal_over_many() -> None:
+def test_shadowing_is_symmetric_and_has_the_configured_standard_deviation() -> None:
     radio = LogDistance(kind="log-distance")
     spots = [(10.0 * i, 10.0 * j, 0.0) for i in range(30) for j in range(30)]
     calm = LogDistance(kind="log-distance", shadowing_db=0.0)
@@ -68,11 +68,11 @@ def test_shadowing_is_fixed_for_a_pair_of_places_and_normal_over_many() -> None:
     assert 3.5 < spread < 4.5
 
 
-# --- the air, with pings on a few nodes
+# --- the shared medium, with pings on a few nodes
 
 
 def air(links: list[tuple[int, int]], n: int, **given: Any) -> Simulator:
-    """Nodes that ping when told to, under a unit-disk radio."""
+    """Return a simulator with a unit-disk radio and no timers, so that nodes send only what the test makes them send."""
     peers: list[list[int]] = [[] for _ in range(n)]
     for a, b in links:
         peers[a].append(b)
@@ -96,14 +96,14 @@ def lost(sim: Simulator) -> list[tuple[int, int, int]]:
     return [(r[3], r[4], r[6]) for r in sim.trace if r[0] == DROP]
 
 
-def test_a_frame_takes_as_long_as_its_bits() -> None:
+def test_the_air_time_of_a_frame_is_its_size_divided_by_the_bit_rate() -> None:
     sim = air([(0, 1)], 2, bitrate_bps=1000.0, overhead_bytes=10, field_bytes=5)
     sim.net.broadcast(0, Ping(1))
     sim.run(10.0)
     assert [r[1] for r in sim.trace if r[0] == RECV] == [pytest.approx(8 * 15 / 1000)]
 
 
-def test_two_at_once_destroy_each_other_where_both_are_heard() -> None:
+def test_two_simultaneous_frames_collide_only_at_a_receiver_that_hears_both() -> None:
     sim = air([(0, 1), (1, 2), (2, 3)], 4, carrier_sense=False)
     sim.net.broadcast(0, Ping(1))
     sim.net.broadcast(2, Ping(1))
@@ -112,7 +112,7 @@ def test_two_at_once_destroy_each_other_where_both_are_heard() -> None:
     assert lost(sim) == [(1, 0, COLLISION), (1, 2, COLLISION)]
 
 
-def test_who_sends_hears_nothing() -> None:
+def test_a_node_cannot_receive_while_it_transmits() -> None:
     sim = air([(0, 1)], 2, carrier_sense=False)
     sim.net.broadcast(0, Ping(1))
     sim.net.broadcast(1, Ping(1))
@@ -120,7 +120,7 @@ def test_who_sends_hears_nothing() -> None:
     assert lost(sim) == [(1, 0, COLLISION), (0, 1, COLLISION)]
 
 
-def test_carrier_sense_takes_turns_but_cannot_see_the_hidden() -> None:
+def test_carrier_sense_prevents_collisions_except_between_hidden_terminals() -> None:
     near = air([(0, 1), (0, 2), (1, 2)], 3)
     near.net.broadcast(0, Ping(1))
     near.net.broadcast(2, Ping(1))
@@ -133,7 +133,7 @@ def test_carrier_sense_takes_turns_but_cannot_see_the_hidden() -> None:
     assert [reason for _, _, reason in lost(hidden)] == [COLLISION, COLLISION]
 
 
-def test_a_medium_that_is_always_busy_is_given_up() -> None:
+def test_a_frame_is_dropped_if_the_medium_is_busy_after_every_backoff() -> None:
     sim = air([(0, 1)], 2, bitrate_bps=1000.0, backoffs=2, backoff_s=0.001)
     sim.net.broadcast(0, Ping(1))
     sim.run(0.01)
@@ -143,7 +143,7 @@ def test_a_medium_that_is_always_busy_is_given_up() -> None:
     assert heard(sim) == [(1, 0)]
 
 
-def test_a_full_queue_loses_the_latest() -> None:
+def test_a_full_transmit_queue_drops_the_newest_frame() -> None:
     sim = air([(0, 1)], 2, queue=2)
     for _ in range(3):
         sim.net.broadcast(0, Ping(1))
@@ -154,7 +154,7 @@ def test_a_full_queue_loses_the_latest() -> None:
 
 @pytest.mark.parametrize(("retries", "deaf"), [(0, 1), (3, 1), (3, 4)])
 def test_a_unicast_frame_is_repeated_until_it_is_acknowledged(retries: int, deaf: int) -> None:
-    """Node 1's ear is jammed, by a broken link, for the first `deaf` attempts."""
+    """The link to node 1 is broken for the first `deaf` attempts."""
     sim = air([(0, 1)], 2, retries=retries, jitter_s=0.1)
     attempts: list[float] = []
     sim.works[0][0] = False
@@ -175,8 +175,8 @@ def test_a_unicast_frame_is_repeated_until_it_is_acknowledged(retries: int, deaf
     assert len(lost(sim)) == (0 if delivered else 1)
 
 
-def test_a_repeated_frame_is_handed_over_once() -> None:
-    """The way back is broken, so no ACK ever comes."""
+def test_a_retransmitted_frame_is_passed_to_the_protocol_only_once() -> None:
+    """The reverse direction is broken, so no ACK ever arrives."""
     sim = air([(0, 1)], 2, retries=3)
     sim.radio.mac[medium.ACK_BITS] = 0  # type: ignore[union-attr]
     sim.radio.radio[medium.SENSITIVITY] = 0.5  # type: ignore[union-attr]
@@ -187,7 +187,7 @@ def test_a_repeated_frame_is_handed_over_once() -> None:
     assert lost(sim) == []
 
 
-def test_what_a_failed_node_had_to_send_dies_with_it() -> None:
+def test_the_transmit_queue_of_a_failed_node_is_discarded() -> None:
     sim = air([(0, 1)], 2)
     for _ in range(3):
         sim.net.broadcast(0, Ping(1))
@@ -207,7 +207,7 @@ def test_what_a_failed_node_had_to_send_dies_with_it() -> None:
 
 
 def arrivals(order: Order, sent: list[float]) -> list[tuple[float, float]]:
-    """(sent, arrived) of pings of node 0 to node 1, by arrival."""
+    """Send pings from node 0 to node 1 at these times, and return their (send time, arrival time) in order of arrival."""
     radio = IdealRadio(order=order, delay_s=0.01, worst_delay_s=1.0)
     peers = [[1], [0]]
     values = parameters(MINIMAL, {"ping_s": 60.0}, ["0", "1"])
@@ -223,14 +223,14 @@ def arrivals(order: Order, sent: list[float]) -> list[tuple[float, float]]:
 
 
 @pytest.mark.parametrize("order", ORDERS[1:])
-def test_every_order_keeps_its_bound_and_loses_nothing(order: Order) -> None:
+def test_every_unfair_scheduler_delivers_all_messages_within_the_worst_delay(order: Order) -> None:
     sent = [0.1 * k for k in range(1, 40)]
     found = arrivals(order, sent)
     assert len(found) == len(sent)
     assert all(0.01 - 1e-9 <= there - began <= 1.0 + 1e-9 for began, there in found)
 
 
-def test_unfair_orders_let_the_new_overtake_the_old() -> None:
+def test_unfair_schedulers_reorder_the_messages_on_a_link() -> None:
     sent = [0.1 * k for k in range(1, 40)]
     for order in ("random", "newest-first", "stale"):
         began = [t for t, _ in arrivals(order, sent)]
@@ -249,8 +249,8 @@ RADIOS = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda r: str(r["kind"]))
-def test_the_stack_stabilises_and_delivers(radio: dict[str, Any]) -> None:
-    """From corruption of everything, under a real radio too; a link or two may flicker, so most, not all, must arrive."""
+def test_psvr_delivers_again_after_total_corruption_on_each_radio(radio: dict[str, Any]) -> None:
+    """A link or two may flap, so most publications must arrive, but not all."""
     params = {"hello_s": 2.0, "hello_timeout_s": 20.0, "beacon_s": 2.0, "quality_in": 0.9, "quality_out": 0.2}
     if radio["kind"] == "ideal":
         params = {}
@@ -264,7 +264,7 @@ def test_the_stack_stabilises_and_delivers(radio: dict[str, Any]) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda r: str(r["kind"]))
-def test_a_snapshot_goes_on_exactly(radio: dict[str, Any]) -> None:
+def test_a_resumed_snapshot_gives_the_same_run_on_each_radio(radio: dict[str, Any]) -> None:
     events = [
         subscribe("3"),
         *(publish("5", 10.0 + k) for k in range(10)),
@@ -280,7 +280,7 @@ def test_a_snapshot_goes_on_exactly(radio: dict[str, Any]) -> None:
 
 
 @pytest.mark.slow
-def test_frames_lost_say_why() -> None:
+def test_lost_frames_are_counted_by_reason_and_carrier_sense_reduces_collisions() -> None:
     crowd = {"kind": "geometric", "n": 40, "side_m": 90.0, "range_m": 30.0, "allow_disconnected": True}
     run = play(
         scenario(
@@ -293,7 +293,7 @@ def test_frames_lost_say_why() -> None:
     assert views.dropped(sensing.simulation)["collision"] < views.dropped(run.simulation)["collision"] / 2
 
 
-def test_moving_changes_who_is_heard() -> None:
+def test_move_node_changes_the_links_of_the_log_distance_radio() -> None:
     nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 20, "y": 0}, {"id": "c", "x": 400, "y": 0}]
     document = scenario(
         {"kind": "explicit", "nodes": nodes, "range_m": 30},
@@ -317,7 +317,7 @@ def test_moving_changes_who_is_heard() -> None:
         ({"order": "random", "delay_s": 1.0, "worst_delay_s": 0.5}, "radio", "at least 1"),
     ],
 )
-def test_a_radio_that_cannot_be_is_refused_by_place_and_remedy(
+def test_invalid_radio_settings_are_refused_with_their_path_and_the_allowed_values(
     radio: dict[str, Any], path: str, says: str
 ) -> None:
     with pytest.raises(ScenarioError) as caught:
@@ -326,12 +326,12 @@ def test_a_radio_that_cannot_be_is_refused_by_place_and_remedy(
     assert says in f"{caught.value.problem} {caught.value.allowed}"
 
 
-def test_a_radio_is_ideal_unless_it_says_otherwise() -> None:
+def test_a_radio_without_a_kind_is_the_ideal_radio() -> None:
     loaded = load_scenario(scenario({"kind": "line", "n": 3}, [], 1.0, radio={"loss": 0.5}))
     assert loaded.radio == IdealRadio(loss=0.5)
 
 
-def test_weak_links_are_none() -> None:
+def test_link_quality_is_zero_for_a_signal_that_is_too_weak_for_a_link() -> None:
     radio = LogDistance(kind="log-distance", shadowing_db=0.0)
     near, far = ((0.0, 0.0, 0.0), (35.0, 0.0, 0.0)), ((0.0, 0.0, 0.0), (50.0, 0.0, 0.0))
     quality = radio.link_quality(1)

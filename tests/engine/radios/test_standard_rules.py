@@ -1,4 +1,4 @@
-"""The rules of IEEE 802.15.4 on a few nodes. Times are the standard's at 2.4 GHz, in µs: a symbol takes 16, a byte 32."""
+"""Tests the MAC rules of IEEE 802.15.4 on a few nodes. Times are in µs at 2.4 GHz: a symbol takes 16, and a byte 32."""
 
 import json
 from typing import Any
@@ -22,7 +22,10 @@ NEAR, HIDDEN = [0, 5, 10], [0, 65, 130]  # metres
 
 
 def line(places: list[float], payload: int = 26, chance: float | None = 0.0, **given: Any) -> Simulator:
-    """Nodes that ping when told to. `chance` takes the place of all random numbers: 0 is no backoff and no bit error."""
+    """Return a simulator without timers, with IEEE 802.15.4 nodes at these x coordinates in metres.
+
+    `chance` replaces all random numbers unless it is None; 0 means no backoff and no bit errors.
+    """
     radio = load_radio({"kind": "log-distance", "mac": "ieee802.15.4", "shadowing_db": 0, **given})
     peers = [[w for w, b in enumerate(places) if w != v and abs(a - b) < 70] for v, a in enumerate(places)]
     medium = radio.medium(3, peers, [(x, 0.0, 0.0) for x in places])
@@ -37,16 +40,18 @@ def line(places: list[float], payload: int = 26, chance: float | None = 0.0, **g
 
 
 def on_air(sim: Simulator) -> list[tuple[int, int]]:
-    """Begin and duration of every frame but the ACKs."""
+    """Return the start and the duration in µs of every frame except the ACKs."""
     return [(round(r[1] * 1e6), round((r[3] - r[1]) * 1e6)) for r in sim.trace if r[0] == AIRBORNE]
 
 
 def set_link(sim: Simulator, at_us: float, v: int, w: int, works: bool) -> None:
+    """Advance to `at_us` microseconds, and then cut or restore the direction from v to w."""
     sim.run(at_us / 1e6)
     sim.set_links({(v, w): works})
 
 
 def fail(sim: Simulator, v: int) -> None:
+    """Switch node v off, and discard its transmit queue."""
     sim.set_alive(v, False)
     sim.clear_queue(v)
 
@@ -54,7 +59,7 @@ def fail(sim: Simulator, v: int) -> None:
 # --- channel access
 
 
-def test_an_ack_cancels_the_backoff_of_its_sender() -> None:
+def test_sending_an_ack_restarts_the_nodes_pending_backoff() -> None:
     sim, end = line(NEAR[:2]), ACCESS + FRAME
     sim.net.unicast(0, 0, Ping(1))
     sim.run((end - 100) / 1e6)
@@ -65,7 +70,7 @@ def test_an_ack_cancels_the_backoff_of_its_sender() -> None:
     assert on_air(sim)[1] == (end + TURNAROUND + ACK + TURNAROUND + ACCESS, FRAME)
 
 
-def test_cca_misses_a_frame_that_begins_just_as_it_ends() -> None:
+def test_clear_channel_assessment_misses_a_frame_that_begins_at_its_very_end() -> None:
     sim = line(NEAR[:2])
     sim.net.broadcast(0, Ping(1))
     sim.run((TURNAROUND + 0.1) / 1e6)
@@ -74,7 +79,7 @@ def test_cca_misses_a_frame_that_begins_just_as_it_ends() -> None:
     assert [begin for begin, _ in on_air(sim)] == [ACCESS, TURNAROUND + ACCESS]
 
 
-def test_a_frame_waits_up_to_seven_slots_then_listens_and_turns_around() -> None:
+def test_a_frame_is_sent_after_up_to_seven_backoff_slots_cca_and_the_turnaround_time() -> None:
     sim = line(NEAR, chance=None)
     for second in range(100):
         sim.run(second)
@@ -86,7 +91,7 @@ def test_a_frame_waits_up_to_seven_slots_then_listens_and_turns_around() -> None
 
 
 @pytest.mark.parametrize(("payload", "pause"), [(7, SIFS), (8, LIFS)])
-def test_the_pause_is_short_after_frames_of_up_to_18_bytes(payload: int, pause: int) -> None:
+def test_the_interframe_space_is_short_after_frames_of_up_to_18_bytes(payload: int, pause: int) -> None:
     sim, took = line(NEAR, payload), (17 + payload) * BYTE
     sim.net.broadcast(0, Ping(1))
     sim.net.broadcast(0, Ping(1))
@@ -113,7 +118,7 @@ def test_neighbours_collide_only_within_the_turnaround_time(later_us: int, colli
     assert lost(sim) == ([(1, 0, COLLISION), (0, 1, COLLISION)] if collide else [(0, 1, BUSY)])
 
 
-def test_signals_too_weak_to_follow_add_up_to_a_busy_channel() -> None:
+def test_signals_too_weak_to_receive_add_up_to_a_busy_channel() -> None:
     """At 52 m a signal has -96.2 dBm, so two exceed the threshold of -95."""
     for senders in ([0], [0, 2]):
         sim = line([0, 52, 104], noise_dbm=-88)
@@ -129,7 +134,7 @@ def test_signals_too_weak_to_follow_add_up_to_a_busy_channel() -> None:
 # --- the receiver
 
 
-def test_a_receiver_follows_the_first_frame_and_misses_the_second() -> None:
+def test_a_receiver_locks_onto_the_first_of_two_overlapping_frames() -> None:
     sim = line(HIDDEN)
     sim.net.broadcast(2, Ping(1))
     sim.run(1e-3)
@@ -138,7 +143,7 @@ def test_a_receiver_follows_the_first_frame_and_misses_the_second() -> None:
     assert (heard(sim), lost(sim)) == ([(1, 2)], [(1, 0, COLLISION)])
 
 
-def test_a_much_stronger_frame_destroys_the_one_that_is_followed() -> None:
+def test_a_much_stronger_frame_destroys_the_frame_that_is_being_received() -> None:
     sim = line([0, 60, 65])
     sim.net.broadcast(0, Ping(1))
     sim.run(100e-6)
@@ -159,7 +164,7 @@ def test_of_two_frames_at_the_same_moment_the_nearer_is_received(order: tuple[in
 # --- ACKs
 
 
-def test_the_next_frame_waits_for_the_ack_and_a_pause() -> None:
+def test_the_next_frame_waits_for_the_ack_and_the_interframe_space() -> None:
     sim = line(NEAR)
     sim.net.unicast(0, 0, Ping(1))
     sim.net.unicast(0, 0, Ping(1))
@@ -186,7 +191,7 @@ def test_a_receiver_sends_its_ack_before_its_own_frame() -> None:
     assert on_air(sim)[1:] == [(ACCESS + FRAME + TURNAROUND + ACK + TURNAROUND + ACCESS, FRAME)]
 
 
-def test_a_node_that_follows_an_ack_misses_a_frame() -> None:
+def test_a_node_that_overhears_an_ack_misses_an_overlapping_frame() -> None:
     sim = line([0, 60, 120, 180])
     sim.net.unicast(0, 0, Ping(1))
     sim.run((FRAME + TURNAROUND + 100) / 1e6)
@@ -258,7 +263,7 @@ def test_a_message_is_lost_with_a_fragment_that_is_never_acknowledged() -> None:
         ("unicast", 300, 7000, 7100, False),
     ],
 )
-def test_a_receiver_that_restarts_has_lost_its_frame_and_fragments(
+def test_a_restarted_receiver_loses_partly_received_frames_and_messages(
     how: str, payload: int, off_us: int, on_us: int, arrives: bool
 ) -> None:
     sim = line(NEAR[:2], payload)
@@ -295,7 +300,7 @@ def test_a_sender_that_fails_begins_its_next_message_with_the_first_fragment() -
 
 
 @pytest.mark.slow
-def test_a_checkpoint_after_any_event_has_the_same_future() -> None:
+def test_restoring_a_checkpoint_after_every_event_gives_the_same_digest() -> None:
     def started() -> Simulator:
         sim = line([0, 30, 60, 90, 120], 300, chance=None)
         sim.set_loss(0.1)

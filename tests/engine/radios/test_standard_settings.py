@@ -1,4 +1,4 @@
-"""The settings of the radio under IEEE 802.15.4, and the range in summaries."""
+"""Tests the settings of the log-distance radio under IEEE 802.15.4, and the range that its summary states."""
 
 import math
 import re
@@ -30,7 +30,7 @@ def scenario(radio):
 
 
 @pytest.mark.parametrize("ratio", [0.01, 0.3, 0.5, 1.0, 2.0, 10.0])
-def test_bit_errors_follow_the_formula_of_the_standard(ratio):
+def test_the_bit_error_rate_follows_the_formula_of_ieee_802_15_4(ratio):
     terms = ((-1) ** k * math.comb(16, k) * math.exp(20 * ratio * (1 / k - 1)) for k in range(2, 17))
     assert ieee802154.bit_error_rate(ratio) == pytest.approx(8 / 15 / 16 * math.fsum(terms), rel=1e-9, abs=0)
 
@@ -42,7 +42,7 @@ def test_an_ack_takes_352_microseconds_whatever_the_header(overhead):
     assert (medium.mac.standard, medium.mac.backoffs, medium.mac.retries) == (1, 4, 3)
 
 
-def test_a_slow_hop_has_all_five_backoffs_for_each_fragment():
+def test_the_worst_case_hop_time_includes_five_backoffs_for_each_fragment():
     waiting_s = (7 + 15 + 31 + 31 + 31) * 320e-6 + 5 * 128e-6 + 192e-6 + 640e-6
     assert load_radio(STANDARD).slow_hop_s == pytest.approx(waiting_s + 37 * 32e-6)
     assert load_radio(STANDARD | {"payload_bytes": 300}).slow_hop_s == pytest.approx(
@@ -66,7 +66,7 @@ def test_a_slow_hop_has_all_five_backoffs_for_each_fragment():
         ("mac", "wifi", "ieee802.15.4"),
     ],
 )
-def test_what_the_standard_forbids_is_refused_by_name(name, value, allowed):
+def test_a_setting_that_ieee_802_15_4_forbids_is_refused_with_its_name(name, value, allowed):
     with pytest.raises(ScenarioError) as refusal:
         scenario(STANDARD | {name: value})
     assert refusal.value.path == f"radio.{name}"
@@ -74,18 +74,18 @@ def test_what_the_standard_forbids_is_refused_by_name(name, value, allowed):
 
 
 @pytest.mark.parametrize("given", [{}, {"sensitivity_dbm": -95}, {"backoffs": 2, "noise_dbm": -92}])
-def test_documents_and_links_keep_the_settings(given):
+def test_saved_scenarios_and_share_links_keep_the_ieee_802_15_4_settings(given):
     original = scenario(STANDARD | given)
     assert canonical_tree(original)["radio"] == STANDARD | given
     assert load_scenario(as_document(original)) == original
     assert decode(encode(Shared(original, "1"))).scenario == original
 
 
-def test_the_standards_own_values_may_be_written_out():
+def test_the_fixed_values_of_ieee_802_15_4_may_be_given_explicitly():
     assert scenario(STANDARD | {"ack_bytes": 5, "backoffs": 4, "bitrate_bps": 250_000}) == scenario(STANDARD)
 
 
-def test_a_document_without_mac_is_written_without_it():
+def test_the_default_mac_is_omitted_from_a_saved_scenario():
     simple = scenario({"kind": "log-distance", "mac": "simple"})
     assert canonical_tree(simple)["radio"] == {"kind": "log-distance"}
     assert "mac" not in as_document(simple)["radio"]
@@ -93,18 +93,18 @@ def test_a_document_without_mac_is_written_without_it():
 
 
 @pytest.mark.parametrize("preset", LogDistance.presets, ids=lambda preset: preset.title)
-def test_a_preset_names_the_range_of_its_summary(preset):
+def test_the_range_in_a_radio_presets_description_equals_the_computed_range(preset):
     summary = load_radio({"kind": "log-distance", **preset.settings}).summary()
     assert re.search(r" [\d.]+ m\b", preset.summary)[0] in summary
     assert ("802.15.4" in preset.title + preset.summary) == ("mac" in preset.settings)
 
 
 @pytest.mark.parametrize("given", [{"tx_dbm": -80}, {"loss": 0.6}, {"loss": 1}])
-def test_a_radio_that_reaches_nobody_has_no_range(given):
+def test_the_summary_gives_no_range_if_most_frames_are_lost_at_every_distance(given):
     assert "fewer than half" in load_radio(STANDARD | given).summary()
 
 
-def test_a_sweep_over_the_mac_keeps_what_is_only_one_macs_default():
+def test_a_sweep_over_macs_keeps_a_setting_that_is_the_default_of_only_one_mac():
     radio = {"kind": "log-distance", "sensitivity_dbm": -95}
     base = canonical_tree(scenario(STANDARD)) | {"radio": radio}
     axes = [{"path": "radio.mac", "values": ["simple", "ieee802.15.4"]}]

@@ -1,4 +1,4 @@
-"""A node finds exactly the transmissions that it hears, and looks at no others."""
+"""Tests the index of ongoing transmissions: a node finds exactly the transmissions that it hears, and reads no others."""
 
 from itertools import accumulate
 from random import Random
@@ -32,12 +32,13 @@ def ring(n: int) -> SimpleNamespace:
 
 
 def add(net: SimpleNamespace, v: int, now: float, begin: float, end: float) -> None:
+    """Add a transmission of node v to the index, enlarging the tables if they are full."""
     if transmissions.lacks_room(net):
         vars(net).update(transmissions.enlarged(net))
     transmissions.add_transmission(net, v, now, begin, end)
 
 
-def test_the_lists_agree_with_a_search_of_everything_ever_sent() -> None:
+def test_the_index_of_nearby_transmissions_agrees_with_a_brute_force_search() -> None:
     r, net, sent, now = Random(1), ring(30), [], 0.0
     for step in range(2000):
         now += r.expovariate(100.0 if step // 200 % 2 else 1.0)  # crowded and quiet in turns
@@ -58,6 +59,7 @@ def test_the_lists_agree_with_a_search_of_everything_ever_sent() -> None:
 @pytest.mark.slow
 def test_the_work_for_a_transmission_does_not_grow_with_the_network() -> None:
     def reads(n: int) -> float:
+        """Return the number of table reads per node in a ring of n nodes."""
         r, net = Random(2), ring(n)
         for k in range(6 * n):
             if k == 3 * n:

@@ -1,4 +1,4 @@
-"""Functions of arrays give the same bits as those of one number."""
+"""Tests that the radio functions for arrays give bit-identical results to the functions for single numbers."""
 
 from collections.abc import Callable
 from typing import Any
@@ -33,13 +33,15 @@ DRAWN = np.array(Stream(1, "wide").uniforms(3000))
     ],
     ids=lambda x: getattr(x, "__name__", ""),
 )
-def test_the_same_bits(many: Callable[[Any], Any], one: Callable[[float], float], values: list[Any]) -> None:
+def test_vectorised_maths_functions_are_bit_identical_to_the_scalar_functions(
+    many: Callable[[Any], Any], one: Callable[[float], float], values: list[Any]
+) -> None:
     x = np.concatenate(values)
     assert many(x).tolist() == [one(v) for v in x.tolist()]
 
 
 @pytest.mark.parametrize("given", [{}, {"shadowing_db": 0.0}, {"fading_db": 3.0, "noise_dbm": -90.0}])
-def test_pairs_at_once_have_the_power_and_quality_of_pairs_one_by_one(given: dict[str, float]) -> None:
+def test_vectorised_power_and_link_quality_equal_the_scalar_results(given: dict[str, float]) -> None:
     radio = LogDistance(kind="log-distance", **given)  # type: ignore[arg-type]
     draw = Stream(2, "wide")
     positions = [
