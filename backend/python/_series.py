@@ -8,11 +8,11 @@ again and read at the end of each interval.
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from math import ceil, inf
-from numbers import Real
 from operator import itemgetter
 from typing import Any
 
 from backend._common.unwatched import needs_layout
+from backend.python.labels import builtin
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import PROTOCOLS
@@ -48,12 +48,12 @@ def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | 
 
 def _starts(end_s: float, interval_s: float) -> list[float]:
     """Return the start of each interval. The times are rounded, so that the fourth interval of 0.1 s starts at 0.3 s."""
-    shortest_s = max(end_s / MOST_INTERVALS, 1e-6)
-    if not isinstance(interval_s, Real) or not shortest_s <= interval_s < inf:
+    shortest_s, seconds = max(end_s / MOST_INTERVALS, 1e-6), builtin(interval_s)
+    if not isinstance(seconds, int | float) or not shortest_s <= seconds < inf:
         allowed = f"a number of at least {shortest_s:g} seconds, for at most {MOST_INTERVALS:,} intervals"
         raise ScenarioError("interval_s", interval_s, allowed, "not a usable interval")
-    count = max(1, ceil(round(end_s / interval_s, 9)))
-    return [round(k * float(interval_s), 9) for k in range(count)]
+    count = max(1, ceil(round(end_s / seconds, 9)))
+    return [round(k * float(seconds), 9) for k in range(count)]
 
 
 def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:

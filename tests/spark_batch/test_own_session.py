@@ -12,6 +12,7 @@ import pytest
 
 import ringcast
 from spark_batch.java import java_home, java_options
+from tests.engine.run.test_warmup import PLAIN
 from tests.spark_batch.support import BASE, plain_loop, sweep
 
 SWEEP = sweep(repetitions=2, method="interpreted")
@@ -133,3 +134,15 @@ def test_invalid_sweep_arguments_are_refused_before_any_run_starts(tmp_path: Pat
     (tmp_path / "mine.txt").touch()
     with pytest.raises(ringcast.ScenarioError, match="the folder is not empty"):
         ringcast.sweep(base=BASE, out=tmp_path)
+
+
+@pytest.mark.slow
+def test_a_sweep_varies_the_warmup_and_its_rows_agree_with_the_time_series(session, tmp_path):
+    axes = [{"path": "warmup_s", "values": [0, 10, 12.5]}]
+    ringcast.sweep(
+        base=PLAIN, axes=axes, repetitions=1, metrics=["bytes"], method="interpreted", out=tmp_path
+    )
+    results = ringcast.read_sweep(tmp_path)
+    sent = ringcast.run(results.scenario(1)).over_time(2.5)["bytes"]
+    assert results.rows["bytes"].tolist() == [sent.loc[t:].sum() for t in (0, 10, 12.5)]
+    assert results.rows["digest"].nunique() == 1

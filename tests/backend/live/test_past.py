@@ -150,6 +150,25 @@ def test_forking_in_the_past_keeps_the_original_run_as_a_branch(server: Serving)
         assert viewer.until("branches")["others"] == []
 
 
+@pytest.mark.parametrize("t", [8.0, 12.0, 14.0])
+def test_a_branch_from_before_at_or_after_the_end_of_the_warmup_reports_as_a_fresh_run(
+    server: Serving, t: float
+) -> None:
+    session = server.create({"scenario": scenario(warmup_s=12), "play": False})
+    with server.viewer(session) as viewer:
+        play_to(viewer, 16.0)
+        viewer.send(type="seek", t=t)
+        shown(viewer, t)
+        viewer.command(1, do="fail-node", node="2")
+        now = play_to(viewer, 18.0)["t"]
+        report = server.http.get(f"/api/sessions/{session['id']}/report").json()
+    fresh = Run(load_scenario({**report["scenario"], "warmup_s": 0}))
+    fresh.advance(12 - 1e-9)
+    early = fresh.counts
+    fresh.advance(now)
+    assert report["messages"] == {name: count - early[name] for name, count in fresh.counts.items()}
+
+
 def test_a_command_in_the_past_makes_a_branch_and_a_refused_one_does_not(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         now = play_to(viewer, 20.0)
