@@ -64,7 +64,7 @@ def test_each_interval_has_its_own_transmissions_and_publications(engine):
 @pytest.mark.slow
 def test_a_single_interval_has_the_metrics_of_the_whole_run():
     whole = ringcast.run(PLAIN).over_time(100).iloc[0].dropna().to_dict()
-    row = with_ratios(play_one(PLAIN, {}, "interpreted"))
+    row = with_ratios(play_one(PLAIN, {}, "interpreted", metrics=list(whole)))
     assert whole == {name: row[name] for name in whole}
     assert {"delivery_ratio", "energy_j", "sent.HELLO", "wrong.neighbourhood"} <= whole.keys()
 
