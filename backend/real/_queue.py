@@ -13,8 +13,12 @@ ITEM_BYTES = 100
 class Queue(deque[Raw]):
     """A queue of items that knows its size in bytes."""
 
-    bytes = 0
-    long_checks = 0  # the number of consecutive periodic checks that have found the queue long
+    __slots__ = "bytes", "long_checks"
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.bytes = 0
+        self.long_checks = 0  # the number of consecutive periodic checks that have found the queue long
 
     def put(self, item: Raw) -> None:
         self.append(item)
@@ -24,9 +28,9 @@ class Queue(deque[Raw]):
         """Remove and return the items of one frame. An item that is too long for a frame is left to IP to fragment."""
         items = [self.popleft()]
         size = len(items[0])
-        while self and size + len(self[0]) <= ROOM:
-            size += len(self[0])
+        while self and (larger := size + len(self[0])) <= ROOM:
             items.append(self.popleft())
+            size = larger
         self.bytes -= size + ITEM_BYTES * len(items)
         return items
 

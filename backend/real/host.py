@@ -352,10 +352,14 @@ class Host:
                 "too long", f"a message {name} is too long for a datagram; send fewer values at once"
             )
             return [], None
-        payloads = [(x, self._needed_payload(x)) for x in publications_in(m)]
-        ahead = [Raw(encode((len(self._wires), x, payload, 0))) for x, payload in payloads[1:] if payload]
-        first = payloads[0][1] if payloads else None
-        return [*ahead, Raw(encode((kind, values, first, self._mark(to, m, values))))], first
+        publications = publications_in(m)
+        first = self._needed_payload(publications[0]) if publications else None
+        item = Raw(encode((kind, values, first, self._mark(to, m, values))))
+        if len(publications) <= 1:
+            return [item], first
+        others = [(x, self._needed_payload(x)) for x in publications[1:]]
+        ahead = [Raw(encode((len(self._wires), x, payload, 0))) for x, payload in others if payload]
+        return [*ahead, item], first
 
     def after(self, v: int, delay: float, m: Any) -> None:
         if self._wire_of[type(m)].ends_in_list:  # the rule may reuse its list before the message is due
