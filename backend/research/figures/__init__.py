@@ -1,4 +1,4 @@
-"""Figures of the papers, reproduced: each writes its numbers, a picture, and whether they agree with the paper."""
+"""Reproduces the figures of the papers. Each figure writes its data, a picture, and verdicts on the paper's claims."""
 
 from collections.abc import Callable
 from importlib import import_module

@@ -1,4 +1,4 @@
-"""Deprecated names that `psvr_8` and `spine_16` had up to version 2.2.0. The figures no longer use them."""
+"""Keeps the deprecated names that `psvr_8` and `spine_16` had up to version 2.2.0. The figures no longer use them."""
 
 from typing import NamedTuple
 

@@ -1,4 +1,4 @@
-"""Series whose points are networks of different density: shared by PSVR Fig. 8 and the figure of PSVR 2."""
+"""Selects and draws series over network density, for PSVR Fig. 8 and the figure of PSVR 2."""
 
 from matplotlib.axes import Axes
 
@@ -6,7 +6,7 @@ from backend.research.figures.result import Cell
 
 
 def line(cells: list[Cell], series: str, metric: str) -> list[Cell]:
-    """A series from the sparsest network to the densest."""
+    """Return the data points of a series and metric, from the sparsest network to the densest."""
     points = [c for c in cells if (c.series, c.metric) == (series, metric)]
     return sorted(points, key=lambda c: c.axes["degree"])
 

@@ -1,4 +1,4 @@
-"""Figures that are lines over one axis: how they are measured and drawn. Each figure is a module that declares one."""
+"""Measures and draws the figures that are lines over one axis. Each such figure is a module that declares a `Curves`."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ COLOURS = ("#0072B2", "#56B4E9", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#0
 
 
 class Plan(NamedTuple):
-    """The amount of work: places on the axis, runs at each, and the side of the lattice where the axis is another."""
+    """The amount of work: the x values (`places`), the runs at each, and the side of the lattice if that is not x."""
 
     places: Sequence[int]
     runs: int
@@ -24,7 +24,7 @@ class Plan(NamedTuple):
 
 
 class Points:
-    """The cells of a figure, by series, metric and place on the axis."""
+    """The data points of a figure, by series, metric and x value."""
 
     def __init__(self, axis: str, cells: Sequence[Cell]) -> None:
         self.x = sorted({c.axes[axis] for c in cells})
@@ -32,15 +32,15 @@ class Points:
 
     @property
     def places(self) -> str:
-        """The places, for verdicts."""
+        """The x values as text, for verdicts."""
         return ", ".join(f"{x:,g}" for x in self.x)
 
     def line(self, series: str, metric: str) -> list[Cell]:
-        """A series from the first to the last place where it was measured."""
+        """Return the data points of a series and metric, in the order of their x values."""
         return [self._cells[series, metric, x] for x in self.x if (series, metric, x) in self._cells]
 
     def last(self, series: str, metric: str) -> float:
-        """The mean at the last place."""
+        """Return the mean of a series and metric at the largest x value."""
         return self.line(series, metric)[-1].mean
 
     def in_words(self, metric: str, *series: str) -> str:
@@ -52,22 +52,22 @@ class Points:
         )
 
     def ratios(self, a: str, b: str, metric: str) -> list[float]:
-        """At each place, the mean of series a as a multiple of that of series b."""
+        """Return the mean of series `a` divided by the mean of series `b`, at each x value."""
         pairs = zip(self.line(a, metric), self.line(b, metric), strict=True)
         return [one.mean / other.mean for one, other in pairs]
 
     def where_less(self, a: str, b: str, metric: str) -> list[float]:
-        """The places where series a has a smaller mean than series b."""
+        """Return the x values at which series `a` has a smaller mean than series `b`."""
         pairs = zip(self.x, self.line(a, metric), self.line(b, metric), strict=True)
         return [x for x, one, other in pairs if one.mean < other.mean]
 
 
 @dataclass(frozen=True)
 class Curves:
-    """A figure: `play` gives the samples of all series at a place on the axis.
+    """A line chart. `play` simulates all series at one x value, and returns their samples.
 
-    `axis` is its column in the table, `label` its name in the picture. The picture shows `metric`, of the series in
-    `drawn`, or else of all that have several places.
+    `axis` is the column name of x, and `label` its name in the picture. The picture shows `metric`, of the series in
+    `drawn`, or else of all that have several x values.
     """
 
     axis: str
@@ -81,7 +81,7 @@ class Curves:
     drawn: Sequence[str] = ()
 
     def measure(self, scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-        """Play all runs of one scale, quick or full."""
+        """Simulate all runs of one scale, quick or full."""
         cells: list[Cell] = []
         plan = self.plans[scale]
         for k, x in enumerate(plan.places):

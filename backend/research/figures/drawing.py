@@ -1,4 +1,4 @@
-"""Shapes that several figures draw."""
+"""Draws the box plots and the lines with confidence bands that several figures use."""
 
 from collections.abc import Sequence
 from typing import Any

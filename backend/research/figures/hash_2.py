@@ -1,4 +1,4 @@
-"""Hash Fig. 2: messages of 1,000 subscriptions and 1,000 publications, by the number of zones."""
+"""Reproduces Hash Fig. 2: messages of 1,000 subscriptions and 1,000 publications, by the number of zones."""
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SB, SPINE, play_systems, topics
@@ -9,12 +9,12 @@ SYSTEMS = {"hash": HASH, "spine": SPINE, "sb": SB}
 
 
 def play(side: int, plan: Plan) -> Samples:
-    """All systems on a lattice with so many zones a side."""
+    """Simulate all protocols on a lattice with `side` zones per side."""
     return play_systems(SYSTEMS, [topics(side, seed, 1000, 1000) for seed in range(plan.runs)])
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """What the paper says about the order of the systems."""
+    """Judge the paper's claims about which protocol needs the most and the fewest messages."""
     flooded = points.last("sb", "subscribing") - points.last("hash", "subscribing")
     even = flooded / (points.last("hash", "publishing") - points.last("sb", "publishing"))
     copied = points.where_less("hash-copies", "spine", "messages")

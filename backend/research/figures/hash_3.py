@@ -1,4 +1,4 @@
-"""Hash Fig. 3: messages of subscriptions, by their number."""
+"""Reproduces Hash Fig. 3: messages of subscriptions, by their number."""
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
@@ -8,13 +8,13 @@ PLANS = {"quick": Plan((200, 1000), 3, 10), "full": Plan((200, 600, 1000), 10, 5
 
 
 def play(count: int, plan: Plan) -> Samples:
-    """So many subscriptions, and nothing else."""
+    """Simulate Hash and SPINE with `count` subscriptions and no publications."""
     cases = [topics(plan.side, seed, count, 0) for seed in range(plan.runs)]
     return play_systems({"hash": HASH, "spine": SPINE}, cases)
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Whether Hash needs fewer."""
+    """Judge the claim that Hash needs fewer subscription messages than SPINE."""
     fewer = points.where_less("hash-copies", "spine", "messages") == points.x
     share, copied = (
         points.last(name, "messages") / points.last("spine", "messages") for name in ("hash", "hash-copies")

@@ -1,4 +1,4 @@
-"""Hash Fig. 4: messages that publications take to their subscribers, by the number of publications.
+"""Reproduces Hash Fig. 4: messages that publications take to their subscribers, by the number of publications.
 
 The paper's publications match one subscription each. At the right end there are more matches, which decide about Fig. 2.
 """
@@ -14,7 +14,7 @@ MATCHES = (2, 3, 4)
 
 
 def play(count: int, plan: Plan) -> Samples:
-    """1,000 subscriptions and so many publications."""
+    """Simulate Hash and SPINE with 1,000 subscriptions and `count` publications."""
     found: dict[tuple[str, str], list[float]] = {}
     for matches in (1, *MATCHES) if count == plan.places[-1] else (1,):
         cases = [topics(plan.side, seed, 1000, count, matches=matches) for seed in range(plan.runs)]
@@ -24,7 +24,7 @@ def play(count: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Whether both need as many, and how the sum of all messages depends on the number of matches."""
+    """Judge whether Hash and SPINE need equally many publication messages, and how their totals depend on the matches."""
     share = points.last("hash", "publishing") / points.last("spine", "publishing")
     totals = {
         k: [points.last(f"{name}{more}", "messages") for name in ("hash", "spine")]

@@ -1,4 +1,5 @@
-"""Hash Fig. 5: messages of 1,000 subscriptions and 1,000 publications with four attributes, by the number of zones.
+"""Reproduces Hash Fig. 5: messages of 1,000 subscriptions and 1,000 publications with four attributes, by the number of
+zones.
 
 In the largest network they also have two, to see what the verdict depends on.
 """
@@ -11,7 +12,7 @@ PLANS = {"quick": Plan((10, 20), 2), "full": Plan((10, 20, 30, 40, 50, 60), 10)}
 
 
 def play(side: int, plan: Plan) -> Samples:
-    """Both systems on a lattice with so many zones a side."""
+    """Simulate Hash and SPINE on a lattice with `side` zones per side."""
     found: dict[tuple[str, str], list[float]] = {}
     for attributes in (4, 2) if side == plan.places[-1] else (4,):
         cases = [topics(side, seed, 1000, 1000, attributes=attributes) for seed in range(plan.runs)]

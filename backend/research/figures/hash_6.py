@@ -1,4 +1,5 @@
-"""Hash Fig. 6: how often a router compares a publication with its subscriptions, by the number of publications.
+"""Reproduces Hash Fig. 6: how often a router compares a publication with its subscriptions, by the number of
+publications.
 
 In SPINE every router in the publisher's column does: the publisher's and those that get a PUB. In Hash it is the broker.
 """
@@ -11,7 +12,7 @@ PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 2, 50
 
 
 def play_both(count: int, plan: Plan) -> Samples:
-    """1,000 subscriptions and so many publications."""
+    """Count the matching operations of Hash and SPINE for 1,000 subscriptions and `count` publications."""
     cases = [topics(plan.side, seed, 1000, count) for seed in range(plan.runs)]
     by_hash, by_spine = (play(system, cases) for system in (HASH, SPINE))
     return {
@@ -21,7 +22,7 @@ def play_both(count: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """How much Hash saves."""
+    """Judge the claim that Hash needs far fewer matching operations than SPINE."""
     ratio = points.last("spine", "matchings") / points.last("hash", "matchings")
     return [
         Verdict(

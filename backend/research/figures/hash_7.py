@@ -1,4 +1,4 @@
-"""Hash Fig. 7: how many subscriptions a router keeps on average, by their number; and how many the busiest keeps.
+"""Reproduces Hash Fig. 7: the subscriptions stored at the average and at the busiest router, by their total number.
 
 The paper's topics are equally popular. Popular ones load their broker: with `skewed topics`, the k-th is chosen in
 proportion to 1/k.
@@ -12,7 +12,7 @@ PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 3, 50
 
 
 def play_both(count: int, plan: Plan) -> Samples:
-    """So many subscriptions, on equally popular topics and on others."""
+    """Simulate Hash and SPINE with `count` subscriptions; at the last x value, also with skewed topics."""
     found: dict[tuple[str, str], list[float]] = {}
     for skewed in (False, True) if count == plan.places[-1] else (False,):
         more = ", skewed topics" if skewed else ""
@@ -27,7 +27,7 @@ def play_both(count: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """How much Hash saves on average, and at the busiest router."""
+    """Judge the claims about the subscriptions stored at the average and at the busiest router."""
     ratio = points.last("spine", "kept") / points.last("hash", "kept")
     skewed = [points.last(f"{name}, skewed topics", "most_kept") for name in ("hash", "spine")]
     return [

@@ -1,6 +1,6 @@
-"""Hash Fig. 8: messages of subscriptions that move, by how often each subscriber passes into another zone.
+"""Reproduces Hash Fig. 8: messages of subscriptions that move, by how often each subscriber passes into another zone.
 
-Clients walk to random places, zone by zone. In Hash a client subscribes anew in each zone. In SPINE it does so, and ends
+Clients move to random positions, zone by zone. In Hash a client subscribes anew in each zone. In SPINE it does so, and ends
 the old subscription, by the protocol's hand-over rule: after a tenth of the area's side (SPINE §3.2). SPINE's peers
 are the routers here, as in the other figures of this paper, so that both keep to the same lattice.
 """
@@ -26,7 +26,7 @@ Walk = list[tuple[int, int]]
 
 
 def walks(side: int, crossings: int, seed: int) -> Iterator[Walk]:
-    """The walk of each client."""
+    """Yield for each client the zones that it visits in `crossings` zone changes."""
     for k in range(CLIENTS):
         draw = Stream(seed, "walk", k)
         x, y = goal = draw.below(side), draw.below(side)
@@ -73,7 +73,7 @@ def moving_subscriptions(side: int, crossings: int, seed: int, threshold: float)
 
 
 def play_both(crossings: int, plan: Plan) -> Samples:
-    """So many crossings of each client."""
+    """Count the subscription messages of Hash and SPINE when each client changes its zone `crossings` times."""
     seeds, side = range(plan.runs), plan.side
     by_hash = play(HASH, [moving_clients(side, crossings, seed) for seed in seeds])
     found = {("hash", "messages"): messages(HASH, by_hash, "subscription")}
@@ -87,7 +87,7 @@ def play_both(crossings: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """How much a crossing costs."""
+    """Judge the paper's claims about the cost of a zone change."""
     first = {name: points.line(name, "messages")[0].mean for name in RESUBSCRIPTION}
     more = {name: (points.last(name, "messages") - x) / points.x[-1] for name, x in first.items()}
     steps = {

@@ -1,4 +1,4 @@
-"""The same requests of applications, played through several systems for mesh networks."""
+"""Simulates the same subscriptions and publications with several protocols for mesh networks."""
 
 from bisect import bisect_left
 from collections.abc import Mapping, Sequence
@@ -38,7 +38,7 @@ class Case(NamedTuple):
 
 
 def lattice(side: int, **more: Any) -> dict[str, Any]:
-    """Equal zones with a router each, as in the Hash paper."""
+    """Return a topology of equal zones with one router each, as in the Hash paper."""
     return {"kind": "zones", "Z": side, **more}
 
 
@@ -74,7 +74,7 @@ def topics(
 
 
 def play(system: System, cases: Sequence[Case]) -> Columns:
-    """Play each case, with seeds 0, 1, …; the columns of `run_batch`.
+    """Simulate each case, with seeds 0, 1, …, and return the columns of `run_batch`.
 
     Raises: AssertionError if a run failed, or if a publication did not arrive everywhere exactly once.
     """
@@ -116,7 +116,7 @@ def add(*columns: Sequence[float]) -> list[Any]:
 
 
 def play_systems(systems: Mapping[str, System], cases: Sequence[Case]) -> dict[tuple[str, str], Any]:
-    """Messages of each system, all and by purpose.
+    """Simulate the cases with each protocol, and return its message counts, in total and by purpose.
 
     Series `hash-copies` counts the copies that Hash makes for a broker's neighbours too. Whether the paper does is open.
     """

@@ -1,4 +1,4 @@
-"""MFT Fig. 2: the share of deliveries that each system made, by size and speed."""
+"""Reproduces MFT Fig. 2: the share of deliveries that each system made, by size and speed."""
 
 from collections.abc import Callable
 
@@ -28,7 +28,7 @@ PANELS = (
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Play the complete table."""
+    """Simulate every network size at every speed."""
     plan = PLANS[scale]
     table = Part(("delivery", "delivery_of_published"), plan.points)
     found = cells_of([table, *parts_by_speed("delivery", plan)], plan.runs, on_progress)
@@ -36,7 +36,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def verdicts(lines: Lines) -> list[Verdict]:
-    """What the paper says about speed, size, and AODV."""
+    """Judge the paper's claims about speed, network size and AODV."""
     mft, aodv = (lines.over_sizes(series, "delivery") for series in SYSTEMS)
     by_speed = [lines.over_speeds(series, "delivery") for series in ("mft", FITTED)]
     ours, theirs = (_pairs(lines, "delivery_of_published", whose) for whose in ("", AUTHORS))

@@ -1,4 +1,4 @@
-"""MFT Fig. 3: how many publications a subscriber gets, by size and by speed."""
+"""Reproduces MFT Fig. 3: how many publications a subscriber gets, by size and by speed."""
 
 from collections.abc import Callable
 
@@ -21,7 +21,7 @@ OVERSTATED = 1.1
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Play every size at one speed, and every speed at one size."""
+    """Simulate every network size at one speed, and every speed at one size."""
     plan = PLANS[scale]
     both = Part(("delivered", "delivery"), plan.lines)
     found = cells_of([both, *parts_by_speed("delivered", plan)], plan.runs, on_progress)
@@ -29,7 +29,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def verdicts(lines: Lines) -> list[Verdict]:
-    """What the paper says about speed, and about the rates of Fig. 2."""
+    """Judge the paper's claims about speed, and about the delivery rates of Fig. 2."""
     by_speed = [lines.over_speeds(series, "delivered") for series in ("mft", FITTED)]
     gains = {
         metric: [
@@ -70,7 +70,7 @@ def _rises_and_falls(line: list[Cell]) -> bool:
 
 
 def draw(figure: Figure, found: list[Cell]) -> None:
-    """Sizes on the left, speeds on the right."""
+    """Draw the deliveries by network size on the left, and by speed on the right."""
     lines = Lines(found)
     for axes, by_speed in zip(figure.subplots(1, 2, sharey=True), (False, True), strict=True):
         draw_systems(axes, lines, "delivered", *([FITTED] if by_speed else []), by_speed=by_speed)

@@ -1,4 +1,4 @@
-"""MFT Fig. 4: the time from publication to subscriber, by size."""
+"""Reproduces MFT Fig. 4: the time from publication to subscriber, by size."""
 
 from collections.abc import Callable
 
@@ -15,7 +15,7 @@ CONGESTED = "C32"
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Play every size at one speed."""
+    """Simulate every network size at one speed."""
     plan, metrics = PLANS[scale], ("delay_s", "late")
     parts = [
         Part(metrics, plan.by_size, (*SYSTEMS, FITTED)),
@@ -26,11 +26,12 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _bigger(lines: Lines, series: str, metric: str = "delay_s") -> list[Cell]:
+    """Return the data points of a series for the network sizes in `BIGGER`."""
     return [c for c in lines.over_sizes(series, metric) if c.axes["configuration"] in BIGGER]
 
 
 def verdicts(lines: Lines) -> list[Verdict]:
-    """What the paper says about AODV, and its data about events that wait at brokers."""
+    """Judge the paper's claim about AODV's delay, and the authors' data about publications that wait at brokers."""
     mft, again, aodv, their_mft, their_aodv = (
         _bigger(lines, series) for series in ("mft", AGAIN, "aodv", "mft" + AUTHORS, "aodv" + AUTHORS)
     )
@@ -68,7 +69,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
 
 
 def draw(figure: Figure, found: list[Cell]) -> None:
-    """Delays, of which a few are very long."""
+    """Draw the delays on a logarithmic scale, because a few are very long."""
     axes = figure.subplots()
     draw_systems(axes, Lines(found), "delay_s", FITTED, AGAIN)
     axes.set_yscale("log")

@@ -1,4 +1,4 @@
-"""MFT Fig. 5: the messages that a node sends, by size."""
+"""Reproduces MFT Fig. 5: the messages that a node sends, by size."""
 
 from collections.abc import Callable
 
@@ -18,7 +18,7 @@ SMALL = ("C2", "C4")
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Play every size at one speed."""
+    """Simulate every network size at one speed."""
     plan = PLANS[scale]
     parts = [Part((COUNT, "messages", *PARTS), plan.by_size), Part((COUNT,), plan.by_size, (FITTED,))]
     found = cells_of(parts, plan.runs, on_progress)
@@ -26,7 +26,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def verdicts(lines: Lines) -> list[Verdict]:
-    """What the paper says about both systems, and about brokers."""
+    """Judge the paper's claims about the message counts of both protocols, and of brokers."""
     mft, aodv = ([c.mean for c in lines.over_sizes(series, COUNT)] for series in SYSTEMS)
     brokers, clients = (lines.over_sizes("mft", part) for part in PARTS)
     spreads = [_spread(lines.over_sizes(series, COUNT)) for series in ("mft", FITTED)]
@@ -78,11 +78,12 @@ def verdicts(lines: Lines) -> list[Verdict]:
 
 
 def _spread(line: list[Cell]) -> float:
+    """Return the largest mean divided by the smallest mean."""
     return max(c.mean for c in line) / min(c.mean for c in line)
 
 
 def draw(figure: Figure, found: list[Cell]) -> None:
-    """Both systems, and the parts of MFT-PubSub."""
+    """Draw the message counts of both protocols, and of MFT-PubSub's brokers and clients."""
     axes, lines = figure.subplots(), Lines(found)
     draw_systems(axes, lines, COUNT, FITTED)
     for part, colour in PARTS.items():

@@ -26,7 +26,7 @@ _spark_process: ContextVar[LineProcess | None] = ContextVar("spark_process", def
 
 
 def _ignore_progress(done: int) -> None:
-    """Used where nobody wants to know."""
+    """Do nothing; this is the default progress callback."""
 
 
 @contextmanager

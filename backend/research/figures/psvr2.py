@@ -1,4 +1,5 @@
-"""PSVR 2 beside PSVR, Shen's approach and flooding: deliveries, messages, upkeep and healing, by density and fading.
+"""Compares PSVR 2 with PSVR, Shen's approach and flooding in deliveries, messages, control overhead and recovery time,
+by density and fading.
 
 Radio, subscribers and publications are those of PSVR Fig. 8. Protocols are compared network by network. Under that radio
 no protocol is without wrong variables for long. So healing is measured on an ideal radio with the same links and the
@@ -158,18 +159,18 @@ def _healing(name: str, own: dict[str, Any], networks: list[Network]) -> dict[st
 
 
 def _same_links(network: Network) -> dict[str, Any]:
-    """This network written down, so that its links do not depend on a radio."""
+    """Return an explicit topology with this network's links, so that they do not depend on a radio."""
     links = [[network.ids[a], network.ids[b]] for a, b in network.links]
     return {"kind": "explicit", "nodes": [{"id": node} for node in network.ids], "links": links}
 
 
 def _subscriptions(network: Network) -> list[dict[str, Any]]:
-    """Every tenth node subscribes."""
+    """Return the commands by which every tenth node subscribes."""
     return [{"t": 0.0, "do": "subscribe", "node": node, "channel": "c"} for node in network.ids[::10]]
 
 
 def _failure(network: Network) -> dict[str, Any]:
-    """The neighbour of the root with the most neighbours fails."""
+    """Return the command that fails the root's neighbour with the highest degree."""
     around = network.adjacency
     busiest = max(around[central_node(network)], key=lambda v: len(around[v]))
     return {"do": "fail-node", "node": network.ids[busiest]}

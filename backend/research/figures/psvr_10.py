@@ -1,4 +1,4 @@
-"""PSVR Fig. 10: messages saved per subscription against routing on the tree (Shen), by communication range.
+"""Reproduces PSVR Fig. 10: messages saved per subscription against routing on the tree (Shen), by communication range.
 
 One box for each range: every sample is one network with one subscriber, and all other nodes publish
 (`backend.research.figures.routes`). Saved = 100 - 100·B/A for B messages of PSVR and A on the tree: the paper's gain (§5)

@@ -1,11 +1,12 @@
-"""PSVR Fig. 11: delivery ratio on positions of the FIT IoT-LAB in Grenoble, by number of nodes and over ten hours.
+"""Reproduces PSVR Fig. 11: delivery ratio on positions of the FIT IoT-LAB in Grenoble, by number of nodes and over ten
+hours.
 
-The event engine plays the complete stack on the log-distance radio. The seed of a test chooses its nodes from the
+The event engine simulates the complete stack on the log-distance radio. The seed of a test chooses its nodes from the
 testbed. After ten minutes of set-up, the nodes publish in turn, one publication every 20 s, and a fifth of them subscribes.
 At full power almost all nodes hear each other. So the power is reduced until networks are several hops deep; other powers
 are measured too. Few nodes may lie far apart in the building, so there are two kinds of draws: the first seeds whose nodes
 are connected by any links, and the first ones connected by links that are good enough to be used at once (`quality_in`).
-PSVR 2 plays the first kind too; verdicts are about the published PSVR.
+PSVR 2 runs on the first kind too; verdicts are about the published PSVR.
 
 In the long run the testbed's other users interfere at random times: loss bursts, the same for every size.
 """
@@ -161,6 +162,7 @@ def _power(n: int, tx_dbm: float, seeds: Sequence[int], plan: Plan, ratios: list
 
 
 def _with_long_runs(plan: Plan, cells: list[Cell], representative: dict[int, int]) -> FigureResult:
+    """Simulate the long runs with interference, add their data points, and return the finished figure."""
     interference = episodes(plan)
     for e in interference:
         axes = {"t_s": e.start, "t_end_s": e.end}

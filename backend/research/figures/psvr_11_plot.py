@@ -1,4 +1,4 @@
-"""The plots of PSVR Fig. 11: boxes by number of nodes, and the long runs with the times of interference."""
+"""Draws the plots of PSVR Fig. 11: boxes by number of nodes, and the long runs with the times of interference."""
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
@@ -13,7 +13,7 @@ KINDS = {"connected": "#56B4E9", "connected, PSVR 2": "#E69F00", "well connected
 
 
 def cells_by_size(cells: list[Cell], kind: str) -> list[Cell]:
-    """The tests of one kind of draw, by number of nodes."""
+    """Return the delivery ratios for one way of selecting nodes, by number of nodes."""
     return [c for c in cells if c.series == kind and c.metric == "ratio"]
 
 
@@ -23,7 +23,7 @@ def episode_cells(cells: list[Cell]) -> list[Cell]:
 
 
 def draw(figure: Figure, cells: list[Cell]) -> None:
-    """Both panels."""
+    """Draw the delivery ratio by network size on the left, and over time on the right."""
     left, right = figure.subplots(1, 2, sharey=True, width_ratios=(1, 1.6))
     _sizes(left, cells)
     _over_time(right, cells)

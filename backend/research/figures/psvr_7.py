@@ -1,4 +1,4 @@
-"""PSVR Fig. 7: how many more messages PSVR needs than trees, by size, density and number of subscribers.
+"""Reproduces PSVR Fig. 7: how many more messages PSVR needs than trees, by size, density and number of subscribers.
 
 The static kernels (`engine.kernels`) count on connected G(n, p) without faults; their counts equal those of the event
 engine. T_D is a pruned breadth-first tree of the publisher, T_S one tree from a central node. Gain = 100·B/A - 100 for B
@@ -139,6 +139,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 
 
 def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
+    """Judge the claim that the overhead over T_S has the same trend as over T_D, at a lower level."""
     at = {(c.series, *c.axes.values()): c for c in cells}
     is_lower = all(
         c.mean < at[c.series.replace("T_S", "T_D"), *c.axes.values()].mean
@@ -164,6 +165,7 @@ def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
 
 
 def _density(cells: list[Cell]) -> Verdict:
+    """Judge the claim that the overhead decreases with increasing density."""
     falls = dict.fromkeys(SUBSCRIBERS, True)
     for kind, (n, s) in product(SHORTCUTS, {(c.axes["nodes"], c.axes["subscribers"]) for c in cells}):
         sparse, *_, dense = _by_density(cells, f"over T_D, {kind}", n, s)

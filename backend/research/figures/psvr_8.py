@@ -1,4 +1,4 @@
-"""PSVR Fig. 8: delivery ratio by density, PSVR beside Shen's approach, on the log-distance radio.
+"""Reproduces PSVR Fig. 8: delivery ratio by density, PSVR beside Shen's approach, on the log-distance radio.
 
 The event engine simulates the complete stack. In each setting, both protocols have the same networks, tree layer,
 subscribers, publications and repair period, so they are compared network by network. The square's side sets the density.

@@ -1,4 +1,4 @@
-"""The settings of PSVR Fig. 8 by name, and the verdicts on the paper's claims."""
+"""Names the settings of PSVR Fig. 8, and judges the paper's claims."""
 
 from collections.abc import Iterable
 from statistics import fmean
@@ -29,6 +29,7 @@ def _close(cells: list[Cell], settings: Iterable[str]) -> list[bool]:
 
 
 def _ratios(cells: list[Cell], settings: Iterable[str]) -> str:
+    """Describe the delivery ratios of PSVR and Shen in these settings, and their differences."""
     texts = []
     for setting in settings:
         apart = _differences(cells, setting)
@@ -73,6 +74,7 @@ def verdicts(cells: list[Cell]) -> list[Verdict]:
 
 
 def _without_fading(cells: list[Cell]) -> Verdict:
+    """Judge the claim that PSVR and Shen deliver equally much without fading."""
     psvr, shen = (_mean(cells, f"{name}, {FAST}", "upkeep") for name in ("PSVR", "Shen"))
     return Verdict(
         "the throughput of both approaches is close to identical (without fading)",
@@ -91,6 +93,7 @@ def _without_fading(cells: list[Cell]) -> Verdict:
 
 
 def _with_fading(cells: list[Cell]) -> Verdict:
+    """Judge the claim that PSVR and Shen deliver equally much with slow fading."""
     still, faded = (_mean(cells, f"PSVR, {x}", "wrong_ring") for x in (FAST, list(FADINGS)[-1]))
     close = _close(cells, FADINGS)
     everywhere = [setting for setting in FADINGS if all(_close(cells, [setting]))]
@@ -110,6 +113,7 @@ def _with_fading(cells: list[Cell]) -> Verdict:
 
 
 def _bounded(cells: list[Cell]) -> Verdict:
+    """Judge the claim that PSVR and Shen deliver equally much if the number of neighbours is limited."""
     hops = {setting: _mean(cells, f"PSVR, {setting}", "hops") for setting in BOUNDS}
     return Verdict(
         "with repair every 2 s, PSVR's throughput is also close to Shen's if the neighbourhood is bounded",
@@ -126,6 +130,7 @@ def _bounded(cells: list[Cell]) -> Verdict:
 
 
 def _compensation(cells: list[Cell]) -> Verdict:
+    """Judge the claim that shorter routes compensate for the cost of maintaining the ring."""
     hops = {setting: _differences(cells, setting, "hops_difference") for setting in ONE_SUBSCRIBER}
     shorter = [c.mean + c.half < 0 for row in hops.values() for c in row]
     return Verdict(

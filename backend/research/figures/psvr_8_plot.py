@@ -1,4 +1,4 @@
-"""The plots of PSVR Fig. 8: one panel for each setting that the paper leaves open."""
+"""Draws the plots of PSVR Fig. 8: one panel for each setting that the paper leaves open."""
 
 from matplotlib.figure import Figure
 
@@ -17,7 +17,7 @@ DASHES = ("-", "--", ":")
 
 
 def draw(figure: Figure, cells: list[Cell]) -> None:
-    """All panels."""
+    """Draw the delivery ratio by density, with one panel for each group of settings."""
     panels = figure.subplots(1, len(PANELS), sharex=True, sharey=True)
     for axes, (title, settings) in zip(panels, PANELS.items(), strict=True):
         for name, colour in COLOURS.items():

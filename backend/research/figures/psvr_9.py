@@ -1,4 +1,4 @@
-"""PSVR Fig. 9: the lengths of routes to one subscriber from every node, beside those on the tree (Shen).
+"""Reproduces PSVR Fig. 9: the lengths of routes to one subscriber from every node, beside those on the tree (Shen).
 
 The static kernels count, see `backend.research.figures.routes`. A sample has one value for each network.
 """

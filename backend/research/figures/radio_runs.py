@@ -1,4 +1,4 @@
-"""Networks that follow from a radio, and many compiled runs on them: shared by PSVR Fig. 8 and 11."""
+"""Finds connected networks for a radio, and simulates many compiled runs on them, for PSVR Fig. 8 and 11."""
 
 import os
 from collections.abc import Callable, Mapping, Sequence
@@ -43,7 +43,7 @@ def connected(network: Network, min_quality: float = 0.0) -> bool:
 def connected_networks(
     document: Mapping[str, Any], count: int, min_quality: float = 0.0, first_seed: int = 0
 ) -> dict[int, Network]:
-    """By seed, from the first on: networks that links of at least this quality connect."""
+    """Return, by seed, the first `count` networks that are connected by links of at least `min_quality`."""
     networks: dict[int, Network] = {}
     seed = first_seed
     while len(networks) < count:

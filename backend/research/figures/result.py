@@ -1,4 +1,4 @@
-"""What every figure writes: NAME.csv in long form, NAME.svg, NAME.verdict.json."""
+"""Defines the data points and verdicts of a figure, and writes NAME.csv (long form), NAME.svg and NAME.verdict.json."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ OPEN = "The cause is open."
 
 @dataclass(frozen=True)
 class Cell:
-    """One data point: its series, its place on the axes, and the mean, SD and 95 % confidence interval of a sample."""
+    """One data point: its series, its coordinates, and the mean, SD and 95 % confidence interval of a sample."""
 
     series: str
     axes: dict[str, Any]
@@ -48,7 +48,7 @@ class Cell:
 def cell(
     series: str, axes: dict[str, Any], metric: str, sample: Sequence[float], *, box: bool = False
 ) -> Cell:
-    """The cell of a sample. `box`: with the quantiles for a box plot."""
+    """Summarise a sample as a data point. With `box`, include the quantiles for a box plot."""
     n, mean = len(sample), math.fsum(sample) / len(sample)
     sd = math.sqrt(math.fsum((x - mean) ** 2 for x in sample) / (n - 1)) if n > 1 else math.nan
     quantiles = tuple(quantile(sample, q) for q in QUANTILES) if box else ()

@@ -1,4 +1,5 @@
-"""Slides, "Comparison vs Flooding": messages of PSVR and RingPS beside flooding, on grids, by density and subscribers.
+"""Reproduces the slide "Comparison vs Flooding": messages of PSVR, RingPS and flooding on grids, by density and
+subscribers.
 
 The static kernels count the messages of a publication on legitimate grids of 10 × 10 nodes with the root at a centre. The
 event engine counts those of flooding. The structure overhead is the number of messages per second in the lower layers
@@ -254,6 +255,7 @@ def _draw_gains(axes: Axes, cells: list[Cell]) -> None:
 
 
 def _finish(axes: Axes, title: str, label: str, ticks: tuple[float, ...]) -> None:
+    """Add the title, the x axis and the reference line of flooding to a panel."""
     axes.axhline(NODES, color="#000000", linewidth=1.4)
     axes.annotate("flooding", (ticks[0], NODES), xytext=(0, 3), textcoords="offset points", fontsize=9)
     axes.set(xscale="log", xlabel=label)

@@ -1,4 +1,5 @@
-"""Routes of PSVR Fig. 9 and 10: one subscriber, every other node publishes, on random geometric networks without faults.
+"""Computes the routes of PSVR Fig. 9 and 10: one subscriber, every other node publishes, on random geometric networks
+without faults.
 
 Network k is the one that a scenario with `{"kind": "geometric", "n": 100, "mean_degree": …}` and seed k builds. Its
 breadth-first tree has a random root. With one subscriber, the messages of a publication are its hops. Shen's approach

@@ -1,4 +1,4 @@
-"""The networks and requests of the SPINE paper: 64 routers at random places, and strings of characters.
+"""Generates the networks and requests of the SPINE paper: 64 routers at random positions, and strings of characters.
 
 A subscription wants one character, or in Fig. 11 several attributes with a character each. A publication is a string, and
 matches if it contains the character.
@@ -27,7 +27,7 @@ SYSTEMS = {
 
 
 def several(draw: Stream, count: int, among: int) -> list[int]:
-    """So many different numbers below `among`."""
+    """Draw `count` distinct random numbers below `among`."""
     left = list(range(among))
     return [left.pop(draw.below(len(left))) for _ in range(count)]
 
@@ -79,7 +79,7 @@ def network(seed: int) -> Network:
 
 
 def written_down(x: Sequence[float], y: Sequence[float], links: Sequence[tuple[int, int]]) -> dict[str, Any]:
-    """A network with these places and links."""
+    """Return an explicit topology with these coordinates and links."""
     nodes = [{"id": str(v), "x": a, "y": b} for v, (a, b) in enumerate(zip(x, y, strict=True))]
     return {"kind": "explicit", "nodes": nodes, "links": [[str(a), str(b)] for a, b in links]}
 
@@ -99,7 +99,9 @@ def shortest_tree(seed: int) -> dict[str, Any]:
 
 
 def misplaced(seed: int, *, peers: float = 1.0, by: float | None = None) -> dict[str, Any]:
-    """The network of a seed where a share of the peers believes to be anywhere else, or off by a share of the side."""
+    """Return the network of a seed with wrong coordinates for the share `peers` of its nodes. They are random, or off by
+    the share `by` of the area's side.
+    """
     given, draw = network(seed), Stream(seed, "places")
     x, y = list(given.x), list(given.y)
     for v in several(draw, round(peers * given.n), given.n):

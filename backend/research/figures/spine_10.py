@@ -1,4 +1,4 @@
-"""SPINE Fig. 10: messages between peers for subscriptions, by how many each of 45 subscribers makes."""
+"""Reproduces SPINE Fig. 10: messages between peers for subscriptions, by how many each of 45 subscribers makes."""
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import System
@@ -10,13 +10,13 @@ COVERED = {"sf, covering": System("sf", 15.0, {"covering": 1})}
 
 
 def play(each: int, plan: Plan) -> Samples:
-    """So many subscriptions of each subscriber."""
+    """Count the subscription messages when every subscriber makes `each` subscriptions."""
     cases = [requests(seed, each) for seed in range(plan.runs)]
     return costs(SYSTEMS | COVERED, cases, "subscription")
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """What the paper says about the order of the systems."""
+    """Judge the paper's claims about which protocol needs the most and the fewest messages."""
     spine, rb, covered = (points.last(name, "overlay") for name in ("spine", "rb", "sf, covering"))
     return [
         Verdict(

@@ -1,4 +1,4 @@
-"""SPINE Fig. 11: messages from router to router for 180 subscriptions, by their number of attributes."""
+"""Reproduces SPINE Fig. 11: messages from router to router for 180 subscriptions, by their number of attributes."""
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.result import Verdict, agreement
@@ -8,13 +8,13 @@ PLANS = {"quick": Plan((1, 2, 7), 4), "full": Plan((1, 2, 3, 4, 5, 6, 7), 20)}
 
 
 def play(attributes: int, plan: Plan) -> Samples:
-    """45 subscribers with four subscriptions each."""
+    """Count the subscription messages of 45 subscribers with four subscriptions each, for this number of attributes."""
     cases = [requests(seed, 4, attributes=attributes) for seed in range(plan.runs)]
     return costs(SYSTEMS, cases, "subscription")
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """From which number of attributes on SPINE needs fewer than RB, and whether it depends on them."""
+    """Judge whether SPINE beats RB from two attributes on, and whether its cost depends on the attributes."""
     fewer = points.where_less("spine", "rb", "underlay")
     line = [c.mean for c in points.line("spine", "underlay")]
     return [

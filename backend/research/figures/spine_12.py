@@ -1,4 +1,4 @@
-"""SPINE Fig. 12: messages from router to router for publications of nine characters, by their number.
+"""Reproduces SPINE Fig. 12: messages from router to router for publications of nine characters, by their number.
 
 The paper computes SF's tree in advance and does not say which. `sf` has a breadth-first tree, `sf, shortest tree` the
 minimum spanning tree by distance.
@@ -13,7 +13,7 @@ PLANS = {"quick": Plan((10, 130), 4), "full": Plan((10, 50, 90, 130), 20)}
 
 
 def publish(publications: int, length: int, runs: int) -> Samples:
-    """45 subscribers with ten subscriptions each."""
+    """Count the messages for publications of `length` characters, with 45 subscribers of ten subscriptions each."""
     cases = [requests(seed, 10, publications, length=length) for seed in range(runs)]
     on_tree = [Case(shortest_tree(seed), case.events) for seed, case in enumerate(cases)]
     found = costs(SYSTEMS, cases, "publication")
@@ -21,7 +21,7 @@ def publish(publications: int, length: int, runs: int) -> Samples:
 
 
 def compare(points: Points, figure: str, what: str) -> list[Verdict]:
-    """What the paper says about Fig. 12 and 13."""
+    """Judge the paper's claims about Fig. 12 or 13."""
     trees = {"a breadth-first tree": "sf", "the shortest tree": "sf, shortest tree"}
     shares = {tree: points.ratios("spine", name, "underlay") for tree, name in trees.items()}
     by_tree = ", and ".join(

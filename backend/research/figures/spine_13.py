@@ -1,4 +1,6 @@
-"""SPINE Fig. 13: messages from router to router for 100 publications, by their number of characters. See `spine_12`."""
+"""Reproduces SPINE Fig. 13: messages from router to router for 100 publications, by their number of characters. See
+`spine_12`.
+"""
 
 from backend.research.figures.curves import Curves, Plan
 from backend.research.figures.spine_12 import compare, publish

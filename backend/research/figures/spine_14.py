@@ -1,4 +1,4 @@
-"""SPINE Fig. 14: messages from router to router for 100 publications when peers have wrong places.
+"""Reproduces SPINE Fig. 14: messages from router to router for 100 publications when peers have wrong positions.
 
 The paper lets a share of the peers be anywhere. Its threshold for new identities rests on another kind of error, in which
 all are off by a share of the area's side: `all displaced`.
@@ -14,7 +14,7 @@ SERIES = ("some anywhere", "all displaced")
 
 
 def play(percent: int, plan: Plan, shape: str = "publication") -> Samples:
-    """All nodes subscribe once."""
+    """Count SPINE's messages with position errors of `percent` %, when all nodes subscribe once."""
     cases = [requests(seed, 1, 100, subscribers=NODES, length=9) for seed in range(plan.runs)]
     found: dict[tuple[str, str], list[int]] = {}
     for name in SERIES:
@@ -25,7 +25,7 @@ def play(percent: int, plan: Plan, shape: str = "publication") -> Samples:
 
 
 def compare(points: Points, figure: str) -> list[Verdict]:
-    """What the paper says about Fig. 14 and 15."""
+    """Judge the paper's claims about Fig. 14 or 15."""
     lines = {name: [c.mean for c in points.line(name, "underlay")] for name in SERIES}
     more = {name: [x / line[0] for x in line] for name, line in lines.items()}
     return [

@@ -1,4 +1,6 @@
-"""SPINE Fig. 15: messages from router to router for 64 subscriptions when peers have wrong places. See `spine_14`."""
+"""Reproduces SPINE Fig. 15: messages from router to router for 64 subscriptions when peers have wrong positions. See
+`spine_14`.
+"""
 
 from backend.research.figures.curves import Curves
 from backend.research.figures.spine_14 import PLANS, compare, play

@@ -1,10 +1,10 @@
-"""SPINE Fig. 16: the share of 66 subscribers that get each publication while a quarter of the peers changes.
+"""Reproduces SPINE Fig. 16: the share of 66 subscribers that get each publication while a quarter of the peers changes.
 
 A node publishes every half second for 40 s. After 10 s eight subscribers leave and eight peers join at the same moment. The
 paper does not say how often peers send hellos, so three periods are tried.
 
 The paper's claims are judged on its protocol: zones as peers joined, CAN's takeover, and no leases. Two claims of Ringcast
-let the eight subscribers crash instead: in the same protocol, and with zones that follow from places and with leases.
+let the eight subscribers crash instead: in the same protocol, and with zones that follow from positions and with leases.
 """
 
 from dataclasses import replace
@@ -40,7 +40,7 @@ PERIODS_S = {PAPER: HELLOS_S, CRASHES: (1.0,), OURS: (1.0,)}
 
 
 def document(hello_s: float, seed: int, variant: str = OURS) -> dict[str, Any]:
-    """Node 0 publishes, all others subscribe once the zones stand."""
+    """Return the scenario: node 0 publishes, and all other nodes subscribe once the zones have formed."""
     draw = Stream(seed, "burst")
     params = {"hello_s": hello_s, "look_s": hello_s, "clean_s": hello_s, "silent_s": 2.5 * hello_s}
     params |= {"search_s": 2 * hello_s, "lease_s": 2 * hello_s, "forget_s": 5 * hello_s}
@@ -87,7 +87,7 @@ def series(variant: str, hello_s: float = 1.0) -> str:
 
 
 def play(t: int, plan: Plan) -> Samples:
-    """The publications of a few seconds."""
+    """Return the delivery ratios of the publications in the `STEP_S` seconds from time `t`."""
     first, end, seeds = 2 * t, 2 * (t + STEP_S), range(plan.runs)
     return {
         (series(variant, hello_s), "ratio"): [fmean(delivered(hello_s, k, variant)[first:end]) for k in seeds]
@@ -115,6 +115,7 @@ def verdicts(points: Points) -> list[Verdict]:
 
 
 def _judge(points: Points, variant: str) -> list[Verdict]:
+    """Judge the claims about message loss and recovery time for one variant of SPINE."""
     lines = [[c.mean for c in points.line(series(variant, h), "ratio")] for h in PERIODS_S[variant]]
     lost = [100 * (1 - fmean(line)) for line in lines]
     late = [[t for t, x in zip(points.x, line, strict=True) if x < 0.99] for line in lines]

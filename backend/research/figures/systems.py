@@ -1,6 +1,6 @@
-"""All systems on the same networks, with the same traffic and the same faults: a table that no paper has.
+"""Compares all protocols on the same networks, with the same traffic and faults. No paper has this comparison.
 
-The runs are those of the shipped sweeps `protocols*.json`. `measure` plays them.
+The runs are those of the shipped sweeps `protocols*.json`. `measure` runs them.
 `python -m backend.research.figures.systems RESULTS OUT` makes the same files from the folders of `ringcast sweep`, which
 are in RESULTS and named like the documents.
 """
@@ -26,7 +26,7 @@ QUICK_SEEDS = 2
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Play all sweeps. Quick: two seeds of the first one, with default parameters, and without compiling."""
+    """Run all sweeps. The quick scale runs two seeds of the first sweep, with default parameters and no compiling."""
     runs, quick = Runs(), scale == "quick"
     wanted = [(p, number) for file in SETTINGS for p, number in points(file).items() if p.system in SYSTEMS]
     if quick:
@@ -69,7 +69,7 @@ def _cells(runs: Runs) -> Iterator[Cell]:
 
 
 def _break_even(runs: Runs) -> Iterator[Cell]:
-    """Tuned systems meet tuned flooding."""
+    """Yield the publication rates from which each protocol is cheaper than flooding with the same tuning."""
     files = FIRST, LARGE, DENSE, WEAK, FILTERED
     for point in (p for p in runs.rows if p.file in files and p.system != "flooding"):
         for metric, hellos in (("break_even", True), ("break_even_bare", False)):

@@ -1,4 +1,4 @@
-"""Our own claims about all systems, judged by paired differences. docs/comparison.md makes them."""
+"""Judges Ringcast's own claims in docs/comparison.md by paired differences between protocols."""
 
 from statistics import fmean
 from typing import NamedTuple
@@ -127,7 +127,7 @@ CLAIMS = (
 
 
 def verdicts(runs: Runs) -> list[Verdict]:
-    """With only some of the sweeps, only the first verdict."""
+    """Judge all claims, or only the first claim if some sweeps are missing."""
     found = [_no_best(runs)]
     if {point.file for point in runs.rows} == SETTINGS.keys():
         found += [_line(runs), *(_better(runs, claim) for claim in CLAIMS)]
@@ -139,6 +139,7 @@ def _point(file: str, name: str) -> Point:
 
 
 def _better(runs: Runs, claim: Better) -> Verdict:
+    """Judge a claim that one protocol beats others, by the confidence intervals of seed-by-seed differences."""
     column, a = COLUMNS[claim.metric], _point(claim.file, claim.a)
     differences: list[Cell] = [
         cell(label(b.system, b.variant), {}, claim.metric, runs.differences(a, b, claim.metric))
@@ -158,6 +159,7 @@ def _better(runs: Runs, claim: Better) -> Verdict:
 
 
 def _no_best(runs: Runs) -> Verdict:
+    """Judge the claim that no protocol is the best in every metric."""
     best = {}
     for metric in SETTINGS[FIRST].columns:
         samples = {p: runs.values(p, metric) for p in runs.rows if p.file == FIRST}

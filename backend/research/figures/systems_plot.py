@@ -1,4 +1,4 @@
-"""The picture of all systems: four tables of bars, then the bytes of each system by rate of publications."""
+"""Draws the comparison of all protocols: four tables of bars, then each protocol's bytes by publication rate."""
 
 from collections.abc import Sequence
 from itertools import product
@@ -92,12 +92,12 @@ class _Cells:
 
 
 def size(cells: Sequence[Cell]) -> tuple[float, float]:
-    """In inches."""
+    """Return the width and height of the figure in inches."""
     return 12.5, 29.8 if RATES in _Cells(cells).files else 6.5
 
 
 def draw(figure: Figure, all_cells: list[Cell]) -> None:
-    """Without the sweep of rates, only the first table."""
+    """Draw the figure. If the sweep of rates is missing, draw only the first table."""
     cells = _Cells(all_cells)
     complete = RATES in cells.files
     parts: Any = figure.subfigures(5, height_ratios=(6.4, 6.4, 6.4, 6.4, 4.2)) if complete else [figure]
@@ -134,6 +134,7 @@ def _heading(part: Any, text: str) -> None:
 
 
 def _bare(axes: Axes, title: str) -> None:
+    """Give a panel a title, and remove its ticks and borders."""
     axes.set_title(title, loc="left", fontsize=8.5)
     axes.set_xticks([])
     axes.tick_params(length=0)
@@ -157,7 +158,9 @@ def _table(panels: Sequence[Axes], cells: _Cells, shown: Sequence[tuple[str, str
 
 
 def _bar(axes: Axes, y: float, c: Cell | None, seeds: int, colour: str, mark: str) -> None:
-    """A mean of some runs would flatter a system, so there the number of those runs stands instead."""
+    """Draw a mean as a labelled bar. If some runs have no value, a mean would flatter, so show the count of runs
+    instead.
+    """
     text = "–" if c is None else f"only {c.n} of {seeds} runs"
     if c is not None and c.n == seeds:
         text = f"{c.mean:,.{COLUMNS[c.metric].decimals}f} ±{c.half:,.{COLUMNS[c.metric].decimals}f}"
@@ -166,6 +169,7 @@ def _bar(axes: Axes, y: float, c: Cell | None, seeds: int, colour: str, mark: st
 
 
 def _rates(part: Any, cells: _Cells) -> None:
+    """Draw a panel for each protocol with its total bytes by publication rate, beside flooding."""
     _heading(
         part,
         "Total bytes by rate. Lines: predicted from the first table. Dots: simulated. Grey: flooding (dashed: no "

@@ -1,4 +1,4 @@
-"""The runs of the shipped sweeps that compare all systems, and what the figure `systems` measures in them."""
+"""Collects the runs of the shipped sweeps that compare all protocols, and defines the metrics of the figure `systems`."""
 
 from collections.abc import Callable, Iterable, Mapping
 from functools import cache
@@ -113,18 +113,18 @@ class Runs:
         )
 
     def of(self, point: Point) -> list[Row]:
-        """A system that tuning leaves as it is has the same runs in both variants."""
+        """Return the rows of a point. A protocol that tuning leaves unchanged has the same rows in both variants."""
         return self.rows.get(point) or self.rows[point._replace(variant=DEFAULT)]
 
     def values(self, point: Point, metric: str) -> list[float]:
-        """Of the runs that have one."""
+        """Return the metric's value for each run of the point that has one."""
         return [x for x in self._by_seed(point, metric) if x is not None]
 
     def _by_seed(self, point: Point, metric: str) -> list[float | None]:
         return [None if row.get("error") else COLUMNS[metric].value(row) for row in self.of(point)]
 
     def publications_per_s(self, point: Point) -> list[float]:
-        """Of all publishers together, on average over the whole run."""
+        """Return for each run the mean publication rate of all publishers together."""
         return [row["publications"] / row["end_s"] for row in self.of(point)]
 
     def differences(self, a: Point, b: Point, metric: str) -> list[float]:
@@ -135,9 +135,9 @@ class Runs:
     def break_even(self, point: Point, *, hellos: bool) -> list[float]:
         """The publications a second from which a system sends fewer bytes than flooding; empty: at no rate.
 
-        It is the extra upkeep divided by the saving for a publication, or 0 if there is no extra upkeep. For such a ratio
+        It is the extra overhead divided by the saving per publication, or 0 without extra overhead. For such a ratio
         of means the sample holds the delta method's value of each seed, so that its mean and interval are those of the
-        ratio. `hellos`: whether flooding's own upkeep counts.
+        ratio. `hellos`: whether flooding's own control overhead counts.
         """
         flooding = point._replace(system="flooding")
         pairs = zip(self.of(point), self.of(flooding), strict=True)

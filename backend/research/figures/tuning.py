@@ -1,7 +1,7 @@
-"""Upkeep against healing time: every system as published, and a curve of its best candidates.
+"""Plots control overhead against recovery time for every protocol, as published and with its best parameters.
 
-`backend.research.tuning` has the procedure. All candidates play the tuning seeds. A few of a system's Pareto front then
-play the reported seeds, which had no part in the choice, and so do its quickest candidates. Only these runs are drawn and
+`backend.research.tuning` has the procedure. All candidates run on the tuning seeds. A few of a system's Pareto front then
+use the reported seeds, which had no part in the choice, and so do its quickest candidates. Only these runs are drawn and
 judged. A curve is their Pareto front in messages.
 """
 
@@ -38,9 +38,9 @@ METRICS: dict[str, Callable[[Row], float]] = {
     "delivered": lambda row: 100 * row["delivered"] / row["expected"],
     "upkeep_bytes": lambda row: row["bytes_for.upkeep"] / SCENARIO["topology"]["n"] / row["end_s"],
 }
-"""The fields of a Score, and bytes. Upkeep is per node and second."""
+"""The fields of a Score, and bytes. Control overhead is per node and second."""
 HEALING = ("healing_s", "healed")  # left out for a system that has no judge
-POINTS = 4  # of a front that play the reported seeds
+POINTS = 4  # of a front that run on the reported seeds
 UNITS = {"upkeep": "messages", "upkeep_bytes": "bytes"}
 
 
@@ -132,6 +132,7 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
 
 
 def _is_beaten(point: Point, rival: Curve, metric: str) -> bool:
+    """Return whether some setting of the rival always recovers, is at least as fast, and has less overhead."""
     return any(
         "healed" in other
         and other["healed"].mean == 100

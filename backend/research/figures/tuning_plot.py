@@ -1,4 +1,4 @@
-"""The picture of the figure `tuning`: a column for each family, upkeep in messages above and in bytes below."""
+"""Draws the figure `tuning`: a column for each protocol family, with control messages above and control bytes below."""
 
 from typing import NamedTuple
 
@@ -23,7 +23,7 @@ Point = dict[str, Cell]
 
 
 class Curve(NamedTuple):
-    """A system on the reported seeds. `points`: all that were played."""
+    """A system on the reported seeds. `points`: all that were simulated."""
 
     published: Point
     tuned: Point
@@ -32,7 +32,7 @@ class Curve(NamedTuple):
 
 
 def curves(cells: list[Cell]) -> dict[str, Curve]:
-    """By system."""
+    """Group the results on the reported seeds into a curve for each protocol."""
     played: dict[str, dict[str, Point]] = {}
     for c in cells:
         if c.axes["seeds"] == REPORTED:
@@ -47,7 +47,7 @@ def curves(cells: list[Cell]) -> dict[str, Curve]:
 
 
 def draw(figure: Figure, cells: list[Cell]) -> None:
-    """Both axes are logarithmic."""
+    """Draw control overhead against recovery time, with both axes logarithmic."""
     by_system = curves(cells)
     families: dict[Family, list[str]] = {}
     for system in by_system:
@@ -83,6 +83,7 @@ def draw(figure: Figure, cells: list[Cell]) -> None:
 
 
 def _places(points: list[Point], metric: str) -> tuple[list[float], list[float]]:
+    """Return the x coordinates (recovery times) and the y coordinates of these points."""
     return [point["healing_s"].mean for point in points], [point[metric].mean for point in points]
 
 

@@ -1,4 +1,4 @@
-"""What the figures of the MFT paper look up and draw: lines over sizes or speeds, the authors' results dashed."""
+"""Selects and draws lines over network sizes or speeds for the MFT paper's figures. The authors' results are dashed."""
 
 from collections.abc import Sequence
 from itertools import pairwise
@@ -16,7 +16,7 @@ SETTINGS = {FITTED: "with no shadowing and silence_s = 8", AGAIN: "with replay =
 
 
 class Lines:
-    """The cells of a figure, as lines. The first and last of a line are the smallest and largest place."""
+    """The data points of a figure, as lines that are ordered by network size or by speed."""
 
     def __init__(self, cells: Sequence[Cell]) -> None:
         self._cells = cells
@@ -41,7 +41,7 @@ class Lines:
 
     @property
     def places(self) -> str:
-        """The places of `over_sizes`, for verdicts."""
+        """The network sizes and the speed of `over_sizes` as text, for verdicts."""
         return f"{', '.join(self.sizes)} at {SPEED:g} m/s"
 
 
@@ -85,7 +85,7 @@ def draw_line(axes: Axes, ours: Sequence[Cell], theirs: Sequence[Cell], colour: 
 
 
 def draw_systems(axes: Axes, lines: Lines, metric: str, *variants: str, by_speed: bool = False) -> None:
-    """Both systems, and these variants of MFT-PubSub."""
+    """Draw MFT-PubSub, AODV and these variants of MFT-PubSub."""
     line = lines.over_speeds if by_speed else lines.over_sizes
     for series, label in (SYSTEMS | {name: f"MFT-PubSub {SETTINGS[name]}" for name in variants}).items():
         draw_line(axes, line(series, metric), line(series + AUTHORS, metric), COLOURS[series], label)
@@ -97,7 +97,7 @@ def draw_systems(axes: Axes, lines: Lines, metric: str, *variants: str, by_speed
 
 
 def finish(axes: Axes, unit: str) -> None:
-    """The look of all panels, and what dashed lines mean."""
+    """Add the y label, the common style and the legend to a panel."""
     axes.set_ylabel(unit, color=GREY)
     axes.plot([], [], color=GREY, linestyle="--", linewidth=1, label="the authors' data")
     style_axes(axes)

@@ -1,6 +1,6 @@
-"""The runs of the MFT paper: MFT-PubSub and AODV where everybody walks, and the results that its authors published.
+"""Simulates the MFT paper's runs of MFT-PubSub and AODV with mobile nodes, and reads the authors' published results.
 
-The sweep `everybody-walks` is the complete table: five sizes, five speeds, ten seeds. Figures play their part of it. Sizes
+The sweep `everybody-walks` is the complete table: five sizes, five speeds, ten seeds. Figures run their part of it. Sizes
 are called as in the paper: C8 has 8 brokers, 8 subscribers and 2 publishers. As there, MFT-PubSub gets acknowledgements
 of its messages, three tries of each, and AODV gets none: it notices by hellos that a neighbour is gone.
 
@@ -83,29 +83,29 @@ class Metric(NamedTuple):
 
 
 def column(name: str) -> Callable[[Row], float | None]:
-    """The value of a column."""
+    """Return a function that reads this column of a row as a number, or as None if it is empty."""
     return lambda row: None if row.get(name) in ("", None) else float(row[name])
 
 
 def _taken_on(row: Row) -> float | None:
-    """Of the deliveries that a system took on, how many it made. With AODV publishers take on every subscriber."""
+    """Return the delivery rate as the paper defines it: among the routed deliveries, or with AODV among all."""
     return column("delivery_of_routed" if "routed" in row else "delivery_of_published")(row)
 
 
 def _kept(row: Row) -> float | None:
-    """The authors count events that a broker had kept."""
+    """Return the share of deliveries in the authors' data that a broker had stored."""
     return float(row["rep_per_sub"]) / float(row["received_per_sub_mean"]) if row["rep_per_sub"] else None
 
 
 def _of_clients(row: Row) -> float | None:
-    """Publishers and subscribers together."""
+    """Return the authors' mean number of messages per publisher or subscriber; None for AODV."""
     subscribers, publishers = int(row["n_subs"]), int(row["n_pubs"])
     sent = subscribers * float(row["mac_sent_per_sub"]) + publishers * float(row["mac_sent_per_pub"])
     return sent / (subscribers + publishers) if row["protocol"] == SYSTEMS["mft"] else None
 
 
 def _of_brokers(row: Row) -> float | None:
-    """AODV has none."""
+    """Return the authors' mean number of messages per broker; None for AODV, which has no brokers."""
     return float(row["mac_sent_per_broker"]) if row["protocol"] == SYSTEMS["mft"] else None
 
 
@@ -159,7 +159,7 @@ def published() -> dict[tuple[str, str, float], Row]:
 
 @cache
 def play(system: str, size: str, speed: float, count: int) -> list[Row]:
-    """The first runs of a point of the table. Raises: AssertionError if one failed."""
+    """Simulate the first `count` runs for one protocol, size and speed. Raises AssertionError if a run failed."""
     sweep = table()
     protocol = SYSTEMS["mft" if system in VARIANTS else system]
     wanted = {"protocol": protocol, "topology.groups": size, "mobility.speed_m_per_s": speed}

@@ -1,4 +1,4 @@
-"""Tests of claims on many random cases: `ringcast study NAME`."""
+"""Tests claims about protocols on many random cases, for `ringcast study NAME`."""
 
 from collections.abc import Callable, Iterator
 

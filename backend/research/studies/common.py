@@ -1,4 +1,4 @@
-"""What studies share: the choice of protocols, random networks, and histograms."""
+"""Provides what the studies share: the choice of protocols, random networks, and histograms."""
 
 from collections import Counter
 from collections.abc import Callable, Sequence

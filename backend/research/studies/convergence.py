@@ -1,4 +1,4 @@
-"""From any state to legitimacy: every protocol that claims to stabilise, on random networks, with random variables.
+"""Tests on random networks that each self-stabilising protocol becomes legitimate from random variables.
 
 Each case corrupts all variables while the stack still grows, so messages on their way are wrong too. A case that is not
 legitimate at the end gets more time, LONG_S, before it counts as failed.
@@ -73,7 +73,9 @@ def _case(stream: Stream, spec: ProtocolSpec) -> dict[str, Any]:
 
 
 def _play(spec: ProtocolSpec, runs: list[dict[str, Any]], threads: int, outcome: Outcome) -> list[Healed]:
-    """How long each case took that did not fail. Failed cases go into the outcome."""
+    """Simulate the cases, and return the recovery times. Unfinished cases are retried for longer, and added to
+    `outcome.failed` if they still do not recover.
+    """
     healed, unfinished = [], []
     for run, found in zip(runs, _healed(spec, runs, threads), strict=True):
         if found is None:
@@ -89,6 +91,7 @@ def _play(spec: ProtocolSpec, runs: list[dict[str, Any]], threads: int, outcome:
 
 
 def _healed(spec: ProtocolSpec, runs: list[dict[str, Any]], threads: int) -> list[Healed | None]:
+    """Simulate the runs, and return the recovery time of each, or None for a run that did not recover."""
     if not runs:
         return []
     columns = run_batch(

@@ -1,7 +1,8 @@
-"""In a legitimate state every subscriber gets every publication exactly once: on random networks without faults or loss.
+"""Tests that in a legitimate state every subscriber gets every publication exactly once, on random networks without
+faults or loss.
 
 If a layer is not yet legitimate when the publications begin, the case is repeated with more time before them. If that
-is not enough either, it has failed. Where a protocol says nothing twice, nodes subscribe once they know each other.
+is not enough either, it has failed. Without self-stabilisation, nodes subscribe once they know each other.
 """
 
 from collections.abc import Iterator, Sequence
@@ -70,7 +71,9 @@ def _case(spec: ProtocolSpec, stream: Stream, start_s: float) -> dict[str, Any]:
 
 
 def _play(spec: ProtocolSpec, streams: list[Stream], threads: int, outcome: Outcome) -> tuple[int, int, int]:
-    """(expected receivers, those missed or served twice, cases that never became legitimate)."""
+    """Simulate the cases. Return the numbers of expected deliveries, of missed or duplicate deliveries, and of cases
+    that never became legitimate.
+    """
     base: Document = {"version": 1, "protocol": {"name": spec.name}, "duration_s": 1.0}
     received = wrong = 0
     for start_s in (EARLY_S, LATE_S):

@@ -1,4 +1,4 @@
-"""After a node has joined, deliveries are correct again within O(n) rounds: the number of rounds by network size.
+"""Tests that deliveries are correct again within O(n) rounds after a node has joined, for several network sizes.
 
 A node joins a legitimate network with one to three links and subscribes at once. From then on a random node publishes twice
 a round. The study counts the rounds until every publication reaches all subscribers exactly once, the new one included, and
@@ -57,6 +57,7 @@ def study(
 
 
 def _case(stream: Stream, spec: ProtocolSpec, n: int) -> Document:
+    """Return a random scenario in which a node joins a network of `n` nodes."""
     topology = {"kind": "gnp", "n": n, "mean_degree": DEGREE} if stream.below(2) else {"kind": "line", "n": n}
     subscribers, neighbours = random_nodes(stream, n, n // 2), random_nodes(stream, n, 3)
     events: list[Document] = [{"t": 0.0, "do": "subscribe", "node": v, "channel": "c"} for v in subscribers]

@@ -1,6 +1,6 @@
-"""What upkeep costs in messages and bytes, and what it delivers: standing, walking, and with many channels.
+"""Measures control overhead in messages and bytes, and deliveries, with static nodes, mobile nodes and many channels.
 
-The runs are those of the figure `systems`, on other networks. Shen's approach also plays on the tree of PSVR 2, and
+The runs are those of the figure `systems`, on other networks. Shen's approach also runs on the tree of PSVR 2, and
 PSVR 2 with single mechanisms changed: docs/psvr2.md.
 """
 
