@@ -1,4 +1,4 @@
-"""The answers to the pickers of the web UI."""
+"""Defines the responses that tell the set-up panel of the web UI whether a choice can start."""
 
 from typing import Any, Literal, TypeAlias
 
@@ -11,7 +11,7 @@ Chosen: TypeAlias = Literal["network", "radio", "protocol", "other"]
 
 
 class WayOut(BaseModel):
-    """A change after which the scenario starts."""
+    """A remedy: a change to a refused or unsuitable scenario after which it starts."""
 
     label: str = Field(description="the text of a button, such as `Start with the ideal radio`")
     change: dict[str, Any] = Field(description="the top-level fields of the scenario to replace")

@@ -1,4 +1,4 @@
-"""What a radio and a protocol make of the links of a network: partitions, weak routes, and the wait for neighbours."""
+"""Warns of partitions, weak routes and long start-ups that follow from the chosen radio and protocol."""
 
 from engine.core.declare import Role
 from engine.core.underlay import ROUTE_METRIC
@@ -13,7 +13,9 @@ NOTICEABLE_S = 10.0
 
 
 def warnings(made: Setup, own: Network) -> list[str]:
-    """`own`: the network with the links of its topology, before the radio replaces them."""
+    """Return warnings if unusable links or the protocol's limit of neighbours partition the network. `own` is the
+    network with the links of its topology, before the radio replaces them.
+    """
     network = usable(made)
     found, sizes = [], _sizes(network.components(), own.n)
     if len(sizes) > len(own.components()):
@@ -51,7 +53,7 @@ def of_range(own: Network) -> list[str]:
 
 
 def waiting_note(made: Setup) -> list[str]:
-    """How long nodes measure perfect links before they use them, if the user would notice it."""
+    """Return a note on how long nodes measure perfect links before they use them, if the wait is noticeable."""
     seconds = waiting_s(made)
     longer = longer_wait(made)
     if seconds < NOTICEABLE_S or all(layer.state is not Hood for layer in made.protocol.layers):
@@ -60,7 +62,7 @@ def waiting_note(made: Setup) -> list[str]:
 
 
 def _why_unusable(made: Setup, network: Network) -> str:
-    """`network` has only the usable links."""
+    """Return a sentence on why links are not used. `network` has only the usable links."""
     if not made.scenario.radio.needs_quality and not network.has_lossy_trace:
         return "Too few links are good enough with these settings."
     total = len(made.first_network.links)
@@ -77,4 +79,5 @@ def _sizes(components: list[list[int]], nodes: int) -> list[int]:
 
 
 def _falls_apart(sizes: list[int], about: str = "") -> str:
+    """Return a sentence that gives the number of partitions and the size of the largest."""
     return f"The network falls into {about}{len(sizes):,} partitions; the largest has {sizes[0]:,} of {sum(sizes):,} nodes."

@@ -1,4 +1,4 @@
-"""The transmit power at which a radio suits the distances of a network."""
+"""Finds the transmit power at which a radio suits the distances of a network."""
 
 from math import ceil, log10
 
@@ -65,6 +65,7 @@ def _bottleneck(network: Network, heard: list[tuple[float, tuple[int, int]]]) ->
     above, weakest_mw = list(range(network.n)), 0.0
 
     def top(v: int) -> int:
+        """Return the representative of the node's set in the union-find structure."""
         while above[v] != v:
             above[v] = above[above[v]]
             v = above[v]

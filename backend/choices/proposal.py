@@ -1,4 +1,4 @@
-"""What would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios."""
+"""Predicts what would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios."""
 
 from typing import Any, NamedTuple
 
@@ -33,7 +33,9 @@ class Accepted(NamedTuple):
 def propose(
     document: dict[str, Any], chosen: Chosen, settings: Settings, *, fit_power: bool = False
 ) -> Proposal:
-    """For worker threads. A scenario that cannot start is an answer, not an error."""
+    """Return whether the scenario can start, with notes, warnings and a remedy. Call this in a worker thread. A scenario
+    that cannot start raises no error; the proposal describes its problem.
+    """
     try:
         scenario = load_scenario(document)
     except ScenarioError as error:
@@ -69,7 +71,7 @@ def propose(
 
 
 def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power: bool) -> Accepted:
-    """Raises ScenarioError."""
+    """Check that a session could start the scenario, and find a suitable transmit power. Raises ScenarioError."""
     limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     own, radio, power = topology.build(scenario.seed, drawn=False), scenario.radio, None
@@ -91,7 +93,9 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
 def _way_out(
     document: dict[str, Any], remedy: Remedy | None, chosen: Chosen, settings: Settings
 ) -> WayOut | None:
-    """This remedy and those for the refusals behind it, if the scenario then starts."""
+    """Apply this remedy and the remedies for any further refusals. Return the combined change, or None if the scenario
+    still cannot start.
+    """
     change: dict[str, Any] = {}
     applied: list[Remedy] = []
     while remedy is not None and len(applied) < MOST_REMEDIES:
@@ -111,6 +115,7 @@ def _way_out(
 
 
 def _with_power(document: dict[str, Any], power: float | None) -> dict[str, Any]:
+    """Return the change to the document that sets the radio's transmit power; it is empty if `power` is None."""
     return {} if power is None else {"radio": {**document["radio"], "tx_dbm": power}}
 
 

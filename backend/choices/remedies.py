@@ -1,4 +1,4 @@
-"""For each kind of refusal: the reason in a student's words, and the change that removes it."""
+"""Gives the reason in a student's words for each kind of refused scenario, and a change that lets the scenario start."""
 
 from math import ceil, log
 from typing import Any, NamedTuple
@@ -22,7 +22,9 @@ NOT_MEASURED = "this network has no measured link qualities"
 
 
 class Remedy(NamedTuple):
-    """`reason`: empty if the refusal is plain enough. `phrase`: continues "Start". `change`: fields of the document."""
+    """A change to the fields of a refused scenario that lets it start. `reason` is empty if the refusal is plain enough.
+    `phrase` follows the word "Start" on the button.
+    """
 
     reason: str
     phrase: str
@@ -33,7 +35,9 @@ WITHOUT_WEAK_LINKS = Remedy("", "with the unit-disk radio", {"radio": {"kind": "
 
 
 def check_measured(radio: Radio, network: Network) -> None:
-    """Raises ScenarioError where the engine would start, but the radio would only pretend to lose what was measured."""
+    """Raise ScenarioError if the radio needs measured link losses and the network has none. The engine would start such
+    a run, but its losses would not be measured ones.
+    """
     if radio.needs_quality and network.quality is None and not network.has_lossy_trace:
         raise ScenarioError("radio.kind", radio.kind, "another radio, or a map with qualities", NOT_MEASURED)
 
@@ -44,7 +48,7 @@ def label(remedies: list[Remedy]) -> str:
 
 
 def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
-    """What removes this refusal and keeps the chosen part, as far as possible; None if only the user can tell."""
+    """Return a remedy for this error that keeps the user's latest choice if possible, or None if none is known."""
     part, *rest = error.path.partition("[")[0].split(".")
     match part, rest:
         case "radio", ["kind"]:
@@ -79,6 +83,7 @@ def _sentence(error: ScenarioError) -> str:
 
 
 def _for_radio(scenario: Scenario, chosen: Chosen) -> Remedy:
+    """Return the remedy for a radio that needs positions or link qualities that the network lacks."""
     if scenario.radio.needs_quality:
         reason = "The radio needs measured link losses, and this network has none."
     else:
@@ -95,6 +100,7 @@ def _with_ideal_radio(reason: str) -> Remedy:
 
 
 def _for_size(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy:
+    """Return the remedy for a network that is too large: a protocol that scales, or a smaller network."""
     spec, scalable = protocol(scenario.protocol.name), protocol(PROTOCOL)
     is_about_protocol = error.problem.startswith(spec.title)
     reason = _sentence(error) if is_about_protocol else f"{_sentence(error)} Choose {error.allowed}."
@@ -104,6 +110,7 @@ def _for_size(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remed
 
 
 def _for_sparse_network(scenario: Scenario) -> Remedy:
+    """Return the remedy for a disconnected random network: a higher mean degree."""
     topology = scenario.topology.model_dump(mode="json", exclude_none=True)
     nodes = scenario.topology.count if isinstance(scenario.topology, Geometric) else topology["n"]
     degree = min(nodes - 1, ceil(max(log(nodes) + 5, topology["mean_degree"] + 2)))
@@ -112,6 +119,7 @@ def _for_sparse_network(scenario: Scenario) -> Remedy:
 
 
 def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
+    """Return the remedy for nodes that cannot move: static nodes or another network. None means no remedy."""
     if chosen != "other":
         reason = f"The nodes cannot move in this run: {error.problem}."
         events = [e.model_dump(mode="json", by_alias=True, exclude_none=True) for e in scenario.events]

@@ -1,4 +1,6 @@
-"""Marks for the lists of the pickers. They come from those checks only that need no more than the network."""
+"""Finds the networks, radios and protocols that the set-up panel marks as unavailable. It uses only those checks that
+need nothing but the network.
+"""
 
 from collections.abc import Callable, Iterable
 from functools import partial
@@ -23,7 +25,9 @@ Check = Callable[[], None]
 
 
 def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
-    """For worker threads. Raises ScenarioError for a scenario whose own network cannot be built."""
+    """Return the networks, radios and protocols that do not work with the rest of this scenario. Call this in a worker
+    thread. Raises ScenarioError if the scenario's own network cannot be built.
+    """
     scenario = load_scenario(document)
     limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
@@ -68,7 +72,7 @@ def _check_mobile_clients(scenario: Scenario, network: Network, spec: ProtocolSp
 
 
 def _marked(name: str, scenario: Scenario, chosen: Chosen, checks: Iterable[Check]) -> dict[str, Obstacle]:
-    """The obstacle under this name, or nothing if all checks pass."""
+    """Run the checks, and return `{name: obstacle}`, or an empty dict if no check fails with a known remedy."""
     remedies: list[Remedy] = []
     for check in checks:
         try:

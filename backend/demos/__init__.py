@@ -1,4 +1,4 @@
-"""Small runs that explain a protocol: one that shows its point, and those that break it."""
+"""Provides small runs that explain each protocol: one that shows its idea, and others that break it."""
 
 from pydantic import BaseModel, Field
 
@@ -46,7 +46,7 @@ class Demos(BaseModel):
 
 
 def of(spec: ProtocolSpec) -> Demos:
-    """Those of a protocol."""
+    """Return the demos, promises, assumptions and passed searches of a protocol."""
     name = spec.name if spec.origin is None else ""  # a plug-in may have the name of a built-in protocol
     promised, passed = spec.promised, passed_searches.stored(name)
     promises = [

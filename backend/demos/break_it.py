@@ -1,10 +1,11 @@
-"""Break it, for the protocols that recover from every fault: what goes wrong before they have recovered."""
+"""Defines the *Break it* demos, which show what goes wrong in a self-repairing protocol before it has recovered."""
 
 from backend.demos.demo import Part, cut, publish, restart, subscribe, written
 from backend.demos.networks import FAN, FIG_5, LATTICE, LOOP
 
 
 def _overwrite(t: float, node: str, layer: str, field: str, value: int) -> Part:
+    """Return a `corrupt` command that sets one variable of a node to this value."""
     return {"t": t, "do": "corrupt", "node": node, "layer": layer, "field": field, "value": value}
 
 

@@ -1,4 +1,5 @@
-"""The checker's smallest run for each promise that a built-in protocol does not make, and for each of its assumptions.
+"""Stores the checker's smallest run for each promise that a built-in protocol does not make, and for each of its
+assumptions.
 
 The search takes minutes, so the cases are stored with their failures. `python -m docs_site.promises` updates them.
 """
@@ -28,6 +29,7 @@ Limit: TypeAlias = Promise | Assumption
 
 @cache
 def _all() -> dict[str, dict[str, Any]]:
+    """Return the stored counterexamples by "PROTOCOL LIMIT"."""
     found: dict[str, dict[str, Any]] = json.loads(FILE.read_text("utf-8"))
     return found
 

@@ -1,4 +1,4 @@
-"""A demo, and short ways to write its scenario."""
+"""Defines a demo, and helper functions that write the commands of its scenario."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -11,7 +11,7 @@ DURATION_S = 120
 
 
 class Demo(BaseModel):
-    """A small run with a point."""
+    """A small scenario that shows one property of a protocol, with a text that says what to look for."""
 
     look_for: str
     from_s: float = Field(description="the virtual time at which it opens, shortly before its point")
@@ -29,7 +29,7 @@ def written(
     delay_s: float = 0.4,
     **params: Any,
 ) -> tuple[str, Demo]:
-    """A protocol's name and its demo. The radio is slow enough to follow single messages."""
+    """Build a demo, and return it with the protocol's name. The radio is slow enough to follow single messages."""
     scenario = {
         "version": 1,
         "name": name,
@@ -44,20 +44,20 @@ def written(
 
 
 def subscribe(t: float, nodes: str) -> list[Part]:
-    """These nodes, separated by blanks, subscribe."""
+    """Return the commands by which these nodes, separated by spaces, subscribe at time `t`."""
     return [{"t": t, "do": "subscribe", "node": node, "channel": CHANNEL} for node in nodes.split()]
 
 
 def publish(t: float, node: str, every_s: float = 8, times: int = 8) -> list[Part]:
-    """The node publishes from `t` on, several times, so that a reader can watch again."""
+    """Return the commands by which the node publishes repeatedly from `t` on, so that a user can watch again."""
     return [{"t": t + k * every_s, "do": "publish", "node": node, "channel": CHANNEL} for k in range(times)]
 
 
 def cut(t: float, a: str, b: str) -> Part:
-    """A link fails."""
+    """Return the command that fails the link between `a` and `b` at time `t`."""
     return {"t": t, "do": "fail-link", "link": [a, b]}
 
 
 def restart(t: float, node: str) -> list[Part]:
-    """A node fails, and is back a second later with empty memory."""
+    """Return the commands that fail a node and restore it a second later, with empty memory."""
     return [{"t": t, "do": "fail-node", "node": node}, {"t": t + 1, "do": "restore-node", "node": node}]

@@ -1,4 +1,4 @@
-"""The networks of the demos, as parts of a scenario document."""
+"""Defines the networks of the demos, as parts of a scenario document."""
 
 from backend.demos.demo import Part
 
@@ -8,11 +8,13 @@ def _nodes(places: dict[str, tuple[int, int]]) -> list[Part]:
 
 
 def _linked(links: str, **places: tuple[int, int]) -> Part:
+    """Return a topology with links written as "a-b b-c", and with each node's coordinates as a keyword argument."""
     pairs = [link.split("-") for link in links.split()]
     return {"topology": {"kind": "explicit", "nodes": _nodes(places), "links": pairs}}
 
 
 def _moving(paths: dict[str, list[list[int]]], **places: tuple[int, int]) -> Part:
+    """Return a topology with a range of 30 m and these node coordinates, in which nodes follow the given paths."""
     topology = {"kind": "explicit", "range_m": 30, "nodes": _nodes(places)}
     return {"topology": topology} | ({"mobility": {"kind": "trace", "paths": paths}} if paths else {})
 

@@ -1,4 +1,4 @@
-"""The bounds of the exhaustive check that each built-in protocol has passed.
+"""Stores the bounds of the exhaustive check that each built-in protocol has passed.
 
 The checks take minutes, so `python -m docs_site.promises` stores their results. `./test long` repeats them.
 """

@@ -1,4 +1,4 @@
-"""Show me: for each protocol a run of at most twelve nodes in which its idea can be seen."""
+"""Defines the *Show me* demos: for each protocol, a run of at most twelve nodes that shows its idea."""
 
 from backend.demos.demo import cut, publish, subscribe, written
 from backend.demos.networks import FIG_4, FIG_5, LATTICE, LOOP, ROW, WALKING_BROKER, WALKING_CLIENT

@@ -1,4 +1,4 @@
-"""The cards of Learn: lessons, exercises, protocols and examples.
+"""Lists the cards of the *Learn* view: lessons, exercises, protocols and examples.
 
 Listing them simulates nothing. The pictures of the built-in cards come from real runs, and
 `python -m tools.gen_thumbnails` stores them in thumbnails.json. A lecturer's own file gets a picture of its network.
@@ -61,6 +61,7 @@ def cards(own: Path | None = None) -> Gallery:
     stored = {key: entry["picture"] for key, entry in json.loads(STORED.read_text("utf-8")).items()}
 
     def of_file(listed: LessonTitle | ExerciseTitle, code: str = "") -> GalleryCard:
+        """Return the card of a lesson or an exercise."""
         picture = stored.get(f"lessons/{listed.name}") or _first_network(listed.name, own)
         return GalleryCard(**dict(listed), picture=picture, code=code)
 
@@ -95,6 +96,7 @@ def cards(own: Path | None = None) -> Gallery:
 
 
 def _first_network(name: str, own: Path | None) -> Thumbnail | None:
+    """Return a thumbnail of the network with which a lesson begins, or None if it is invalid or too large."""
     changes = dict(lessons.files(own)[name].intro.scenario or {})
     try:
         base = examples.scenario(str(changes.pop("example"))) if "example" in changes else {}

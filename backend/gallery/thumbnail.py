@@ -1,4 +1,4 @@
-"""The small picture of a card: a network or its virtual ring, with the route of one publication."""
+"""Computes the small picture of a card: a network or its virtual ring, with the route of one publication."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from math import cos, sin, tau
@@ -37,7 +37,9 @@ class Thumbnail(BaseModel):
 
 
 def of_scenario(scenario: Scenario) -> Thumbnail | None:
-    """The network and its subscribers, without a simulation; None if it is too large. Raises ScenarioError."""
+    """Return a thumbnail of the network and its subscribers without simulating, or None if the network is too large.
+    Raises ScenarioError.
+    """
     if scenario.network(drawn=False).n > MOST_NODES:
         return None
     network = scenario.network()
@@ -48,7 +50,7 @@ def of_scenario(scenario: Scenario) -> Thumbnail | None:
 
 
 def of_map(run: Run, publication: Publication | None, special: Iterable[int] = ()) -> Thumbnail:
-    """The network as it is now. `special`: the nodes at which subscriptions and publications meet."""
+    """Return a thumbnail of the current network. `special` are the nodes where subscriptions and publications meet."""
     network, columns = run.network, views.node_columns(run.simulation)
     symbols = _symbols(columns, publication)
     for v in special:
@@ -65,7 +67,7 @@ def of_map(run: Run, publication: Publication | None, special: Iterable[int] = (
 
 
 def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
-    """The virtual ring, which must be complete. A node has its symbol at one of its positions only."""
+    """Return a thumbnail of the virtual ring, which must be complete. Each node has its symbol at one position only."""
     positions, columns = views.positions(run.simulation), views.node_columns(run.simulation)
     n = sum(map(len, positions))
     route = [(m.from_pos, m.goal) for *_, m in publication.sends] if publication else []
@@ -87,6 +89,8 @@ def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
 
 
 def _symbols(columns: Mapping[str, Sequence[int]], publication: Publication | None) -> list[Symbol]:
+    """Return the symbol of each node, according to its state and its role in the publication."""
+
     def symbol(v: int, flags: int) -> Symbol:
         role = role_of(v, flags, publication)
         if role == "subscriber" and publication:
@@ -125,5 +129,6 @@ def _thumbnail(
 
 
 def _lines(pairs: Iterable[Pair]) -> list[int]:
+    """Return the distinct undirected lines as a flat, sorted list of their end points."""
     lines = {(min(v, w), max(v, w)) for v, w in pairs if v != w}
     return [end for line in sorted(lines) for end in line]

@@ -1,6 +1,6 @@
-"""Lessons and exercises: `*.md` here and in `exercises`, in the order of their file names, then those of a lecturer.
+"""Loads the lessons and exercises: `*.md` here and in `exercises`, ordered by file name, then a lecturer's own files.
 
-A lesson is played by the engine when it is opened. The code of an exercise is only handed out.
+A lesson is simulated by the engine when it is opened. The code of an exercise is only handed out.
 """
 
 import re
@@ -19,12 +19,12 @@ from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 
 FOLDER = Path(__file__).parent
-_NAME = re.compile(r"[\w-]{1,100}", re.ASCII)  # it stands in addresses
+_NAME = re.compile(r"[\w-]{1,100}", re.ASCII)  # the name appears in URLs
 
 
 @lru_cache(maxsize=4)
 def files(own: Path | None) -> dict[str, LessonFile]:
-    """By name, with those in the folder `own`. Raises ScenarioError."""
+    """Return all lessons and exercises by name, including those in the folder `own`. Raises ScenarioError."""
     paths = [*sorted(FOLDER.glob("*.md")), *sorted(FOLDER.glob("exercises/*.md"))]
     if own is not None:
         if not (added := sorted(own.glob("[!.]*.md"))):
@@ -41,7 +41,7 @@ def files(own: Path | None) -> dict[str, LessonFile]:
 
 
 def _content(path: Path) -> bytes:
-    """One byte more than a lesson may have, at most. Raises ScenarioError."""
+    """Read a file, but at most one byte more than a lesson may have. Raises ScenarioError."""
     try:
         with path.open("rb") as file:
             return file.read(MAX_DOCUMENT + 1)
@@ -58,7 +58,7 @@ def _exercises(own: Path | None) -> dict[str, ExerciseFile]:
 
 
 def titles(own: Path | None = None) -> list[LessonTitle]:
-    """All lessons, the first one first."""
+    """Return the name, title and summary of each lesson, in order."""
     return [
         LessonTitle(
             name=name,
@@ -72,7 +72,7 @@ def titles(own: Path | None = None) -> list[LessonTitle]:
 
 @lru_cache(maxsize=64)
 def played(name: str, own: Path | None = None) -> Player:
-    """A lesson, played to its end. Raises Refusal."""
+    """Simulate the lesson with this name to its end, and cache the result. Raises Refusal if there is no such lesson."""
     if name not in (known := _lessons(own)):
         raise Refusal(404, "lesson", name, one_of(name, list(known)), "there is no such lesson")
     return Player(known[name])
@@ -89,12 +89,12 @@ def counterexample(name: str, own: Path | None = None) -> Reordering:
 
 
 def exercise_titles(own: Path | None = None) -> list[ExerciseTitle]:
-    """All exercises, the first one first."""
+    """Return the name, title and summary of each exercise, in order."""
     return [ExerciseTitle(**dict(file.exercise)) for file in _exercises(own).values()]
 
 
 def exercise(name: str, own: Path | None = None) -> ExerciseFile:
-    """Raises Refusal."""
+    """Return the exercise with this name. Raises Refusal if there is no such exercise."""
     if name not in (known := _exercises(own)):
         raise Refusal(404, "exercise", name, one_of(name, list(known)), "there is no such exercise")
     return known[name]

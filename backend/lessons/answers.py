@@ -1,4 +1,4 @@
-"""Lessons as the page gets them: every number in them comes from a run."""
+"""Defines the lessons as the web UI receives them. Every number in a lesson comes from a run."""
 
 from typing import Any, Literal
 
@@ -11,7 +11,7 @@ ScreenPart = Literal[
 
 
 class LessonTitle(BaseModel):
-    """A lesson to choose."""
+    """An entry in the list of lessons."""
 
     name: str
     title: str
@@ -103,7 +103,7 @@ class Lesson(LessonTitle):
 
 
 class Result(BaseModel):
-    """How a run does in a lesson's challenge."""
+    """The verdict and the score of an attempt at a lesson's challenge."""
 
     state: Literal["open", "solved", "refused", "other run"] = Field(
         description="refused: it has ended and not reached the goal; other run: not one of the challenge"

@@ -1,4 +1,4 @@
-"""Subscribers who left while a publication travelled. The protocol has not missed them."""
+"""Finds the subscribers that left while a publication was in transit. The protocol has not missed these subscribers."""
 
 from itertools import dropwhile
 
@@ -13,7 +13,7 @@ from engine.run.run import Run
 
 
 def commands_from(run: Run, publication: Publication) -> list[Command]:
-    """The command that published it, then all later ones. Commands of the same moment count by their order."""
+    """Return the command that made this publication, and all later commands in the order of their execution."""
 
     def is_earlier(command: Command) -> bool:
         own = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
@@ -24,13 +24,13 @@ def commands_from(run: Run, publication: Publication) -> list[Command]:
 
 
 def _during(run: Run, publication: Publication) -> list[Command]:
-    """Those of `commands_from` until its last copy can have arrived."""
+    """Return the commands from this publication until its last copy can have arrived."""
     end = publication.last + run.protocol.promised.deliver_s + run.scenario.radio.slow_hop_s
     return [command for command in commands_from(run, publication) if command.t <= end]
 
 
 def unsubscribed(run: Run, publication: Publication) -> set[int]:
-    """The nodes that ended a matching subscription while it travelled."""
+    """Return the nodes that ended a matching subscription while the publication was in transit."""
     commands = _during(run, publication)
     if not commands or not isinstance(published := commands[0], Publish):
         return set()
@@ -39,7 +39,7 @@ def unsubscribed(run: Run, publication: Publication) -> set[int]:
 
 
 def switched_off(run: Run, publication: Publication) -> set[int]:
-    """The nodes that were switched off or removed while it travelled."""
+    """Return the nodes that were switched off or removed while the publication was in transit."""
     ids: set[str] = set()
     for command in _during(run, publication):
         if isinstance(command, FailNode):

@@ -1,7 +1,7 @@
 """Reads a lesson: one Markdown file, as docs/write-a-lesson.md describes it.
 
 Headings, paragraphs, a list and a JSON block mean what they mean everywhere; a line such as `Until: delivered = 2` tells
-the player what to do. Nothing is evaluated here: whether a measure or a node exists, playing the lesson shows.
+`Player` what to do. Nothing is evaluated here: only simulating the lesson shows whether a measure or a node exists.
 """
 
 import json
@@ -54,7 +54,7 @@ class Text:
 
 @dataclass
 class Question:
-    """A prediction: which of the options is the answer, the run shows."""
+    """A multiple-choice prediction. The run determines which option is correct."""
 
     title: Text
     answer: Text | None = None
@@ -63,7 +63,7 @@ class Question:
 
 @dataclass
 class Step:
-    """What stands below a heading. A step with `best` is a challenge, and its commands are a solution."""
+    """The content below one heading. A step with `best` is a challenge, and its commands are a solution."""
 
     title: Text
     scenario: dict[str, Any] | None = None
@@ -126,7 +126,7 @@ class LessonFile:
         return sha256(json.dumps([lines, scenarios]).encode()).hexdigest()[:8]
 
     def error(self, line: int, problem: str, remedy: str, value: object = None) -> ScenarioError:
-        """A mistake in this file."""
+        """Return a ScenarioError that points to this line of the file."""
         if value is None:
             value = self._lines[line - 1] if 0 < line <= len(self._lines) else ""
         return ScenarioError(f"{self.file}:{line}", value, remedy, problem)
@@ -159,10 +159,12 @@ class LessonFile:
             raise self.error(1, "an empty lesson", "`# Title` in the first line")
 
     def _limit(self, count: int, most: int, what: str) -> None:
+        """Raise an error for the current line if `count` exceeds `most`."""
         if count > most:
             raise self.error(self._at, f"too many {what}", f"at most {most:,}")
 
     def _format(self, text: str) -> None:
+        """Read a line above the title, which must be `Format: N`."""
         match = _KEY_LINE.fullmatch(text)
         if match is None or match[2].capitalize() != "Format":
             raise self.error(self._at, "text before the title", "`# Title` in the first line")
@@ -173,6 +175,7 @@ class LessonFile:
         self.format = int(match[3])
 
     def _rule(self) -> None:
+        """Handle a horizontal rule: the following paragraphs are shown after the step has run."""
         self._paragraph = False
         if len(self.steps) > 1:  # Above the first step nothing runs, and a rule is an ornament.
             self._part = self.steps[-1].after
@@ -182,6 +185,7 @@ class LessonFile:
         return step.question is not None and self._part is step.before and not self._paragraph
 
     def _heading(self, found: Text) -> None:
+        """Begin the introduction, a step or a question, depending on the level of the heading."""
         marks, *words = found.text.split(maxsplit=1)
         title = _CLOSING_MARKS.sub("", "".join(words))
         self._paragraph = False
@@ -198,6 +202,7 @@ class LessonFile:
             raise self.error(found.line, "this heading has no meaning here", allowed)
 
     def _block(self, fence: str, language: str) -> None:
+        """Read a fenced JSON block as the scenario of the current step."""
         first = self._at
         if language.lower() != "json":
             raise self.error(first, "a code block may contain only a scenario", "```json")
@@ -229,6 +234,7 @@ class LessonFile:
         return lines
 
     def _key(self, key: str, value: Text, line: str) -> None:  # noqa: C901
+        """Store a line `Key: value` in the current step. With an unknown key that is no typo, the line is text."""
         step = self.steps[-1]
         keys = _KEYS_BY_FORMAT[self.format]
         match key:
@@ -271,6 +277,7 @@ class LessonFile:
                 self._line_of_text(line)
 
     def _option(self, option: Text) -> None:
+        """Add a list item to the options of the current question."""
         question = self.steps[-1].question
         if question is None:
             raise self.error(
@@ -279,6 +286,7 @@ class LessonFile:
         question.options.append(option)
 
     def _line_of_text(self, text: str) -> None:
+        """Append a line to the current paragraph, or begin a new paragraph with it."""
         if self._paragraph:
             text = f"{self._part.pop().text} {text}"
             self._limit(len(text), LONGEST_PARAGRAPH, "characters in a paragraph")
@@ -286,6 +294,7 @@ class LessonFile:
         self._paragraph = True
 
     def _check(self, step: Step) -> None:
+        """Raise ScenarioError if a step lacks `Until:`, has an incomplete question, or is an early challenge."""
         line = step.title.line
         if step.until is None and (step.do or step.after or step.question or step.code or step.best):
             raise self.error(line, "this step never ends", f"Until: {KEYS['Until']}")
@@ -298,6 +307,7 @@ class LessonFile:
                 raise self.error(step.question.title.line, "too few answers to choose from", "`- …` twice")
 
     def _check_goal(self, step: Step) -> None:
+        """Raise ScenarioError unless `Goal:` and `Fails:` appear in a challenge, and only there."""
         for key, lines in (("Goal", step.goal), ("Fails", step.fails)):
             if step.best is None and lines:
                 raise self.error(lines[0].line, f"{key} outside a challenge", f"Best: {KEYS['Best']}")
@@ -307,7 +317,9 @@ class LessonFile:
 
 
 def _misspelt(word: str, rest: str, keys: dict[str, str]) -> str | None:
-    """The key that a line meant to begin with. `Hint:`, `Test:` and whatever begins a sentence are text."""
+    """Return the key of which `word` is a probable misspelling, or None. `Hint:`, `Test:` and a word followed by a
+    complete sentence are text.
+    """
     if rest.endswith((".", "!", "?")):
         return None
     return next(iter(get_close_matches(word, [key for key in keys if key[0] == word[0]], 1, 0.65)), None)

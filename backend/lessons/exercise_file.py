@@ -43,7 +43,7 @@ def read_lesson(file: str, data: bytes) -> LessonFile:
 
 
 def without_solution(text: str) -> str:
-    """The file of a built-in exercise, for a page that carries its own server."""
+    """Remove the solution from the text of a built-in exercise, for the build that runs without a server."""
     return _SOLUTION.sub("", text)
 
 
@@ -84,10 +84,12 @@ class ExerciseFile(LessonFile):
         )
 
     def _sections(self, title: str) -> list[list[str]]:
+        """Return the paragraphs of each section with this lower-case heading."""
         found = (step for step in self.steps if step.title.text.lower() == title)
         return [[paragraph.text for paragraph in (*step.before, *step.after)] for step in found]
 
     def _asked(self) -> ExerciseTask:
+        """Build the checker's task from the exercise's settings. Raises ScenarioError."""
         values = {KEYS[key][0]: _value(key, line.text) for key, line in self._given.items()}
         values["long_routes"] = self.format > 3
         try:
@@ -140,7 +142,7 @@ class ExerciseFile(LessonFile):
 
 
 def _value(key: str, text: str) -> Any:
-    """What is wrong stays text, for the model to refuse."""
+    """Parse the value of a setting. An invalid value is passed on, so that `ExerciseTask` refuses it."""
     if key == "Promises":
         return text.replace(",", " ").split()
     if key == "Networks":

@@ -1,4 +1,4 @@
-"""An exercise as the page gets it, and its task for the checker. Nothing here runs its code."""
+"""Defines an exercise as the web UI receives it, and its task for the checker. Nothing here runs the exercise's code."""
 
 from dataclasses import replace
 from typing import Any
@@ -50,7 +50,7 @@ class ExerciseTask(BaseModel):
     scenario: dict[str, Any] = Field(description="it shows the problem; its protocol is one to compare with")
 
     def task(self) -> Task:
-        """The same for the checker. Raises ScenarioError if the scenario would test nothing."""
+        """Convert this model into the checker's `Task`. Raises ScenarioError if the scenario would test nothing."""
         example = _as_case(load_scenario(self.scenario))
         self._check(example)
         if example.delay_s is not None:
@@ -83,7 +83,9 @@ class ExerciseTask(BaseModel):
         )
 
     def _check(self, example: Case) -> None:
-        """Every delivery of the scenario must be owed: else a silent protocol would keep the budget."""
+        """Raise ScenarioError unless the promises cover every delivery of the scenario. Otherwise a protocol that sends
+        nothing could stay within the message budget.
+        """
         try:
             model = Model(example)
         except InvalidCase as error:
@@ -119,6 +121,7 @@ class Exercise(ExerciseTitle):
 
 
 def _as_case(scenario: Scenario) -> Case:
+    """Convert the scenario of an exercise into a case for the checker. Raises ScenarioError if it is unsuitable."""
     radio = scenario.radio
     if scenario.clients or not isinstance(radio, IdealRadio) or scenario.mobility.kind != "static":
         raise _unusable("it has clients, a realistic radio or mobile nodes", "a scenario without these")

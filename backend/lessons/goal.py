@@ -1,4 +1,4 @@
-"""The goal of a challenge: what an attempt must have achieved when it ends, and the words for one that has not."""
+"""Parses and checks the goal of a challenge, and explains why an attempt has not reached it."""
 
 import re
 from collections.abc import Sequence
@@ -11,26 +11,28 @@ _SIGNS = {"=": "exactly", "<": "less than", ">": "more than", "<=": "at most", "
 
 
 class Requirement(NamedTuple):
-    """A comparison that must hold, and what the lesson says if it does not; empty: the figures say it."""
+    """A comparison that must hold, and the message if it does not. If `refusal` is empty, the numbers are shown."""
 
     wanted: Comparison
     refusal: str
 
 
 def parts(line: str) -> tuple[str, str]:
-    """The condition and the refusal in `duplicates = 0, else: Somebody got it twice.`."""
+    """Split a line such as `duplicates = 0, else: Somebody got it twice.` into its condition and its refusal."""
     condition, *refusal = _ELSE.split(line, maxsplit=1)
     return condition, "".join(refusal)
 
 
 def requirements(condition: str, refusal: str) -> list[Requirement]:
-    """One for each comparison of `a = 1 and b < 2`. Raises ScenarioError."""
+    """Return a requirement for each comparison in a condition such as `a = 1 and b < 2`. Raises ScenarioError."""
     return [Requirement(comparison(part), refusal) for part in condition.split(" and ")]
 
 
 def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
-    """None: the goal is reached. Figures are compared as they are shown, so 1.6 s is never less than 1.6 s."""
-    # All are measured, so that a mistake in any of them shows.
+    """Return the first requirement that does not hold, or None if the goal is reached. Values are compared as they are
+    displayed, so 1.6 s is never less than 1.6 s.
+    """
+    # All are measured, so that an error in any of them is reported.
     unmet = [one for one in goal if not one.wanted.admits(as_shown(one.wanted.name, one.wanted.value(now)))]
     return unmet[0] if unmet else None
 

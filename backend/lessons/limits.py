@@ -1,4 +1,4 @@
-"""How long a lesson or an exercise may be, and how much it may simulate. A server simulates a lesson when it is opened."""
+"""Limits the length of a lesson or an exercise, and how much it may simulate when a server opens it."""
 
 MOST_LINES = 5_000
 """Outside the blocks with scenarios and code."""

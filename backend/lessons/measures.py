@@ -1,4 +1,4 @@
-"""What lessons can say, ask and wait for: measures of a run by name, and conditions on them.
+"""Defines the named measures of a run that lessons can quote, ask for and wait for, and conditions on these measures.
 
 `MEASURES` and `OF_NODE` are the whole vocabulary. A protocol's parameters are measures, too.
 """
@@ -50,7 +50,7 @@ class Moment:
 
     @property
     def publications(self) -> list[Publication]:
-        """Those that count."""
+        """The publications from the time `since` on."""
         return [p for p in self.run.publications if p.t >= self.since]
 
     @property
@@ -64,17 +64,18 @@ class Moment:
 
 
 def listed(names: Sequence[str]) -> str:
-    """Some words as a list in a sentence."""
+    """Join names as in "a, b and c". An empty list gives "nobody"."""
     return " and ".join([", ".join(names[:-1]), names[-1]] if len(names) > 1 else names) or "nobody"
 
 
 def _broken_s(now: Moment) -> float:
-    """For how long there has been something wrong, without a pause."""
+    """Return for how many seconds of this step some variable has been wrong without interruption."""
     right = next((t for t, wrong in reversed(now.run.samples) if not any(wrong)), 0.0)
     return now.run.now - max(right, now.begin)
 
 
 def _missed(now: Moment) -> int:
+    """Count the missed deliveries. From format 2 on, subscribers that left meanwhile are not counted."""
     count = 0
     for p in now.publications:
         nodes = missed(now.run, p)
@@ -85,24 +86,29 @@ def _missed(now: Moment) -> int:
 
 
 def _late(now: Moment) -> int:
+    """Count the disturbing commands after the first publication of the step."""
     first = next((p for p in now.publications if p.t >= now.begin), None)
     return 0 if first is None else sum(command.disturbs for command in commands_from(now.run, first))
 
 
 def _healing_s(now: Moment) -> float:
+    """Return the seconds from the latest change until all layers were legitimate, or until now."""
     last = now.run.recoveries.last
     return (now.run.now if last.end is None else last.end) - last.t
 
 
 def _early(now: Moment) -> int:
+    """Count the variables that were wrong when the latest publication was made."""
     return next((sum(wrong) for t, wrong in reversed(now.run.samples) if t <= now.latest.t), 0)
 
 
 def _last_s(now: Moment) -> float:
+    """Return the seconds from the latest publication until its last delivery."""
     return max((t for t, _ in now.latest.delivered.values()), default=now.latest.t) - now.latest.t
 
 
 def _targets(now: Moment) -> int:
+    """Count the changes of this step; all commands on the same message in flight count once."""
     copies = [(seq, to) for t, seq, to in now.run.simulation.interventions.moved if t >= now.begin]
     return len(now.changes) - len(copies) + len(set(copies))
 
@@ -172,9 +178,9 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
 }
 """By name: what it is, and how it is measured."""
 SECONDS = ("time", "healing", "broken", "delay", "quiet", "idle")
-"""Those in seconds."""
+"""The measures whose unit is seconds."""
 _GROWING = ("delivered", "missing", "messages", "sends", "duplicates", "deliveries", "delay")
-"""Those that change while the latest publication travels."""
+"""The measures that change while the latest publication is in transit."""
 
 
 def is_pending(name: str, now: Moment) -> bool:
@@ -191,6 +197,7 @@ def _wrong_in(now: Moment, layer: int) -> Value:
 
 
 def _sent(now: Moment, name: str) -> Value:
+    """Count the messages with this name that were sent since the step began."""
     return now.run.counts[name] - now.sent.get(name, 0)
 
 
@@ -204,17 +211,20 @@ def _parent(now: Moment, v: int) -> str:
 
 
 def _kept(now: Moment, v: int) -> int:
+    """Count the publications that node `v` stores for other nodes."""
     kept = views.node_columns(now.run.simulation).get("kept")
     return 0 if kept is None else kept[v]
 
 
 def _lacks(now: Moment, v: int) -> int:
+    """Count the publications that node `v` has missed, or that are still stored for it."""
     lacking = (DeliveryState.KEPT, DeliveryState.MISSED)
     found = [p for p in now.publications if states(now.run, p).get(v) in lacking]
     return sum(now.format == 1 or v not in unsubscribed(now.run, p) for p in found)
 
 
 def _did(now: Moment, name: str) -> int:
+    """Count the commands with this name since the step began."""
     commands = (now.run.event(index)[1] for index in now.run.applied)
     return sum(command.do == name and command.t >= now.begin for command in commands)
 
@@ -228,7 +238,7 @@ OF_NODE: dict[str, tuple[str, Callable[[Moment, int], Value]]] = {
     "up": ("1 if it is switched on, else 0", lambda now, v: int(now.run.simulation.sim.alive[v])),
     "published": ("1 if the latest publication is its own, else 0", lambda now, v: int(now.latest.node == v)),
 }
-"""The same about a node: `positions d`."""
+"""The measures of one node, such as `positions d`."""
 OF_LAYER = {"wrong": ("wrong variables in this layer", _wrong_in)}
 """About a layer of the protocol: `wrong tree`."""
 OF_MESSAGE = {"sent": ("messages with this name since the step began", _sent)}
@@ -292,12 +302,12 @@ def in_words(value: Value) -> str:
 
 
 def as_shown(name: str, value: float) -> float:
-    """Seconds in tenths, rounded as the page's stopwatch does; any other measure as it is."""
+    """Round seconds to tenths, as the stopwatch of the web UI does. Other measures are returned unchanged."""
     return float(Decimal(value).quantize(Decimal("0.1"), ROUND_HALF_UP)) if name in SECONDS else value
 
 
 def figure(name: str, value: Value) -> str:
-    """The value of a measure as the page shows it."""
+    """Format the value of a measure as the web UI shows it."""
     if name in SECONDS and not isinstance(value, str):
         return f"{as_shown(name, value):,.1f}"
     return in_words(value)
@@ -323,14 +333,14 @@ _COMPARISON = re.compile(r"([^<>=]+?)\s*(<=|>=|<|>|=)\s*(\d+\.?\d*|\.\d+)")
 
 
 class Comparison(NamedTuple):
-    """`sends < 8`."""
+    """A comparison of a measure with a number, such as `sends < 8`."""
 
     name: str
     sign: str
     number: float
 
     def value(self, now: Moment) -> float:
-        """Of its measure. Raises ScenarioError."""
+        """Return the current value of the measure. Raises ScenarioError if it is not a number."""
         value = measure(self.name, now)
         if isinstance(value, str):
             raise ScenarioError(self.name, self.name, "a measure that is a number", "this is not a number")
@@ -343,7 +353,7 @@ class Comparison(NamedTuple):
 
 @lru_cache(maxsize=1_024)
 def comparison(text: str) -> Comparison:
-    """Read one. Raises ScenarioError."""
+    """Parse a comparison such as `sends < 8`. Raises ScenarioError."""
     found = _COMPARISON.fullmatch(text := text.strip())
     if found is None:
         raise ScenarioError(text, text, "a measure, one of = < > <= >=, and a number", "not a condition")

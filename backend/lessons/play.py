@@ -1,7 +1,7 @@
-"""Plays a lesson: finds when each step ends, fills in the numbers, and works out the answers.
+"""Simulates a lesson: finds when each step ends, fills in the numbers, and works out the answers.
 
 Runs are exact repetitions of their document. So the commands of all steps go into one document with the times at which
-they took effect here, and a session that plays this document shows the same numbers at the same moments.
+they took effect here, and a session that runs this document shows the same numbers at the same moments.
 """
 
 import json
@@ -52,7 +52,7 @@ from engine.scenario.scenario import Scenario, as_document, load_scenario
 LOOK_S = 0.05
 """Virtual time between two looks at a condition."""
 LEAD_S = 0.2
-"""From the start of a step to its first command, which must not be seen before the step is played."""
+"""From the start of a step to its first command, which must not be seen before the step starts."""
 LONGEST_S = 900.0
 """A run of a challenge that took longer is not judged."""
 OTHER = Result(state="other run", value=0, text="", reason="")
@@ -64,7 +64,7 @@ _BETWEEN_COMMANDS = re.compile(r";\s+")
 
 
 class Judged(NamedTuple):
-    """How far a run of the challenge has been judged. The page asks again and again while it plays."""
+    """How far a run of the challenge has been judged. It is cached, because the web UI asks repeatedly during a run."""
 
     scenario: Scenario
     t: float
@@ -72,14 +72,14 @@ class Judged(NamedTuple):
     reached: bool  # whether `Until` has been true
 
     def leads_to(self, scenario: Scenario, end_s: float) -> bool:
-        """Whether that run was the same up to here."""
+        """Return whether judging `scenario` until `end_s` can resume from this saved state."""
         known = len(self.scenario.events)
         same = scenario.events[:known] == self.scenario.events and scenario.protocol == self.scenario.protocol
         return same and self.t <= end_s and all(event.t > self.t for event in scenario.events[known:])
 
 
 class Player:
-    """Plays one lesson to its end. Raises ScenarioError with file, line and remedy."""
+    """Simulates one lesson to its end. Raises ScenarioError with file, line and remedy."""
 
     def __init__(self, lesson: LessonFile) -> None:
         self.file = lesson
@@ -114,7 +114,7 @@ class Player:
         )
 
     def _attempt(self, text: Text, do: Callable[[], T], *, fields: bool = False) -> T:
-        """Do something that a line asks for; mistakes name that line, and with `fields` the field of its document."""
+        """Call `do`, and attribute its errors to this line of the lesson. With `fields`, name the field too."""
         try:
             return do()
         except ScenarioError as error:
@@ -127,13 +127,14 @@ class Player:
             raise self.file.error(text.line, found.message, found.allowed, found.value) from None
 
     def _now(self, begin: float, *, fresh: bool = False) -> Moment:
+        """Return the current run as a `Moment` of a step. With `fresh`, earlier publications do not count."""
         run = self.runs[-1]
         return Moment(run, begin, begin if fresh else 0.0, run.counts, self.file.format)
 
     # --- runs
 
     def _start(self, step: Step) -> None:
-        """Begin a run with the changes that a step makes to the scenario, and play it to where the lesson begins."""
+        """Begin a run with the step's changes to the scenario, and simulate it to where the lesson begins."""
         changes = dict(step.scenario or {})
 
         def start() -> Run:
@@ -161,6 +162,7 @@ class Player:
             raise self.file.error(line.line, problem, "a smaller network, or fewer and shorter steps")
 
     def _play_until(self, until: Text, now: Moment) -> None:
+        """Simulate until the condition holds. Raises ScenarioError if that takes longer than `MOST_S`."""
         while not self._attempt(until, lambda: holds(until.text, now)):
             if now.run.now - now.begin >= MOST_S:
                 remedy = "a condition that comes true, or other commands"
@@ -168,7 +170,7 @@ class Player:
             self._advance(until, now.run, now.run.now + LOOK_S)
 
     def _finish(self, until: Text, now: Moment, names: list[str]) -> None:
-        """Play on until these measures are final. A step of format 1 stays where it is, with a warning."""
+        """Simulate until these measures are final. A step of format 1 only gets a warning instead."""
         while pending := [name for name in names if is_pending(name, now)]:
             problem = f"`{pending[0]}` is not final, because a publication is still on its way"
             if self.file.format == 1:
@@ -200,7 +202,7 @@ class Player:
         return [name.strip() for name in names]
 
     def _play(self, step: Step, now: Moment) -> None:
-        """Give the commands of a step at their times, and play to its end."""
+        """Execute the commands of a step at their times, and simulate to the end of the step."""
         assert step.until is not None
         run = now.run
         for text, after_s, command in sorted(map(self._command, step.do), key=lambda found: found[1]):
@@ -210,7 +212,9 @@ class Player:
         self._finish(step.until, now, self._needed(step))
 
     def _command(self, text: Text) -> tuple[Text, float, dict[str, Any]]:
-        """`publish t=2 node=a channel=news`: a scenario's event; t counts from the start of the step."""
+        """Parse a line such as `publish t=2 node=a channel=news`. Return the line, the seconds since the start of the
+        step, and the command.
+        """
         do, *rest = _PART.findall(text.text) or [""]
         fields: dict[str, Any] = {"do": do}
         for part in rest:
@@ -231,6 +235,7 @@ class Player:
     # --- steps
 
     def _played(self, step: Step) -> LessonStep:
+        """Simulate a step, and return it with its texts, answer and labels filled in."""
         run = self.runs[-1]
         begin = run.now
         for line in step.goal:
@@ -300,6 +305,7 @@ class Player:
         return labels
 
     def _words(self, name: str, value: Value) -> str:
+        """Format the value of a measure as this lesson's format requires."""
         return figure(name, value) if self.file.format > 1 else in_words(value)
 
     def _filled(self, paragraphs: list[Text], now: Moment) -> list[str]:
@@ -323,6 +329,7 @@ class Player:
         return [self._attempt(text, lambda text=text: fill(text)) for text in paragraphs]  # type: ignore[misc]
 
     def _prediction(self, step: Step, now: Moment) -> Prediction | None:
+        """Return the step's question with the option that the run has shown to be right, if there is a question."""
         question = step.question
         if question is None:
             return None
@@ -344,7 +351,7 @@ class Player:
     # --- the challenge
 
     def _requirements(self, line: Text, now: Moment) -> list[Requirement]:
-        """Those of a line `Goal:`. Its numbers may be placeholders."""
+        """Parse a line `Goal:` into requirements. Its numbers may be placeholders."""
         condition, refusal = parts(line.text)
         filled = self._filled([Text(line.line, condition)], now)[0].replace(",", "")
         found = self._attempt(line, lambda: requirements(filled, refusal))
@@ -361,7 +368,7 @@ class Player:
         return in_words(numbers[name]) if numbers[name] % 1 == 0 else f"{numbers[name]:g}"
 
     def _solve(self, step: Step, now: Moment) -> None:
-        """Play the lesson's own solution and its failing attempts, each on a copy of the run."""
+        """Simulate the lesson's own solution and its failing attempts, each on a copy of the run."""
         assert step.best is not None
         assert step.until is not None
         better, _, name = step.best.text.partition(" ")
@@ -375,7 +382,7 @@ class Player:
             raise self.file.error(
                 step.until.line, "solved from the start", "a condition that is not yet true"
             )
-        for line in step.goal:  # a mistake in a refusal shows now, not to a student
+        for line in step.goal:  # an error in a refusal is reported now, not to a student
             self._filled([Text(line.line, parts(line.text)[1])], now)
         solved, best = self._tried(step, step.do)
         if best.state == "refused":
@@ -398,7 +405,7 @@ class Player:
             self.refused.append((attempt.scenario, result))
 
     def _tried(self, step: Step, commands: list[Text]) -> tuple[Run, Result]:
-        """An attempt, judged as a student's."""
+        """Simulate an attempt at the challenge with these commands, and judge it like a student's attempt."""
         assert step.best is not None
         run = Run(self.challenged.run.scenario, saved=self.saved)
         self._play(replace(step, do=commands), replace(self.challenged, run=run))
@@ -410,6 +417,7 @@ class Player:
         return [self.score, *(one.wanted.name for one in self.goal)] if self.goal else []
 
     def _result(self, now: Moment, ended: bool) -> Result:
+        """Return the score of an attempt, and whether the attempt is open, solved or refused."""
         value = measure(self.score, now)
         if isinstance(value, str):
             raise ScenarioError("Best", value, "a measure that is a number", "this is not a number")
@@ -427,7 +435,7 @@ class Player:
     def judge(self, scenario: Scenario, end_s: float) -> Result:
         """The result of a run of the challenge when the attempt ended, else at `end_s`.
 
-        It plays the run again, since the condition for the end may hold for a moment only.
+        It simulates the run again, since the condition for the end may hold for a moment only.
         """
         if not self.end or not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
             return OTHER
@@ -448,7 +456,7 @@ class Player:
         return self._result(now, ended)
 
     def _is_challenge(self, scenario: Scenario) -> bool:
-        """Whether it is the lesson's own scenario until the challenge begins."""
+        """Return whether the scenario equals the lesson's own scenario until the challenge begins."""
         own, start = self.runs[-1].scenario, self.challenged.begin
         until, after = scenario.events[: len(own.events)], scenario.events[len(own.events) :]
         if until != own.events or any(event.t < start for event in after):

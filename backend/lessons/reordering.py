@@ -1,4 +1,4 @@
-"""The checker's side of a challenge that is solved by reordering messages: it searches for such a schedule by itself."""
+"""Lets the checker search for a message order that solves a lesson's reordering challenge."""
 
 from dataclasses import replace
 

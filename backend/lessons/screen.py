@@ -1,4 +1,4 @@
-"""What a step shows: the parts of the screen in its line `Show:`, and the labels on its map."""
+"""Parses the lines `Show:` and `Label:`, which select the parts of the screen and label the map in a lesson's step."""
 
 import re
 from collections.abc import Iterable
@@ -67,7 +67,9 @@ def _unquoted(name: str) -> str:
 
 
 def _ids(target: str, run: Run) -> list[str]:
-    """An id may itself contain a dash or a blank, so the network decides where the two ends of a link are divided."""
+    """Return the id of the node, or the ids of the link's ends, that `target` names. An id may contain a dash or a
+    space, so the network decides where to split. Raises ScenarioError.
+    """
     network = run.network
     if (node := _unquoted(target)) in network:
         return [node]

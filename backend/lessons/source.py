@@ -1,4 +1,4 @@
-"""The lines of a protocol that run: its real source, and a record of what the interpreter executes."""
+"""Finds the source code of a protocol's function, and records which of its lines a lesson's step executes."""
 
 import inspect
 from collections.abc import Callable, Iterator
@@ -45,7 +45,7 @@ class Function:
         return found
 
     def place(self) -> LessonCode:
-        """Where it stands, and the numbers of the lines that have run."""
+        """Return the function's file and source lines, and the numbers of the lines that have run."""
         return LessonCode(
             file=file_of_module(self._function.__module__),
             function=self._function.__name__,
@@ -56,7 +56,7 @@ class Function:
 
     @contextmanager
     def recorded(self, run: Run) -> Iterator[None]:
-        """Note its lines that run meanwhile."""
+        """Record which lines of the function are executed within the `with` block."""
         code, module = self._function.__code__, self._function.__module__
         with (
             unfused(run.simulation.interpreted().sim),

@@ -1,4 +1,4 @@
-"""Every version of the code that the editor starts from, so that a link with a patch outlives an update.
+"""Keeps every version of the code that the editor starts from, so that a link with a patch outlives an update.
 
 A `c1.` link names its origin (a protocol, `template`, `template:plain` or `exercise:NAME`) and the CRC-32 of the text
 that its patch was made for. This folder has one gzip file for each such pair.

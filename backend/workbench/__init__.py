@@ -1,1 +1,1 @@
-"""Edited code: load it, tell of its mistakes, and check it. Only the sandbox of the page runs it."""
+"""Loads and checks the code from the editor, and reports its errors. That code runs only in the web UI's sandbox."""

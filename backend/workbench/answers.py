@@ -1,4 +1,4 @@
-"""What the workbench is asked, and what it answers."""
+"""Defines the requests and responses of the workbench, which loads the code from the editor."""
 
 from pydantic import BaseModel, ConfigDict, Field
 

@@ -1,4 +1,4 @@
-"""A check that goes on only when it is asked to, so that other requests are answered between its cases."""
+"""Runs a check in short slices on request, so that other requests are answered between its cases."""
 
 import time
 

@@ -1,4 +1,4 @@
-"""One version of the edited file: its protocol, what it has printed, and its latest mistake."""
+"""Loads one version of the edited file, and keeps its protocol, its printed output and its latest error."""
 
 import io
 import linecache
@@ -25,7 +25,7 @@ _versions = count(1)
 
 
 class Edited:
-    """`spec` is None if the file cannot be loaded; `mistake` then says why."""
+    """One version of the edited file. `spec` is None if the file cannot be loaded; `mistake` then holds the error."""
 
     def __init__(self, code: Code) -> None:
         self.code = code
@@ -33,7 +33,7 @@ class Edited:
         self.mistake: Mistake | None = None
         self.is_muted = False
         self._printed = Printout()
-        # A path of its own: a version that fails must not replace the source of the one that plays.
+        # A path of its own: a version that fails must not replace the source of the running version.
         self._path = f"/edited/{next(_versions)}/{code.file}"
         try:
             text = load.decoded(code.text.encode(errors="surrogatepass"), code.file)
@@ -50,7 +50,7 @@ class Edited:
         self._printed = self._printed_at_load.outside_runs()
 
     def note(self, error: PluginError) -> None:
-        """Keep this as the latest mistake."""
+        """Store this error as the latest error."""
         self.mistake = self.explained(error)
 
     def explained(self, error: PluginError) -> Mistake:
@@ -65,12 +65,12 @@ class Edited:
         )
 
     def output(self, shown: Run | None = None) -> Output:
-        """What it has raised, and what it has printed up to the present moment of the run `shown`."""
+        """Return the latest error, and the lines printed up to the current time of the run `shown`."""
         printed = [Printed(line=n, text=text) for n, text in self._printed.until(shown)]
         return Output(mistake=self.mistake, printed=printed)
 
     def forget(self) -> None:
-        """Take it out of all that would keep it in memory."""
+        """Remove this version from Python's module table and caches, so that its memory can be freed."""
         linecache.cache.pop(self._path, None)
         for name, module in list(sys.modules.items()):
             if name.startswith(load.MODULE) and getattr(module, "__file__", None) == self._path:
@@ -87,6 +87,6 @@ class Edited:
 
 
 def _shown(text: str) -> str:
-    """Short, and without half characters, which cannot be sent."""
+    """Shorten a text for display, and replace lone surrogates, which cannot be sent."""
     short = text if len(text) <= MOST_CHARACTERS else text[: MOST_CHARACTERS - 1] + "…"
     return short.encode(errors="replace").decode()

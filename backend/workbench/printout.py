@@ -1,4 +1,4 @@
-"""What the runs of edited code have printed, up to the moment that is shown.
+"""Logs what the runs of edited code have printed, up to the moment that is shown.
 
 To show a moment of the past, a session simulates a new run from a snapshot, which prints some lines again. So each run has
 a log of its own, and the lines of each moment are taken from only one log.
@@ -17,7 +17,7 @@ from engine.run.run import Run
 Line = tuple[int, str]
 """The line of a call of `print`, and its text."""
 Moment = tuple[float, int]
-"""A time, and the number of commands that were played before. Commands divide the events of one time."""
+"""A time, and the number of commands that were executed before. Commands divide the events of one time."""
 MOST_SHOWN = 200
 MOST_LOGGED = 2_000  # for each run, so that stepping back still finds lines
 MOST_ENDED = 8  # logs of runs that no longer exist
@@ -67,6 +67,7 @@ class Printout:
         return [*self._outside, *(line for t in sorted(moments) for line in moments[t])][-MOST_SHOWN:]
 
     def _moments(self, shown: Run) -> dict[Moment, list[Line]]:
+        """Return the printed lines by moment, from all logs that share that moment with the run `shown`."""
         moments: dict[Moment, list[Line]] = {}
         for log in self._logs:
             if (run := log.run()) is not None:
@@ -85,6 +86,7 @@ def _moment_of(run: Run) -> Moment:
 
 
 def _calling_run() -> Run | None:
+    """Return the nearest `Run` on the call stack, or None outside a run."""
     for frame, _ in walk_stack(sys._getframe(1)):
         is_method = frame.f_code.co_varnames[:1] == ("self",) and frame.f_code.co_name != "__init__"
         if is_method and isinstance(run := frame.f_locals.get("self"), Run) and hasattr(run, "simulation"):

@@ -1,4 +1,4 @@
-"""The edited code that plays in this process. Loading other code ends all that the earlier code began."""
+"""Manages the edited code in this process. Loading new code ends the sessions and the check of the earlier code."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -18,7 +18,7 @@ CHANGED = "the code has changed; run it again"
 
 
 class Workbench:
-    """There is one in a process, since protocols are registered for the whole process."""
+    """Loads, registers and checks edited code. A process has only one, since protocols are registered globally."""
 
     def __init__(self, sessions: Sessions) -> None:
         self._sessions = sessions
@@ -80,7 +80,7 @@ class Workbench:
         return self._checking
 
     def continue_check(self) -> Checking:
-        """Play a few more cases. Raises Refusal; ScenarioError, which ends the check."""
+        """Simulate a few more cases of the check. Raises Refusal, or ScenarioError, which ends the check."""
         checking, self._checking = self._checking, None
         if checking is None:
             raise Refusal(
@@ -107,6 +107,7 @@ class Workbench:
             edited.is_muted = False
 
     def _note(self, error: PluginError) -> None:
+        """Record an error that the edited code has raised in a check or in a session."""
         if self._edited is None:
             return
         if self._edited.is_muted:
@@ -115,13 +116,13 @@ class Workbench:
             self._edited.note(error)
 
     async def _end_sessions(self) -> None:
-        """A session finds its protocol by name whenever it replays, so it would mix both versions."""
+        """Delete all live sessions. A replay looks up its protocol by name, so it would mix both versions."""
         for id in list(self._sessions.live):
             await self._sessions.delete(id, CHANGED)
 
 
 def _loaded(edited: Edited) -> Loaded:
-    """Raises PluginError if the declaration has something that the page cannot show."""
+    """Build the response to loading a file. Raises PluginError if the web UI cannot show the protocol's declaration."""
     protocol = None
     if (spec := edited.spec) is not None:
         assert spec.origin is not None

@@ -351,7 +351,7 @@ export interface DeliveryLine {
   publication: string;
 }
 
-/** A small run with a point. */
+/** A small scenario that shows one property of a protocol, with a text that says what to look for. */
 export interface Demo {
   look_for: string;
   /** the virtual time at which it opens, shortly before its point */
@@ -949,7 +949,7 @@ export interface LessonStep {
   labels: LessonLabel[];
 }
 
-/** A lesson to choose. */
+/** An entry in the list of lessons. */
 export interface LessonTitle {
   name: string;
   title: string;
@@ -1569,7 +1569,7 @@ export interface Reset {
   type: 'reset';
 }
 
-/** How a run does in a lesson's challenge. */
+/** The verdict and the score of an attempt at a lesson's challenge. */
 export interface Result {
   /** refused: it has ended and not reached the goal; other run: not one of the challenge */
   state: 'open' | 'solved' | 'refused' | 'other run';
@@ -2250,7 +2250,7 @@ export interface Vote {
   answer: string[];
 }
 
-/** A change after which the scenario starts. */
+/** A remedy: a change to a refused or unsuitable scenario after which it starts. */
 export interface WayOut {
   /** the text of a button, such as `Start with the ideal radio` */
   label: string;
