@@ -1,1 +1,1 @@
-"""The generated parts of the documentation. `make docs` builds the site; `hooks.py` is where MkDocs calls us."""
+"""Generates parts of the documentation. `make docs` builds the site, and MkDocs calls the functions in `hooks.py`."""

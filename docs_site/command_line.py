@@ -1,4 +1,4 @@
-"""The reference of the command line, from its parsers. argparse has no public way to read a parser."""
+"""Generates the command-line reference from the parsers' private attributes, since argparse has no public API for that."""
 
 import argparse
 from argparse import Action, ArgumentParser

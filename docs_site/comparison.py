@@ -1,4 +1,4 @@
-"""The tables of all systems, from the numbers of the figure `systems`, with links to their first runs."""
+"""Generates the tables that compare all protocols from the data of the figure `systems`, with links to the runs."""
 
 import csv
 
@@ -73,6 +73,7 @@ def _name(point: Point) -> str:
 
 
 def _text(row: dict[str, str] | None, decimals: int, missing: str = "–") -> str:
+    """Format a mean with its confidence interval, or with the number of runs if some runs have no value."""
     if row is None:
         return missing
     mean = float(row["mean"])
@@ -82,6 +83,7 @@ def _text(row: dict[str, str] | None, decimals: int, missing: str = "–") -> st
 
 
 def _runs(file: str, point: int | None) -> str:
+    """Return HTML links that open the first runs of a sweep's point."""
     if point is None:
         return "–"
     grid = sweep(file)

@@ -1,4 +1,4 @@
-"""A run in a page: first its picture, and after a click the program itself (theme/assets/site.js)."""
+"""Embeds a run in a page of the manual: first as a picture, and after a click as the web UI (theme/assets/site.js)."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -24,7 +24,7 @@ LEGEND = {
 
 @dataclass(frozen=True)
 class Demo:
-    """A run that was played: its address in the program, its picture, and what that shows."""
+    """A simulated run: its URL in the web UI, its picture, and the caption."""
 
     href: str
     picture: str
@@ -32,7 +32,7 @@ class Demo:
     result: str
 
     def figure(self) -> str:
-        """As HTML. Without scripts the link still opens the run."""
+        """Return the demo as an HTML figure. Without scripts, its link still opens the run."""
         legend = " ".join(
             f"<span>{picture.symbol(role)}{meaning}</span>"
             for role, meaning in LEGEND.items()
@@ -47,7 +47,7 @@ class Demo:
 
 
 def play(document: dict[str, Any], from_s: float) -> Demo:
-    """Play a scenario, and picture its first publication from `from_s` on."""
+    """Simulate a scenario, and draw its first publication from `from_s` on."""
     run = Run(load_scenario(document), trace="none", judged=False)
     run.advance(from_s + TRAVEL_S)
     publication = next((p for p in run.publications if p.t >= from_s), None)
@@ -61,7 +61,7 @@ def example(name: str) -> str:
 
 
 def href(document: dict[str, Any], from_s: float) -> str:
-    """The address at which the program plays a scenario from this time on."""
+    """Return the URL at which the web UI opens a scenario at the time `from_s`."""
     return f"{PROGRAM}#{encode(Shared(load_scenario(document), ENGINE_VERSION, end_s=from_s, lead_s=0.0))}"
 
 

@@ -1,4 +1,4 @@
-"""All systems of a family play the same scenario, so their pictures can be compared."""
+"""Defines one scenario for each protocol family, so that the pictures of its protocols can be compared."""
 
 from typing import Any
 
@@ -48,7 +48,7 @@ def heading(family: Family) -> str:
 
 
 def document(spec: ProtocolSpec) -> dict[str, Any]:
-    """The scenario of its family with this system."""
+    """Return the scenario of the protocol's family, set up for this protocol."""
     scenario = _SCENARIOS.get(profile_of(spec).family, _SCATTERED)
     walks = "mobility" in scenario
     params = {p.name: ROLES[p.name] for p in spec.all_params() if walks and p.name in ROLES}

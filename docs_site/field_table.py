@@ -1,4 +1,4 @@
-"""The fields of a pydantic model as cells of a table: default, meaning, and the values that are allowed."""
+"""Formats the fields of a pydantic model as cells of a table: default, meaning, and the values that are allowed."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -23,7 +23,7 @@ def fields(model: Model) -> dict[str, FieldInfo]:
 
 
 def models(annotation: Any) -> list[Model]:
-    """The models that a type names. A type that words its own values hides them."""
+    """Return the pydantic models that a type refers to, except inside types that describe their own allowed values."""
     if isinstance(annotation, FieldInfo):
         return [] if _own_words(annotation.metadata) else models(annotation.annotation)
     if isinstance(annotation, type) and issubclass(annotation, BaseModel):
@@ -74,6 +74,7 @@ def allowed(annotation: Any, markers: Sequence[Any], links: Links) -> str:
 
 
 def _own_words(markers: Sequence[Any]) -> str:
+    """Return the description of allowed values that one of a field's annotations provides, or ""."""
     return next((str(marker.allowed()) for marker in markers if hasattr(marker, "allowed")), "")
 
 

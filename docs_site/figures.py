@@ -1,4 +1,4 @@
-"""The reproduced figures with their verdicts, a page for each paper. `ringcast figure` has written the files."""
+"""Generates a page for each paper, with the figures and verdicts that `ringcast figure` has written."""
 
 import json
 
@@ -19,7 +19,7 @@ PAPERS = {
 
 
 def pages() -> dict[str, str]:
-    """Markdown by path."""
+    """Return the Markdown of each page by its path."""
     return {
         f"figures/{prefix}.md": blocks(
             f"# Figures of {title}",

@@ -11,7 +11,7 @@ SAMPLES = 8
 
 
 def join(folder: Path, file: Path) -> None:
-    """All frames share one palette, so that only the pixels that change are stored."""
+    """Write the PNG frames of a folder as a GIF. They share one palette, so that only changed pixels are stored."""
     frames = [Image.open(path).convert("RGB") for path in sorted(folder.glob("*.png"))]
     width, height = frames[0].size
     samples = Image.new("RGB", (width, height * SAMPLES))

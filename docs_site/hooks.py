@@ -1,4 +1,4 @@
-"""What MkDocs calls while it builds the site.
+"""Defines the hooks that MkDocs calls while it builds the site.
 
 Generated pages exist only in memory. A written page asks for a generated part by a line `<!-- generated: NAME -->`, so it
 still reads well in the repository.

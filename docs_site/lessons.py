@@ -1,4 +1,4 @@
-"""The lessons as cards that open them in the program."""
+"""Generates the manual's lists of lessons and exercises, with links that open them in the web UI."""
 
 from itertools import takewhile
 from pathlib import Path

@@ -51,6 +51,7 @@ def problems(site: Path) -> list[str]:
 
 
 def _program_opens(fragment: str) -> bool:
+    """Return whether a URL fragment is empty, names a lesson, or is a valid share link."""
     if not fragment or fragment in (f"lesson.{name}" for name in lessons.files(None)):
         return True
     try:

@@ -1,4 +1,4 @@
-"""Pages for files that are not Markdown: notebooks, and the source files that pages link to."""
+"""Generates pages for files that are not Markdown: notebooks, and the source files that pages link to."""
 
 import json
 import re
@@ -10,7 +10,7 @@ from backend.settings import ROOT
 from docs_site.markup import blocks
 
 SOURCE_LINK = re.compile(r"\]\(((?:\.\./)*)\.\./([\w/]+\.py)\)")
-"""A link that leaves docs/: the way up to docs/, and the file from the root of the repository."""
+"""A link that leaves docs/: the path up to docs/, and the file from the root of the repository."""
 FRONT_MATTER = "---\nsearch: {exclude: true}\nhide: [navigation, toc]\n---"
 
 

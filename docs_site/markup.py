@@ -1,4 +1,4 @@
-"""Small pieces of Markdown and HTML that all generated pages use."""
+"""Builds the small pieces of Markdown and HTML that all generated pages use."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -11,7 +11,7 @@ PROGRAM = f"{SITE}../index.html"
 
 
 def plain(text: str) -> str:
-    """Text from the code as one line of Markdown, in which only `code` has a meaning."""
+    """Escape a text as one line of Markdown, in which only `code` keeps its meaning."""
     parts = re.split(r"(`[^`]*`)", " ".join(text.split()))
     parts[::2] = [re.sub(r"[\\*_\[\]|]", r"\\\g<0>", escape(part, quote=False)) for part in parts[::2]]
     return "".join(parts)
@@ -23,7 +23,7 @@ def sentence(text: str) -> str:
 
 
 def blocks(*parts: str) -> str:
-    """Paragraphs, headings or tables below each other; empty ones are left out."""
+    """Join Markdown blocks with blank lines, leaving out empty blocks."""
     return "\n\n".join(part for part in parts if part)
 
 

@@ -1,4 +1,4 @@
-"""Pictures of runs in pages. The style sheet colours them, so they follow the theme."""
+"""Draws runs as inline SVG for the manual. The style sheet colours the pictures, so they follow the theme."""
 
 from backend.picture import HEIGHT, WIDTH, fitted, node, shapes
 from engine.run.deliveries import Publication
@@ -6,7 +6,7 @@ from engine.run.run import Run
 
 
 def draw(run: Run, publication: Publication | None) -> str:
-    """The network as it is now, and the way that a publication has taken. Words beside it must say what it shows."""
+    """Return an SVG of the current network and a publication's route. The text beside it must say what it shows."""
     drawn = shapes(run, publication, fitted(run.network.x, run.network.y))
     return f'<svg class="network" viewBox="0 0 {WIDTH} {HEIGHT}" aria-hidden="true">{drawn}</svg>'
 

@@ -95,7 +95,7 @@ def _from_exhaustive_search(spec: ProtocolSpec, promises: tuple[Promise, ...]) -
 
 
 def _rank(found: Counterexample) -> tuple[bool, int, int]:
-    """A wrong delivery shows more than a judge's verdict, so it comes first."""
+    """Return a sort key that puts wrong deliveries before wrong variables, and small cases before large cases."""
     return found.failure.kind not in WRONG_DELIVERIES, len(found.case.nodes), len(found.case.events)
 
 
@@ -111,6 +111,7 @@ def passed_check(name: str, nodes: int | None = None) -> PassedCheck:
 
 
 def _record_runs(spec: ProtocolSpec, *, anew: bool) -> Iterator[str]:
+    """Store a counterexample for each limit of the protocol, and yield a message for each that is not found."""
     runs = {}
     for limit in limits(spec):
         try:
@@ -122,6 +123,7 @@ def _record_runs(spec: ProtocolSpec, *, anew: bool) -> Iterator[str]:
 
 
 def _record_bounds(spec: ProtocolSpec, nodes: int | None) -> Iterator[str]:
+    """Run the exhaustive check and store its bounds. Yield a message if the protocol fails."""
     earlier, passed = passed_searches.stored(spec.name), None
     try:
         passed = passed_check(spec.name, nodes or (earlier.nodes if earlier else None))

@@ -1,4 +1,5 @@
-"""The tables of promises: what each protocol declares, the smallest run beyond each limit, and the bounds it has passed.
+"""Generates the tables of promises: what each protocol declares, the smallest run beyond each limit, and the bounds it
+has passed.
 
 The searches take minutes, so their results are stored. `python -m docs_site.promises` runs promise_records.py.
 """
@@ -28,7 +29,7 @@ def meanings() -> str:
 
 
 def overview() -> str:
-    """The table. Each "no" and each assumption opens its run."""
+    """Return the table of protocols and promises. Each "no" and each assumption links to its counterexample."""
     rows = [[_name(spec), _assumes(spec), *(_makes(spec, p) for p in Promise)] for spec in SPECS]
     columns = ["protocol", "assumes", *(promise.replace("-", " ") for promise in Promise)]
     return f'<div class="promises" markdown>\n\n{table(columns, rows)}\n\n</div>'
@@ -79,11 +80,13 @@ def _name(spec: ProtocolSpec) -> str:
 
 
 def _assumes(spec: ProtocolSpec) -> str:
+    """Return the table cell with a protocol's assumptions and the parameters that its promises need."""
     links = [_link(a.upper(), stored(spec, a)) for a in spec.promised.assumptions]
     return ", ".join(links + [f"`{name}` = {value}" for name, value in spec.promised_with.items()]) or "–"
 
 
 def _makes(spec: ProtocolSpec, promise: Promise) -> str:
+    """Return "yes" if the protocol makes this promise, or else a link "no" to the counterexample."""
     if promise not in spec.promised.weaknesses:
         return "yes"
     return _link("no" + RECONSTRUCTED * (promise in spec.promised.reconstructed), stored(spec, promise))
@@ -118,6 +121,7 @@ def _weaknesses(spec: ProtocolSpec) -> str:
 
 
 def _run(spec: ProtocolSpec, limit: Limit) -> str:
+    """Return the description of a limit's counterexample, with a link that opens it."""
     found = stored(spec, limit)
     return f"{plain(found.sentence())} {_link('Open', found)}"
 

@@ -1,4 +1,4 @@
-"""The reference of the scenario document and the run report, from their models."""
+"""Generates the reference of the scenario document and the run report, from their models."""
 
 from inspect import cleandoc
 from types import NoneType
@@ -52,6 +52,7 @@ def _index(kinds: list[Model]) -> str:
 
 
 def _kind(kind: Model, earlier: list[Model]) -> str:
+    """Return the section for one kind, such as a radio. It links to an earlier kind instead of repeating its fields."""
     rows, inherited = _rows(kind), ""
     for other in earlier:
         if len(shared := _rows(other)) >= MANY_ROWS and set(shared) <= set(rows):
@@ -69,7 +70,7 @@ def _kind(kind: Model, earlier: list[Model]) -> str:
 
 
 def _rows(model: Model) -> list[tuple[str, str, str]]:
-    """Without the tag, which is the heading, and without `t`, which the page explains once for all commands."""
+    """Return a table row for each field, except the tag (the heading) and `t` (explained once for all commands)."""
     return [
         (f"`{name}`", default(field), meaning(field, SECTIONS))
         for name, field in fields(model).items()
@@ -86,7 +87,7 @@ def _summary(model: Model) -> str:
 
 
 def _report_tables(model: Model, path: str, described: set[str] | None = None) -> str:
-    """`described`: the anchors of the models that have a section already."""
+    """Return the tables of a model and its nested models. `described` has the anchors of existing sections."""
     rows, sections, described = [], [], set() if described is None else described
     for name, field in fields(model).items():
         links = {}

@@ -1,4 +1,4 @@
-"""A page for each system in the registry, from its declaration and the docstring of its module."""
+"""Generates a page for each registered protocol, from its declaration and the docstring of its module."""
 
 import sys
 from functools import cache
@@ -25,7 +25,7 @@ AXES = {
 
 
 def pages() -> dict[str, str]:
-    """Markdown by path."""
+    """Return the Markdown of each page by its path."""
     return {_path(name): page(spec) for name, spec in PROTOCOLS.items()}
 
 
@@ -94,7 +94,7 @@ def page(spec: ProtocolSpec) -> str:
 
 @cache
 def played(name: str) -> demo.Demo:
-    """A system in the scenario of its family."""
+    """Simulate a protocol in the scenario of its family, and return the demo."""
     return demo.play(document(PROTOCOLS[name]), FROM_S)
 
 

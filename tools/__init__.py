@@ -1,1 +1,1 @@
-"""What ./run and ./test do, with nothing but the standard library."""
+"""Implements ./run and ./test, using only the standard library."""

@@ -1,4 +1,4 @@
-"""The first thing that runs: it only chooses a suitable Python, so it must parse on any."""
+"""Chooses a suitable Python for ./run and ./test. This file runs first, so it must parse on every Python version."""
 
 import os
 import platform

@@ -1,4 +1,4 @@
-"""What a check is, and how a single check is run and counted."""
+"""Defines the checks and suites of `./test`, and runs a single check and counts its tests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The command lines of ./run and ./test."""
+"""Implements the command lines of ./run and ./test."""
 
 import argparse
 import errno
@@ -36,7 +36,7 @@ PAGE = "Build the standalone HTML file build/ringcast.html, and build/page for a
 
 
 def main(argv: Sequence[str]) -> int:  # noqa: C901
-    """Run one of the commands and return its exit code: 2 for what the user can mend, 1 for what we must."""
+    """Run a command and return its exit code: 2 for an error that the user can fix, and 1 for an error in Ringcast."""
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # end what was started, as Ctrl-C does
     try:
         match argv:
@@ -92,6 +92,7 @@ def main(argv: Sequence[str]) -> int:  # noqa: C901
 
 
 def _run(rest: Sequence[str]) -> int:
+    """Install and build what is missing, and then replace this process with the server."""
     parser = argparse.ArgumentParser(prog="./run", description=RUN)
     add_address(parser)
     args = parser.parse_args(rest)
@@ -100,7 +101,7 @@ def _run(rest: Sequence[str]) -> int:
     install.build()
     if args.host != parser.get_default("host"):
         _build_for_class()
-    # The rest is built while the page is used. Ctrl-C ends this, too.
+    # The rest is built while the web UI is in use. Ctrl-C ends this, too.
     subprocess.Popen(
         [sys.executable, "-E", "-m", "tools.boot", "background"],
         cwd=ROOT,
@@ -117,7 +118,7 @@ def _background() -> int:
     """Build what the server can start without. A step that fails says so, and the others are still done."""
     os.nice(19)
     code = 0
-    # The page comes first: the editor needs its Python.
+    # The standalone HTML file comes first: the editor needs its Python.
     for build in (static_page.build, docs.build, install.prepare_spark):
         try:
             build()
@@ -128,7 +129,7 @@ def _background() -> int:
 
 
 def _build_for_class() -> None:
-    """Build the page that plays in the students' browsers. Without internet, the lecture begins without it."""
+    """Build the standalone HTML file for the students' browsers. If that fails, only print a warning."""
     try:
         static_page.build()
     except Stop as stop:
@@ -165,6 +166,7 @@ def _check_port(host: str, port: int) -> None:
 
 
 def _test(rest: Sequence[str]) -> int:
+    """Install what is missing, run the selected test suites, and return the exit code."""
     listing = "\n".join(f"  {name:8} {suite.about}" for name, suite in suites.SUITES.items())
     parser = argparse.ArgumentParser(
         prog="./test",

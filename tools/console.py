@@ -1,4 +1,4 @@
-"""What a person sees while they wait, and how child processes are started and ended."""
+"""Prints progress messages, and starts and ends the child processes of ./run and ./test."""
 
 import os
 import re
@@ -27,11 +27,11 @@ cpu_s: dict[str, float] = {}
 """By the name of a command that has ended: its CPU time, with that of the processes that it waited for."""
 
 stopping = threading.Event()
-"""Set when the user has had enough: every command that is running ends."""
+"""Set when the user interrupts. Every running command then ends."""
 
 
 class Stop(Exception):
-    """Ends the command with one line for the user; `code` is 2 where they can mend it, 1 where we must."""
+    """Ends the command with a one-line message. `code` is 2 if the user can fix the problem, and 1 for our errors."""
 
     def __init__(self, message: str, code: int = 2) -> None:
         super().__init__(message)
@@ -131,7 +131,7 @@ def _progress(log: Path | None) -> str:
 
 
 def end_group(child: subprocess.Popen[bytes]) -> None:
-    """End what is left of a child's process group, politely at first."""
+    """End the remaining processes of a child's group with SIGTERM, and with SIGKILL if the child does not exit."""
     for wanted, patience_s in ((signal.SIGTERM, 5.0), (signal.SIGKILL, 5.0)):
         try:
             os.killpg(child.pid, wanted)

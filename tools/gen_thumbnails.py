@@ -52,7 +52,7 @@ class Source(NamedTuple):
 
 
 def sources() -> dict[str, Source]:
-    """By the key of the picture. This simulates nothing."""
+    """Return the source of each thumbnail by its key, without simulating."""
     found = {}
     for name, file in lessons.files(None).items():
         if isinstance(file, ExerciseFile):
@@ -82,7 +82,7 @@ def _prepared(scenario: dict[str, Any], from_s: float) -> Source:
 
 
 def _draw_prepared(scenario: dict[str, Any], from_s: float, key: str) -> Thumbnail:
-    """The first publication after the run opens, when it has stopped moving."""
+    """Draw the first publication after the run opens, once it has stopped moving."""
     run = Run(load_scenario(scenario))
     run.advance(LATER_S.get(key, from_s))
     k = len(run.publications)

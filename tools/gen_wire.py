@@ -1,6 +1,6 @@
 """Write the TypeScript in frontend/src/wire that follows from Python: messages.gen.ts has the messages, API bodies and
 frame constants, commands.gen.ts and metrics.gen.ts the declarations of all commands and metrics. With
-shapes.gen.ts the page checks what comes out of the sandbox.
+shapes.gen.ts the web UI checks what comes out of the sandbox.
 
     python -m tools.gen_wire
 
@@ -108,7 +108,7 @@ def _doc(text: str, indent: str = "") -> str:
 
 
 def interface(name: str, schema: dict[str, Any], asked: bool) -> str:
-    """One model; in what a browser sends, fields with defaults may be left out."""
+    """Return a model as a TypeScript interface. With `asked` (the browser sends it), defaults are optional."""
     out = _doc(schema.get("description", "")) + f"export interface {name} {{\n"
     required = set(schema.get("required", ()))
     for field, inner in schema.get("properties", {}).items():
@@ -156,7 +156,7 @@ def shapes_ts() -> str:
 
 
 def messages_ts() -> str:
-    """messages.gen.ts."""
+    """Return the text of messages.gen.ts: the interfaces of all models, and the constants of state frames."""
     by_name, asked = definitions()
     out = HEAD.format(source="the models in backend/")
     for name, definition in by_name.items():

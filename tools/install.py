@@ -1,14 +1,14 @@
-"""Brings a fresh clone to where it can serve and be tested.
+"""Installs and builds what a fresh clone needs to serve and to be tested.
 
 Each step has a key, a hash of all that it depends on, stored as a stamp beside its result: a step with an
 unchanged key is skipped, and a step that was interrupted has no stamp and is done again. The steps are
 
-    .venv                 a virtual environment: made anew only for another Python or another place
+    .venv                 a virtual environment: made anew only for another Python or another folder
     .venv's packages      from a lock with hashes, installed in place by uv
     .cache/spark          Spark's Java classes laid out for quick starts, beside Spark; this is the log
     .cache/bin            node and npm, out of a Python package or from RINGCAST_NODE
     node_modules          from package-lock.json
-    frontend/dist         the built page
+    frontend/dist         the built web UI
 
 `./run` installs what the program needs, `./test` the tools as well; once the tools are there, `./run` keeps
 them up to date too, so that taking turns costs nothing.
@@ -66,7 +66,7 @@ def install(*, tools: bool, spark: bool = True) -> None:
 
 
 def prepare_spark() -> None:
-    """What `install` leaves out without `spark`."""
+    """Prepare Spark for fast starts. `install(spark=False)` leaves this step out."""
     with alone():
         _ready_spark(ROOT / ("requirements-dev.lock" if _has_tools() else "requirements.lock"))
 
@@ -78,7 +78,7 @@ def sources(*folders: str) -> list[Path]:
 
 
 def build() -> None:
-    """Build the page if its sources changed."""
+    """Build the web UI if its sources have changed."""
     key = digest([*sources("frontend"), ROOT / "package-lock.json"])
 
     def vite() -> None:
@@ -228,13 +228,13 @@ def _install_node(tools: bool) -> None:
 
 
 def _has_tools() -> bool:
-    """Whether ./test was here before."""
+    """Return whether the development tools have been installed, as ./test does."""
     stamp = MODULES / "made.stamp"
     return stamp.exists() and stamp.read_text().endswith(" all")
 
 
 def _need_space(tools: bool) -> None:
-    """Refuse to begin what cannot end. Part of it may be there already; the disk may fill up all the same."""
+    """Raise Stop if the disk has too little free space for the rest of the installation."""
     there = sum(path.stat().st_size for folder in (VENV, MODULES) for path in files(folder)) // 2**20
     needed = SPACE_MB["test" if tools else "run"] - there
     if (free := free_mb()) < needed:

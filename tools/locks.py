@@ -41,7 +41,7 @@ def lock(*, upgrade: bool) -> None:
 
 
 def _lock_page() -> None:
-    """The versions of requirements.lock, but for numpy: few of its versions run in browsers."""
+    """Lock the packages for browsers to the versions in requirements.lock, except numpy: few of its versions run there."""
     versions = re.findall(
         r"^(?!numpy)[a-z0-9][\w.-]*==[^\\\n]+", (ROOT / "requirements.lock").read_text(), re.M
     )
@@ -58,6 +58,7 @@ def _lock_page() -> None:
 
 
 def _compile(name: str, *options: str, python: str = "3.11") -> None:
+    """Resolve NAME.in into NAME.lock with uv."""
     files = (f"{name}.in", *options, "-o", f"{name}.lock")
     _call(f"lock {name}", *uv.prepare(*COMPILE, f"--python-version={python}", *files))
 

@@ -1,4 +1,4 @@
-"""Packs the Python of the page that brings its server along. frontend/bundle/page.ts runs it in Pyodide."""
+"""Packs the Python code of the standalone HTML file. frontend/bundle/page.ts runs this module in Pyodide."""
 
 import asyncio
 import gzip
@@ -64,7 +64,7 @@ ANSWERS = (
     "/api/protocols",
     "/api/schemas/scenario",
 )
-"""What the page asks for first, and what never changes."""
+"""The routes that the web UI requests first. Their responses never change."""
 
 
 async def pack() -> str:
@@ -120,7 +120,7 @@ def _left_out(name: str) -> bool:
 
 
 def _packed(path: Path, name: str) -> dict[str, bytes]:
-    """What the page has of this file, by name."""
+    """Return the archive's entries for this file by name: its bytecode, its content, or both."""
     if name.endswith("-linux-gnu.so"):
         raise RuntimeError(f"{name} does not run in a browser: its package has no wheel for browsers")
     if name.startswith("backend/lessons/exercises/"):
@@ -142,7 +142,7 @@ def _packed(path: Path, name: str) -> dict[str, bytes]:
 
 
 def _prepare() -> None:
-    """Play the first example to where its sessions begin."""
+    """Simulate the first example up to the time at which its sessions begin, and save that state."""
     first = examples.ORDER[0]
     scenario = load_scenario(examples.scenario(first))
     start = examples.from_s(first)
@@ -154,7 +154,7 @@ def _prepare() -> None:
 
 
 def _licences() -> str:
-    """Those of the packages."""
+    """Return the licence texts of all packed packages."""
     folders = sorted(SERVER.glob("*.dist-info"))
     paths = [
         path
@@ -166,6 +166,7 @@ def _licences() -> str:
 
 
 async def _answers() -> dict[str, object]:
+    """Start the server, and return its response to each route in `ANSWERS`."""
     found: dict[str, object] = {}
     done = asyncio.Event()
 

@@ -1,4 +1,4 @@
-"""The parts that are built, and the commands that build them, on any operating system.
+"""Defines the built parts (web UI, standalone HTML file, manual) and their build commands for any operating system.
 
 A clone runs the commands with its own environment, and only when due. The build backend runs them all, in a copy.
 Paths are relative to the root of either.
@@ -29,18 +29,18 @@ SECOND_PLATFORM = "manylinux2014_x86_64"
 
 
 def npm_options(*, tools: bool) -> Command:
-    """What makes npm install package-lock.json. `tools`: with the packages for tests."""
+    """Return the arguments with which npm installs package-lock.json; with `tools`, also the packages for tests."""
     dev = "--include=dev" if tools else "--omit=dev"
     return ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--include=optional", dev]
 
 
 def page(node: Path) -> Command:
-    """Builds `PAGE`."""
+    """Return the command that builds the web UI."""
     return [node, Path("node_modules", "vite", "bin", "vite.js"), "build", "frontend", "--logLevel", "warn"]
 
 
 def browser_wheels(python: Path, wheels: Path) -> Command:
-    """Downloads the Python packages of the page that needs no server."""
+    """Return the command that downloads the Python packages of the standalone HTML file."""
     platforms = [f"--platform={PYODIDE_PLATFORM}", f"--platform={SECOND_PLATFORM}"]  # pip prefers the first
     target = [*platforms, f"--python-version={PYODIDE_PYTHON}", "--only-binary=:all:"]
     locked = ["--no-deps", "--require-hashes", "-r", PAGE_LOCK]
@@ -48,17 +48,17 @@ def browser_wheels(python: Path, wheels: Path) -> Command:
 
 
 def page_file(node: Path, wheels: Path) -> Command:
-    """Builds `PAGE_FILE`."""
+    """Return the command that builds the standalone HTML file."""
     return [node, Path("frontend", "bundle", "page.ts"), wheels, PAGE_FILE]
 
 
 def docs(python: Path, site: Path) -> Command:
-    """Builds the documentation into this folder, which is absolute."""
+    """Return the command that builds the documentation into the absolute path `site`."""
     return [python, "-m", "mkdocs", "build", "--site-dir", site]
 
 
 def in_wheel() -> dict[Path, Path]:
-    """The files and folders that a wheel is made from, each with its place in the wheel's source tree."""
+    """The files and folders that a wheel is made from, each with its path in the wheel's source tree."""
     sources = {Path(name): Path(name) for name in WHEEL_SOURCES}
     return sources | {source: BUILT / name for name, source in IN_PACKAGE.items()}
 

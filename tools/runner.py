@@ -86,7 +86,7 @@ def run(  # noqa: C901
                         inputs[check.name] = ""  # a pass would be a pass of an earlier build
                         if suite.alone:
                             results.store(check, Counts(failed=1), "")  # so that --failed runs it
-                suites = [suite for suite in suites if not suite.alone]  # browser tests need the page
+                suites = [suite for suite in suites if not suite.alone]  # browser tests need the web UI
             if any(suite.needs_spark for suite in suites):
                 prepare_spark()
             _wait(start())
@@ -125,7 +125,7 @@ def _wait(running: Sequence[Future[None]]) -> None:
 
 
 def _page_builds(suites: Sequence[Suite], summary: Summary) -> bool:
-    """Build the parts that the suites need, as a check: a broken build must not keep other suites from running."""
+    """Build what the suites need, and return whether that worked. A failure counts as a check, so other suites run."""
     started, counts = time.monotonic(), Counts(passed=1)
     try:
         build()

@@ -1,4 +1,4 @@
-"""Builds the page that needs no server."""
+"""Builds the standalone HTML file, which runs without a server."""
 
 from tools import docs, install, parts
 from tools.console import CACHE, ROOT, say

@@ -1,4 +1,4 @@
-"""How a step of the set-up is done: only if due, one at a time in a clone, and in words when it fails."""
+"""Runs the steps of the installation: only if their inputs changed, one at a time per clone, and with clear errors."""
 
 import fcntl
 import hashlib
@@ -62,7 +62,7 @@ def environment() -> dict[str, str]:
 
 
 def step(label: str | None, key: str, stamp: Path, result: Path, work: Callable[[], None]) -> None:
-    """Do the work unless its result is there with a stamp that says `key`."""
+    """Call `work` unless `result` exists and the file `stamp` contains `key`. Afterwards, write `key` to the stamp."""
     if result.exists() and stamp.exists() and stamp.read_text() == key:
         return
     if label:
@@ -102,7 +102,7 @@ def free_mb() -> int:
 
 @contextmanager
 def alone() -> Iterator[None]:
-    """Hold the clone's lock; it goes with the process, however that ends."""
+    """Hold the clone's installation lock. The system releases the lock however the process ends."""
     with (CACHE / "lock").open("a") as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)

@@ -1,4 +1,4 @@
-"""The test suites: their commands, and which of their tests belong to `./test`, `./test all` and `./test long`."""
+"""Defines the test suites: their commands, and which of their tests belong to `./test`, `./test all` and `./test long`."""
 
 from __future__ import annotations
 
@@ -215,7 +215,7 @@ SUITES = {suite.name: suite for suite in _SUITES}
 
 
 def _fast(suite: Suite) -> Suite:
-    """The fast tests need only the web UI, and start Spark too seldom to recover the time that preparing it takes."""
+    """Reduce a suite to its fast tests. They need only the web UI, and start Spark too seldom to repay preparing it."""
     checks = suite.split[0] if suite.split else suite.checks
     return replace(suite, checks=checks, needs_all_parts=False, needs_spark=False)
 

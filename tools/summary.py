@@ -1,4 +1,4 @@
-"""What `./test` prints: each result as it arrives, and then the slowest parts, the duration and the totals."""
+"""Prints the output of `./test`: each result as it arrives, and then the slowest parts, the duration and the totals."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""uv, which installs and locks the Python packages. pip installs uv itself, into .cache/uv.
+"""Runs uv, which installs and locks the Python packages. pip installs uv itself, into .cache/uv.
 
 uv does not read pip's configuration, so that is translated into uv's environment variables. They may hold passwords,
 which must not reach a command line. uv hides them in its output.

@@ -1,4 +1,4 @@
-"""Builds the wheel for `pip install`, with the built pages and the documentation in it."""
+"""Builds the wheel for `pip install`, including the web UI, the standalone HTML file and the documentation."""
 
 import shutil
 from pathlib import Path
@@ -13,7 +13,7 @@ WHEELS = "ringcast-*.whl"
 
 
 def make() -> Path:
-    """Build both pages and the documentation, then the wheel, and return its path."""
+    """Build the web UI, the standalone HTML file, the documentation and the wheel, and return the wheel's path."""
     install.install(tools=True, spark=False)
     install.build()
     static_page.build()
