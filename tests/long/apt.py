@@ -1,4 +1,4 @@
-"""System packages that the long tests need."""
+"""Installs the system packages that the long tests need."""
 
 import os
 import subprocess

@@ -1,4 +1,4 @@
-"""One-line mutants of the declared solutions of the exercises, and the grader's verdicts on them.
+"""Generates one-line mutants of the exercises' declared solutions, and grades them.
 
     python -m tests.long.exercise_mutants [EXERCISE…]
 

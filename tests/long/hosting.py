@@ -1,4 +1,4 @@
-"""A server behind Debian's nginx, both set up from the text of docs/hosting.md, on loopback and in one folder.
+"""Runs a server behind Debian's nginx on loopback, with both set up in one folder from the text of docs/hosting.md.
 
 `python -m tests.long.hosting [OPTIONS]` runs `ringcast bench classroom` through them.
 """
@@ -29,7 +29,7 @@ TEMPORARY = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
 
 
 def program(name, package):
-    """The path of a program of Debian's."""
+    """Return the path of a program, after installing its Debian package if the program is missing."""
     path = f"{os.environ['PATH']}:/usr/sbin"
     if shutil.which(name, path=path) is None:
         apt.install(name, package)
@@ -46,7 +46,7 @@ def free_ports(count):
 
 @contextmanager
 def running(command, port, **options):
-    """A process, once it listens."""
+    """Start a process, yield once it listens on the port, and terminate it afterwards."""
 
     def listens():
         assert process.poll() is None, f"{command[0]} has ended"
@@ -62,7 +62,7 @@ def running(command, port, **options):
 
 
 class Hosting:
-    """Only names, ports, paths and users differ from the page."""
+    """The set-up of docs/hosting.md, with only names, ports, paths and users changed."""
 
     def __init__(self, folder):
         self.folder, (self.port, self.inner_port) = folder, free_ports(2)
@@ -104,7 +104,7 @@ class Hosting:
         return subprocess.check_output(["sh", "-ec", script], text=True, cwd=self.folder)
 
     def server(self, **env):
-        """The unit's command, with its environment."""
+        """Return a context manager that runs the systemd unit's command with its environment."""
         unit, file = self.block("The service", 1), self.folder / "ringcast.env"
         lines = re.findall(r"^Environment=(.*)", unit, re.MULTILINE)
         lines += file.read_text().split() if file.exists() else []
@@ -121,7 +121,7 @@ class Hosting:
         )
 
     def client(self, source="127.0.0.1"):
-        """A browser on the page, at this address."""
+        """Return an HTTP client that acts as the web UI in a browser with this source address."""
         transport = httpx2.HTTPTransport(verify=self.tls, local_address=source)
         return httpx2.Client(
             base_url=self.url, transport=transport, headers={"Origin": self.origin}, timeout=120

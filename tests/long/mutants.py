@@ -1,4 +1,4 @@
-"""One-line mutants of the rules of protocols and layers, and what the default check says about them.
+"""Generates one-line mutants of the rules of protocols and layers, and runs the default check on them.
 
     python -m tests.long.mutants RESULTS.json [--seed S] [--each N] [--cases N] [--only TEXT] [--seconds N] [--again]
 
@@ -66,7 +66,7 @@ OPERATORS = {
 
 @dataclass(frozen=True)
 class Mutant:
-    """`name` has the function, the line and the changed line, so it survives edits elsewhere."""
+    """A changed function. `name` has the function, the old line and the new line, so it survives edits elsewhere."""
 
     group: str
     name: str
@@ -98,7 +98,7 @@ def rules_of(name):
 
 
 def changes(node):
-    """What ordinary mutation operators put in the place of a node of the syntax tree."""
+    """Yield the replacements that the usual mutation operators give for a node of the syntax tree."""
 
     def but(**fields):
         return type(node)(**dict(ast.iter_fields(node)) | fields)
@@ -181,6 +181,8 @@ class Endless(BaseException):
 
 @contextmanager
 def limited():
+    """Raise `Endless` if the block uses more than `ENDLESS_S` seconds of CPU time."""
+
     def stop(*_):
         raise Endless
 

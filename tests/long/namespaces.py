@@ -1,4 +1,4 @@
-"""A multi-hop network in network namespaces. Nothing in it is connected to an interface of the machine.
+"""Builds a multi-hop network from network namespaces. Nothing in it is connected to an interface of the machine.
 
 Each host has one interface, `mesh0`. As with a radio, a frame that a host sends reaches only its neighbours: a filter in
 the namespace `air` copies it to each of them.

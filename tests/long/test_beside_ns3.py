@@ -1,4 +1,4 @@
-"""The radio IEEE 802.15.4 beside ns-3: the large recorded floods, and other cases, which ns-3 plays here."""
+"""Compares the IEEE 802.15.4 radio with ns-3, on the large recorded floods and on other cases that ns-3 simulates here."""
 
 import shutil
 from pathlib import Path
@@ -52,12 +52,12 @@ def ns3(tmp_path_factory):
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.title)
-def test_the_compiled_engine_agrees_with_the_records(case):
+def test_the_compiled_engine_agrees_with_the_recorded_ns3_results(case):
     assert beside_the_records(case, "compiled").disagreements() == []
 
 
 @pytest.mark.parametrize("case", CASES[2:-1:4], ids=lambda case: case.title)
-def test_the_program_for_ns3_agrees_with_the_records(ns3, case):
+def test_a_new_ns3_run_agrees_with_the_recorded_ns3_results(ns3, case):
     assert Comparison(case, RECORDS[case], [ns3.play(case, seed) for seed in SEEDS]).disagreements() == []
 
 

@@ -1,4 +1,4 @@
-"""The browser tests that have more data in the long suite. e2e/long.ts says which data."""
+"""Runs the browser tests that have more data in the long suite. e2e/long.ts says which data."""
 
 import pytest
 
@@ -8,6 +8,6 @@ from tests.environment import playwright
 @pytest.mark.parametrize(
     "name", ["lessons", "layout", "first-visit", "in-flight", "sweep", "demos", "draw", "heal", "publish"]
 )
-def test_with_all_lessons_window_sizes_and_hosts(name):
+def test_the_browser_tests_pass_with_all_lessons_window_sizes_and_hosts(name):
     options = ["--config=e2e/playwright.config.ts", f"--output=test-results/long-{name}"]
     playwright(*options, f"e2e/{name}.spec.ts", E2E_LONG="1")

@@ -1,4 +1,4 @@
-"""The compiled engine with every protocol on every kind of radio."""
+"""Tests the compiled engine with every protocol on every kind of radio."""
 
 import pytest
 
@@ -14,11 +14,12 @@ BOUNDS_WITH_MEDIUM = ("psvr", "spine", "aodv")
 
 
 def numbers(name):
+    """Return the numbers of the random scenarios that use this protocol."""
     return [number for number in range(-110, 2000) if name_of(number) == name]
 
 
 @pytest.mark.parametrize("name", [*NAMES, "mpl"])
-def test_the_engines_agree(name):
+def test_the_compiled_and_interpreted_engines_agree_on_random_scenarios(name):
     counts = cases.play_all(numbers(name), cases.compare)
     assert not counts["failed"]
     assert counts["played"] > 3 * counts["refused"]

@@ -77,6 +77,6 @@ RIGHT = {
 
 
 @pytest.mark.parametrize("exercise", [title.name for title in lessons.exercise_titles()])
-def test_the_mutants_that_pass_are_accounted_for(exercise, own_registry):
+def test_only_the_mutants_listed_as_correct_pass_the_grader(exercise, own_registry):
     passing = {name for name, text in mutants(exercise).items() if verdict(exercise, text) == "passed"}
     assert passing == {name for names in RIGHT[exercise].values() for name in names}

@@ -1,4 +1,4 @@
-"""The main journey and the one file in the system's Firefox."""
+"""Tests the main user journey and the standalone HTML file in the system's Firefox."""
 
 import shutil
 

@@ -1,4 +1,4 @@
-"""Every way of installing gives the whole product. What cannot be installed is a failure.
+"""Tests that every installation method gives the whole product. A failed installation fails the test.
 
 The git URL has what is committed. The wheel and the sdist have the files as they are.
 """
@@ -21,7 +21,7 @@ def installed(request, tmp_path_factory):
     return environment
 
 
-def test_it_serves_all_parts(installed):
+def test_an_installed_package_serves_all_built_parts(installed):
     installed.check_parts()
 
 
@@ -38,7 +38,7 @@ def test_a_plugin_is_swept_on_spark(installed):
     installed.check_plugin_sweep()
 
 
-def test_the_folder_of_the_sdist_installs_and_stays_as_it_was(tmp_path):
+def test_the_unpacked_sdist_installs_without_changing_its_folder(tmp_path):
     """As pip installs an sdist: it unpacks it, and then does what `pip install .` does."""
     code = "import sys, tools.build_backend as backend; print(backend.build_sdist(sys.argv[1]))"
     name = succeed(sys.executable, "-c", code, tmp_path, cwd=ROOT).split()[-1]
@@ -72,7 +72,7 @@ def test_the_folder_of_the_sdist_installs_and_stays_as_it_was(tmp_path):
         for minor in range(11, 14 if platform == "x86_64-apple-darwin" else 16)
     ],
 )
-def test_run_compiles_no_locked_package(tmp_path, monkeypatch, platform, python):
+def test_locked_packages_have_wheels_for_every_supported_platform(tmp_path, monkeypatch, platform, python):
     """pyspark has no wheel anywhere, but nothing in it is compiled."""
     monkeypatch.setenv("MACOSX_DEPLOYMENT_TARGET", "14.0")
     target = [f"--target={tmp_path}", f"--python-platform={platform}", f"--python-version={python}"]

@@ -1,4 +1,4 @@
-"""PSVR 2 skips nobody, whichever two subscribers leave."""
+"""Tests that PSVR 2 still reaches all remaining subscribers, whichever two subscribers leave."""
 
 from itertools import permutations
 
@@ -16,7 +16,7 @@ NETWORKS = {
 
 
 @pytest.mark.parametrize("network", NETWORKS)
-def test_every_pair_in_either_order(network):
+def test_psvr2_skips_no_subscriber_when_any_two_leave_in_either_order(network):
     links = NETWORKS[network]
     for leavers in permutations(sorted(set("".join(links)) - {"A"}), 2):
         check_leavers(links, leavers)

@@ -1,4 +1,4 @@
-"""The run of a first visit, with each protocol and its defaults."""
+"""Tests the first-visit example on the Leipzig mesh with each protocol and its defaults."""
 
 import networkx as nx
 import pytest

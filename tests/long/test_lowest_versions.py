@@ -45,7 +45,7 @@ def installed(tmp_path_factory):
     return environment
 
 
-def test_the_server_plays_for_a_browser(installed):
+def test_the_server_simulates_a_run_for_a_browser(installed):
     installed.check_parts()
     installed.check_browser("/")
 
@@ -78,11 +78,11 @@ def test_the_python_example_runs(installed):
     installed.check_example()
 
 
-def test_a_sweep_runs_on_the_java_that_comes_along(installed):
+def test_a_sweep_runs_on_the_bundled_java(installed):
     installed.check_plugin_sweep()
 
 
-def test_research_and_documentation(installed):
+def test_the_manual_and_a_figure_can_be_built(installed):
     """Last, for the extra `research` asks for a newer NetworkX."""
     installed.install_lowest("spark", "docs", "research")
     site = installed.folder / "site"

@@ -19,7 +19,7 @@ LISTED = {survivor["mutant"] for survivor in SURVIVORS}
 
 
 @pytest.mark.parametrize("name", sorted({name for _, names in GROUPS.values() for name in names}))
-def test_the_original_passes(name):
+def test_the_unmutated_protocol_passes_the_check(name):
     assert finished(check(name, Task())).outcome == "passed"
 
 
@@ -30,7 +30,7 @@ def test_every_mutant_is_caught_or_listed(group):
     assert [mutant.name for mutant in unlisted if first_failure(mutant) is None] == []
 
 
-def test_the_survivors_belong_to_the_sample_and_have_reasons():
+def test_the_listed_surviving_mutants_belong_to_the_sample_and_have_reasons():
     assert len(MUTANTS) >= 200
     assert len(LISTED) == len(SURVIVORS)
     assert LISTED - MUTANTS.keys() == set()

@@ -1,4 +1,4 @@
-"""docs/hosting.md, really run: its nginx configuration, its unit's command, its backup and its restore."""
+"""Runs what docs/hosting.md describes: its nginx configuration, its unit's command, its backup and its restore."""
 
 import asyncio
 import json
@@ -48,7 +48,7 @@ async def viewer(hosting, session, token=None):
         yield json.loads(await socket.recv())
 
 
-def test_page_files_cookies_sockets_and_previews_work(hosting, browser):
+def test_web_ui_files_cookies_sockets_and_previews_work_behind_the_proxy(hosting, browser):
     page = browser.get(f"{hosting.origin}/ringcast", follow_redirects=True)
     assert str(page.url) == hosting.url
     assert "; Secure" in page.headers["set-cookie"]
@@ -65,7 +65,7 @@ def test_page_files_cookies_sockets_and_previews_work(hosting, browser):
 
 
 @pytest.mark.parametrize("origin", ["https://other.example", "https://localhost:1", "https://localhost"])
-def test_other_sites_stay_out(browser, origin):
+def test_requests_from_other_origins_are_refused(browser, origin):
     forged = {"Origin": origin, "X-Forwarded-Host": origin.removeprefix("https://"), "X-Forwarded-Port": "1"}
     assert browser.post("api/sessions", json={"scenario": scenario()}, headers=forged).status_code == 403
 
@@ -86,11 +86,11 @@ def test_the_web_ui_arrives_compressed(hosting, browser):
         assert response.num_bytes_downloaded < len(response.content) / 2
 
 
-def test_operator_routes_stay_closed(browser):
+def test_operator_routes_are_refused_despite_a_forged_local_address(browser):
     assert browser.get("api/work", headers={"X-Forwarded-For": "127.0.0.1"}).status_code == 403
 
 
-def test_the_longest_addresses_of_the_page_pass(browser):
+def test_the_longest_urls_of_the_web_ui_pass_through_the_proxy(browser):
     letter = quote("\N{SATELLITE ANTENNA}")
     upload = f"api/networks?filename={letter * 255}&format=edge-list&columns={quote('-,' * 1_000)}"
     origin = f"api/sessions/0/nodes/-/origin?node_id={letter * 64}&channel={letter * 64}&entry=1&t=1"
@@ -101,7 +101,7 @@ def test_the_longest_addresses_of_the_page_pass(browser):
     assert json.dumps(fragment) in browser.post("ringcast.html", json={"fragment": fragment}).text
 
 
-def test_one_visitor_with_all_its_connections_locks_nobody_out(hosting, browser):
+def test_a_client_at_its_connection_limit_does_not_block_other_addresses(hosting, browser):
     sessions = []
     for _ in range(16):  # an address may have 4 * 50 + 600 sockets
         with hosting.client() as own:

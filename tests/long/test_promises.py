@@ -9,18 +9,18 @@ from tests.engine.check.promises import check_choices, check_defaults
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_in_1000_cases_with_its_defaults(name):
+def test_a_protocol_keeps_its_promises_in_1000_cases_with_default_parameters(name):
     check_defaults(name, range(1000))
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_in_90_cases_with_other_choices(name):
+def test_a_protocol_keeps_its_promises_in_90_cases_with_other_parameters(name):
     check_choices(name, range(90))
 
 
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_it_passes_the_exhaustive_check_within_the_recorded_bounds(name, monkeypatch):
+def test_a_protocol_passes_the_exhaustive_check_within_the_recorded_bounds(name, monkeypatch):
     monkeypatch.delenv("RINGCAST_CHECK_PROCESSES")
     recorded = passed_searches.stored(name)
     assert recorded, f"run `python -m docs_site.promises {name}`"

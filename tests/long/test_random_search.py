@@ -1,4 +1,4 @@
-"""The property tests with new random examples. In the other suites, Hypothesis uses the same examples every time."""
+"""Runs the property tests with new random examples. In the other suites, Hypothesis always uses the same examples."""
 
 import sys
 

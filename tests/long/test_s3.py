@@ -1,4 +1,4 @@
-"""Sweeps into a real S3 store on loopback: SeaweedFS, from conda-forge."""
+"""Tests sweeps that write to a real S3 store on loopback: SeaweedFS, from conda-forge."""
 
 import json
 import shutil
@@ -130,7 +130,7 @@ def rows(store, path):
     return pq.read_table(f"{path}/rows", filesystem=store, partitioning=None).sort_by("run").to_pylist()
 
 
-def test_a_sweep_equals_a_plain_loop_and_keeps_its_secret(store, port, tmp_path):
+def test_a_sweep_to_s3_equals_a_plain_loop_and_never_shows_the_secret_key(store, port, tmp_path):
     sweep = support.sweep()
     out = f"s3://{KEY}:{quote(SECRET, safe='')}@results/a b?endpoint_override=127.0.0.1:{port}&scheme=http"
     words = command(sweep, tmp_path, out)
@@ -149,7 +149,7 @@ def test_a_sweep_equals_a_plain_loop_and_keeps_its_secret(store, port, tmp_path)
     assert "real-secret" not in f"{done.stdout}{done.stderr}{again.stderr}{stored}"
 
 
-def test_an_interrupted_sweep_plays_only_the_missing_and_the_damaged_chunks(store, tmp_path):
+def test_a_resumed_sweep_simulates_only_the_missing_and_the_damaged_chunks(store, tmp_path):
     sweep, path = support.sweep(repetitions=40), "results/interrupted"
     folder = open_folder(f"s3://{path}")
     folder.claim(sweep)
@@ -212,7 +212,7 @@ def test_exactly_one_of_simultaneous_writers_owns_a_folder():
         assert [sum(pool.map(contend, range(4))) for _ in range(3)] == [1, 1, 1]
 
 
-def test_python_plays_into_the_store_and_returns_the_rows(store):
+def test_the_python_api_writes_a_sweep_to_s3_and_returns_the_rows(store):
     sweep = support.sweep(repetitions=2)
     script = (
         "import json, sys, ringcast; table = ringcast.sweep(json.load(sys.stdin), out='s3://results/python')"
@@ -262,7 +262,7 @@ def test_listing_takes_one_request_for_a_thousand_chunks(port, monkeypatch):
         ("s3://results/mine/notes.txt", "this is a file"),
     ],
 )
-def test_a_mistake_is_one_line_and_writes_nothing(store, tmp_path, out, problem):
+def test_an_invalid_s3_target_gives_a_one_line_error_and_writes_nothing(store, tmp_path, out, problem):
     with store.open_output_stream("results/mine/notes.txt") as file:
         file.write(b"mine")
     before = files(store, "")

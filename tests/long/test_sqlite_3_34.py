@@ -1,4 +1,4 @@
-"""The database on a real SQLite 3.34, the version of Debian 11 and RHEL 9. It comes from conda-forge."""
+"""Tests the database on a real SQLite 3.34, the version of Debian 11 and RHEL 9. It comes from conda-forge."""
 
 import os
 import shutil

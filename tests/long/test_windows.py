@@ -1,4 +1,4 @@
-"""Ringcast on Windows' Python, under Wine: the same results as on Linux, and a server that plays."""
+"""Tests Ringcast on Windows' Python under Wine: the results equal those on Linux, and the server runs sessions."""
 
 import json
 import socket
@@ -74,7 +74,7 @@ def succeeded(result):
     return out
 
 
-def test_it_is_windows_with_its_folders(wine, folder):
+def test_python_under_wine_uses_the_windows_encoding_and_folders(wine, folder):
     code = (
         "import locale, sys; from backend.settings import default_data; from engine.compiled.cache import home\n"
         "print(sys.platform, locale.getpreferredencoding(), *default_data().parts[-3:], *home().parts[-3:])"
@@ -109,14 +109,14 @@ def test_a_command_prints_what_it_prints_on_linux(wine, folder, env, command):
     assert succeeded(wine.run(*CLI, *command.split(), cwd=folder, env=env)) == expected
 
 
-def test_a_mistake_is_told_in_one_line(wine, folder):
+def test_an_error_is_reported_in_one_line(wine, folder):
     status, _, errors = wine.run(*CLI, "run", "δ.json", cwd=folder)
     assert (status, errors.count("\n")) == (2, 1)
     assert "δ.json" in errors
     assert wine.run(*CLI, "sweep", "δ.json", cwd=folder) == (2, "", f"ringcast: sweep {NO_SPARK}\n")
 
 
-def test_a_session_plays_and_outlives_ctrl_c(wine, folder, env):
+def test_a_session_runs_and_is_restored_after_ctrl_c(wine, folder, env):
     with served.visiting(wine.start(*CLI, "serve", "--port", "0", cwd=folder, env=env)) as http:
         session = served.create(http)
         before = served.publish_and_pause(http, session)
@@ -134,7 +134,7 @@ def test_a_session_plays_and_outlives_ctrl_c(wine, folder, env):
     assert json.loads(on_linux)["digest"] == before["digest"]
 
 
-def test_a_server_keeps_its_folder_its_port_and_its_limits(wine, folder, env):
+def test_a_server_locks_its_folder_and_port_and_enforces_its_limits(wine, folder, env):
     env |= {"RINGCAST_SESSION_MB": "200"}
     with served.visiting(wine.start(*CLI, "serve", "--port", "0", cwd=folder, env=env)) as http:
         port = str(http.base_url.port)
@@ -166,7 +166,7 @@ def test_scripts_are_served_as_scripts_whatever_the_registry_says(wine, folder, 
         assert http.get("/..%5Cengine.py").status_code == 404
 
 
-def test_visitors_that_vanish_do_not_stop_the_server(wine, folder, env):
+def test_reset_connections_do_not_stop_the_server(wine, folder, env):
     with served.visiting(wine.start("-c", FAILING_ACCEPT, cwd=folder, env=env)) as http:
         for _ in range(50):
             with socket.create_connection(("127.0.0.1", http.base_url.port)) as visitor:

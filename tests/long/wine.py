@@ -1,4 +1,4 @@
-"""Windows' Python with the locked packages, under Wine. The first use installs it into .cache/wine, 1.2 GB."""
+"""Runs Windows' Python with the locked packages under Wine. The first use installs 1.2 GB into .cache/wine."""
 
 import hashlib
 import os

@@ -1,4 +1,4 @@
-"""The command line, and servers on copies of the released data folders."""
+"""Provides fixtures for the command line, and for servers on copies of the released data folders."""
 
 import json
 import os
@@ -73,7 +73,7 @@ def answer_of(server_of):
 
 @pytest.fixture
 def ringcast(capfd, own_registry):
-    """What a command prints. It must end with the exit code `expected`."""
+    """Provide a function that runs a command, asserts the exit code `expected`, and returns its output."""
 
     def run(*words, expected=0):
         if words[0] in SPARK_COMMANDS:  # they replace the process

@@ -1,4 +1,4 @@
-"""What released versions wrote and offered, one folder a version. These files never change.
+"""Reads the files that released versions wrote, which have one folder per version and never change.
 
 `data` is the data folder of a server of that version. The other files list what is in it, and the version's interfaces.
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
@@ -32,6 +32,7 @@ RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
 
 
 def frozen(version: str, file: str) -> Any:
+    """Return the content of a JSON file in a released version's folder."""
     return json.loads((HERE / version / file).read_text("utf-8"))
 
 
@@ -74,6 +75,7 @@ def each_version(file: str, having: str = "", **patterns: str) -> pytest.MarkDec
 
 
 def keeps_digest(version: str, name: str) -> bool:
+    """Return whether a released run must still have its digest, because no later correction affects it."""
     is_corrected = any(
         path.stem == name and Version(version) < Version(path.parent.name) for path in CORRECTIONS
     )

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :Deprecati
 
 
 @each("originals.json", slow="2.1.0-*")
-def test_a_server_has_the_released_text(server_of, version, name, then):
+def test_a_server_serves_the_original_code_of_every_release(server_of, version, name, then):
     text = get(server_of(version), f"originals/{name}/{then['checksum']}").json()
     assert hashlib.sha256(text.encode()).hexdigest() == then["sha256"]
     assert zlib.crc32(text.encode()) == then["checksum"]
@@ -27,7 +27,7 @@ def test_a_server_has_the_released_text(server_of, version, name, then):
 
 @pytest.mark.slow
 @each("originals.json")
-def test_the_released_text_runs_on_the_present_layers(sandbox, version, name, then):  # noqa: F811
+def test_released_protocol_code_runs_on_the_current_layers(sandbox, version, name, then):  # noqa: F811
     loaded = sandbox.load(sandbox.ask("GET", f"originals/{name}/{then['checksum']}"))
     assert loaded["mistake"] is None
     runs = frozen(version, "runs.json")

@@ -1,4 +1,4 @@
-"""What 2.0.1 and 2.1.0 had beside its documented names."""
+"""Tests that undocumented names of 2.0.1 and 2.1.0 still work."""
 
 import json
 import shutil
@@ -26,13 +26,13 @@ from engine.scenario.scenario import load_scenario
         ("engine.layers.broker_routes:WANTS", Input("subscribed channels", 0, "channels")),
     ],
 )
-def test_a_constant_stays_with_a_warning(name, value):
+def test_a_removed_constant_keeps_its_value_with_a_deprecation_warning(name, value):
     with pytest.deprecated_call():
         assert resolve_name(name) == value
 
 
 @pytest.mark.parametrize("name", ["mft", "phoenix", "simple-routing"])
-def test_the_wire_has_the_channels_of_each_node(name):
+def test_the_node_columns_still_include_the_subscribed_channels(name):
     events = [
         {"t": 0, "do": "subscribe", "node": node, "channel": channel} for node, channel in ("0x", "0y", "2y")
     ]
@@ -66,7 +66,7 @@ def test_a_constant_of_2_1_0_stays_with_a_warning(name, value):
         pytest.param("docs_site.promises:search", marks=pytest.mark.slow),
     ],
 )
-def test_a_weakness_can_be_given_as_a_promise(name):
+def test_the_renamed_argument_promise_still_works_with_a_warning(name):
     with pytest.deprecated_call():
         assert resolve_name(name)(spec=BUILT_IN["simple-routing"], promise=Promise.REBOOT) is not None
 

@@ -30,6 +30,7 @@ pytestmark = pytest.mark.usefixtures("own_registry")
 
 
 def released(name):
+    """Return the source code of a protocol as 2.1.0 had it."""
     return originals.read(name, TEXTS[name]["checksum"])
 
 
@@ -65,7 +66,7 @@ def released_digest(name, *earlier_subscribers):
         for x in sorted(TEXTS.keys() & BUILT_IN.keys() - {"token-ring"})
     ],
 )
-def test_imported_functions_give_the_result_of_their_released_text(name):
+def test_a_plugin_that_imports_built_in_rules_gives_the_released_digest(name):
     expected = released_digest(name)
     with warnings.catch_warnings(record=True, action="always") as caught:
         run = simulated(importing(name), name)
@@ -74,7 +75,7 @@ def test_imported_functions_give_the_result_of_their_released_text(name):
 
 
 @pytest.mark.slow
-def test_the_completed_state_compiles():
+def test_a_plugin_with_automatically_added_state_fields_compiles():
     with pytest.deprecated_call(match="engine.protocols.psvr without relayed, unpaid"):
         run = simulated(importing("psvr", "clean"), "psvr", engine="compiled")
     assert run.digest == released_digest("psvr")
@@ -82,7 +83,7 @@ def test_the_completed_state_compiles():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "timer"), [("psvr", "clean"), ("shen", "exchange")])
-def test_a_timer_that_resets_no_count_does_not_stop_the_subscriptions(name, timer):
+def test_subscriptions_still_spread_if_an_old_plugin_timer_resets_no_rate_counter(name, timer):
     """Node 2 subscribes more often than a node forwards SUBs in one period."""
     changes = [
         {"t": 20 + k / 10, "do": "unsubscribe" if k % 2 else "subscribe", "node": "2", "channel": "x"}
@@ -97,7 +98,7 @@ def test_a_timer_that_resets_no_count_does_not_stop_the_subscriptions(name, time
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["shen", "single-tree", "brokers"])
-def test_a_timer_that_forgets_no_publication_does_not_stop_injected_pubs(name):
+def test_injected_publications_keep_their_digest_with_old_plugin_timers(name):
     inject = {"do": "inject", "from": "0", "to": "1", "message": "PUB"}
     events = [*(subscribe(str(v)) for v in range(6)), publish("3", 25)]
     events += [inject | {"t": 30 + 8 * k} for k in range(12)]
@@ -112,7 +113,7 @@ def own_timer(st, net, v):
 
 
 @pytest.mark.slow
-def test_a_built_in_state_that_was_completed_reaches_another_process():
+def test_a_protocol_with_added_state_fields_can_be_sent_to_another_process():
     every = {
         own_timer if timer is psvr.clean else timer: period for timer, period in psvr.PUBSUB.every.items()
     }
@@ -141,7 +142,7 @@ def test_own_rules_of_flooding_work_beside_imported_rules(own):
     ],
     ids=["module", "closure"],
 )
-def test_a_function_that_is_called_indirectly_gets_its_state(route):
+def test_an_indirectly_called_built_in_rule_gets_its_missing_state_fields(route):
     own = [x.name for x in ast.parse(released("psvr")).body if isinstance(x, ast.FunctionDef)]
     with pytest.deprecated_call(match="without unpaid"):
         run = simulated(f"{importing('psvr', *own)}\n{route}", "psvr")

@@ -17,7 +17,7 @@ from tests.released.support import HERE, RESEARCH_MODULES, each, each_version, f
 
 
 @each("flags.json", slow="*-bench* *-sweep *-cluster")
-def test_flags_and_choices(printed, version, name, then):
+def test_released_flags_and_choices_are_still_in_the_help(printed, version, name, then):
     listed = "\n".join(re.findall(r"^  (\S.*?)(?:  |$)", printed(*name.split(), "--help"), re.MULTILINE))
     choices = [word for group in re.findall(r"\{(\S+?)\}", listed) for word in group.split(",")]
     assert set(then) <= {*re.findall(r"--[a-z][\w-]*", listed), *choices}
@@ -33,18 +33,18 @@ def test_parameters_keep_their_defaults(answer_of, version, name, then):
 
 
 @each("settings.json")
-def test_settings(version, name, then):
+def test_released_settings_still_exist(version, name, then):
     assert set(then) <= set(Settings.model_fields)
 
 
 def gone(now, then):
-    """What is missing of names and their fields."""
+    """Return the names and fields that are in `then` but missing from `now`."""
     fields = [f"{name}: {field}" for name in then for field in then[name] if field not in now.get(name, ())]
     return [name for name in then if name not in now] + fields
 
 
 @each_version("http.json")
-def test_routes_and_their_fields(answer_of, version):
+def test_released_routes_and_their_fields_still_exist(answer_of, version):
     api = answer_of("2.0.1", "openapi.json")  # the routes do not depend on the data folder
     now = {name: schema.get("properties", {}) for name, schema in api["components"]["schemas"].items()}
     for path, methods in api["paths"].items():
@@ -54,7 +54,7 @@ def test_routes_and_their_fields(answer_of, version):
 
 
 @each_version("wire.json")
-def test_messages_of_the_socket(version):
+def test_released_websocket_messages_and_their_fields_still_exist(version):
     now = {
         f"{side} {get_args(model.model_fields['type'].annotation)[0]}": model.model_fields
         for side, union in (("client", messages.ClientMessage), ("server", messages.ServerMessage))
@@ -64,18 +64,18 @@ def test_messages_of_the_socket(version):
 
 
 @each_version("report.json", slow="2.1.0")
-def test_keys_of_the_report(report_of, version):
+def test_the_run_report_keeps_its_released_keys(report_of, version):
     name = {"2.1.0": "ieee-psvr", "2.2.0": "schedule"}.get(version, "psvr")
     assert paths(frozen(version, "report.json")) <= paths(report_of(version, name))
 
 
 @each("answers.json", slow="2.1.0-* */counterexample */verdict")
-def test_keys_of_an_answer(server_of, version, name, then):
+def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
     assert set(then) <= paths(get(server_of(version), name).json())
 
 
 @each("posts.json", slow="*.xlsx")
-def test_keys_of_the_answer_to_a_post(server_of, version, name, then):
+def test_a_post_response_keeps_its_released_keys(server_of, version, name, then):
     http, (route, _, file) = server_of(version).http, name.partition(", ")
     if file:
         options = {"office.k7.gz": {"channel": 11}, "months.xlsx": {"sheet": "June", "header": 1}}[file]
@@ -89,7 +89,7 @@ def test_keys_of_the_answer_to_a_post(server_of, version, name, then):
 
 
 @each_version("debug.json")
-def test_a_client_finds_a_send_delays_its_message_and_goes_back_to_a_rule(server_of, version):
+def test_the_released_debugging_requests_give_the_same_results(server_of, version):
     server, then = server_of(version), frozen(version, "debug.json")
     scenario = frozen(version, "scenarios/schedule.json")
     session = server.create({"scenario": {**scenario, "events": scenario["events"][:3]}, "play": False})
@@ -117,7 +117,7 @@ def test_a_client_finds_a_send_delays_its_message_and_goes_back_to_a_rule(server
 
 
 @each_version("names.json")
-def test_settings_variables_and_measures(printed, version):
+def test_released_settings_environment_variables_and_lesson_measures_still_exist(printed, version):
     then = frozen(version, "names.json")
     assert set(then["settings"]) <= set(Settings.model_fields)
     manual = "".join(file.read_text("utf-8") for file in (ROOT / "docs").glob("*.md"))
@@ -126,7 +126,7 @@ def test_settings_variables_and_measures(printed, version):
 
 
 @each_version("names.json", having="formats")
-def test_network_formats_and_fields_of_a_scenario(printed, version):
+def test_released_network_formats_and_scenario_fields_still_exist(printed, version):
     then, schema = frozen(version, "names.json"), json.loads(printed("schema", "scenario"))
     formats = printed("topology", "--format", "list")
     assert set(then["formats"]) <= set(re.findall(r"^\s*(\S+)", formats, re.MULTILINE))

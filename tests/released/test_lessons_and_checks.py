@@ -11,7 +11,7 @@ from tests.released.support import HERE, each, frozen, get, paths
 
 @pytest.mark.slow
 @each("lessons.json")
-def test_a_server_simulates_a_lesson(server_of, version, name, then):
+def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, name, then):
     lesson = get(server_of(version), f"lessons/{name}").json()
     assert [lesson["title"], len(lesson["steps"])] == then
 
@@ -37,7 +37,7 @@ def test_the_command_accepts_a_lesson_and_an_exercise(ringcast, file):
         ("2.2.0/lessons/03-my-leases.md", "4865116e"),
     ],
 )
-def test_a_solved_exercise_stays_solved(file, rules):
+def test_a_released_exercise_keeps_its_rules_digest(file, rules):
     """The browser stores a result under `rules`. These are the values that the release computes for the name x."""
     assert ExerciseFile("x.md", (HERE / file).read_bytes()).exercise.rules == rules
 
@@ -57,7 +57,7 @@ def test_an_exercise_whose_deadline_suits_only_small_networks_can_still_be_solve
 
 
 @pytest.mark.parametrize("file", sorted(str(x.relative_to(HERE)) for x in HERE.glob("*/answers/*.py.txt")))
-def test_an_answer_to_an_exercise_loads(ringcast, files_of, file):
+def test_an_exercise_answer_of_an_earlier_release_loads(ringcast, files_of, file):
     version, _, path = file.removesuffix(".txt").partition("/")
     listed = ringcast("protocols", "--plugin", files_of(version) / path)
     (name,) = PROTOCOLS.keys() - BUILT_IN.keys()
@@ -65,7 +65,7 @@ def test_an_answer_to_an_exercise_loads(ringcast, files_of, file):
 
 
 @each("checks.json", fast="2.1.0-failed")
-def test_a_check_gives_the_same_report(ringcast, files_of, tmp_path, version, name, then):
+def test_a_check_gives_the_same_report_as_in_the_release(ringcast, files_of, tmp_path, version, name, then):
     words = [word.replace("HERE", str(files_of(version))) for word in then["words"]]
     file = tmp_path / "report.json"
     ringcast("check", *words, "--out", tmp_path, "--report", file, expected=then["code"])

@@ -1,4 +1,6 @@
-"""AODV's `subscribers`, which 2.0.1 removed. test_stored_data.py opens a link, a session and a sweep that have it."""
+"""Tests AODV's parameter `subscribers`, which 2.0.1 removed. test_stored_data.py opens a link, a session and a sweep
+that have it.
+"""
 
 from functools import cache
 
@@ -21,11 +23,12 @@ def played(name, **params):
 
 @cache
 def without_it(**params):
+    """Return the AODV run without the removed parameter."""
     return played("aodv", **params)
 
 
 @pytest.mark.parametrize("subscribers", ["*", "s*", ["1", "2"], 3, {"share": 0.5}])
-def test_it_is_ignored_with_a_warning_and_other_parameters_stay(subscribers):
+def test_the_removed_aodv_parameter_is_ignored_with_a_warning(subscribers):
     old, new = played("aodv", subscribers=subscribers, hello_s=2), without_it(hello_s=2)
     assert (old.digest, old.params["hello_s"]) == (new.digest, 2)
     (warning,) = set(old.warnings()) - set(new.warnings())
@@ -38,14 +41,14 @@ def test_a_parameter_that_never_existed_is_refused(name, param):
         played(name, **{param: "*"})
 
 
-def test_the_form_may_send_it(server_of):
+def test_the_parameter_check_route_accepts_the_removed_aodv_parameter(server_of):
     answer = server_of("2.0.0").http.post("/api/protocols/aodv/check", json={"params": {"subscribers": "*"}})
     assert answer.status_code == 200
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("source", ["link", "session"])
-def test_a_compared_run_with_it_plays(server_of, source):
+def test_a_compared_run_with_the_removed_aodv_parameter_still_runs(server_of, source):
     server = server_of("2.0.0")
     session = frozen("2.0.0", "sessions.json")["compare"]
     if source == "link":

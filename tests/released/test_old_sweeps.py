@@ -30,7 +30,7 @@ def fault_of(path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", [*FOLDERS, *sorted(HERE.glob("*/exported.parquet"))], ids=name_of)
-def test_python_says_what_was_wrong_with_the_ratio(path, tmp_path):
+def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_path):
     paths = [path]
     if path.is_dir():  # a new export of old rows has all the new columns
         paths.append(tmp_path / "exported.parquet")
@@ -47,14 +47,14 @@ def test_python_says_what_was_wrong_with_the_ratio(path, tmp_path):
 
 
 @each_version("sweep.json", slow="2.1.0")
-def test_the_server_says_what_was_wrong_with_the_ratio(server_of, version):
+def test_the_server_warns_about_the_delivery_ratio_of_an_old_sweep(server_of, version):
     job = get(server_of(version), f"sweeps/{frozen(version, 'sweep-results.json')['id']}").json()
     assert FAULTS[version] in job["format_warning"]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", [path for path in FOLDERS if (path / "_done").exists()], ids=name_of)
-def test_csv_exports_say_what_was_wrong_with_the_ratio(path):
+def test_csv_exports_warn_about_the_delivery_ratio_of_an_old_sweep(path):
     where = path.parent, path.name
     for parts in (results.export_rows(*where, "csv"), results.export_summary(*where)):
         [warning] = {row["warnings"] for row in csv.DictReader(io.StringIO(b"".join(parts).decode()))}

@@ -11,7 +11,7 @@ from tests.released.support import get
 from tools import keep_originals
 
 
-def test_every_present_text_is_kept():
+def test_the_current_starting_code_of_the_editor_is_stored_in_originals():
     """Any commit can be installed, so a text is kept before it is released and not when it is replaced."""
     kept = originals.kept()
     new = [
@@ -54,6 +54,6 @@ def test_a_text_with_the_checksum_of_another_text_is_refused(tmp_path, monkeypat
     ("path", "status"),
     [("psvr/1", 404), (f"shen/{0xBFBDF5A0}", 404), ("*/1", 404), ("psvr/-1", 422), ("psvr/x", 422)],
 )
-def test_an_unknown_version_is_refused(server_of, path, status):
+def test_an_unknown_version_of_original_code_is_refused(server_of, path, status):
     answer = server_of("2.0.1").http.get(f"/api/originals/{path}")
     assert (answer.status_code, bool(answer.json()["error"]["message"])) == (status, True)

@@ -32,7 +32,7 @@ command_parser, spark_parser = cache(cli.parser), cache(spark_main.parser)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["engine", "members"])
-def test_a_script_prints_the_same_and_is_told_what_to_use(name):
+def test_a_script_of_1_0_0_prints_the_same_output_and_a_deprecation_warning(name):
     script = EXAMPLES / f"{name}.py.txt"
     done = subprocess.run(
         [sys.executable, "-c", script.read_text()], cwd=ROOT, capture_output=True, text=True, check=False
@@ -86,7 +86,9 @@ played_built_in = cache(played)  # call it before a test replaces the protocol
         ("1.0.0/examples/single_tree", "single-tree", "interpreted"),
     ],
 )
-def test_a_protocol_plays_the_same_and_is_judged(tmp_path, monkeypatch, file, name, engine):
+def test_a_released_protocol_file_keeps_its_digest_and_legitimacy_samples(
+    tmp_path, monkeypatch, file, name, engine
+):
     built_in = played_built_in(name)
     (tmp_path / "released_protocol.py").write_bytes((HERE / f"{file}.py.txt").read_bytes())
     monkeypatch.syspath_prepend(tmp_path)
@@ -114,7 +116,7 @@ def test_old_and_new_arguments_of_declarations_are_told_apart():
     assert Param("by", "node", "Title", "Help", choices=(("node", ""),)).default == "node"
 
 
-def test_the_view_of_a_run():
+def test_run_view_is_a_deprecated_alias_of_run_simulation():
     run = played("flooding")
     with pytest.deprecated_call(match="use run.simulation"):
         assert run.view is run.simulation
@@ -139,7 +141,7 @@ def test_a_module_that_never_existed_is_not_found():
 @pytest.mark.parametrize(
     "line", [case(x, x, slow="*?bench*") for x in (EXAMPLES / "commands.txt").read_text().splitlines()]
 )
-def test_a_command_of_the_documentation_is_understood(line):
+def test_the_documented_commands_of_1_0_0_still_parse(line):
     _, command, *rest = line.split()
     if command == "bench":
         assert bench.parser(rest[0] if rest else None).parse_known_args(rest[1:])[1] == []
@@ -148,5 +150,5 @@ def test_a_command_of_the_documentation_is_understood(line):
         assert parser.parse_args([command, *rest]).command == command
 
 
-def test_the_sweep_of_the_documentation_loads():
+def test_the_documented_sweep_of_1_0_0_still_loads():
     assert load_sweep((EXAMPLES / "sweep-guide.json").read_bytes()).runs == 3 * 7 * 2 * 200

@@ -10,7 +10,7 @@ from tests.released.support import get
 
 
 @pytest.mark.parametrize("processes", [False, pytest.param(True, marks=pytest.mark.slow)])
-def test_a_scenario_is_checked(tmp_path, processes):
+def test_the_scenario_check_route_counts_the_network_or_names_the_invalid_field(tmp_path, processes):
     with serving(settings_for(tmp_path, processes=processes, max_nodes=5)) as server:
         answer = server.http.post("/api/scenarios/check", json=LINE)
         assert answer.json() == {"ok": True, "nodes": 5, "links": 4, "events": 1}
@@ -19,7 +19,7 @@ def test_a_scenario_is_checked(tmp_path, processes):
             assert (answer.status_code, answer.json()["error"]["path"]) == (422, path)
 
 
-def test_the_uptime_grows(server_of):
+def test_the_uptime_in_the_health_route_increases(server_of):
     http = server_of("1.0.0").http
     first = http.get("/api/health").json()["uptime_s"]
     wait_for(lambda: http.get("/api/health").json()["uptime_s"] > first >= 0, "a longer uptime")
@@ -31,7 +31,7 @@ def test_formats_say_whether_they_are_writable(server_of):
 
 
 @pytest.mark.parametrize("playing", [False, True])
-def test_reset_goes_back_to_the_start_and_time_goes_on_if_it_did(server_of, playing):
+def test_reset_returns_to_the_start_and_keeps_the_session_running_or_paused(server_of, playing):
     server = server_of("1.0.0")
     session = server.create({"scenario": LINE, "from_s": 50, "play": playing})
     get(server, f"sessions/{session['id']}/report")  # waits for the replay
@@ -49,7 +49,7 @@ def settings(folder, **env):
     return Settings.from_env({f"RINGCAST_{name}": value for name, value in env.items()}, data=folder)
 
 
-def test_the_times_of_frames_and_slices_reach_the_session(tmp_path):
+def test_the_settings_frame_s_and_slice_s_reach_the_session(tmp_path):
     with serving(settings(tmp_path, FRAME_S="5000", SLICE_S="0.002")) as server:
         made = server.create({"scenario": LINE})
         session = server.sessions.live[made["id"]]
@@ -59,7 +59,7 @@ def test_the_times_of_frames_and_slices_reach_the_session(tmp_path):
 
 
 @pytest.mark.parametrize(("nodes", "kept"), [("0", 0), ("12", 2), ("", 4)])
-def test_undo_nodes_limits_the_snapshots(tmp_path, nodes, kept):
+def test_the_setting_undo_nodes_limits_the_snapshots(tmp_path, nodes, kept):
     with serving(settings(tmp_path, UNDO_NODES=nodes)) as server:
         session = server.sessions.live[server.create()["id"]]
         run = session.snapshots.run_towards(session.run.scenario, 0.0)
@@ -71,7 +71,7 @@ def test_undo_nodes_limits_the_snapshots(tmp_path, nodes, kept):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("seconds", "has_snapshot"), [("1e-9", False), ("1000", True)])
-def test_a_server_without_time_to_stop_writes_only_documents(tmp_path, seconds, has_snapshot):
+def test_a_server_with_too_short_a_stop_timeout_stores_no_snapshot(tmp_path, seconds, has_snapshot):
     with serving(settings(tmp_path, STOP_S=seconds)) as server:
         id = server.create()["id"]
     with serving(settings(tmp_path)) as server:
@@ -80,7 +80,7 @@ def test_a_server_without_time_to_stop_writes_only_documents(tmp_path, seconds, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("command", "memory"), [("bench", 0), ("bench interpreted", 20)])
-def test_the_benchmark_of_the_interpreted_engine(ringcast, command, memory):
+def test_the_bench_command_still_measures_the_interpreted_engine(ringcast, command, memory):
     text = ringcast(*command.split(), "--nodes", 30, "--repeat", 1, "--memory-nodes", memory)
     assert text.startswith("30 nodes")
     assert re.search(r"SimPy, lean +[\d.]+ +1\.00 ", text)

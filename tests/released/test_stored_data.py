@@ -57,7 +57,7 @@ def test_every_correction_names_a_scenario_and_a_reason():
 
 
 @each("runs.json", fast="1.0.0-flooding 2.0.0-aodv 2.2.0-my-flood 2.2.0-schedule")
-def test_a_link_opens(server_of, version, name, then):
+def test_a_released_share_link_opens_with_its_digest_or_a_note(server_of, version, name, then):
     server = server_of(version)
     assert get(server, f"links/{then['short']}").json()["fragment"] == then["link"]
     is_moment = (version, name) == ("2.1.0", "drawn")  # which opens 3 s before its end, and would run on
@@ -75,7 +75,7 @@ def test_a_link_opens(server_of, version, name, then):
 
 
 @each("runs.json", fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace")
-def test_a_link_gives_its_document(ringcast, files_of, version, name, then):
+def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of, version, name, then):
     for file in files_of(version).glob(f"plugins/{name}.py"):
         register(file)
     document = json.loads(ringcast("unlink", then["link"]))
@@ -83,7 +83,7 @@ def test_a_link_gives_its_document(ringcast, files_of, version, name, then):
 
 
 @each("sessions.json", fast="1.0.0-flooding 2.0.0-* 2.0.1-branch 2.2.0-compared 2.2.0-trace")
-def test_a_session_comes_back_with_its_branches(server_of, version, name, then):
+def test_a_stored_session_is_restored_with_its_branches(server_of, version, name, then):
     server = server_of(version)
     get(server, f"sessions/{then['id']}/report")  # waits for the replay
     with server.viewer({**then, "ws": f"/ws/{then['id']}"}, max_queue=None) as viewer:
@@ -119,7 +119,7 @@ def test_a_stored_counterexample_keeps_its_verdict(server_of, version):
 
 
 @each_version("sweep.json", slow="2.1.0")
-def test_a_sweep_has_its_results(server_of, version):
+def test_a_stored_sweep_keeps_its_results(server_of, version):
     server, results = server_of(version), frozen(version, "sweep-results.json")
     sweep = f"sweeps/{results['id']}"
     assert get(server, sweep).json()["state"] == "done"
@@ -138,7 +138,7 @@ def test_a_sweep_is_found_without_the_database(files_of, version):
 
 
 @each_version("sweep.json", slow="2.1.0 2.2.0")
-def test_the_document_of_a_row_has_its_digest(files_of, server_of, own_registry, version):
+def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_registry, version):
     for file in files_of(version).glob("plugins/*.py"):
         register(file)
     id = frozen(version, "sweep-results.json")["id"]

@@ -1,4 +1,4 @@
-"""The names with which 2.1.0 read tables. The expected values are the results of that release."""
+"""Tests the names with which 2.1.0 read tables. The expected values are the results of that release."""
 
 import sys
 from importlib import import_module
@@ -35,19 +35,19 @@ def old_module(name):
         ("<graphml/>", ()),
     ],
 )
-def test_the_formats_that_fit(text, names):
+def test_the_deprecated_fits_and_weigh_return_the_matching_formats(text, names):
     with pytest.deprecated_call():
         assert evidence.fits(content(text)) == names
         assert evidence.weigh(content(text)) == evidence.Evidence(names, None)
 
 
-def test_the_reason_why_no_format_fits():
+def test_the_deprecated_weigh_explains_why_no_format_matches():
     with pytest.deprecated_call():
         names, doubt = evidence.weigh(content("cost,size\n1.5,20\n2.5,30\n"))
     assert (names, type(doubt), doubt.candidates) == ((), UnclearFormat, ("edgelist", "csv"))
 
 
-def test_a_remark_in_the_last_row():
+def test_the_deprecated_odd_end_finds_a_remark_in_the_last_row():
     odd_end, text = old_module("ends").odd_end, "source,target\na,b\nb,c\n"
     assert odd_end(table_of(content(text)), (0, 1)) is None
     doubt = odd_end(table_of(content(text + "Exported by Bob,2024-03-01\n")), (0, 1))
@@ -57,11 +57,11 @@ def test_a_remark_in_the_last_row():
 @pytest.mark.parametrize(
     ("text", "expected"), [("1 2\n2 3\n", (False, True)), ("1.5 20.5\n7.5 3.5\n", (True, False))]
 )
-def test_metres_or_nodes(text, expected):
+def test_the_deprecated_places_or_links_tells_coordinates_from_links(text, expected):
     assert old_module("numbers").places_or_links(table_of(content(text))) == expected
 
 
-def test_results_keep_their_types():
+def test_the_table_functions_keep_their_released_return_types():
     assert rows_in(content("a,b\n")) == Rows(rows=[Row(1, ["a", "b"])], divider=",")
     assert rows_in(content("a,b\n")).divider == ","
     assert untitled_columns(table_of(content("a,b\n"))) is None
@@ -72,5 +72,5 @@ def test_results_keep_their_types():
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
-def test_the_limits():
+def test_the_released_limits_of_tables_and_workbooks_keep_their_values():
     assert (table.MOST_CAPTIONS, workbook.MOST_PARTS, workbook.XML_PER_BYTE) == (20, 1_000, 8)

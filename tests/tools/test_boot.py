@@ -44,7 +44,7 @@ def test_the_best_installed_python_replaces_an_unsuitable_default(tmp_path, syst
     assert boot(tmp_path, system, minor, installed).stdout == f"{chosen}\n"
 
 
-def test_an_intel_mac_with_too_new_a_python_is_told_at_once(tmp_path):
+def test_too_new_a_python_on_an_intel_mac_gives_an_immediate_error(tmp_path):
     done = boot(tmp_path, "darwin x86_64", 14, [14, 15])
     assert done.returncode == 2
     assert "only up to Python 3.13, but this is 3.14; choose another: PYTHON=" in done.stderr

@@ -1,4 +1,4 @@
-"""The build backend, without a build. tests/long/test_installing.py builds."""
+"""Tests the build backend without a complete build; tests/long/test_installing.py does that."""
 
 import sys
 import tarfile
@@ -42,7 +42,7 @@ def test_the_sdist_has_every_source_and_nothing_that_is_built(tmp_path):
     assert not [path for path in packed if path.suffix == ".pyc"]
 
 
-def test_the_build_takes_its_tools_and_all_that_they_need_at_the_locked_versions(monkeypatch):
+def test_the_build_requirements_and_their_dependencies_have_the_locked_versions(monkeypatch):
     """This environment is installed from the lock, so its metadata is an independent record."""
     monkeypatch.chdir(ROOT)
     listed = map(Requirement, build_backend.get_requires_for_build_wheel())

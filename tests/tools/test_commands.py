@@ -1,4 +1,4 @@
-"""./run and ./test answer the user's mistakes in one line, before they install anything."""
+"""Tests that ./run and ./test report a user's errors in one line, before they install anything."""
 
 import ast
 import errno
@@ -24,7 +24,7 @@ def call(*command: str) -> subprocess.CompletedProcess[str]:
 
 
 @pytest.mark.slow
-def test_a_taken_port_is_named_with_a_way_out() -> None:
+def test_a_port_in_use_gives_an_error_that_suggests_the_port_flag() -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         done = call("./run", "--port", str(port))
@@ -36,7 +36,7 @@ def test_a_taken_port_is_named_with_a_way_out() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("port", ["65536", "-1", "", "٨٠"])
-def test_what_is_no_port_is_refused(port: str) -> None:
+def test_an_invalid_port_number_is_refused(port: str) -> None:
     done = call("./run", f"--port={port}")
     assert done.returncode == 2
     assert "is not a port number; use 0 to 65535" in done.stderr
@@ -49,7 +49,7 @@ def test_an_address_of_another_machine_is_refused(monkeypatch: pytest.MonkeyPatc
 
 
 @pytest.mark.slow
-def test_an_unknown_suite_is_answered_with_the_known_ones() -> None:
+def test_an_unknown_suite_name_gives_an_error_that_lists_the_suites() -> None:
     done = call("./test", "pyhton")
     assert done.returncode == 2
     assert "'pyhton'" in done.stderr
@@ -65,7 +65,7 @@ def test_an_unknown_suite_is_answered_with_the_known_ones() -> None:
         ("", "", 1, False),
     ],
 )
-def test_a_complete_system_python_replaces_a_slow_one_that_nobody_named(
+def test_the_system_python_replaces_an_unoptimised_python_unless_one_is_named(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, built_with: str, named: str, exit_code: int, used: bool
 ) -> None:
     system = tmp_path / f"python3.{sys.version_info.minor}"
@@ -76,11 +76,11 @@ def test_a_complete_system_python_replaces_a_slow_one_that_nobody_named(
     assert (base_python(tmp_path) == str(system)) == used
 
 
-def test_the_first_file_parses_on_an_old_python() -> None:
+def test_boot_py_parses_on_python_3_4() -> None:
     ast.parse((ROOT / "tools" / "boot.py").read_text(), feature_version=(3, 4))
 
 
-def test_an_old_python_is_told_so(tmp_path: Path) -> None:
+def test_too_old_a_python_gives_a_one_line_error(tmp_path: Path) -> None:
     newer_wanted = (ROOT / "tools" / "boot.py").read_text().replace("NEEDED = (3, 11)", "NEEDED = (3, 99)")
     (tmp_path / "boot.py").write_text(newer_wanted)
     # No other Python on the PATH to turn to.
@@ -92,7 +92,7 @@ def test_an_old_python_is_told_so(tmp_path: Path) -> None:
     assert done.stderr.count("\n") == 1
 
 
-def test_the_editors_python_is_built_before_the_documentation(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_standalone_html_file_is_built_before_the_documentation(monkeypatch: pytest.MonkeyPatch) -> None:
     built: list[str] = []
     monkeypatch.setattr("os.nice", Mock())
     monkeypatch.setattr("tools.docs.build", lambda: built.append("docs"))
@@ -102,7 +102,7 @@ def test_the_editors_python_is_built_before_the_documentation(monkeypatch: pytes
     assert built == ["page", "docs", "spark"]
 
 
-def test_a_failure_in_the_background_is_told_and_the_rest_is_built(
+def test_a_failed_background_build_warns_and_the_other_builds_still_run(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     page, spark = Mock(), Mock()

@@ -1,4 +1,4 @@
-"""The documentation site: it builds strictly, says what the code declares, and has no broken link."""
+"""Tests that the documentation site builds strictly, matches what the code declares, and has no broken link."""
 
 import csv
 import json
@@ -29,7 +29,7 @@ def site() -> Path:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_a_system_has_a_page_with_its_declaration_and_its_run(site: Path, name: str) -> None:
+def test_each_protocol_has_a_page_with_its_declaration_and_a_demo_run(site: Path, name: str) -> None:
     spec, page = PROTOCOLS[name], (site / "systems" / f"{name}.html").read_text("utf-8")
     declared = {p.name for p in spec.all_params()} | {m.name for m in spec.messages if m.shape != "local"}
     declared |= {field.name for layer in spec.layers for field in fields(layer.state)}
@@ -78,13 +78,13 @@ def verdicts_of(pattern="*"):
 
 
 def counts(whose, pattern="*"):
-    """All, those that agree, those that differ, the undetermined ones, and those not tested."""
+    """Count the verdicts: all, agreeing, differing, undetermined and not tested."""
     words = [v["verdict"] for each in verdicts_of(pattern).values() for v in each if v["whose"] == whose]
     return [len(words), *map(words.count, ("agrees", "differs", "undetermined", "not-tested"))]
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/figures/README.md", "docs/trust.md"])
-def test_a_page_counts_the_papers_claims_apart_from_our_own(name):
+def test_the_manual_counts_the_verdicts_on_papers_and_on_our_own_claims_correctly(name):
     text = " ".join((ROOT / name).read_text("utf-8").split())
     if name == "docs/trust.md":  # it links to the totals instead of repeating them
         assert "verdicts on the papers' claims" not in text
@@ -119,7 +119,7 @@ def test_a_verdict_that_differs_or_is_undetermined_gives_its_cause_or_calls_it_o
 
 
 @pytest.mark.parametrize("name", FIGURES)
-def test_the_files_of_a_figure_name_one_engine(name):
+def test_all_files_of_a_figure_name_the_same_engine_version(name):
     folder = ROOT / "docs" / "figures"
     (engine,) = {verdict["engine"] for verdict in verdicts_of(name)[name]}
     assert {
@@ -128,7 +128,7 @@ def test_the_files_of_a_figure_name_one_engine(name):
     assert f">engine {engine}<" in (folder / f"{name}.svg").read_text("utf-8")
 
 
-def test_a_claim_of_a_paper_cites_it():
+def test_a_verdict_on_a_claim_of_a_paper_cites_the_paper():
     for name, verdicts in verdicts_of().items():
         for verdict in verdicts:
             if verdict["whose"] == "paper":
@@ -162,7 +162,7 @@ def test_a_redirect_to_a_missing_page_or_anchor_is_a_broken_link(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_search_knows_every_command(site: Path) -> None:
+def test_the_search_index_of_the_manual_has_every_command(site: Path) -> None:
     index = json.loads((site / "search" / "search_index.json").read_text("utf-8"))["docs"]
     indexed = {entry["title"].split()[1] for entry in index if "command-line.html#" in entry["location"]}
     assert indexed == set(re.findall(r"^    (\w+)", cli.parser().format_help(), re.MULTILINE))
@@ -202,5 +202,5 @@ def test_a_docstring_is_divided_by_its_labels() -> None:
     )
 
 
-def test_text_from_the_code_is_no_markup() -> None:
+def test_text_from_the_code_is_escaped_for_markdown() -> None:
     assert plain("<b> s* | `a_b`") == r"&lt;b&gt; s\* \| `a_b`"

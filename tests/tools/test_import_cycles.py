@@ -1,4 +1,6 @@
-"""The contract in pyproject.toml compares siblings. It misses a cycle through the `__init__` of their package."""
+"""Tests for import cycles. The contract in pyproject.toml compares siblings, so it misses a cycle through the `__init__`
+of their package.
+"""
 
 import grimp
 import networkx as nx

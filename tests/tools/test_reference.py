@@ -1,4 +1,4 @@
-"""The reference of scenario and report: it lists all that is declared and reported, and its examples play."""
+"""Tests that the reference lists every field of scenarios and reports, and that its examples run."""
 
 import json
 import re
@@ -55,6 +55,7 @@ def rows(text):
 
 
 def check_listed(definition, heading):
+    """Assert that the section lists each field of this schema definition, with its description and default."""
     found = rows(SECTIONS[heading])
     if inherited := re.search(r"all the fields of \[(`.+?`)\]", SECTIONS[heading]):
         found |= rows(SECTIONS[inherited[1]])
@@ -73,7 +74,7 @@ def play(document):
     return run_report(run)
 
 
-def test_every_field_of_the_document_is_listed():
+def test_the_reference_lists_every_top_level_scenario_field():
     check_listed(SCHEMA, "The scenario")
 
 
@@ -102,11 +103,11 @@ def test_every_command_kind_and_part_is_listed_with_its_fields(name):
         ("`legitimacy.*`", "since_s", "a number, or `null`"),
     ],
 )
-def test_a_field_has_its_type_range_and_unit(heading, field, values):
+def test_the_reference_gives_the_type_range_and_unit_of_a_field(heading, field, values):
     assert rows((SECTIONS | REPORT)[heading])[field][-1].endswith(f"<small>{values}</small>")
 
 
-def test_the_written_parts_agree_with_the_code():
+def test_the_handwritten_parts_of_the_reference_agree_with_the_code():
     assert tuple(rows(REPORT["Why messages are dropped"])) == REASONS
     assert tuple(rows(SECTIONS["`radio`"])) == ORDERS
     events, seconds = SECTIONS["`events`"], get_args(Time)[1]
@@ -168,6 +169,6 @@ def test_no_two_sections_have_the_same_anchor():
 @pytest.mark.parametrize(
     "example", re.findall(r"```json\n(.+?)```", WRITTEN, re.DOTALL), ids=["first", "events"]
 )
-def test_an_example_plays_and_delivers(example):
+def test_each_example_of_the_reference_runs_and_delivers(example):
     (publication,) = play(example)["publications"]
     assert publication["expected"] == list(publication["delivered"]) == ["0"]

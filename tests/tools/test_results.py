@@ -67,7 +67,7 @@ def test_only_a_change_of_its_inputs_repeats_a_check(runs, clone, change, repeat
     assert runs() == 1 + repeated
 
 
-def test_another_command_or_browser_repeats_a_check(runs, monkeypatch):
+def test_a_check_is_repeated_if_its_command_or_browser_changes(runs, monkeypatch):
     assert [runs(), runs("1")] == [1, 2]
     monkeypatch.setenv("E2E_CHROMIUM", "another")
     assert runs("1") == 3
@@ -78,11 +78,11 @@ def test_failures_and_checks_with_unknown_inputs_are_always_repeated(runs, optio
     assert [runs(**options), runs(**options)] == [1, 2]
 
 
-def test_a_selection_of_tests_does_not_count_for_the_whole_check(runs):
+def test_passing_selected_tests_is_not_cached_as_a_pass_of_the_whole_check(runs):
     assert [runs(extra=["-k"]), runs(), runs(extra=["-k"])] == [1, 2, 3]
 
 
-def test_a_pass_does_not_count_if_an_input_changed_meanwhile(runs, clone):
+def test_a_pass_is_not_cached_if_an_input_changed_during_the_check(runs, clone):
     program = f"open({str(clone / 'code.py')!r}, 'w').write('changed')"
     runs(program)
     (clone / "code.py").write_text("")
@@ -90,7 +90,7 @@ def test_a_pass_does_not_count_if_an_input_changed_meanwhile(runs, clone):
 
 
 @pytest.mark.slow
-def test_failed_repeats_only_the_failed_tests_until_they_pass(clone, tmp_path, monkeypatch, capsys):
+def test_the_failed_flag_repeats_only_the_failed_tests_until_they_pass(clone, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(suites, "REPORTS", tmp_path)
     monkeypatch.setattr(suites, "CACHE", tmp_path)
     tests = clone / "test_two.py"
@@ -113,7 +113,7 @@ def test_failed_repeats_only_the_failed_tests_until_they_pass(clone, tmp_path, m
 
 
 @pytest.mark.usefixtures("clone")
-def test_a_failed_build_is_not_forgotten(monkeypatch, capsys):
+def test_checks_that_need_a_failed_build_are_repeated(monkeypatch, capsys):
     def build():
         builds.append(works)
         if not works:

@@ -1,4 +1,4 @@
-"""The closing line tells the truth: what failed counts, and so does a suite that tested nothing."""
+"""Tests the totals that `./test` prints: every failure counts, and so does a suite that tested nothing."""
 
 import json
 import os
@@ -49,17 +49,17 @@ def junit(tests: int, failures: int = 0, errors: int = 0, skipped: int = 0) -> s
     return f'<?xml version="1.0"?><testsuites><testsuite name="pytest" {numbers}/></testsuites>'
 
 
-def test_a_check_without_a_report_counts_as_one(run: Run) -> None:
+def test_a_check_without_a_report_counts_as_one_test(run: Run) -> None:
     code, lines = run(a=suite("pass", "print(1)"), b=suite("2", alone=True))
     assert (code, lines[-1]) == (0, "3 passed, 0 failed")
 
 
-def test_a_failure_does_not_keep_the_others_from_running(run: Run) -> None:
+def test_a_failed_suite_does_not_stop_the_other_suites(run: Run) -> None:
     code, lines = run(a=suite("raise SystemExit(3)"), b=suite("pass"), c=suite("1", alone=True))
     assert (code, lines[-1]) == (1, "2 passed, 1 failed")
 
 
-def test_a_background_suite_runs_beside_the_last_one_and_counts(run: Run, tmp_path: Path) -> None:
+def test_a_background_suite_runs_in_parallel_and_its_failure_counts(run: Run, tmp_path: Path) -> None:
     pipe = str(tmp_path / "pipe")
     os.mkfifo(pipe)  # opening it waits for the other side
     reader = suite(f"import signal; signal.alarm(200); raise SystemExit(open({pipe!r}).read())")
@@ -71,20 +71,20 @@ def test_a_background_suite_runs_beside_the_last_one_and_counts(run: Run, tmp_pa
     assert (code, lines[-1]) == (1, "1 passed, 1 failed")
 
 
-def test_only_failures_show_what_they_printed(run: Run) -> None:
+def test_only_the_output_of_failed_checks_is_shown(run: Run) -> None:
     _, lines = run(a=suite("print('the reason'); raise SystemExit(1)"), b=suite("print('all is well')"))
     assert "the reason" in lines
     assert "all is well" not in lines
 
 
-def test_a_long_output_loses_its_middle(run: Run) -> None:
+def test_long_output_of_a_failed_check_is_shortened_in_the_middle(run: Run) -> None:
     _, lines = run(a=suite("for i in range(999): print('line', i)\nraise SystemExit(1)", "pass"))
     assert "line 0" in lines
     assert "line 998" in lines
     assert "line 500" not in lines
 
 
-def test_a_report_is_counted_by_its_tests(run: Run, tmp_path: Path) -> None:
+def test_the_totals_include_each_test_of_a_junit_report(run: Run, tmp_path: Path) -> None:
     code, lines = run(
         a=reported(tmp_path / "r.xml", junit(10, failures=1, errors=2, skipped=3), 1), b=suite("pass")
     )
@@ -102,13 +102,13 @@ def test_a_report_is_counted_by_its_tests(run: Run, tmp_path: Path) -> None:
         ("", 0, "1 passed, 1 failed"),
     ],
 )
-def test_a_report_and_its_command_must_both_be_good(
+def test_a_check_fails_on_a_bad_exit_code_or_an_empty_or_broken_report(
     run: Run, tmp_path: Path, text: str, code: int, closing: str
 ) -> None:
     assert run(a=reported(tmp_path / "r.xml", text, code), b=suite("pass"))[1][-1] == closing
 
 
-def test_the_slowest_tests_come_before_the_counts(run: Run, tmp_path: Path) -> None:
+def test_the_slowest_tests_are_printed_before_the_totals(run: Run, tmp_path: Path) -> None:
     cases = "".join(f'<testcase classname="tests.a" name="t{i}" time="{i}.5"/>' for i in range(12))
     text = f'<testsuites><testsuite tests="12">{cases}</testsuite></testsuites>'
     _, lines = run(a=reported(tmp_path / "r.xml", text), b=suite("pass"))
@@ -161,7 +161,7 @@ def test_the_times_of_vitest_and_playwright_are_in_seconds(tmp_path: Path) -> No
     assert read_playwright(report).times == [(2.5, "a.spec.ts: b")]
 
 
-def test_yesterdays_report_does_not_count(run: Run, tmp_path: Path) -> None:
+def test_a_stale_report_from_an_earlier_run_is_not_counted(run: Run, tmp_path: Path) -> None:
     report = tmp_path / "r.xml"
     report.write_text(junit(7))
     crashed = Suite("", [Check("pytest", [sys.executable, "-c", ""], report, read_junit)])

@@ -83,16 +83,16 @@ def outcome(tmp_path_factory):
         "PASSED test_hanging.py::test_a_child_can_be_interrupted",
     ],
 )
-def test_each_test_gets_its_verdict(outcome, line):
+def test_hanging_tests_time_out_and_the_other_tests_pass(outcome, line):
     assert line in outcome[1]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["child", "grandchild", "orphan"])
-def test_the_processes_of_the_test_have_ended(outcome, name):
+def test_the_processes_of_a_timed_out_test_are_ended(outcome, name):
     with suppress(psutil.NoSuchProcess):
         assert psutil.Process(int((outcome[0] / name).read_text())).status() == psutil.STATUS_ZOMBIE
 
 
-def test_this_test_has_a_timeout_too():
+def test_the_project_test_run_itself_has_a_timeout():
     assert signal.getitimer(signal.ITIMER_REAL)[0] > 0

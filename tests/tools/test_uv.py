@@ -1,4 +1,4 @@
-"""uv takes packages from where pip would, and no password shows."""
+"""Tests that uv takes packages from the same indexes as pip, and that no password is shown."""
 
 import base64
 import os
@@ -59,7 +59,7 @@ def configure(monkeypatch, tmp_path, index):
 
 
 def fail_to_install():
-    """Everything that a user or another process can see of the try."""
+    """Try to install a missing package, and return all that a user or another process can see of the attempt."""
     command, env = uv.prepare("install", "--dry-run", f"--python={sys.executable}", "absent")
     with pytest.raises(Stop, match="registry does not answer or lacks a package") as stop:
         steps.carry_out("find an absent package", command, env)
@@ -79,13 +79,13 @@ def test_all_of_pips_indexes_are_asked_with_their_passwords(configure, index):
     ("variables", "asked"),
     [(["PIP_INDEX_URL"], "PIP_INDEX_URL"), (["PIP_INDEX_URL", "UV_INDEX_URL"], "UV_INDEX_URL")],
 )
-def test_variables_win_over_the_file_and_those_of_uv_over_pips(configure, index, variables, asked):
+def test_uv_variables_override_pip_variables_which_override_pip_conf(configure, index, variables, asked):
     configure(**{name: f"http://{index.host}/{name}" for name in variables})
     fail_to_install()
     assert index.asked == {(f"/{asked}/absent/", "")}
 
 
-def test_no_index_is_asked_if_pip_asks_none(configure, index):
+def test_uv_uses_no_index_if_pip_is_configured_with_no_index(configure, index):
     configure("no-index = yes")
     assert "--no-index" in fail_to_install()
     assert index.asked == set()
@@ -101,14 +101,14 @@ def test_pips_proxy_is_used(configure, index):
 
 
 @pytest.mark.parametrize("login", [LOGIN, "s3cret"])
-def test_a_registry_that_does_not_answer_is_told_without_its_password(configure, login):
+def test_an_unreachable_registry_is_reported_without_its_password(configure, login):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         configure(f"retries = 0\nindex-url = http://{login}@127.0.0.1:{closed.getsockname()[1]}")
         assert "s3cret" not in fail_to_install()
 
 
-def test_certificates_trusted_hosts_and_folders_are_carried_over(configure, tmp_path):
+def test_pip_certificates_trusted_hosts_and_find_links_are_passed_to_uv(configure, tmp_path):
     text = f"cert = /ca.pem\nclient-cert = /me.pem\ntrusted-host = a\n  b:8\nfind-links = {tmp_path} {tmp_path.as_uri()}"
     configure(text, PIP_DEFAULT_TIMEOUT="90.0")
     _, env = uv.prepare()
@@ -117,7 +117,7 @@ def test_certificates_trusted_hosts_and_folders_are_carried_over(configure, tmp_
     assert env["UV_FIND_LINKS"] == f"{tmp_path},{tmp_path.as_uri()}"
 
 
-def test_a_broken_pip_conf_is_told_without_its_content(configure):
+def test_a_broken_pip_conf_is_reported_without_its_content(configure):
     configure(LOGIN.replace(":", " "))
     with pytest.raises(Stop, match="pip cannot read its configuration") as stop:
         uv.prepare()

@@ -37,7 +37,7 @@ def house_words(markdown):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("page", PAGES)
-def test_a_page_uses_the_standard_terms(page):
+def test_each_page_of_the_manual_uses_the_standard_terms(page):
     text = (ROOT / page).read_text("utf-8")
     if page.endswith(".ipynb"):
         cells = json.loads(text)["cells"]
@@ -45,7 +45,7 @@ def test_a_page_uses_the_standard_terms(page):
     assert house_words(text) == []
 
 
-def test_house_words_are_found_in_prose_only():
+def test_nonstandard_terms_are_reported_in_prose_but_not_in_code():
     exempt = "Press *Play* to display `upkeep`, as [you shall](#ask-the-hall).\n```\nplay `it`\n```\n"
     assert house_words(exempt) == []
     assert house_words(f"{exempt}The one\nfile [plays](a.md).") == [

@@ -1,4 +1,4 @@
-"""A user of the set-up panel. The panel's own code makes the requests, in a Node.js process.
+"""Simulates a user of the set-up panel. The panel's own code makes the requests, in a Node.js process.
 
 As a program, this module prints what the server offers to the panel.
 """
@@ -119,7 +119,7 @@ class Pickers:
         return json.loads(self.node.stdout.readline())
 
     def suited(self, before, change):
-        """The scenario that a way out starts."""
+        """Return the scenario that the panel starts after applying a remedy's change."""
         return self._ask("suit", before, change)
 
     def request(self, before, *steps):

@@ -1,4 +1,4 @@
-"""Every combination that the set-up panel allows starts, or is refused beforehand with a way out that starts."""
+"""Tests that every combination in the set-up panel starts, or is refused beforehand with a remedy that starts."""
 
 from contextlib import nullcontext
 from itertools import permutations
@@ -39,6 +39,7 @@ def user():
 
 
 def graph(network, least=0.0):
+    """Return the network as a NetworkX graph, with only the links of at least this quality."""
     found = nx.empty_graph(network.n)
     found.add_edges_from(
         link for k, link in enumerate(network.links) if not least or network.quality[k][0] >= least
@@ -57,13 +58,13 @@ def delivered(document, at_s, within_s=14):
 
 
 def assert_marked(obstacle, proposal):
-    """A list marks exactly what a proposal refuses, with the same words."""
+    """Assert that a choice is marked as unavailable exactly if its proposal is refused, with the same texts."""
     shown = obstacle and (obstacle.reason, obstacle.way_out)
     assert shown == (proposal.problem and (proposal.reason, proposal.way_out.label))
 
 
 @pytest.mark.slow
-def test_the_standard_radio_on_leipzig_is_refused_with_a_way_out_that_delivers(user):
+def test_ieee_802_15_4_on_leipzig_is_refused_with_a_remedy_that_delivers(user):
     proposal, document = user.choose(EXAMPLES["first-visit"], "radio", STANDARD)
     assert proposal.reason == "The radio needs distances, and this network has no positions in metres."
     assert document["radio"]["mac"] == "ieee802.15.4"
@@ -71,7 +72,7 @@ def test_the_standard_radio_on_leipzig_is_refused_with_a_way_out_that_delivers(u
     assert delivered(document, 100) > 0.7
 
 
-def test_the_standard_radio_keeps_a_generated_network_connected_or_warns_with_the_numbers(user):
+def test_ieee_802_15_4_keeps_a_random_network_connected_or_warns_of_partitions(user):
     before = {**PLAIN, "topology": NETWORKS["Random geometric"]}
     proposal, document = user.choose(before, "radio", STANDARD)
     assert nx.is_connected(graph(load_scenario(document).network(), 0.95))
@@ -94,21 +95,21 @@ def test_the_standard_radio_keeps_a_generated_network_connected_or_warns_with_th
         ({"topology": {**NETWORKS["iotlab-lille"], "range_m": 0.01}}, "A range of 0.01 m is too short"),
     ],
 )  # fmt: skip
-def test_own_values_that_partition_the_network_are_named(change, words):
+def test_settings_that_partition_the_network_give_a_warning(change, words):
     parts = {key: value for key, value in change.items() if key != "params"}
     document = PLAIN | parts | {"protocol": {"name": "psvr2", "params": change.get("params", {})}}
     (warning,) = propose(document, "network", SETTINGS).warnings
     assert words in warning
 
 
-def test_a_generator_that_finds_no_connected_network_has_a_way_out(user):
+def test_a_random_network_that_is_too_sparse_gets_a_higher_degree_as_remedy(user):
     proposal, document = user.choose(PLAIN, "network", {"kind": "gnp", "n": 60, "mean_degree": 1})
     assert proposal.way_out.label == "Start with 10 links per node"
     assert nx.is_connected(graph(load_scenario(document).network(drawn=False)))
 
 
 @pytest.mark.slow
-def test_the_routes_answer_for_good_and_bad_scenarios(server):
+def test_the_propose_and_unavailable_routes_handle_valid_and_invalid_scenarios(server):
     def post(route, **body):
         return server.http.post(f"/api/scenarios/{route}", json=body)
 
@@ -125,7 +126,7 @@ def test_the_routes_answer_for_good_and_bad_scenarios(server):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("network", [long_unless(name != "iotlab-grenoble", name) for name in NETWORKS])
-def test_every_network_radio_and_protocol(user, network):
+def test_every_combination_of_network_radio_and_protocol_is_accepted_or_has_a_remedy(user, network):
     """Each triple passes the checks of a session. The next test shows that these agree with a real start."""
     _, on_network = user.choose(PLAIN, "network", NETWORKS[network])
     own = graph(load_scenario(on_network).network(drawn=False))
@@ -176,7 +177,7 @@ def test_every_choice_starts_from_every_example(user, example):
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", ["Ideal", "As measured", "IEEE 802.15.4"])
 @pytest.mark.parametrize("name", ["psvr2", "hash", "aodv"])
-def test_every_network_can_be_chosen_last(user, radio, name):
+def test_any_network_can_be_chosen_after_the_radio_and_the_protocol(user, radio, name):
     before = {**PLAIN, "topology": NETWORKS["file with qualities"] if radio == "As measured" else SMALL}
     before = user.choose(user.choose(before, "radio", RADIOS[radio])[1], "protocol", name)[1]
     marks = unavailable(before, SETTINGS).networks

@@ -21,7 +21,7 @@ SMALL = Settings(session_mb=200).model_copy(update={"session_mb": 1.0})
 
 
 @pytest.mark.parametrize("chosen", ["network", "radio"])
-def test_it_is_refused_with_a_way_out(chosen, monkeypatch):
+def test_a_radio_that_needs_too_much_memory_is_refused_with_a_remedy(chosen, monkeypatch):
     computed, mean_powers = [], Propagation.mean_powers
     monkeypatch.setattr(Propagation, "mean_powers", lambda *a: computed.append(len(a[3])) or mean_powers(*a))
     proposal = propose(DOCUMENT, chosen, SMALL, fit_power=True)
@@ -30,7 +30,7 @@ def test_it_is_refused_with_a_way_out(chosen, monkeypatch):
     assert propose(DOCUMENT | proposal.way_out.change, chosen, SMALL).problem is None
 
 
-def test_the_limit_follows_from_the_settings():
+def test_the_memory_limit_for_a_radio_follows_the_server_settings():
     with pytest.raises(ScenarioError, match="not enough memory"):
         unavailable(DOCUMENT, SMALL)
     assert propose(DOCUMENT, "radio", Settings()).problem is None

@@ -1,4 +1,4 @@
-"""What can be checked mechanically in every step of the built-in lessons."""
+"""Tests the texts, options and screen parts in every step of the built-in lessons."""
 
 import re
 
@@ -39,13 +39,14 @@ THREE_LINES = 240
 
 
 def told_first(step):
+    """Return the plain text and the question that a step shows before it runs."""
     asked = [step.prediction.question] if step.prediction else []
     return re.sub(r"\*\*|`", "", " ".join([*step.before, *asked]))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_a_step_shows_what_it_talks_about_and_little_else(name):
+def test_a_lesson_step_shows_the_screen_parts_that_its_text_mentions(name):
     *steps, challenge = lessons.played(name).lesson.steps
     for step in (*steps, challenge):
         for words, parts in NEEDS.items():
@@ -62,7 +63,7 @@ def test_a_step_shows_what_it_talks_about_and_little_else(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_the_options_have_one_form_and_the_right_option_fits_the_result(name):
+def test_quiz_options_share_one_format_and_the_right_estimate_matches_the_result(name):
     for step in lessons.played(name).lesson.steps:
         if not step.prediction:
             continue
@@ -89,7 +90,7 @@ def test_the_first_paragraph_that_uses_a_term_introduces_it_in_bold(term):
     assert re.search(rf"\*\*{term}s?\*\*", first)
 
 
-def test_every_step_declares_its_parts_and_every_summary_fits_a_card():
+def test_every_step_declares_its_screen_parts_and_every_summary_fits_a_card():
     for title in lessons.titles():
         assert len(title.summary) <= 60, title.name
         assert all(step.show for step in lessons.files(None)[title.name].steps), title.name

@@ -74,7 +74,7 @@ def test_every_challenge_refuses_its_failing_attempts(name):
         ("side-by-side", lambda p: len(p.delivered) == 3 and max(p.delivered.values())[0] - p.t < 1.5),
     ],
 )
-def test_the_verdict_for_each_publisher_is_that_of_the_finished_run(name, solves):
+def test_a_challenge_verdict_matches_the_finished_run_for_every_publisher(name, solves):
     player = lessons.played(name)
     for node in player.runs[-1].network.ids:
         run, result = published_at(player, node, 8.0)
@@ -82,7 +82,7 @@ def test_the_verdict_for_each_publisher_is_that_of_the_finished_run(name, solves
 
 
 @pytest.mark.slow
-def test_duplicates_are_refused_with_their_final_number():
+def test_an_attempt_with_duplicates_is_refused_only_when_their_count_is_final():
     player = lessons.played("the-printed-rule")
     run, result = published_at(player, "n10", 3.0)
     assert (len(run.publications[-1].delivered), result.state) == (3, "open")
@@ -90,25 +90,25 @@ def test_duplicates_are_refused_with_their_final_number():
 
 
 @pytest.mark.slow
-def test_the_way_without_a_detour_is_as_long_as_the_challenge_says():
+def test_the_shortcuts_challenge_states_the_true_transmission_count():
     player = lessons.played("shortcuts")
     sends = published_at(player, "A")[0].publications[-1].messages
     assert f"takes {sends} transmissions" in player.steps[-1].before[0]
 
 
-def test_a_subscriber_has_missed_it_when_no_copy_is_left_however_slow_the_radio():
+def test_a_publication_in_transit_on_a_slow_radio_does_not_count_as_missed():
     player = play(LESSON.replace('"delay_s": 0.5', '"delay_s": 4').replace("delay < 1", "delay < 5"))
     run, result = published_at(player, "0", 10.0)  # three hops take 12 s
     assert (measure("missed", replace(player.challenged, run=run)), result.state) == (0, "open")
 
 
-def test_the_text_takes_its_number_from_the_goal():
+def test_a_goal_placeholder_is_replaced_by_the_number_in_the_goal():
     assert play(LESSON.replace("delay < 1", "delay < 1.2")).steps[0].before == [
         "Be there in less than 1.2 s."
     ]
 
 
-def test_a_refusal_may_have_words_of_its_own():
+def test_a_goal_can_define_its_own_refusal_message():
     player = play(LESSON.replace("delay < 1", "delay < 1, else: It took {delay} s, **too long**."))
     assert published_at(player, "0")[1].reason == "It took 1.5 s, **too long**."
 
@@ -133,13 +133,13 @@ def test_a_refusal_may_have_words_of_its_own():
         ("Format: 2", "Format: 3", 1, "unknown format"),
     ],
 )
-def test_a_mistake_in_a_challenge_names_its_line(usual, typed, line, problem):
+def test_an_error_in_a_challenge_names_its_line(usual, typed, line, problem):
     with pytest.raises(ScenarioError, match=problem) as caught:
         play(LESSON.replace(usual, typed))
     assert caught.value.path == f"x.md:{line}"
 
 
-def test_without_a_format_the_new_words_are_text_and_until_is_the_goal():
+def test_format_1_treats_goal_and_fails_as_text_and_until_as_the_goal():
     player = play(LESSON.removeprefix("Format: 2\n").replace("{goal delay}", "1"))
     assert player.steps[0].before[0].startswith("Goal: delivered = 1 and delay < 1 Fails: publish node=0")
     assert published_at(player, "0")[1].state == "solved"
@@ -152,7 +152,7 @@ def test_the_closing_text_waits_for_the_solution_only_in_format_5(header, hides)
     assert play(text).challenge.hides_closing_text == hides
 
 
-def test_other_rules_have_another_digest_and_other_words_do_not():
+def test_the_rules_digest_changes_with_the_goal_but_not_with_the_text():
     rules = LessonFile("x.md", LESSON).rules
     assert rules
     assert LessonFile("x.md", LESSON.replace("delay < 1", "delay < 2")).rules != rules
@@ -166,5 +166,5 @@ def test_the_command_line_prints_the_refusals(tmp_path, capsys):
 
 
 @pytest.mark.parametrize(("seconds", "shown"), [(7.25, "7.3"), (13.0, "13.0"), (22.44, "22.4")])
-def test_seconds_are_written_as_by_the_stopwatch(seconds, shown):
+def test_seconds_are_rounded_to_tenths_as_in_the_web_ui(seconds, shown):
     assert figure("healing", seconds) == shown  # JavaScript's toFixed(1)

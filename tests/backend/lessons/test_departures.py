@@ -1,4 +1,4 @@
-"""Subscribers who left while a publication travelled."""
+"""Tests finding the subscribers that left while a publication was in transit."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from engine.scenario.scenario import load_scenario
 
 
 @pytest.mark.parametrize("nodes", [["1"], "1*", {"role": "centre"}])
-def test_a_failed_node_is_known_however_it_was_chosen(nodes):
+def test_a_failed_node_counts_as_switched_off_when_selected_by_id_pattern_or_role(nodes):
     events = [
         {"t": 5, "do": "publish", "node": "0", "channel": "news"},
         {"t": 5, "do": "fail-node", "nodes": nodes},

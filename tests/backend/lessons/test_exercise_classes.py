@@ -1,4 +1,5 @@
-"""The flooding exercises, judged on answers in ordinary Python. Each wrong declared answer has a counterpart here.
+"""Tests the grading of the flooding exercises with answers in ordinary Python. Each wrong answer in the declared style
+has a counterpart here.
 
 Three wrong answers have none, because `self.deliver` ignores the publisher and nodes without a subscription, and a class
 has no slots: delivering to all, delivering twice to the publisher, and mistaking the sender for its slot.
@@ -32,14 +33,17 @@ BELOW = "\n        "
 
 
 def plain(name, *edits):
+    """Return the exercise's solution in ordinary Python, with these pairs of old and new text replaced."""
     return edited(lessons.exercise(name).code["solution"].text, *edits)
 
 
 def remembering(new, known, note):
+    """Return the edits that replace how the solution creates, queries and updates its memory of publications."""
     return (ONCE, NEW, new, KNOWN, known, NOTE, note)
 
 
 def only_to(condition):
+    """Return the edits with which flooding forwards only to the neighbours that meet this condition."""
     return (FLOOD, OTHERS, f"[w for k, w in enumerate(self.neighbours) if w != sender and {condition}]:")
 
 
@@ -86,7 +90,7 @@ def test_the_task_is_the_same_as_for_declared_code(name):
         ),
     ],
 )
-def test_the_start_fails_the_first_goal_and_gets_no_tick(name, sentence):
+def test_the_starting_code_fails_the_first_goal_and_other_goals_are_not_checked(name, sentence):
     first, *others = graded(name, lessons.exercise(name).code["start"].text).goals
     assert (first.sentence, {goal.state for goal in others}) == (sentence, {"not checked"})
     assert verdict(load_scenario(first.failure.scenario)).fails
@@ -94,7 +98,7 @@ def test_the_start_fails_the_first_goal_and_gets_no_tick(name, sentence):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "sent"), [(FLOOD, 2 * 6 + 7 * 3), (ONCE, 3 * 6)])
-def test_the_solution_passes(name, sent):
+def test_the_reference_solution_passes_with_the_expected_message_count(name, sent):
     report = graded(name, plain(name))
     assert (report.outcome, set(states(report)), report.messages.sent) == ("passed", {"passed"}, sent)
 
@@ -118,7 +122,7 @@ RIGHT = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", [long_unless(title == "timers that forget", title) for title in RIGHT])
-def test_another_solution_passes(title):
+def test_an_alternative_correct_answer_passes(title):
     answer = RIGHT[title]
     report = judged(answer[0], plain(*answer), cases=4)
     assert (report.outcome, set(states(report))) == ("passed", {"passed"}), report.sentence
@@ -193,7 +197,7 @@ def test_a_wrong_answer_fails_the_first_goal(title):
 
 
 @pytest.mark.slow
-def test_a_near_miss_gets_its_verdict_after_limited_work(monkeypatch):
+def test_shrinking_an_almost_correct_answer_stops_after_limited_work(monkeypatch):
     """This answer fails only under about 20 simultaneous publications, so most attempts to shrink it cause a storm."""
     shrinking = Checker.shrinking
 
@@ -212,7 +216,7 @@ def test_a_near_miss_gets_its_verdict_after_limited_work(monkeypatch):
 
 
 @pytest.mark.slow
-def test_each_failed_goal_has_a_run_that_blames_only_wrong_code():
+def test_each_failed_goal_has_a_scenario_that_fails_only_with_the_wrong_answer():
     report = judged(ONCE, plain(ONCE, NEW, "set()", "append", "add", SEND, TO_EACH), cases=1)
     assert (report.outcome, states(report)) == ("failed", ["passed", "failed", "failed"])
     # Three publications cross six links in both directions, and six nodes say hello in each of three seconds.
@@ -245,25 +249,25 @@ TOO_LARGE = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", [long_unless(title == "a large list", title) for title in TOO_LARGE])
-def test_too_much_memory_fails_only_its_goal(title):
+def test_an_answer_with_too_much_state_fails_only_the_memory_goal(title):
     where, name, *edits = TOO_LARGE[title]
     report = judged(name, plain(name, *edits), cases=1)
     assert (report.outcome, states(report)) == ("failed", ["passed", "passed", "failed"])
     assert report.goals[2].sentence.endswith(f"most of them in {where}.")
 
 
-def test_declared_tables_that_are_too_large_fail_the_same_goal():
+def test_declared_tables_that_are_too_large_fail_the_memory_goal():
     report = judged(ONCE, code(ONCE, "solution", "256", "4097"))
     assert (report.outcome, states(report)) == ("error", ["not checked", "not checked", "failed"])
     assert verdict(load_scenario(report.goals[2].failure.scenario)).fails
 
 
-def test_a_class_attribute_is_no_memory_of_a_node():
+def test_an_answer_that_keeps_state_in_a_class_attribute_is_refused():
     with pytest.raises(PluginError, match="seen is shared by all nodes"):
         registered(plain(ONCE, f"self.seen = {NEW}", "pass", "(Protocol):", f"(Protocol):\n    seen = {NEW}"))
 
 
-def test_a_cache_is_no_memory_of_a_node():
+def test_an_answer_that_keeps_state_in_a_function_cache_is_refused():
     cached = "    @cache\n    def box(self, number):\n        return []\n\n    @message"
     answer = remembering("0", "self.box(p.id)", "self.box(p.id).append(1)")
     report = judged(

@@ -1,4 +1,4 @@
-"""A lecturer's exercise: its file, `ringcast lesson`, grading, and what a server does with it."""
+"""Tests a lecturer's exercise: its file, `ringcast lesson`, grading, and how a server offers it."""
 
 import json
 import subprocess
@@ -44,7 +44,7 @@ def line_of(words):
         ("```python", "```c", "```python", "this block has no meaning"),
     ],
 )  # fmt: skip
-def test_a_mistake_names_its_line(old, new, place, problem):
+def test_an_error_in_an_exercise_file_names_its_line(old, new, place, problem):
     with pytest.raises(ScenarioError) as caught:
         read_lesson("mine.md", TEXT.replace(old, new).encode())
     assert caught.value.path == f"mine.md:{line_of(place)}"
@@ -61,12 +61,12 @@ def test_format_3_has_none_of_the_settings_of_format_4(setting):
         read_lesson("x.md", old.replace("Line: 24", setting).encode())
 
 
-def test_a_file_from_windows_is_the_same_exercise():
+def test_an_exercise_in_utf_16_with_crlf_is_read_unchanged():
     saved = TEXT.replace("\n", "\r\n").encode("utf-16")
     assert read_lesson("x.md", saved).exercise == ExerciseFile("x.md", TEXT).exercise
 
 
-def test_a_result_counts_only_under_the_same_task():
+def test_the_rules_digest_changes_with_the_budget_but_not_with_the_text():
     def rules(old, new):
         return ExerciseFile("x.md", TEXT.replace(old, new)).exercise.rules
 
@@ -74,7 +74,7 @@ def test_a_result_counts_only_under_the_same_task():
 
 
 @pytest.mark.parametrize("path", sorted(lessons.FOLDER.glob("exercises/*.md")), ids=lambda path: path.stem)
-def test_the_page_carries_each_exercise_without_its_solution(path):
+def test_removing_the_solution_leaves_the_rest_of_an_exercise_unchanged(path):
     text = path.read_text("utf-8")
     packed = ExerciseFile(path.name, without_solution(text))
     assert (packed.exercise, list(packed.code)) == (ExerciseFile(path.name, text).exercise, ["start"])
@@ -91,7 +91,9 @@ def test_the_page_carries_each_exercise_without_its_solution(path):
     ],
     ids=["right", "budget", "start", "syntax"],
 )
-def test_the_command_runs_start_and_solution(tmp_path, old, new, status, words):
+def test_the_lesson_command_requires_that_the_start_fails_and_the_solution_passes(
+    tmp_path, old, new, status, words
+):
     (tmp_path / "mine.md").write_text(TEXT.replace(old, new).replace("Cases: 48", "Cases: 6"), "utf-8")
     done = ringcast(tmp_path, "lesson", "mine.md")
     assert done.returncode == status, done.stderr
@@ -99,7 +101,7 @@ def test_the_command_runs_start_and_solution(tmp_path, old, new, status, words):
 
 
 @pytest.mark.slow
-def test_a_server_offers_it_without_running_it_or_telling_the_solution(own_server, tmp_path):
+def test_a_server_offers_an_exercise_without_running_it_or_revealing_the_solution(own_server, tmp_path):
     folder, mark = tmp_path / "course", tmp_path / "ran"
     folder.mkdir()
     text = TEXT.replace("FLOOD = ", f"open({str(mark)!r}, 'w').close()\nFLOOD = ")
@@ -123,13 +125,14 @@ def test_a_server_offers_it_without_running_it_or_telling_the_solution(own_serve
         ("notes.txt", "there is no lesson"),
     ],
 )
-def test_a_wrong_folder_is_refused(tmp_path, file, problem):
+def test_a_lessons_folder_with_a_bad_file_name_or_no_lesson_is_refused(tmp_path, file, problem):
     (tmp_path / file).write_text(TEXT, "utf-8")
     with pytest.raises(ScenarioError, match=problem):
         lessons.files(tmp_path)
 
 
 def graded(folder, text, *more):
+    """Grade an answer with `ringcast check`, and return the exit code and the report."""
     (folder / "answer.py").write_bytes(text.encode())
     words = ["--exercise", "write-flooding", "--plugin", "answer.py", "--report", "-", *more]
     done = ringcast(folder, "check", *words)
@@ -140,7 +143,7 @@ def graded(folder, text, *more):
 
 
 @pytest.mark.slow
-def test_the_report_of_a_solution_that_prints(tmp_path):
+def test_a_solution_that_prints_still_gives_a_valid_json_report(tmp_path):
     status, report = graded(tmp_path, SOLUTION + "print('hello')\n")
     assert (status, report["outcome"], report["messages"]) == (0, "passed", {"sent": 33, "budget": 40})
     assert [one["state"] for one in report["promises"]] == ["ok"] * 3 + ["not tested"] * 9
@@ -155,7 +158,7 @@ def test_grading_shows_nothing_that_the_answer_prints(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_report_of_a_failure_has_its_run(tmp_path):
+def test_the_report_of_a_failed_answer_contains_the_counterexample(tmp_path):
     status, report = graded(tmp_path, START)
     assert (status, report["outcome"], report["promises"][0]["state"]) == (1, "failed", "failed")
     assert report["failure"]["scenario"] == json.loads((tmp_path / "counterexample.json").read_text())
@@ -171,7 +174,9 @@ def test_the_report_of_a_failure_has_its_run(tmp_path):
         ("while True:\n    pass\n", "60", 2, "error", ":1: this loop exceeded 2,000,000 iterations"),
     ],
 )
-def test_there_is_a_report_whatever_the_file_does(tmp_path, text, timeout, status, outcome, words):
+def test_grading_writes_a_report_even_if_the_answer_crashes_or_hangs(
+    tmp_path, text, timeout, status, outcome, words
+):
     code, report = graded(tmp_path, text, "--timeout", timeout)
     assert (code, report["outcome"]) == (status, outcome)
     assert words in report["sentence"]
@@ -186,7 +191,7 @@ def test_a_report_without_an_exercise_has_the_protocols_own_promises(tmp_path):
 
 
 @pytest.mark.slow
-def test_an_exercise_from_a_file_takes_no_other_promise(tmp_path):
+def test_check_uses_the_budget_of_an_exercise_file_and_refuses_the_promise_flag(tmp_path):
     (tmp_path / "mine.md").write_text(TEXT.replace("Budget: 40", "Budget: 20"), "utf-8")
     words = ["check", "flooding", "--exercise", "mine.md", "--cases", "3"]
     assert "and the budget is 20." in ringcast(tmp_path, *words).stdout
@@ -213,7 +218,7 @@ def test_the_command_stops_an_endless_loop_at_its_line(tmp_path):
         ('"loss": 0.5, "order": "stale", "worst_delay_s": 3', "radio loses and reorders messages, but"),
     ],
 )
-def test_a_radio_that_the_check_cannot_use_is_named(tmp_path, capsys, setting, words):
+def test_an_exercise_warns_that_the_check_ignores_loss_and_reordering(tmp_path, capsys, setting, words):
     text = TEXT.replace('"delay_s": 0.2', f'"delay_s": 0.2, {setting}').replace("Cases: 48", "Cases: 3")
     plain, file = ExerciseFile("x.md", TEXT), ExerciseFile("x.md", text)
     assert (plain.warning, file.task.example) == ("", plain.task.example)

@@ -72,7 +72,7 @@ RIGHT = {
 
 
 @pytest.mark.slow
-def test_a_lease_that_publications_extend_has_a_counterexample():
+def test_an_answer_whose_publications_extend_leases_gets_a_counterexample():
     report = judged(LEASES, code(LEASES, "solution", *SENDING_RENEWS), cases=1)
     assert (report.outcome, report.failure.kind) == ("failed", "stale route")
     assert BY_TRAFFIC in report.sentence
@@ -93,6 +93,6 @@ def test_a_route_that_outlives_its_renewals_is_found(title):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("edits", RIGHT.values(), ids=RIGHT)
-def test_another_kind_of_lease_passes(edits):
+def test_an_alternative_correct_lease_implementation_passes(edits):
     report = judged(LEASES, code(LEASES, "solution", *edits), cases=1)
     assert report.outcome == "passed", report.sentence

@@ -38,6 +38,7 @@ def forgets_after(seconds):
 
 
 def stuck_at(value, highest):
+    """Return the edits with which a lease counter of up to `highest` never counts down from `value`."""
     return (
         LEASES, '", 0, 3)', f'", 0, {highest})', POSITIVE, f"if 0 < st.routes.behind[v][c][j] != {value}:",
         "[j] -= 1", "[j] = min(2, st.routes.behind[v][c][j] - 1)",
@@ -96,7 +97,7 @@ PASSES = "passes 1 of 1 cases"
         ((LEASES, COUNT_DOWN, ""), "A stale route does not end"),
     ],
 )
-def test_the_verdict_changes_at_the_limit(answer, words):
+def test_the_grade_of_an_answer_changes_exactly_at_the_stated_limit(answer, words):
     name, *edits = answer
     assert words in judged(name, code(name, "solution", *edits), cases=1).sentence
 
@@ -122,7 +123,7 @@ BEYOND_REACH = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("answer", BEYOND_REACH.values(), ids=BEYOND_REACH)
-def test_a_case_reaches_each_limit(answer):
+def test_an_answer_that_falls_just_short_of_a_stated_limit_fails(answer):
     name, *edits = answer
     task = lessons.exercise(name).task
     checker = Checker(registered(code(name, "solution", *edits)), task.promises, task.params, task.times)

@@ -1,4 +1,4 @@
-"""The four exercises, judged on right and wrong answers in the declared style."""
+"""Tests the grading of the four exercises with right and wrong answers in the declared style."""
 
 import ast
 from dataclasses import replace
@@ -60,7 +60,7 @@ def declared(name):
 
 
 def code(name, part, *edits):
-    """Its start or solution. `edits` are in turn a text and what replaces it."""
+    """Return the exercise's starting code or solution, with `edits` as alternating old and new texts."""
     return edited(declared(name).code[part].text, *edits)
 
 
@@ -72,10 +72,12 @@ def edited(text, *edits):
 
 
 def registered(text):
+    """Register an answer as a plug-in, and return the name of its protocol."""
     return registry.add(load.load_answer("answer.py", text, registry.BUILT_IN.values()))[-1].name
 
 
 def judged(name, text, **changes):
+    """Check an answer against the exercise's task with these changes, and return the report."""
     return finished(check(registered(text), replace(lessons.exercise(name).task, **changes)))
 
 
@@ -98,10 +100,11 @@ def graded(name, text):
 
 
 def graded_in_full(name, text):
+    """Return the report on an answer with all random cases, also for the exercise on leases."""
     return judged(name, text) if name == LEASES else graded(name, text)
 
 
-def test_the_list():
+def test_the_four_exercises_are_listed_in_order():
     assert [exercise.name for exercise in lessons.exercise_titles()] == NAMES
 
 
@@ -115,7 +118,7 @@ def test_the_list():
         (LEASES, "missed", "corruption"),
     ],
 )
-def test_the_start_fails_on_a_small_network(name, kind, promise):
+def test_the_starting_code_of_an_exercise_fails_on_a_small_network(name, kind, promise):
     report = graded_in_full(name, code(name, "start"))
     assert (report.outcome, report.failure.kind) == ("failed", kind)
     assert [one.promise for one in report.promises if one.state == "failed"] == [promise]
@@ -124,20 +127,20 @@ def test_the_start_fails_on_a_small_network(name, kind, promise):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_the_scenario_shows_the_problem(name):
+def test_the_starting_code_fails_in_the_example_scenario_of_its_exercise(name):
     task = lessons.exercise(name).task
     checker = Checker(registered(code(name, "start")), task.promises, task.params, task.times)
     assert checker.examine(task.example)[0] is not None
 
 
 @pytest.mark.slow
-def test_the_start_of_the_leases_fails_only_by_corruption():
+def test_the_starting_code_of_add_leases_passes_without_corruption():
     assert judged(LEASES, code(LEASES, "start"), promises=(Promise.QUIET,), example=None).outcome == "passed"
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_the_solution_passes(name):
+def test_the_reference_solution_of_each_exercise_passes(name):
     report, task = graded_in_full(name, code(name, "solution")), lessons.exercise(name).task
     assert report.outcome == "passed", report.sentence
     assert {goal.state for goal in report.goals} == {"passed"}
@@ -147,7 +150,7 @@ def test_the_solution_passes(name):
 
 
 @pytest.mark.slow
-def test_every_message_of_every_layer_counts():
+def test_the_message_budget_counts_the_messages_of_all_layers():
     """Three publications by six nodes, and a hello of each node in each of three seconds."""
     assert judged(ONCE, code(ONCE, "solution"), cases=1).messages.sent == 3 * 6 + 6 * 3
 
@@ -231,7 +234,7 @@ SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "no hellos")
 @pytest.mark.parametrize(
     "title", [long_unless(title in SAMPLE_OF_SOLUTIONS, title) for title in OTHER_SOLUTIONS]
 )
-def test_another_solution_passes(title):
+def test_an_alternative_correct_answer_passes(title):
     answer = OTHER_SOLUTIONS[title]
     report = graded_in_full(answer[0], code(*answer))
     assert report.outcome == "passed", report.sentence
@@ -249,7 +252,7 @@ def test_a_solution_with_other_timers_or_state_passes_the_first_cases(title):
 
 
 @pytest.mark.slow
-def test_a_lease_passes_with_another_name_for_the_number():
+def test_the_lease_solution_passes_with_a_renamed_publication_field():
     assert judged(LEASES, code(LEASES, "solution", *RENAMED), cases=2).outcome == "passed"
 
 
@@ -261,7 +264,7 @@ def test_a_storm_right_after_corruption_does_not_fail_a_right_answer():
     assert Checker(name, task.promises).search([4], 1).failure.kind == "storm of messages"
 
 
-def test_the_start_of_the_rule_lets_a_right_answer_cross_a_deep_network():
+def test_a_correct_answer_to_the_ring_exercise_passes_on_a_deep_network():
     """This case needs more than ten hops."""
     right = "(p == cur or in_open(p, cur, ep, length)) and in_open(ns, p,"
     task, text = lessons.exercise(RULE).task, code(RULE, "start", "in_open(ns, cur,", right)
@@ -269,7 +272,7 @@ def test_the_start_of_the_rule_lets_a_right_answer_cross_a_deep_network():
 
 
 @pytest.mark.slow
-def test_the_start_of_the_rule_makes_no_storm_in_its_scenario():
+def test_the_starting_code_of_the_ring_exercise_causes_duplicates_but_no_storm():
     task = lessons.exercise(RULE).task
     checker = Checker(registered(code(RULE, "start")), task.promises, task.params, task.times)
     assert checker.examine(task.example)[0].kind == "twice"
@@ -449,7 +452,7 @@ LONG_TO_SHRINK = "drops duplicates when they arrive"
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", [long_unless(title != LONG_TO_SHRINK, title) for title in WRONG])
-def test_a_wrong_answer_is_told_why(title):
+def test_a_wrong_answer_fails_with_a_message_that_gives_the_reason(title):
     words, name, *rest = WRONG[title]
     report = graded(name, code(name, *rest))
     assert report.outcome != "passed"
@@ -465,7 +468,7 @@ def test_a_wrong_answer_is_told_why(title):
 
 @pytest.mark.long
 @pytest.mark.parametrize("title", [title for title, answer in WRONG.items() if answer[1] == LEASES])
-def test_a_wrong_lease_is_told_why_after_all_random_cases(title):
+def test_a_wrong_lease_answer_fails_with_its_reason_when_all_cases_run(title):
     words, name, *rest = WRONG[title]
     report = graded_in_full(name, code(name, *rest))
     assert report.outcome != "passed"
@@ -512,13 +515,13 @@ def test_the_grader_shrinks_a_failure_on_a_long_route():
 
 
 @pytest.mark.slow
-def test_routes_that_never_end_are_no_leases():
+def test_an_answer_whose_routes_never_expire_fails_the_lease_exercise():
     report = judged(LEASES, code(LEASES, "solution", COUNT_DOWN, "", *BITS), cases=1)
     assert (report.outcome, report.sentence[:26]) == ("failed", "The routes are not leases.")
 
 
 @pytest.mark.slow
-def test_a_judge_changes_no_verdict():
+def test_a_judge_declared_in_an_answer_does_not_affect_its_grade():
     judge = "FLOOD = Layer('flood', judge=Judge(at_node=lambda st, truth, v: 1), "
     text = code(FLOOD, "solution", 'FLOOD = Layer("flood", ', f"from ringcast.declare import Judge\n{judge}")
     assert judged(FLOOD, text, cases=3).outcome == "passed"

@@ -1,4 +1,6 @@
-"""A lesson's numbers are those of the finished publication, and a subscriber who left has not been missed."""
+"""Tests that a lesson quotes the final counts of a publication, and that a subscriber that left is not counted as
+missed.
+"""
 
 from dataclasses import replace
 
@@ -41,7 +43,7 @@ def play(text):
     return Player(LessonFile("x.md", text))
 
 
-def test_the_answer_is_the_final_figure():
+def test_a_quiz_answer_uses_the_final_transmission_count():
     assert play(HEAD + QUESTION).steps[0].prediction.right == 1
 
 
@@ -54,16 +56,16 @@ def test_the_answer_is_the_final_figure():
         "## Next\n\nUntil: time > 9\n\n## Last\n\n{1: sends}",
     ],
 )
-def test_a_text_has_the_final_figure(rest):
+def test_a_placeholder_uses_the_final_transmission_count(rest):
     last = play(HEAD + rest).steps[-1]
     assert last.before + last.after == ["5"]
 
 
-def test_a_step_that_takes_no_such_figure_stops_on_the_way():
+def test_a_step_that_quotes_no_publication_metric_does_not_wait_for_final_counts():
     assert play(HEAD + "---\n\n{nodes}").seen[0]["delivered"] == 1
 
 
-def test_format_1_keeps_its_figure_and_warns(tmp_path, capsys):
+def test_format_1_keeps_an_unfinished_count_and_warns(tmp_path, capsys):
     (tmp_path / "x.md").write_text(HEAD.removeprefix("Format: 2\n\n") + QUESTION, "utf-8")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
     out, errors = capsys.readouterr()
@@ -132,7 +134,7 @@ def test_an_attempt_that_does_not_do_what_the_text_asks_is_refused(name, command
         (" node=0", "x.md:16: node: missing"),
     ],
 )
-def test_a_missing_field_is_named(left_out, start):
+def test_a_missing_scenario_or_command_field_in_a_lesson_is_named(left_out, start):
     with pytest.raises(ScenarioError) as caught:
         play(HEAD.replace(left_out, ""))
     assert str(caught.value).startswith(start)

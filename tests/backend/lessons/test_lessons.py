@@ -1,4 +1,4 @@
-"""Lessons play to their end, and a mistake in one names file, line and remedy."""
+"""Tests that lessons simulate to their end, and that an error in a lesson names the file, the line and a remedy."""
 
 from pathlib import Path
 
@@ -37,7 +37,7 @@ def play(steps: str) -> Player:
 
 
 @pytest.mark.parametrize("name", [slow_unless(name == NAMES[0], name) for name in NAMES])
-def test_every_lesson_plays_to_its_end(name: str) -> None:
+def test_every_lesson_simulates_to_its_end_and_solves_its_challenge(name: str) -> None:
     lesson = lessons.played(name).lesson
     assert len(lesson.steps) > 2
     assert any(step.prediction for step in lesson.steps)
@@ -47,7 +47,7 @@ def test_every_lesson_plays_to_its_end(name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_a_session_of_its_document_shows_the_same_numbers(name: str) -> None:
+def test_rerunning_the_scenarios_of_a_lesson_gives_the_same_digests(name: str) -> None:
     player = lessons.played(name)
     for document, own in zip(player.lesson.scenarios, player.runs, strict=True):
         run = Run(load_scenario(document))
@@ -55,7 +55,7 @@ def test_a_session_of_its_document_shows_the_same_numbers(name: str) -> None:
         assert run.digest == own.digest
 
 
-def test_the_example_of_the_guide_plays() -> None:
+def test_the_example_lesson_in_the_manual_runs() -> None:
     guide = (ROOT / "docs" / "write-a-lesson.md").read_text("utf-8")
     example = guide.partition("````markdown\n")[2].partition("````")[0]
     challenge = Player(LessonFile("example.md", example)).lesson.challenge
@@ -63,7 +63,7 @@ def test_the_example_of_the_guide_plays() -> None:
     assert challenge.best.text == "1 fault"
 
 
-def test_numbers_and_the_answer_come_from_the_run() -> None:
+def test_placeholders_and_quiz_answers_get_their_values_from_the_run() -> None:
     lesson = play(
         """## News
 
@@ -102,7 +102,7 @@ def test_the_lines_that_ran_are_marked(function: str, runs: bool) -> None:
     assert {line.ran for line in lines} == {runs}
 
 
-def test_a_step_tells_where_its_code_stands() -> None:
+def test_a_step_gives_the_file_and_source_lines_of_its_code() -> None:
     steps = "## News\n\nDo: publish node=0 channel=news\nCode: flooding.on_pub\nUntil: delivered = 1\n"
     source = play(steps).lesson.steps[0].source
     assert (source.file, source.function) == ("engine/protocols/flooding.py", "on_pub")
@@ -132,14 +132,14 @@ def test_a_step_tells_where_its_code_stands() -> None:
         ("## A\n\nUntil: nodes = 3\nBest: fewest faults\n", 14, "a condition that is not yet true"),
     ],
 )
-def test_a_mistake_names_file_line_and_remedy(steps: str, line: int, remedy: str) -> None:
+def test_an_error_in_a_lesson_names_file_line_and_remedy(steps: str, line: int, remedy: str) -> None:
     with pytest.raises(ScenarioError) as caught:
         play(steps)
     assert caught.value.path == f"01-line.md:{line}"
     assert remedy in caught.value.allowed
 
 
-def test_of_options_with_about_the_nearest_is_right() -> None:
+def test_the_right_quiz_option_is_the_exact_match_or_the_nearest_estimate() -> None:
     assert right_option(8.4, ["about 1 second", "about 10 seconds", "about 60 seconds"]) == 1
     assert right_option(3, ["30", "3", "3.5"]) == 1
     assert right_option(4, ["3", "5"]) is None
@@ -154,7 +154,7 @@ def test_the_command_line_checks_a_lesson(capsys: pytest.CaptureFixture[str]) ->
 
 
 @pytest.mark.slow
-def test_the_engine_judges_a_challenge(server: Serving) -> None:
+def test_the_server_judges_a_challenge_from_a_session_or_a_share_link(server: Serving) -> None:
     player = lessons.played("shortcuts")
     challenge, start = player.lesson.challenge, player.steps[-1].start
     assert challenge is not None
@@ -179,7 +179,7 @@ def test_the_engine_judges_a_challenge(server: Serving) -> None:
 
 
 @pytest.mark.slow
-def test_a_goal_counts_however_seldom_the_page_asks() -> None:
+def test_a_challenge_verdict_does_not_depend_on_how_often_it_is_requested() -> None:
     player = lessons.played("healing")  # its goal no longer holds when the network has healed
     assert player.challenge is not None
     solution, begin = load_scenario(player.challenge.solution), player.challenged.begin

@@ -62,6 +62,7 @@ IN_LESSON = [
 
 
 def refusal(folder, capsys, text):
+    """Run `ringcast lesson` on this text, and return its single line of error output."""
     (folder / "mine.md").write_text(text, "utf-8")
     assert main(["lesson", str(folder / "mine.md")]) == 2
     (line,) = capsys.readouterr().err.splitlines()
@@ -70,14 +71,14 @@ def refusal(folder, capsys, text):
 
 
 @pytest.mark.slow
-def test_the_lesson_is_right_without_the_changes(tmp_path):
+def test_the_base_lesson_of_the_limit_tests_is_accepted(tmp_path):
     (tmp_path / "mine.md").write_text(LESSON.replace("publish node=0", "publish t=290 node=0"), "utf-8")
     assert main(["lesson", str(tmp_path / "mine.md")]) == 0
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "line"), IN_LESSON, ids=lambda value: str(value)[:24])
-def test_a_lesson_beyond_a_limit(tmp_path, capsys, old, new, line):
+def test_a_lesson_beyond_a_limit_is_refused_with_its_line(tmp_path, capsys, old, new, line):
     assert refusal(tmp_path, capsys, LESSON.replace(old, new)).startswith(f"ringcast: mine.md:{line}: ")
 
 
@@ -91,7 +92,7 @@ def test_a_lesson_beyond_a_limit(tmp_path, capsys, old, new, line):
     ],
     ids=["deep", "digits", "parameters", "late"],
 )
-def test_an_exercise_beyond_a_limit(tmp_path, capsys, old, new, place):
+def test_an_exercise_beyond_a_limit_is_refused_with_its_line(tmp_path, capsys, old, new, place):
     assert old in EXERCISE
     line = EXERCISE[: EXERCISE.index(place)].count("\n") + 1
     assert refusal(tmp_path, capsys, EXERCISE.replace(old, new)).startswith(f"ringcast: mine.md:{line}: ")
@@ -110,7 +111,7 @@ def test_an_unreadable_file_in_a_lecturers_folder_is_named(tmp_path):
 
 
 @pytest.mark.slow
-def test_check_finds_the_exercises_of_ringcast_lessons(tmp_path, capsys, monkeypatch):
+def test_check_finds_exercises_in_the_folder_named_by_ringcast_lessons(tmp_path, capsys, monkeypatch):
     (tmp_path / "my-own.md").write_text(EXERCISE, "utf-8")
     words = ["check", "flooding", "--exercise", "my-own", "--cases", "4", "--out", str(tmp_path)]
     assert main(words) == 2

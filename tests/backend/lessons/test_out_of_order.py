@@ -1,4 +1,4 @@
-"""The lesson in which a student reorders two messages, and the checker finds the same schedule."""
+"""Tests the lesson in which a student reorders two messages, and the checker finds the same schedule."""
 
 import pytest
 
@@ -40,7 +40,7 @@ def attempt(event):
 
 
 @pytest.mark.slow
-def test_the_checker_finds_the_schedule_of_the_solution():
+def test_the_checker_finds_the_same_message_order_as_the_lesson_solution():
     solution, found = lessons.played(NAME).challenge.solution, lessons.counterexample(NAME).scenario
     steps = [("B", "sends", "UNSUB"), ("B", "sends", "SUB"), ("A", "gets", "SUB"), ("A", "gets", "UNSUB")]
     assert schedule(found) == schedule(solution) == ("sf", ["A", "B"], [(0, 1)], steps, ["B"])
@@ -85,6 +85,7 @@ def act(do, message, **more):
 
 
 def paused_after(*events):
+    """Return the lesson's `Player`, and a run at the start of the challenge with these commands applied."""
     player = lessons.played(NAME)
     run = Run(load_scenario(player.lesson.scenarios[-1]))
     run.advance(player.steps[-1].start)
@@ -101,7 +102,7 @@ def test_the_step_that_keeps_the_order_has_no_warning():
 
 
 @pytest.mark.parametrize("last", [act("deliver", "SUB"), act("drop", "SUB"), act("delay", "SUB", by_s=1)])
-def test_the_actions_count_while_the_run_is_still_paused(last):
+def test_challenge_commands_are_counted_while_the_run_is_paused(last):
     player, run = paused_after()
     texts = []
     for event in (act("delay", "UNSUB", by_s=1), last):

@@ -39,12 +39,12 @@ def test_a_step_inherits_the_parts_of_the_previous_step_but_not_its_labels():
 
 
 @pytest.mark.parametrize("first", ["", "Format: 1\n", "Format: 2\n"])
-def test_in_earlier_formats_the_lines_are_text_and_everything_is_shown(first):
+def test_before_format_5_show_and_label_lines_are_text_and_everything_is_shown(first):
     (step,) = steps("## A\nShow: map\n\nLabel: a = x", HEAD.replace("Format: 5\n", first))
     assert (step.before, step.show, step.labels) == (["Show: map", "Label: a = x"], WHOLE, [])
 
 
-def test_an_earlier_lesson_whose_solution_acts_on_a_message_lists_the_messages_in_every_step():
+def test_an_old_lesson_whose_solution_acts_on_a_message_shows_the_message_list():
     text = """## A
 ## Challenge
 Until: changes = 1
@@ -103,7 +103,7 @@ def test_a_label_can_name_any_node_or_link(typed, at):
     ],
     ids=lambda value: str(value)[:24],
 )
-def test_an_error_names_its_line_and_the_remedy(text, line, message):
+def test_an_invalid_show_or_label_line_is_reported_with_its_line_and_remedy(text, line, message):
     with pytest.raises(ScenarioError, match=message) as caught:
         steps(text)
     assert caught.value.path == f"x.md:{line}"

@@ -1,4 +1,4 @@
-"""Lessons as people type them, and as their editors save them."""
+"""Tests that lessons are accepted in the spellings and encodings that people and their editors produce."""
 
 import pytest
 
@@ -34,7 +34,7 @@ That needed {messages} messages.
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1252"])
-def test_a_lesson_from_windows_plays(encoding, tmp_path, capsys):
+def test_a_lesson_in_a_windows_encoding_runs(encoding, tmp_path, capsys):
     (tmp_path / "x.md").write_text(LESSON, encoding, newline="\r\n")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
     out, errors = capsys.readouterr()
@@ -54,12 +54,12 @@ def test_a_lesson_from_windows_plays(encoding, tmp_path, capsys):
         ("## Sending", "##\tSending ##"),
     ],
 )
-def test_other_spellings_mean_the_same(usual, typed):
+def test_alternative_markdown_spellings_give_the_same_lesson(usual, typed):
     one, other = LessonFile("x.md", LESSON), LessonFile("x.md", LESSON.replace(usual, typed))
     assert (other.intro, other.steps) == (one.intro, one.steps)
 
 
-def test_best_in_lower_case_makes_a_challenge():
+def test_the_key_best_in_lower_case_makes_a_challenge():
     assert LessonFile("x.md", LESSON + "best: fewest faults").steps[0].best.text == "fewest faults"
 
 
@@ -69,14 +69,14 @@ def test_other_words_with_a_colon_are_text(line):
 
 
 @pytest.mark.parametrize(("line", "meant"), [("untill: time = 3", "Until"), ("Piont: a", "Point")])
-def test_a_misspelt_word_is_refused(line, meant):
+def test_a_misspelt_lesson_key_is_refused_with_a_suggestion(line, meant):
     with pytest.raises(ScenarioError, match=f"allowed: {meant}"):
         LessonFile("x.md", LESSON + line)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ['"heavy rain"', "'heavy rain'", "“heavy rain”"])
-def test_a_value_may_stand_in_quotes(name, tmp_path, capsys):
+def test_a_command_value_with_spaces_can_be_quoted(name, tmp_path, capsys):
     text = LESSON.replace('"rain"', '"heavy rain"').replace("channel=rain", f"channel={name}")
     (tmp_path / "x.md").write_text(text, "utf-8")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
@@ -84,7 +84,7 @@ def test_a_value_may_stand_in_quotes(name, tmp_path, capsys):
 
 
 @pytest.mark.parametrize(("number", "selected"), [(2, {}), (5, {"hello_timeout_s": 6.4})])
-def test_only_a_lesson_of_the_present_format_selects_links(number, selected):
+def test_automatic_link_selection_applies_only_to_lessons_of_format_5(number, selected):
     scenario = '{"example": "psvr-fig5", "radio": {"loss": 0.2}, "events": []}'
     text = f"Format: {number}\n\n# Loss\n\n```json\n{scenario}\n```\n\n## Wait\n\nUntil: time >= 1\n"
     assert Player(LessonFile("x.md", text)).runs[0].selected == selected

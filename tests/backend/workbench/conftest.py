@@ -1,4 +1,4 @@
-"""The sandbox's application, asked by messages as the page asks it."""
+"""Provides the sandbox's application as a fixture, which receives requests as messages, as it does from the web UI."""
 
 import asyncio
 import json
@@ -22,6 +22,7 @@ class Sandbox:
         return self.loop.run_until_complete(asyncio.wait_for(self.queue(id).get(), 60))
 
     def ask(self, method, path, body=None, status=200):
+        """Send an API request, assert its status, and return the parsed response."""
         self.last += 1
         content = b"" if body is None else json.dumps(body).encode()
         headers = [("content-type", "application/json")]
@@ -34,7 +35,7 @@ class Sandbox:
         return self.ask("POST", "workbench/code", {"file": file, "text": text})
 
     def play(self, scenario):
-        """The id of a session that has been played as far as it goes."""
+        """Create a session, simulate it to its end or its first error, and return its id."""
         asked = {"scenario": scenario, "from_s": scenario["duration_s"], "play": False}
         id = self.ask("POST", "sessions", asked, 201)["id"]
         self.last += 1
@@ -43,7 +44,7 @@ class Sandbox:
         return id
 
     def check(self, **asked):
-        """All states of a check."""
+        """Run a check to its end, and return the response of each step."""
         states = [self.ask("POST", "workbench/check", asked)]
         while states[-1]["report"] is None:
             states.append(self.ask("POST", "workbench/check/next"))

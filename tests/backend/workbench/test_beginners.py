@@ -1,4 +1,4 @@
-"""What a beginner sees: names of nodes, an example in place of a container, an early end of a storm, and buttons."""
+"""Tests the editor's help for beginners: node names in output, advice on misuse, and stopping message storms early."""
 
 import re
 from itertools import count
@@ -31,6 +31,7 @@ WITH_HOOD = SOURCE.replace("import (NONE,", "import (NEIGHBOURHOOD, NodeId, slot
 
 
 def output(sandbox, text, scenario=LINE):
+    """Load the code, simulate the scenario if loading worked, and return the error and the printed lines."""
     loaded = sandbox.load(text)
     if loaded["mistake"]:
         return loaded
@@ -146,7 +147,9 @@ CONTAINERS = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("container", "top", "rule", "state"), CONTAINERS)
-def test_a_container_as_state_gets_an_example_that_works(sandbox, container, top, rule, state):
+def test_using_a_set_list_or_dict_as_state_gets_advice_with_a_working_example(
+    sandbox, container, top, rule, state
+):
     remedy = output(sandbox, BARE.format(top=top, rule=rule, state=state))["mistake"]["remedy"]
     assert remedy.startswith(f"In place of a {container},")
     imports = re.search(r"import (.*) from ringcast\.declare", remedy)[1].replace(" and", ",")
@@ -166,7 +169,7 @@ def test_a_container_as_state_gets_an_example_that_works(sandbox, container, top
         ("st.neighbours[v]", "Loop over the neighbours"),
     ],
 )
-def test_an_unknown_name_in_st_is_not_taken_for_a_container(sandbox, rule, advice):
+def test_an_unknown_state_attribute_gets_no_advice_about_containers(sandbox, rule, advice):
     remedy = output(sandbox, BARE.format(top="", rule=rule, state=""))["mistake"]["remedy"]
     assert remedy.startswith(advice)
 
@@ -224,7 +227,7 @@ def run_in_editor(sandbox, text, **changes):
 @pytest.mark.slow
 @pytest.mark.parametrize(("side", "order"), [(3, "fifo"), (30, "fifo"), (3, "random")])
 @pytest.mark.parametrize(("storm", "most"), [*zip(STORMS, (3_000, 80_000, 80_000), strict=True)])
-def test_a_storm_is_stopped_while_it_is_small(sandbox, storm, most, side, order):
+def test_a_message_storm_is_stopped_while_it_is_small(sandbox, storm, most, side, order):
     topology, radio = {"kind": "grid", "rows": side, "cols": side}, {"kind": "ideal", "order": order}
     run = run_in_editor(sandbox, STORMS[storm], topology=topology, radio=radio)
     with pytest.raises(PluginError, match=r"message storm.*\(at node \d+\).*Press Check"):
@@ -242,7 +245,7 @@ def test_the_verdict_on_a_storm_names_the_moment_at_which_the_editor_stops_it(sa
 
 
 @pytest.mark.slow
-def test_a_stopped_storm_counts_all_that_has_happened_however_it_was_sliced(sandbox):
+def test_a_stopped_message_storm_has_the_same_counts_for_any_slice_size(sandbox):
     text = NO_STOP.replace(DELIVER, f"{DELIVER}; print(v)")
     shown = set()
     for budget in (None, 1, 50, 700):
@@ -306,7 +309,7 @@ def test_the_route_of_a_publication_is_shown_up_to_the_error(sandbox, text):
 
 
 @pytest.mark.slow
-def test_heavy_traffic_of_right_code_is_no_storm(sandbox):
+def test_heavy_traffic_of_correct_code_is_not_reported_as_a_message_storm(sandbox):
     events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}] * 200
     run = run_in_editor(sandbox, SOURCE, topology={"kind": "grid", "rows": 12, "cols": 12}, events=events)
     run.advance(3)
@@ -322,7 +325,7 @@ def test_heavy_traffic_of_right_code_is_no_storm(sandbox):
         if "publish" in spec.services
     ],
 )
-def test_no_built_in_protocol_is_taken_for_a_storm(sandbox, name):
+def test_no_built_in_protocol_is_reported_as_a_message_storm(sandbox, name):
     workload = {
         "publishers": 3,
         "subscribers": 80,
@@ -347,13 +350,13 @@ def test_no_built_in_protocol_is_taken_for_a_storm(sandbox, name):
         ("state=Flood", "state=Flood, messages=(), gate=[1]"),
     ],
 )
-def test_advice_names_no_command_and_no_file(sandbox, right, wrong):
+def test_advice_in_the_editor_mentions_no_shell_command_or_file(sandbox, right, wrong):
     remedy = output(sandbox, SOURCE.replace(right, wrong))["mistake"]["remedy"]
     assert any(own in remedy for own in IN_EDITOR.values())
     assert not re.search(r"ringcast \w|docs/|__main__|install that", remedy)
 
 
-def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
+def test_messages_that_differ_only_in_a_list_field_are_not_a_message_storm(sandbox):
     """As with source routing, where each subscriber gets a copy with its own route."""
     text = SOURCE.replace("import (NONE,", "import (Ints, NONE,").replace(
         "publication: int", "publication: int\n    size: int\n    route: Ints"
@@ -380,13 +383,13 @@ def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
         ("def judge(st, truth):\n    for w in range(len(truth)):\n        st.flood.seen[w]", "pass", None),
     ],
 )
-def test_a_forgotten_node_is_found_in_helper_functions(sandbox, helpers, call, first):
+def test_a_missing_node_index_is_found_in_helper_functions(sandbox, helpers, call, first):
     mistake = sandbox.load(BARE.format(top=f"{ROW}\n{helpers}", rule=call, state=STATE))["mistake"]
     expected = first and f"the first index of st.flood.seen must be the node v, but is {first}"
     assert (mistake and mistake["message"]) == expected
 
 
-def test_a_row_of_slots_may_be_assigned_to_a_row(sandbox):
+def test_a_table_row_of_neighbour_slots_may_be_assigned_to_another_row(sandbox):
     top = f'from ringcast.declare import Slot\n{ROW}\n    back: Annotated[Table[int], "4", Slot()]'
     text = BARE.format(top=top, rule="st.flood.seen[v] = st.flood.back[v]", state=STATE)
     assert sandbox.load(text)["mistake"] is None
@@ -463,7 +466,7 @@ def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
         "pass\ndef is_self(st, v, j):\n    return j == v",
     ],
 )
-def test_a_similar_right_use_gets_no_advice(sandbox, rule):
+def test_correct_code_that_resembles_a_misuse_gets_no_advice(sandbox, rule):
     assert sandbox.load(BARE.format(top=ROW, rule=rule, state=STATE))["mistake"] is None
 
 
@@ -494,13 +497,13 @@ def test_the_parameters_of_a_helper_may_be_nodes_or_slots(sandbox, helper):
     assert sandbox.load(f"{text}\n\n{helper}")["mistake"] is None
 
 
-def test_the_sender_is_not_compared_with_a_slot(sandbox):
+def test_comparing_the_sender_with_a_neighbour_slot_is_an_error(sandbox):
     text = declared("write-flooding").code["solution"].text
     mistake = sandbox.load(text.replace("k != j", "k != net.sender(v, j)"))["mistake"]
     assert mistake["message"] == "k is a slot, but it is compared with the node net.sender(v, j)"
 
 
-def test_the_neighbour_at_a_slot_is_not_a_slot(sandbox):
+def test_passing_a_node_to_unicast_instead_of_a_slot_is_an_error(sandbox):
     text = declared("write-flooding").code["solution"].text
     mistake = sandbox.load(text.replace("unicast(v, k, m)", "unicast(v, st.hood.peer[v][k], m)"))["mistake"]
     assert mistake["message"].startswith("st.hood.peer[v][k] is a node")

@@ -1,4 +1,4 @@
-"""The check of edited code, a few cases for each request."""
+"""Tests checking edited code, which advances by a few cases with each request."""
 
 import pytest
 
@@ -12,7 +12,7 @@ def one_case_a_request(monkeypatch):
 
 
 @pytest.mark.slow
-def test_it_tells_its_progress_and_ticks_each_promise(sandbox):
+def test_a_check_reports_its_progress_and_each_passed_promise(sandbox):
     sandbox.load(SOURCE)
     states = sandbox.check(cases=4, promises=["quiet", "reboot"])
     assert [state["progress"]["done"] for state in states] == [0, 1, 2, 3, 4]
@@ -22,7 +22,7 @@ def test_it_tells_its_progress_and_ticks_each_promise(sandbox):
 
 
 @pytest.mark.slow
-def test_a_mistake_in_psvr_opens_just_before_it_goes_wrong(sandbox):
+def test_the_counterexample_of_a_broken_psvr_opens_just_before_the_publication(sandbox):
     text = sandbox.ask("GET", "protocols/psvr/editable")["text"]
     sandbox.load(text.replace("in_open(ns, cur if printed else p,", "in_open(ns, cur,"))
     states = sandbox.check()
@@ -41,14 +41,14 @@ def test_a_mistake_in_psvr_opens_just_before_it_goes_wrong(sandbox):
     ("wrong", "words"),
     [("st.flood.seen[v][999]", "has no entry 999"), ("while v >= 0: pass", "does not end")],
 )
-def test_a_rule_that_fails_in_a_case_is_named(sandbox, wrong, words):
+def test_an_exception_during_a_check_is_reported_with_its_line(sandbox, wrong, words):
     sandbox.load(SOURCE.replace(DELIVER, wrong))
     mistake = sandbox.check()[-1]["mistake"]
     assert (mistake["line"], words in mistake["message"]) == (30, True)
 
 
 @pytest.mark.slow
-def test_it_ends_when_it_is_cancelled_or_the_code_changes(sandbox):
+def test_a_check_ends_when_it_is_cancelled_or_the_code_changes(sandbox):
     sandbox.ask("POST", "workbench/check", {}, 409)
     sandbox.load(SOURCE)
     for end in (

@@ -1,4 +1,4 @@
-"""A mistake in edited code comes with its line, in a student's words, with a remedy."""
+"""Tests that an error in edited code is reported with its line, in a student's words, and with a remedy."""
 
 import pytest
 
@@ -76,7 +76,7 @@ MISTAKES = [
 @pytest.mark.parametrize(
     ("right", "wrong", "line", "message", "remedy"), MISTAKES, ids=[m[1] for m in MISTAKES]
 )
-def test_it_names_the_line_and_a_remedy(sandbox, right, wrong, line, message, remedy):
+def test_an_error_in_edited_code_names_its_line_and_a_remedy(sandbox, right, wrong, line, message, remedy):
     assert SOURCE.count(right) == 1
     mistake = sandbox.load(SOURCE.replace(right, wrong))["mistake"]
     if mistake is None:
@@ -90,7 +90,7 @@ def test_it_names_the_line_and_a_remedy(sandbox, right, wrong, line, message, re
 
 
 @pytest.mark.slow
-def test_rounds_are_counted_for_each_call_by_itself(sandbox):
+def test_the_loop_iteration_limit_applies_to_each_call_separately(sandbox):
     sandbox.load(SOURCE.replace(SEND, f"for _ in range(190_000): pass\n        {SEND}"))
     id = sandbox.play(GRID)
     assert sandbox.ask("GET", "workbench/output")["mistake"] is None

@@ -1,4 +1,4 @@
-"""Edited code plays in the sandbox as its file does with --plugin, and other code replaces it without a trace."""
+"""Tests that edited code runs in the sandbox as it does with --plugin, and that new code replaces it completely."""
 
 import gc
 import json
@@ -16,7 +16,7 @@ SILENT = SOURCE.replace(DELIVER, "pass")
 
 
 @pytest.mark.slow
-def test_the_digest_is_that_of_the_downloaded_file(sandbox, tmp_path):
+def test_edited_code_gives_the_same_digest_as_its_file_run_as_a_plugin(sandbox, tmp_path):
     code = sandbox.ask("GET", "protocols/psvr/editable")
     text = code["text"].replace("if printed or", "if print(k) or printed or") + "\nNAME = '→'\n"
     loaded = sandbox.load(text, code["file"])["protocol"]
@@ -33,7 +33,7 @@ def test_the_digest_is_that_of_the_downloaded_file(sandbox, tmp_path):
 
 
 @pytest.mark.slow
-def test_other_code_replaces_the_earlier_code_and_ends_its_sessions(sandbox):
+def test_loading_new_code_replaces_the_earlier_code_and_ends_its_sessions(sandbox):
     def first_row(id):
         return sandbox.ask("GET", f"sessions/{id}/publications/1/why")["rows"][0]
 
@@ -51,7 +51,7 @@ def test_other_code_replaces_the_earlier_code_and_ends_its_sessions(sandbox):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("broken", ["\n\n" + SILENT + "(", SOURCE.replace("my-flood", "psvr")])
-def test_after_a_mistake_the_earlier_code_plays_on(sandbox, broken):
+def test_the_earlier_code_keeps_running_if_new_code_fails_to_load(sandbox, broken):
     sandbox.load(SOURCE)
     id = sandbox.play(GRID)
     loaded = sandbox.load(broken)
@@ -62,7 +62,7 @@ def test_after_a_mistake_the_earlier_code_plays_on(sandbox, broken):
 
 
 @pytest.mark.slow
-def test_earlier_code_leaves_the_memory(sandbox):
+def test_replaced_code_is_garbage_collected(sandbox):
     rules, modules = [], set(sys.modules)
     for k in range(4):
         sandbox.load(f"{SOURCE}(")
@@ -84,7 +84,7 @@ def test_earlier_code_leaves_the_memory(sandbox):
 
 
 @pytest.mark.slow
-def test_what_it_prints_is_kept_within_bounds(sandbox, capsys):
+def test_printed_output_is_limited_in_line_count_and_length(sandbox, capsys):
     text = (
         SOURCE.replace(DELIVER, "print('at', v, '\\ud800', sep='-')")
         + "for k in range(900): print(k * '<')\n"
@@ -99,12 +99,12 @@ def test_what_it_prints_is_kept_within_bounds(sandbox, capsys):
 
 
 @pytest.mark.parametrize("code", [{"file": "../x.py"}, {"file": "x.txt"}, {"text": "#" * 200_001}])
-def test_a_file_with_another_name_or_size_is_refused(sandbox, code):
+def test_a_file_with_an_invalid_name_or_too_much_text_is_refused(sandbox, code):
     error = sandbox.ask("POST", "workbench/code", {"file": "mine.py", "text": SOURCE, **code}, 422)["error"]
     assert error["path"] in code
 
 
-def test_the_same_run_again_does_not_wait_for_the_first(sandbox, monkeypatch):
+def test_a_second_session_of_the_same_scenario_does_not_wait_for_the_first(sandbox, monkeypatch):
     monkeypatch.setattr(prepared, "LEASE_S", 1e9)
     sandbox.load(SOURCE)
     assert [sandbox.ask("GET", f"sessions/{sandbox.play(GRID)}")["t"] for _ in range(2)] == [3, 3]

@@ -1,4 +1,4 @@
-"""Only the sandbox takes code. Server and command line refuse it, and tell of --plugin."""
+"""Tests that only the sandbox accepts code. The server and the command line refuse it, and point to --plugin."""
 
 import json
 
@@ -36,12 +36,12 @@ def test_no_server_has_the_routes_of_the_workbench(server):
 
 
 @pytest.mark.parametrize("workbench", [False])
-def test_nor_has_the_server_that_shares_the_origin_of_the_page(sandbox):
+def test_the_in_browser_server_outside_the_sandbox_has_no_workbench_routes(sandbox):
     sandbox.ask("GET", "workbench/output", status=404)
     sandbox.ask("POST", "workbench/code", CODE, status=405)
 
 
-def test_a_server_hands_out_starting_points_but_not_its_plug_ins(server, tmp_path, own_registry):
+def test_a_server_serves_the_template_for_editing_but_not_its_plug_ins(server, tmp_path, own_registry):
     assert server.http.get("/api/protocols/template/editable").json() == {**CODE, "file": "my-flood.py"}
     register(written(tmp_path))
     assert [server.http.get(f"/api/protocols/{x}/editable").status_code for x in ("my-flood", "x")] == [

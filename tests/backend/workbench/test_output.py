@@ -17,7 +17,7 @@ PRINTS = SOURCE.replace(FIRST, f"    print(v, m.publication)\n{FIRST}")
 
 
 @pytest.mark.slow
-def test_the_cases_of_a_check_leave_no_error_and_no_line(sandbox):
+def test_a_check_adds_no_error_or_printed_line_to_the_editor_output(sandbox):
     sandbox.load(SOURCE.replace(DELIVER, "print(v); 1 / 0"))
     assert sandbox.check()[-1]["mistake"]["line"] == 30
     assert sandbox.ask("GET", "workbench/output") == {"mistake": None, "printed": []}
@@ -40,7 +40,7 @@ def texts(edited, run):
     return [line.text for line in edited.output(run).printed]
 
 
-def test_each_step_back_shows_the_lines_that_the_step_forward_showed(edited):
+def test_stepping_back_shows_the_same_printed_lines_as_stepping_forward(edited):
     present, forward = Run(load_scenario(GRID)), {}
     while len(texts(edited, present)) < 20:
         present.step_event()
@@ -54,7 +54,7 @@ def test_each_step_back_shows_the_lines_that_the_step_forward_showed(edited):
 
 
 @pytest.mark.parametrize("spread_s", [0, 1])
-def test_the_lines_of_an_undone_command_disappear(edited, spread_s):
+def test_the_printed_lines_of_an_undone_command_disappear(edited, spread_s):
     scenario = load_scenario({**GRID, "events": [], "duration_s": 5})
     present = Run(scenario)
     present.advance(2)
@@ -83,7 +83,7 @@ def test_a_run_from_a_snapshot_has_the_earlier_lines_but_not_those_of_another_br
     assert texts(edited, branch) == first
 
 
-def test_the_lines_stay_when_the_first_live_command_writes_out_table_sizes(own_registry):
+def test_printed_lines_stay_when_a_live_command_adds_table_sizes_to_the_scenario(own_registry):
     source = Path(flooding.__file__).read_text(encoding="utf-8").replace('"flooding"', '"my-flooding"')
     made = Edited(Code(file="mine.py", text=source.replace("net.deliver(", "print(v); net.deliver(")))
     registry.add([made.spec])
@@ -100,7 +100,7 @@ def test_the_lines_stay_when_the_first_live_command_writes_out_table_sizes(own_r
 
 
 @pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
-def test_a_command_in_the_past_keeps_the_earlier_lines_of_its_moment(edited, do):
+def test_a_command_in_the_past_keeps_the_lines_printed_earlier_at_that_time(edited, do):
     events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}]
     scenario = load_scenario({**GRID, "events": events, "duration_s": 5})
     command = {"do": do, "from": "0", "to": "1", "message": "PUB"}

@@ -46,14 +46,14 @@ def in_editor(sandbox, exercise, text):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", [long_unless(title not in LONG, title) for title in ANSWERS])
-def test_the_reports_are_equal(sandbox, title):
+def test_the_editor_and_the_grader_give_the_same_report_on_declared_code(sandbox, title):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])
     assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES[:2])
-def test_the_reports_on_a_class_are_equal(sandbox, name):
+def test_the_editor_and_the_grader_give_the_same_report_on_a_protocol_class(sandbox, name):
     text = lessons.exercise(name).code["start"].text
     assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")
 
