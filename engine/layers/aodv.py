@@ -2,11 +2,11 @@
 
 Source: RFC 3561. A layer above sends its node a `Send`, and the other node's layer gets an `Arrived`.
 
-    RREQ   asks for a route to `target`; it floods the network, at first only a few hops, and leaves reverse routes
-    RREP   the reply, which follows the reverse route
-    RERR   the sender no longer has a route to these nodes
-    HELLO  every period, from nodes that carry events; a next hop that is silent for two periods counts as lost
-    ECHO   to a neighbour that did not acknowledge a message, and back; it tests whether the link works both ways again
+  RREQ   asks for a route to `target`; it floods the network, at first only a few hops, and leaves reverse routes
+  RREP   the reply, which follows the reverse route
+  RERR   the sender no longer has a route to these nodes
+  HELLO  every period, from nodes that carry events; a next hop that is silent for two periods counts as lost
+  ECHO   to a neighbour that did not acknowledge a message, and back; it tests whether the link works both ways again
 
 This module forwards events. `aodv_discovery` finds routes, and `aodv_routes` keeps them. Stabilises: no. The deviations
 from the RFC are listed in engine/protocols/aodv.py.

@@ -363,8 +363,7 @@ def after_news(st: ZonesState, net: RoutedNet, v: int, has_changed: bool, mate: 
 def give_way(st: ZonesState, v: int, their_x: int, their_y: int) -> bool:
     """Give up the pieces that another peer holds too and has the better claim to. Returns whether there were any.
 
-    A piece belongs to the peer whose position it contains. With both positions it is halved, and with neither it
-    belongs to
+    A piece belongs to the peer whose position it contains. With both positions it is halved, and with neither it belongs to
     the peer that is farther left or, failing that, farther up. The other peer decides by the same rule.
     """
     mine, before, theirs, gives = st.zones.held[v], st.zones.spare[v], st.zones.received[v], False

@@ -63,8 +63,8 @@ class Zones(NamedTuple):
     lost: Annotated[Table[int], "16", Int("edge of a lost zone", 0, SIDE, needs="zones")]
     lost_at: Annotated[Table[float], "4", Seconds("lost zone last heard", needs="zones")]
     broken: Annotated[Table[int], "1", Int("hellos with a gap or an overlap", 0, SIDE, needs="zones")]
-    # Only with CAN's takeover: see `engine.layers.holder_state`. The edges above then describe the zone that contains
-    # the peer's position.
+    # Only with CAN's takeover: see `engine.layers.holder_state`. The edges above then describe the zone that contains the
+    # peer's position.
     held: Annotated[Table[int], ROW, HELD]
     contact_held: Annotated[Cube[int], "contacts", ROW, HELD]
     received: Annotated[Table[int], ROW, HELD]
