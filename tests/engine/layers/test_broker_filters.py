@@ -1,4 +1,4 @@
-"""The shortcuts in the tables of MFT-PubSub, Phoenix and Simple Routing save work and change no result."""
+"""Tests that the optimised table operations of MFT-PubSub, Phoenix and Simple Routing save work and change no result."""
 
 from copy import deepcopy
 from random import Random
@@ -19,7 +19,7 @@ from tests.engine.support import document_of
 
 
 def random_table(draw):
-    """The table of node 1, which has most of its own filters and up to three corrupt values."""
+    """Return a random filter table for node 1, with most of its own filters and up to three corrupted values."""
     room, own = draw.randint(4, 12), draw.sample(range(6), draw.randint(0, 4))
     own = draw.choice([own, sorted(own)])
     pairs = {(draw.choice([0, 0, 1, 2, 2]), draw.randrange(6)) for _ in range(draw.randint(0, 6))}
@@ -34,7 +34,7 @@ def random_table(draw):
 
 
 @pytest.mark.slow
-def test_the_shortcuts_agree_with_the_plain_definitions_also_on_corrupt_tables():
+def test_optimised_table_operations_match_their_definitions_even_on_corrupt_tables():
     draw = Random(1)
     for _ in range(3000):
         table = random_table(draw)
@@ -53,7 +53,7 @@ def test_the_shortcuts_agree_with_the_plain_definitions_also_on_corrupt_tables()
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["mft", "phoenix", "simple-routing"])
-def test_four_times_the_topics_take_at_most_five_times_the_calls(protocol):
+def test_four_times_the_topics_take_at_most_five_times_the_function_calls(protocol):
     def calls(count):
         events = [
             {"t": t, "do": do, "node": node, "channel": f"a/{k}"}

@@ -1,4 +1,4 @@
-"""Trees heal when the network gets deeper than it was at first (PSVR §4.4). A limit that the user sets stays."""
+"""Tests that trees heal when the network gets deeper than at first (PSVR §4.4), and that an explicit limit stays."""
 
 import json
 from itertools import pairwise
@@ -31,16 +31,18 @@ HUB_FAILS = {"do": "fail-node", "node": "hub"}
 
 
 def document(faults, topology=FAN, **more):
-    """Faults at 5 s; much later the ends of the row publish to each other."""
+    """Return a scenario with these faults at 5 s, in which the ends of the row publish to each other at 68 s."""
     requests = [event for node in (ROW[0], ROW[-1]) for event in (subscribe(node), publish(node, 68))]
     return scenario(topology, requests + [{"t": 5, **fault} for fault in faults], 70, **more)
 
 
 def on_spokes(do, **more):
+    """Return the command `do` for each link of the hub except the first."""
     return [{"do": do, "link": link, **more} for link in SPOKES[1:]]
 
 
 def deliveries(run):
+    """Return the number of receivers of each publication, without its publisher."""
     return [len(p.delivered.keys() - {p.node}) for p in run.publications]
 
 
@@ -94,7 +96,7 @@ DEEPER = {
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ON_TREE)
 @pytest.mark.parametrize("case", ["deep-after-failure", "deep-after-joins"])
-def test_every_protocol_on_the_tree_heals(case, name):
+def test_every_tree_protocol_heals_when_the_network_gets_deeper(case, name):
     given = json.loads((Path(__file__).parents[1] / "scenarios" / f"{case}.json").read_text("utf-8"))
     serves = bool(protocol(name).services)
     events = [event for event in given["events"] if serves or "channel" not in event]
@@ -114,7 +116,7 @@ def test_publications_arrive_whatever_made_the_tree_deeper(cause):
 
 
 @pytest.mark.slow
-def test_nodes_that_walk_into_a_winding_line_get_one_tree():
+def test_mobile_nodes_that_form_a_long_winding_line_build_one_tree():
     """Six rows of eleven nodes, joined at their ends in turns: far more hops than straight across the area."""
     places = [(x, y) for y in range(11) for x in range(11) if y % 2 == 0 or x == (10 if y % 4 == 1 else 0)]
     nodes = [{"id": f"{x}-{y}", "x": 9 * x, "y": 9 * y} for x, y in places]
@@ -129,13 +131,13 @@ def test_nodes_that_walk_into_a_winding_line_get_one_tree():
 
 
 @pytest.mark.slow
-def test_a_limit_that_the_user_sets_stays():
+def test_an_explicit_max_depth_is_not_raised_and_causes_a_warning():
     run = play(document([HUB_FAILS], params={"max_depth": 10}))
     assert deliveries(run) == [0, 0]
     assert "max_depth = 10 is less than the depth of the tree: 3 of the nodes" in run.warnings()[0]
 
 
-def test_no_warning_names_a_limit_that_is_about_to_rise():
+def test_there_is_no_warning_about_a_depth_limit_that_is_about_to_rise():
     assert play(DEEPER["root fails"], 5.5).warnings() == []
 
 
@@ -148,7 +150,7 @@ def test_no_warning_names_a_limit_that_is_about_to_rise():
         {"do": "add-link", "link": ["n0", "n13"]},  # a cycle, in which nodes count up to the limit
     ],
 )
-def test_the_limit_stays_while_it_cuts_nobody_off(then):
+def test_the_depth_limit_is_not_raised_while_it_excludes_no_node(then):
     run = play(document([HUB_FAILS, then]), judged=False)
     assert run.params["max_depth"] == 10
     assert deliveries(run) == [1, 1]
@@ -156,7 +158,7 @@ def test_the_limit_stays_while_it_cuts_nobody_off(then):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_live_commands_replay_from_the_document_and_from_snapshots(engine):
+def test_a_run_whose_depth_limit_rose_replays_from_its_scenario_and_from_snapshots(engine):
     live, saved = play(document([]), 5.0, engine=engine), []
     live.command(HUB_FAILS)
     for t in (10.5, 15.0, 40.0):
@@ -176,7 +178,7 @@ def test_live_commands_replay_from_the_document_and_from_snapshots(engine):
 
 
 @pytest.mark.slow
-def test_single_events_raise_the_limit_at_the_same_time():
+def test_stepping_event_by_event_raises_the_depth_limit_at_the_same_time():
     stepped = Run(load_scenario(DEEPER["root fails"]), judged=False)
     while stepped.now < 40:
         stepped.step_event()

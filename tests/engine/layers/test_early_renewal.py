@@ -1,4 +1,4 @@
-"""Early renewal in PSVR and RingPS."""
+"""Tests early renewal in PSVR and RingPS."""
 
 import pytest
 
@@ -33,7 +33,7 @@ def test_psvr_delivers_soon_after_the_ring_was_renumbered():
 
 
 @pytest.mark.parametrize("name", ["psvr", "ringps"])
-def test_a_stable_ring_costs_no_message(name):
+def test_early_renewal_sends_no_extra_message_on_a_stable_ring(name):
     usual, early = (simulated(name, [subscribe("3", t=20)], 30, early_renewals=count) for count in (0, 3))
     assert usual.counts["SUB"] > 0
     assert early.digest == usual.digest

@@ -1,4 +1,4 @@
-"""A neighbourhood under the limit C_N: it connects what can be connected, keeps its links, and leaves other runs alone."""
+"""Tests that nodes under the neighbour limit C_N connect the network where possible, and then keep their links."""
 
 from collections import Counter
 from itertools import combinations
@@ -28,14 +28,14 @@ def topology_of(graph: Any) -> dict[str, Any]:
 
 
 def run_on(graph: Any, most: int, seed: int = 1, radio: Any = None, **params: Any) -> Run:
-    """Flooding has no tree, and no timer but the hello."""
+    """Return a new run of flooding on this graph with C_N = `most`. Flooding has no tree, and no timer but the hello."""
     more = {"params": {"max_neighbours": most, **params}, "radio": radio or {"kind": "ideal"}, "seed": seed}
     document = document_of("flooding", topology_of(graph), [], 1000, **more)
     return Run(load_scenario(document), judged=False, trace="none")
 
 
 def in_use(run: Run) -> Any:
-    """The live nodes, with the links that either end uses."""
+    """Return the graph of the live nodes and the links that either end uses."""
     sim = run.simulation.sim
     graph = nx.empty_graph([v for v in range(sim.n) if sim.alive[v]])
     for v in list(graph):
@@ -44,7 +44,7 @@ def in_use(run: Run) -> Any:
 
 
 def settled(run: Run, within_s: float = 90.0) -> Any:
-    """The links in use once the judge accepts them. They must be within the limit, and must then stay."""
+    """Simulate until the judge accepts the links, and return their graph. Check that they obey the limit and stay."""
     end = run.now + within_s
     while run.simulation.judged()[0]:
         assert run.now < end
@@ -62,6 +62,7 @@ def is_connectable(graph: Any, most: int) -> bool:
     """Whether a spanning tree has no degree above `most`. The search takes or excludes one link after the other."""
 
     def grows(inside: set[int], degree: Counter[int], links: list[tuple[int, int]]) -> bool:
+        """Whether the tree on the nodes `inside` can be extended to a spanning tree with the remaining links."""
         for a, b in links:
             if (a in inside) != (b in inside) and max(degree[a], degree[b]) < most:
                 rest = [link for link in links if link != (a, b)]
@@ -72,7 +73,10 @@ def is_connectable(graph: Any, most: int) -> bool:
 
 
 def atlas_outcomes(most: int, every: int) -> Counter[tuple[bool, bool]]:
-    """How often (it can be connected, it was connected) on the graphs of up to seven nodes on which the limit binds."""
+    """Simulate small graphs on which the limit binds, and count the outcomes (can be connected, was connected).
+
+    The graphs have up to seven nodes, and every `every`-th graph is taken.
+    """
     outcomes = Counter[tuple[bool, bool]]()
     for seed, plain in list(enumerate(ATLAS))[::every]:
         if max(degree for _, degree in plain.degree) > most:
@@ -97,7 +101,7 @@ def test_small_graphs_are_connected_where_they_can_be(most: int, share: float, e
 
 
 @pytest.mark.slow
-def test_a_cut_is_called_certain_only_if_no_choice_connects() -> None:
+def test_must_cut_is_true_only_if_no_choice_of_links_connects_the_network() -> None:
     for graph in ATLAS[:142]:  # up to six nodes
         near = [sorted(graph[v]) for v in range(len(graph))]
         pieces = max(nx.number_connected_components(graph.subgraph(set(graph) - {v})) for v in graph)
@@ -115,7 +119,7 @@ def test_a_cut_is_called_certain_only_if_no_choice_connects() -> None:
         if x.services and x.layers[0].key == NEIGHBOURHOOD.key and not x.has_far_messages
     ],
 )
-def test_eight_nodes_that_hear_each_other_deliver_everything_over_three_links_each(name: str) -> None:
+def test_a_clique_of_eight_delivers_everything_with_three_links_per_node(name: str) -> None:
     events = [subscribe("7", t=20), *(publish("0", t) for t in range(35, 45))]
     topology = topology_of(nx.complete_graph(8))
     run = play(document_of(name, topology, events, 47, params={"max_neighbours": 3}))
@@ -133,7 +137,7 @@ def test_a_run_warns_that_routes_to_distant_nodes_ignore_the_limit() -> None:
 
 
 def joined(before: Any, most: int, link: tuple[int, int]) -> Any:
-    """The links in use after a link was added to a network that uses all its links."""
+    """Add a link to a settled network that uses all its links, and return the links in use after it has settled again."""
     run = run_on(before, most)
     Guard(run.simulation.interpreted().sim).watch_state()
     assert nx.utils.edges_equal(settled(run).edges, before.edges)
@@ -171,7 +175,7 @@ def test_a_full_node_drops_its_worst_link_outside_the_tree() -> None:
 
 
 @pytest.mark.slow
-def test_links_stay_while_their_qualities_jitter() -> None:
+def test_the_chosen_links_stay_while_their_measured_qualities_fluctuate() -> None:
     run = run_on(nx.complete_graph(8), 3, radio={"kind": "ideal", "loss": 0.15}, **CAREFUL)
     run.advance(60.0)
     chosen = in_use(run)
@@ -183,7 +187,7 @@ def test_links_stay_while_their_qualities_jitter() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, *(pytest.param(k, marks=pytest.mark.long) for k in range(3, 41))])
-def test_it_heals_after_corruption_and_failures(seed: int) -> None:
+def test_the_chosen_links_reconnect_the_network_after_corruption_and_failures(seed: int) -> None:
     graph = nx.random_regular_graph(6, 14, seed)
     run = run_on(graph, 3, seed)
     assert nx.is_connected(settled(run))
@@ -200,7 +204,7 @@ def test_it_heals_after_corruption_and_failures(seed: int) -> None:
 
 
 @pytest.mark.slow
-def test_nodes_that_are_cut_off_miss_publications_and_the_links_stay() -> None:
+def test_a_limit_that_partitions_the_network_causes_a_warning_and_missed_deliveries() -> None:
     """No node of the larger side is a cut vertex, so only the run can show that two hubs cannot serve seven nodes."""
     run = run_on(nx.complete_bipartite_graph(2, 7), 3)
     assert run.warnings() == []
@@ -231,6 +235,7 @@ UNBOUND = {
 
 
 def unbound_run(case: str) -> Run:
+    """Simulate a case of UNBOUND, in which no node has more usable links than the limit allows."""
     topology, faults = UNBOUND[case]
     events = [subscribe("3"), *({"t": 10, **fault} for fault in faults), publish("0", 19)]
     return play(document_of("psvr", topology, events, 20, params={"max_neighbours": 2}))
@@ -243,7 +248,9 @@ def unbound_run(case: str) -> Run:
         ("the other links have failed", "0d947e99a944e41b", 108),
     ],
 )
-def test_a_limit_that_does_not_bind_changes_nothing(case: str, digest: str, values: int) -> None:
+def test_a_neighbour_limit_that_is_never_exceeded_leaves_the_digest_unchanged(
+    case: str, digest: str, values: int
+) -> None:
     """The expected values are those of the engine before it had groups."""
     run = unbound_run(case)
     assert (run.digest, values_in_use(NEIGHBOURHOOD, run.simulation.state())) == (digest, values)

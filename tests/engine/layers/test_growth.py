@@ -1,4 +1,4 @@
-"""Judges and routes do work in proportion to the network. The tests count lines of Python, not time."""
+"""Tests that the work of judges and routes grows linearly with the network. The tests count lines of Python, not time."""
 
 import sys
 from random import Random
@@ -15,6 +15,7 @@ from tests.engine.support import document_of, subscribe
 
 
 def lines_run(work, counted="line"):
+    """Call `work`, and return how many lines of Python it executes, or how many calls it makes with `counted` = "call"."""
     count, before = 0, sys.gettrace()
 
     def trace(frame, event, arg):
@@ -31,7 +32,7 @@ def lines_run(work, counted="line"):
 
 
 def lines_to_judge(protocol, topology, seconds):
-    """For a look at everything, as after a change of the network."""
+    """Return the number of lines of Python that judging the whole network takes, as after a change of its links."""
     document = document_of(protocol, topology, [subscribe("0", t=seconds - 1)], seconds)
     run = Run(load_scenario(document), judged=False)
     run.advance(seconds)
@@ -41,7 +42,7 @@ def lines_to_judge(protocol, topology, seconds):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["spine", "rb"])
-def test_a_peer_is_not_compared_with_all_others(protocol):
+def test_the_work_of_judging_an_overlay_grows_almost_linearly_with_its_peers(protocol):
     small, large = (
         lines_to_judge(protocol, {"kind": "geometric", "n": n, "mean_degree": 8}, 1) for n in (40, 240)
     )
@@ -49,12 +50,12 @@ def test_a_peer_is_not_compared_with_all_others(protocol):
 
 
 @pytest.mark.parametrize("protocol", ["simple-routing", "mft", "sb"])
-def test_a_long_way_is_not_followed_from_each_of_its_nodes(protocol):
+def test_the_work_of_judging_routes_on_a_line_grows_linearly_with_its_length(protocol):
     small, large = (lines_to_judge(protocol, {"kind": "line", "n": n}, 7) for n in (10, 60))
     assert large < 9 * small
 
 
-def test_a_route_to_a_near_node_costs_the_same_in_any_network():
+def test_finding_a_route_to_a_near_node_takes_the_same_work_in_any_network_size():
     def lines_for_route(n):
         peers = [[(v - 1) % n, (v + 1) % n] for v in range(n)]
         routes = Underlay(peers, [[1, 0]] * n, [[True, True]] * n, [True] * n, range(n))
@@ -64,7 +65,7 @@ def test_a_route_to_a_near_node_costs_the_same_in_any_network():
     assert lines_for_route(20) == lines_for_route(200)
 
 
-def test_a_chain_ends_at_its_last_node_or_in_its_circle():
+def test_end_of_returns_the_last_node_of_a_chain_or_a_node_of_its_cycle():
     step = [0, 0, 1, 4, 5, 3, 3]
     assert end_of(step, 2) == 0
     assert end_of(step, 6) in {3, 4, 5}
@@ -78,6 +79,7 @@ def test_nodes_are_sorted_by_their_keys(n):
 
 
 def many_topics(count):
+    """Return a scenario in which one node subscribes to `count` topics at the same time."""
     events = [{"t": 10, "do": "subscribe", "node": "4", "channel": f"a/{i}"} for i in range(count)]
     return load_scenario(document_of("brokers", {"kind": "line", "n": 5}, events, 11))
 
@@ -92,7 +94,7 @@ def test_four_times_the_subscriptions_take_at_most_five_times_the_work():
     assert lines(400) < 5 * lines(100)
 
 
-def test_the_judges_look_after_each_of_many_commands_at_one_time():
+def test_each_of_many_simultaneous_commands_gets_its_own_judged_sample():
     def samples(count):
         run = Run(many_topics(count))
         run.advance(11)

@@ -1,4 +1,4 @@
-"""Who leads the tree: a dedicated root or the smallest node; what happens when it fails and returns."""
+"""Tests which node is the root of the tree, dedicated or smallest, and what happens when it fails and returns."""
 
 from typing import Any
 
@@ -13,13 +13,13 @@ either = pytest.mark.parametrize(("params", "leader"), [(SMALLEST, "0"), (DEDICA
 
 
 def leaders(run: Run) -> list[str]:
-    """Whom the nodes that work take as their root."""
+    """Return the ids of the nodes that the live nodes take as their roots."""
     sim = run.simulation.sim
     return sorted({run.network.ids[sim.st.tree.root[v]] for v in range(sim.n) if sim.alive[v]})
 
 
 def settle(run: Run, most_s: float) -> float:
-    """Play until every layer has been right for a second; the seconds it took them. Fails after `most_s`."""
+    """Simulate until every layer has been legitimate for a second, and return the healing time. Fail after `most_s`."""
     begin = run.now
     while not all(since is not None and run.now >= max(since, begin) + 1.0 for since in run.since):
         assert run.now < begin + most_s, f"{run.samples[-1]} after {most_s} s"
@@ -28,7 +28,9 @@ def settle(run: Run, most_s: float) -> float:
 
 
 @either
-def test_the_next_in_line_takes_over_and_gives_way(params: dict[str, Any], leader: str) -> None:
+def test_another_node_becomes_the_root_until_the_failed_root_returns(
+    params: dict[str, Any], leader: str
+) -> None:
     run = play(scenario({"kind": "grid", "rows": 3, "cols": 4}, [], 15.0, params=params))
     assert leaders(run) == [leader]
     run.command({"do": "fail-node", "node": leader})
@@ -41,7 +43,7 @@ def test_the_next_in_line_takes_over_and_gives_way(params: dict[str, Any], leade
 
 
 @either
-def test_each_part_has_its_own_leader(params: dict[str, Any], leader: str) -> None:
+def test_each_partition_has_its_own_root(params: dict[str, Any], leader: str) -> None:
     run = play(scenario({"kind": "line", "n": 8}, [], 15.0, params=params))
     run.command({"do": "fail-link", "link": ["2", "3"]})
     settle(run, 40.0)

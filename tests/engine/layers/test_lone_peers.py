@@ -1,4 +1,4 @@
-"""Peers that a random search would take minutes to find."""
+"""Tests that peers find each other quickly where a random search would take minutes."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Link quality: bad links are left out, stay out, come back, and do not flap."""
+"""Tests link selection by quality, and the errors and warnings about the parameters of the lower layers."""
 
 from itertools import pairwise
 from typing import Any
@@ -17,7 +17,7 @@ LINK = ["0", "1"]
 
 
 def run_of(n: int, loss: float, seed: int = 1, **params: Any) -> Run:
-    """Nodes in a circle; the link between 0 and 1 loses this share of frames from 20 s on."""
+    """Simulate a ring of n nodes for 20 s. From then on, the link between 0 and 1 loses the share `loss` of its frames."""
     events = [{"t": 20, "do": "set-loss", "loss": loss, "link": LINK}]
     return play(scenario({"kind": "ring", "n": n}, events, 20.0, seed=seed, params=params))
 
@@ -29,7 +29,7 @@ def used(run: Run, a: int = 0, b: int = 1) -> bool:
 
 
 def watch(run: Run, until: float) -> list[bool]:
-    """Whether the link between 0 and 1 is in use, second by second."""
+    """Simulate until this time, and return for each second whether the link between 0 and 1 is in use."""
     seen = []
     while run.now < until:
         run.advance(run.now + 1.0)
@@ -43,7 +43,7 @@ def changes(seen: list[bool]) -> int:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, 3])
-def test_a_bad_link_is_left_out_stays_out_and_comes_back(seed: int) -> None:
+def test_a_lossy_link_stays_unused_until_its_quality_recovers(seed: int) -> None:
     run = run_of(6, 0.85, seed, **CAREFUL)
     assert used(run)
     watch(run, 50.0)
@@ -73,7 +73,7 @@ def test_hysteresis_damps_flapping() -> None:
     assert flaps[0.7] > 5 * max(1, flaps[0.4])
 
 
-def test_a_new_node_has_to_prove_its_links_first() -> None:
+def test_a_new_link_is_used_only_after_its_quality_has_been_measured() -> None:
     run = run_of(5, 0.0, **CAREFUL)
     run.command({"do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["0"]})
     run.advance(run.now + 6.0)
@@ -82,7 +82,7 @@ def test_a_new_node_has_to_prove_its_links_first() -> None:
     assert used(run, 0, 5)
 
 
-def test_a_link_not_trusted_takes_no_place_from_others() -> None:
+def test_an_untrusted_link_does_not_count_against_max_neighbours() -> None:
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in "abc"], "links": [["a", "b"], ["a", "c"]]}
     events = [{"t": 0, "do": "set-loss", "loss": 0.95, "link": ["a", "b"]}]
     run = play(scenario(topology, events, 60.0, params={"max_neighbours": 1, **CAREFUL}))
@@ -91,7 +91,7 @@ def test_a_link_not_trusted_takes_no_place_from_others() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2])
-def test_from_any_state_good_links_are_used(seed: int) -> None:
+def test_link_selection_recovers_from_corruption_of_all_layers(seed: int) -> None:
     topology = {"kind": "gnp", "n": 20, "mean_degree": 5.0}
     run = play(scenario(topology, [subscribe("3")], 30.0, seed=seed, params={"max_neighbours": 6, **CAREFUL}))
     run.command({"do": "corrupt", "node": "*", "layer": "*"})
@@ -102,12 +102,12 @@ def test_from_any_state_good_links_are_used(seed: int) -> None:
     assert all(share == 1000 for row in quality for share in row), "in the end every hello counts"
 
 
-def test_turned_off_it_takes_no_room() -> None:
+def test_the_quality_tables_are_empty_while_link_selection_is_off() -> None:
     run = play(scenario({"kind": "ring", "n": 5}, [], 5.0))
     assert run.simulation.sim.st.hood.quality == run.simulation.sim.st.hood.trusted == [[]] * 5
 
 
-def test_the_inspector_tells_shares() -> None:
+def test_the_inspector_shows_the_share_of_hellos_heard_on_each_link() -> None:
     run = run_of(5, 0.0, **CAREFUL)
     facts = {fact["label"]: fact for fact in views.inspect(run.simulation, 0)["layers"][0]["facts"]}
     assert facts["Hellos heard"]["help"] == "0 of these links not trusted"
@@ -126,7 +126,9 @@ def test_the_inspector_tells_shares() -> None:
         ({"leader": "smallest", "root": "a"}, "root", "the smallest node leads"),
     ],
 )
-def test_what_cannot_work_together_is_refused(params: dict[str, Any], path: str, why: str) -> None:
+def test_invalid_parameter_combinations_are_rejected_with_their_path(
+    params: dict[str, Any], path: str, why: str
+) -> None:
     with pytest.raises(ScenarioError, match=why) as refused:
         parameters(protocol("psvr"), params, ["a", "b"])
     assert refused.value.path == f"protocol.params.{path}"
@@ -140,7 +142,7 @@ def test_what_cannot_work_together_is_refused(params: dict[str, Any], path: str,
         ({"clean_s": 30.0}, "stale entries stay"),
     ],
 )
-def test_what_is_instructive_is_only_warned_of(params: dict[str, Any], word: str) -> None:
+def test_risky_parameters_cause_a_warning_instead_of_an_error(params: dict[str, Any], word: str) -> None:
     spec = protocol("psvr")
     assert warnings(spec, parameters(spec, {}, [])) == []
     found = warnings(spec, parameters(spec, params, []))
@@ -148,7 +150,7 @@ def test_what_is_instructive_is_only_warned_of(params: dict[str, Any], word: str
     assert word in found[0]
 
 
-def test_a_limit_that_cuts_the_network_is_reported() -> None:
+def test_a_neighbour_limit_that_partitions_the_network_causes_a_warning() -> None:
     """A star whose middle may use two links: two leaves stay with it, the others are alone."""
     run = play(scenario({"kind": "star", "n": 6}, [], 30.0, params={"max_neighbours": 2}))
     report = run_report(run)
@@ -160,7 +162,7 @@ def test_a_limit_that_cuts_the_network_is_reported() -> None:
     assert run.warnings() == []
 
 
-def test_a_tree_too_deep_is_reported() -> None:
+def test_a_tree_deeper_than_max_depth_causes_a_warning() -> None:
     run = play(scenario({"kind": "line", "n": 8}, [], 30.0, params={"root": "0", "max_depth": 5}))
     found = run_report(run)["warnings"]
     assert found == [

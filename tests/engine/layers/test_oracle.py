@@ -1,4 +1,4 @@
-"""The judge's idea of the truth, against plain definitions; and its books."""
+"""Tests the judges' ground truth against plain definitions, and the counts of deliveries and messages."""
 
 from typing import Any
 
@@ -26,7 +26,7 @@ def truth_of(graph: Any, root: int, most: int = 99) -> Truth:
 @pytest.mark.slow
 @settings(deadline=None, max_examples=40)
 @given(some.integers(2, 30), some.integers(0, 10_000))
-def test_tree_and_ring_are_what_the_definitions_say(n: int, seed: int) -> None:
+def test_the_ground_truth_of_tree_and_ring_matches_their_definitions(n: int, seed: int) -> None:
     graph = nx.gnp_random_graph(n, 4 / n, seed=seed)
     truth = truth_of(graph, 0)
     assert sorted(map(sorted, parts(truth))) == sorted(map(sorted, nx.connected_components(graph)))
@@ -51,7 +51,7 @@ def test_tree_and_ring_are_what_the_definitions_say(n: int, seed: int) -> None:
 
 @settings(deadline=None, max_examples=40)
 @given(some.integers(2, 25), some.integers(0, 10_000), some.data())
-def test_next_subscribers_are_found_by_walking(n: int, seed: int, data: Any) -> None:
+def test_find_next_agrees_with_a_plain_walk_around_the_ring(n: int, seed: int, data: Any) -> None:
     graph = nx.random_labeled_tree(n, seed=seed)
     truth = truth_of(graph, 0)
     subscribed = data.draw(some.lists(some.booleans(), min_size=n, max_size=n))
@@ -64,7 +64,7 @@ def test_next_subscribers_are_found_by_walking(n: int, seed: int, data: Any) -> 
 
 
 @pytest.mark.parametrize("most", [1, 2, 3])
-def test_no_node_uses_more_links_than_it_may(most: int) -> None:
+def test_the_ground_truth_gives_no_node_more_links_than_the_limit(most: int) -> None:
     graph = nx.complete_graph(7)
     truth = truth_of(graph, 0, most)
     assert max(sum(row) for row in truth.up) <= most
@@ -85,7 +85,7 @@ DETOUR = [
 
 
 @pytest.mark.parametrize(("choice", "parent"), [("first", "1"), ("sticky", "2")])
-def test_any_shortest_path_tree_is_right_if_parents_are_sticky(choice: str, parent: str) -> None:
+def test_any_shortest_path_tree_is_legitimate_if_parents_are_sticky(choice: str, parent: str) -> None:
     params = {"root": "0", "parent": choice}
     run = play(scenario(DIAMOND, DETOUR, params=params), 60.0)
     assert run.network.ids[run.simulation.parent(3)] == parent
@@ -101,7 +101,7 @@ def test_any_shortest_path_tree_is_right_if_parents_are_sticky(choice: str, pare
 
 
 @pytest.mark.slow
-def test_both_engines_judge_by_the_parents_that_nodes_have() -> None:
+def test_both_engines_judge_sticky_trees_by_the_nodes_actual_parents() -> None:
     faults = [{"t": 8, "do": "corrupt", "node": "*", "layer": "tree"}]
     for t in range(12, 36, 4):
         faults += [{"t": t, "do": "fail-node", "node": str(t)}, {"t": t + 2, "do": "restore-all"}]
@@ -114,7 +114,7 @@ def test_both_engines_judge_by_the_parents_that_nodes_have() -> None:
     assert any(truth.slot[v] != first_closer(truth, v) for v in range(36) if truth.parent[v] != NONE)
 
 
-def test_the_books_count_expected_delivered_and_messages() -> None:
+def test_the_report_counts_expected_receivers_hops_and_messages() -> None:
     # The publisher's own subscription is no delivery, and a subscriber cut off is not expected.
     events = [subscribe(v) for v in ("0", "2", "5")]
     events += [{"t": 10, "do": "fail-node", "node": "4"}, publish("0", 30), publish("1", 30)]
@@ -127,14 +127,14 @@ def test_the_books_count_expected_delivered_and_messages() -> None:
     assert second["duplicates"] == 0
 
 
-def test_when_all_subscribe_the_tree_is_used_exactly() -> None:
+def test_a_publication_uses_each_tree_link_once_when_all_nodes_subscribe() -> None:
     topology = {"kind": "gnp", "n": 20, "mean_degree": 6}
     run = play(scenario(topology, [*(subscribe(str(v)) for v in range(20)), publish("7", 30)]), 31.0)
     assert run.publications[0].messages == 19
 
 
 @pytest.mark.parametrize("root", [NONE, 0, 17, 59])
-def test_a_plain_search_finds_the_same_depths(root: int) -> None:
+def test_network_depths_agree_with_the_distances_of_the_ground_truth(root: int) -> None:
     near = Gnp(kind="gnp", n=60, mean_degree=1.5, allow_disconnected=True).build(drawn=False).adjacency
     truth = structure(near, [[1] * len(row) for row in near], [1] * 60, root=root, most=60)
     assert depths(near, [] if root == NONE else [root]) == truth.dist

@@ -1,4 +1,4 @@
-"""Tree and ring: changes at once, and the rest ever more rarely."""
+"""Tests the parameter `repeat`, with which tree and ring send changes at once and repeat them at growing intervals."""
 
 from operator import sub
 
@@ -30,11 +30,12 @@ def test_a_corrupt_count_delays_a_repetition_by_no_more_than_the_longest_pause(q
 
 
 def sent(run: Run) -> list[int]:
+    """Return the numbers of BEACON and POS messages sent so far."""
     messages = run_report(run)["messages"]
     return [messages["BEACON"], messages["POS"]]
 
 
-def test_a_network_at_rest_hardly_talks_and_changes_are_sent_at_once() -> None:
+def test_with_repeat_a_stable_network_sends_little_and_still_heals_quickly() -> None:
     run = play(scenario(GRID, [], params=RARELY), 40.0)
     before = sent(run)
     run.advance(run.now + 8.0)
@@ -44,7 +45,7 @@ def test_a_network_at_rest_hardly_talks_and_changes_are_sent_at_once() -> None:
     converge(run, 4.0)
 
 
-def test_a_node_that_comes_back_hears_its_neighbours_at_once() -> None:
+def test_with_repeat_a_restarted_node_rejoins_the_ring_within_seconds() -> None:
     run = play(scenario(GRID, [], params=RARELY), 20.0)
     run.command({"do": "fail-node", "node": "5"})
     run.advance(40.0)
@@ -55,7 +56,7 @@ def test_a_node_that_comes_back_hears_its_neighbours_at_once() -> None:
     assert ring - 40.0 <= 4.0, "it takes 2 s until links are in use"
 
 
-def test_both_engines_repeat_alike() -> None:
+def test_both_engines_give_the_same_results_with_repeat() -> None:
     faults = [
         {"t": 8, "do": "corrupt", "node": "*", "layer": "ring"},
         {"t": 12, "do": "fail-node", "node": "5"},

@@ -1,4 +1,4 @@
-"""PSVR §4.3: the lease may follow from the length of the ring, which is 2(n - 1)."""
+"""Tests that PSVR's lease can follow from the length of the ring, which is 2(n - 1) (PSVR §4.3)."""
 
 from itertools import pairwise
 
@@ -12,7 +12,7 @@ PARAMS = {"lease_s": 1.0, "forget_s": 2.5, "lease_per_position_s": 0.5}
 
 
 def line(n, events=(), **params):
-    """Node 0 subscribes. The run stands at 40 s."""
+    """Simulate 40 s of a line of n nodes in which node 0 subscribes, and return the run."""
     document = scenario({"kind": "line", "n": n}, [subscribe("0"), *events], 40, params=PARAMS | params)
     return play(document, trace="SUB")
 
@@ -42,7 +42,7 @@ def test_the_lease_follows_a_ring_that_shrinks_and_grows():
         assert_renews_every(run, lease_s)
 
 
-def test_the_time_to_forget_grows_in_proportion():
+def test_the_expiry_time_of_entries_grows_in_proportion_to_the_lease():
     leaves = {"t": 40, "do": "unsubscribe", "node": "0", "channel": "c"}
     run = line(7, [subscribe("0", "renews all", t=40), leaves, publish("6", 54), publish("6", 57)])
     run.advance(58)
@@ -51,14 +51,14 @@ def test_the_time_to_forget_grows_in_proportion():
 
 
 @pytest.mark.parametrize(("now", "candidate"), [(5.9, -1), (6.1, 8)])
-def test_an_entry_is_stale_after_the_longer_lease(now, candidate):
+def test_an_entry_accepts_a_candidate_only_after_the_scaled_lease(now, candidate):
     st = stack(list(pairwise(range(7))), 7, **PARAMS)
     st.ring.length[0], st.ring.size[0], st.ring.pos[0][0], st.pubsub.ns[0][0][0] = 12, 1, 0, 4
     update_next(st, FakeNet(now), 0, 0, 8)
     assert st.pubsub.spare[0][0][0] == candidate
 
 
-def test_it_heals_after_corruption():
+def test_psvr_with_a_scaled_lease_heals_after_corruption():
     run = line(7)
     for _ in range(3):
         run.command({"do": "corrupt", "node": "*", "layer": "*"})

@@ -1,4 +1,4 @@
-"""What source trees should hold: a search from every source, then subscriptions from the leaves up."""
+"""Tests the judge of source trees against a plain breadth-first search from every source."""
 
 from typing import Any
 
@@ -12,13 +12,14 @@ from tests.engine.support import document_of
 
 
 def judged(truth: Any, st: Any) -> list[int]:
+    """Return the number of incorrect entries at each node, according to the protocol's judge."""
     wrong = [0] * st.env.n
     judge(st, truth, wrong)
     return wrong
 
 
 def wrong_entries(up: list[list[int]], st: Any) -> list[int]:
-    """Per node: entries that differ from the definition."""
+    """Return the number of incorrect entries at each node, computed independently from the definition."""
     n, peer, trees = st.env.n, st.hood.peer, st.pubsub
     wrong = [0] * n
     behind = [[[0] * n for _ in row] for row in peer]
@@ -49,7 +50,7 @@ def wrong_entries(up: list[list[int]], st: Any) -> list[int]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_wrong_entries_are_counted_and_subscriptions_leave_the_trees_alone(
+def test_the_judge_counts_wrong_entries_without_recomputing_trees_on_subscriptions(
     seed: int,
 ) -> None:
     topology = {"kind": "geometric", "n": 30, "mean_degree": 5}

@@ -1,4 +1,4 @@
-"""Brokers with advertisements: subscriptions travel only towards their publishers."""
+"""Tests that with advertisements, brokers send subscriptions only towards their publishers."""
 
 import pytest
 
@@ -6,19 +6,19 @@ from tests.engine.support import document_of, legitimate, play, publish, subscri
 
 
 def on_a_line(events, until):
-    """Of seven nodes, node 4 subscribes to what node 1 publishes, and node 6 to what nobody does."""
+    """Simulate a line of seven nodes, in which 4 subscribes to the channel of publisher 1, and 6 to an unused channel."""
     events = [subscribe("4"), subscribe("6", "other"), publish("1", 20), *events]
     line = {"kind": "line", "n": 7}
     return play(document_of("brokers", line, events, 150, params={"advertisements": 1}), until)
 
 
 def records(run):
-    """(broker, subscriber)."""
+    """Return the pairs (broker, subscriber) of all stored subscriptions."""
     table = run.simulation.sim.st.filters
     return {(v, who) for v, row in enumerate(table.who) for who in row[: table.held[v]] if who >= 0}
 
 
-def test_subscriptions_are_kept_only_on_the_way_to_their_publishers():
+def test_subscriptions_are_stored_only_on_the_route_to_their_publishers():
     run = on_a_line([], 19)
     assert (run.counts["SUB"], run.counts["ADV"], legitimate(run)) == (0, 0, True)
     for t in (20.5, 100):
@@ -45,7 +45,7 @@ def test_an_advertisement_ends_with_its_lease():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("field", "value"), [("advertised", 0), ("advertised_behind", 1), ("who", -1)])
-def test_a_wrong_entry_is_noticed_and_renewed(field, value):
+def test_a_corrupted_broker_entry_is_judged_wrong_and_repaired_by_renewal(field, value):
     run = on_a_line([publish("1", 65)], 40)
     row = getattr(run.simulation.sim.st.filters, field)[2]
     row[:] = [value] * len(row)

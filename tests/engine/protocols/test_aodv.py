@@ -1,4 +1,4 @@
-"""AODV: routes are found once, used while they last, and replaced when they break."""
+"""Tests that AODV discovers a route once, uses it while it lasts, and replaces it when it breaks."""
 
 from dataclasses import replace
 from typing import Any
@@ -19,19 +19,19 @@ from tests.engine.support import document_of, play, publish, subscribe
 def document(
     topology: dict[str, Any], subscribers: list[str], events: list[dict[str, Any]]
 ) -> dict[str, Any]:
-    """Events are published to these subscribers, who want them from the beginning."""
+    """Return an AODV scenario with these events, in which `subscribers` subscribe at the beginning."""
     return document_of("aodv", topology, [*map(subscribe, subscribers), *events], 40)
 
 
 def route(run: Run, v: int, w: int) -> list[int]:
-    """The nodes on the way from v to w, by what each of them knows."""
+    """Return the nodes on the route from v to w, following each node's routing table."""
     a, way = run.simulation.sim.st.aodv, [v]
     while way[-1] != w and a.next[way[-1]][w] >= 0 and len(way) < 10:
         way.append(a.peer[way[-1]][a.next[way[-1]][w]])
     return way
 
 
-def test_a_route_is_looked_for_once_and_used_while_it_lasts() -> None:
+def test_a_route_is_discovered_once_and_used_until_it_expires() -> None:
     run = play(document({"kind": "line", "n": 5}, ["4"], [publish("0", t) for t in (10, 12, 20)]), 11.0)
     assert route(run, 0, 4) == [0, 1, 2, 3, 4]
     searches = run.counts["RREQ"]
@@ -57,7 +57,7 @@ def test_a_broken_route_is_replaced_by_another() -> None:
     assert delivered[-2:] == [1, 1]
 
 
-def test_events_for_a_node_that_nobody_finds_are_dropped() -> None:
+def test_events_for_an_unreachable_node_are_dropped_when_the_search_ends() -> None:
     run = play(document({"kind": "line", "n": 5}, ["4"], [publish("0", 10)]), 5.0)
     run.command({"do": "fail-node", "node": "3"})
     run.advance(11.0)
@@ -67,7 +67,7 @@ def test_events_for_a_node_that_nobody_finds_are_dropped() -> None:
     assert not run.publications[0].delivered
 
 
-def test_a_node_sends_only_so_many_requests_a_second() -> None:
+def test_route_requests_obey_the_rate_limit() -> None:
     star = {"kind": "star", "n": 40}
     run = play(document(star, [str(v) for v in range(2, 40)], [publish("1", 10)]), 9.99)
     own = run.simulation.sim.st.aodv.request
@@ -79,7 +79,7 @@ def test_a_node_sends_only_so_many_requests_a_second() -> None:
     assert sorted(run.publications[0].delivered) == list(range(2, 40))
 
 
-def test_readers_see_routes_and_what_waits_for_one() -> None:
+def test_the_inspector_shows_routes_and_the_events_that_wait_for_them() -> None:
     run = play(document({"kind": "line", "n": 4}, ["3"], [publish("0", 10)]), 12.5)
 
     def cells() -> list[list[str]]:
@@ -96,10 +96,12 @@ def test_readers_see_routes_and_what_waits_for_one() -> None:
 
 
 def by_way_of_node_0(st: Any, net: Net, v: int, j: int, m: Publish) -> None:
+    """A rule that sends every publication to node 0 first."""
     net.after(v, 0.0, Send(0, m.channel, m.publication))
 
 
 def to_the_last_node(st: Any, net: Net, v: int, j: int, m: Arrived) -> None:
+    """A rule by which node 0 relays an event to the last node, which delivers it."""
     if v == 0:
         net.after(v, 0.0, Send(st.env.n - 1, m.channel, m.publication))
     else:
@@ -116,7 +118,7 @@ def test_any_layer_can_send_by_aodv(engine: str, monkeypatch: pytest.MonkeyPatch
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
-def test_publishers_send_only_to_those_who_subscribe_to_the_channel(engine: str) -> None:
+def test_publishers_send_only_to_the_current_subscribers_of_the_channel(engine: str) -> None:
     events = [
         {**subscribe("4"), "channel": "another"},
         publish("0", 10),

@@ -1,4 +1,4 @@
-"""AODV beside RFC 3561: single rules with the RFC's numbers, and delivery in the situations that it covers."""
+"""Tests AODV against RFC 3561: single rules with the RFC's numbers, and delivery in the situations that it covers."""
 
 import pytest
 
@@ -12,7 +12,7 @@ ORIGIN, TARGET, LARGEST = 4, 5, 2**31 - 1
 
 
 def played(topology, events, duration=60, params=None, **more):
-    """`topology`: a document, or links between letters, as in "ab bc"."""
+    """Simulate AODV, and return the run. `topology` is a document, or a string of links between letters such as "ab bc"."""
     if isinstance(topology, str):
         nodes = [{"id": name, "x": k, "y": 0} for k, name in enumerate(sorted(set(topology) - {" "}))]
         topology = {"kind": "explicit", "nodes": nodes, "links": list(map(list, topology.split()))}
@@ -20,6 +20,7 @@ def played(topology, events, duration=60, params=None, **more):
 
 
 def deliveries(run):
+    """Return the number of deliveries of each publication, including duplicates."""
     return [len(p.delivered) + p.duplicates for p in run.publications]
 
 
@@ -30,21 +31,23 @@ def st():
 
 
 def handle(st, t, slot, message):
-    """What node 0 sends when it gets a message."""
+    """Give node 0 a message from this slot at time t, and return the messages that it sends."""
     net = FakeNet(t)
     AODV_LAYER.on[type(message)](st, net, 0, slot, message)
     return [sent[-1] for sent in net.sent]
 
 
 def request(k, number=NONE):
+    """Return ORIGIN's k-th request for a route to TARGET."""
     return Rreq(ORIGIN, k, k, TARGET, number, 1, 5)
 
 
 def reply(number, hops=1, origin=0):
+    """Return a reply with a route to TARGET that has this sequence number."""
     return Rrep(TARGET, number, hops, origin, 6000)
 
 
-def test_a_reply_from_the_table_has_the_remaining_lifetime(st):
+def test_a_reply_from_a_cached_route_carries_its_remaining_lifetime(st):
     handle(st, 10, 1, reply(7))
     assert handle(st, 14.5, 0, request(1)) == [Rrep(TARGET, 7, 2, ORIGIN, 1500)]
 
@@ -76,13 +79,13 @@ def test_further_replies_are_passed_on_only_if_they_are_better(st):
     assert [len(handle(st, 10, 1, reply(7, hops, ORIGIN))) for hops in (2, 2, 3, 1)] == [1, 0, 0, 1]
 
 
-def test_requests_count_once_in_any_order_for_the_path_discovery_time(st):
+def test_a_route_request_is_forwarded_once_within_the_path_discovery_time(st):
     arrivals = [(10, 3), (10, 1), (10, 3), (10, 2), (10, 1), (15.5, 3)]
     assert [len(handle(st, t, 0, request(k))) for t, k in arrivals] == [1, 1, 0, 1, 0, 0]
     assert len(handle(st, 15.7, 0, request(3)._replace(own=9))) == 1
 
 
-def test_a_request_goes_on_with_the_newest_number(st):
+def test_a_forwarded_request_carries_the_newest_known_sequence_number(st):
     handle(st, 10, 1, reply(7))
     assert [m.number for m in handle(st, 17, 0, request(1, 3))] == [8]
 
@@ -101,7 +104,7 @@ def test_a_new_search_begins_two_hops_beyond_the_last_distance(st):
 
 
 @pytest.mark.parametrize("precursors", [0, 1])
-def test_an_error_goes_on_only_to_precursors(st, precursors):
+def test_a_route_error_is_forwarded_only_if_the_route_has_precursors(st, precursors):
     handle(st, 10, 1, reply(7))
     if precursors:
         handle(st, 10, 0, request(1))
@@ -115,14 +118,14 @@ def test_only_nodes_on_an_active_route_send_hellos():
     assert run.counts["RERR"] == 0
 
 
-def test_nothing_is_lost_where_routes_of_several_publishers_meet():
+def test_no_event_is_lost_where_routes_of_several_publishers_meet():
     links = "ab ae ag ak be bg bk cd ce cf ch de df eh ek hj hl ik jl"
     events = [subscribe("a"), subscribe("c"), *map(publish, "adlc", (10, 11.59, 13.71, 15.3))]
     assert deliveries(played(links, events)) == [1, 2, 2, 1]
 
 
 @pytest.mark.slow
-def test_nothing_is_lost_while_a_route_expires():
+def test_no_event_is_lost_while_a_route_expires():
     for k in range(25):
         events = [subscribe("e"), publish("a", 1), publish("a", 7.55 + k / 100)]
         assert deliveries(played("ab bc cd de", events, 12)) == [1, 1]
@@ -136,7 +139,7 @@ def test_the_diameter_follows_the_network_unless_it_is_set(params, count):
 
 
 @pytest.mark.slow
-def test_the_store_has_room_for_a_burst():
+def test_the_default_store_holds_a_burst_of_a_hundred_publications():
     events = [*(subscribe(str(v)) for v in range(1, 12)), *100 * [publish("0", 1)]]
     assert deliveries(played({"kind": "line", "n": 12}, events)) == 100 * [11]
 
@@ -150,7 +153,7 @@ def test_routes_avoid_a_one_way_link(link, t):
     assert deliveries(played("ab bc ad de ec", events)) == 20 * [1]
 
 
-def test_requests_from_the_blacklist_are_ignored_until_an_echo_returns(st):
+def test_requests_from_a_blacklisted_neighbour_are_ignored_until_an_echo_returns(st):
     AODV_LAYER.back[Rrep](st, FakeNet(10), 0, 0, reply(7))
     assert handle(st, 11, 0, request(1)) == [Echo(0)]
     assert [type(m) for m in handle(st, 11, 1, request(1))] == [Rreq]

@@ -1,4 +1,4 @@
-"""Flooding, T_S and T_D: their rules, and their weaknesses."""
+"""Tests the rules and the weaknesses of flooding, T_S and T_D."""
 
 from typing import Any
 
@@ -22,14 +22,14 @@ by_name = pytest.mark.parametrize("spec", ALL, ids=lambda spec: spec.name)
 
 
 def a_run(spec: ProtocolSpec, topology: dict[str, Any], events: list[dict[str, Any]], **more: Any) -> Run:
-    """A run of the protocol, not played yet."""
+    """Return a new run of the protocol, at time 0."""
     return Run(load_scenario(document_of(spec.name, topology, events, 90, **more)))
 
 
 # --- weaknesses
 
 
-def test_a_memory_full_of_publications_to_come_is_overwritten_by_as_many() -> None:
+def test_flooding_recovers_from_a_memory_corrupted_with_future_publication_numbers() -> None:
     run = a_run(FLOODING, {"kind": "line", "n": 3}, [subscribe("2")], params={"memory": 4})
     run.advance(5.0)
     for number in range(1, 5):
@@ -47,7 +47,7 @@ def test_a_memory_full_of_publications_to_come_is_overwritten_by_as_many() -> No
     assert len(run.publications[-1].delivered) == 1
 
 
-def test_flooding_delivers_twice_with_more_under_way_than_it_remembers() -> None:
+def test_flooding_delivers_duplicates_if_more_is_in_flight_than_its_memory_holds() -> None:
     together = [publish(str(v), 20.0) for v in range(8)]
     for memory, twice in ((1, True), (8, False)):
         events = [subscribe("4"), *together]
@@ -58,7 +58,7 @@ def test_flooding_delivers_twice_with_more_under_way_than_it_remembers() -> None
         assert run.publications[0].last < 30.0, "copies die out, at the latest after n hops"
 
 
-def test_the_single_tree_leads_neighbours_apart_around_the_root() -> None:
+def test_a_single_tree_routes_between_neighbours_through_the_root_unlike_source_trees() -> None:
     events = [subscribe("5"), publish("4", 40.0)]
     for spec, hops in ((SINGLE_TREE, 8), (SOURCE_TREES, 1)):
         params = {"root": "0"} if spec is SINGLE_TREE else {}
@@ -67,11 +67,11 @@ def test_the_single_tree_leads_neighbours_apart_around_the_root() -> None:
         assert [h for _, h in run.publications[0].delivered.values()] == [hops]
 
 
-# --- rules by hand
+# --- single rules
 
 
 def stack(spec: ProtocolSpec) -> Any:
-    """A star: 0 in the middle, 1, 2 and 3 around it; everything in use, 0 the root."""
+    """Return the state of a star with the root 0 in the middle and the leaves 1, 2 and 3, with all links in use."""
     values = {**parameters(spec, {}, []), "max_depth": 4}
     sim = Simulator(spec, [[1, 2, 3], [0], [0], [0]], as_tuple(spec, values), root=0, channels=3)
     st = sim.st
@@ -80,7 +80,7 @@ def stack(spec: ProtocolSpec) -> Any:
     return st
 
 
-def test_a_branch_is_told_what_others_want(net: FakeNet) -> None:
+def test_single_tree_tells_each_neighbour_the_channels_wanted_on_the_other_side(net: FakeNet) -> None:
     st = stack(SINGLE_TREE)
     st.tree.child[0][:] = [1, 1, 1]
     st.pubsub.wants[0], st.pubsub.behind[0][:] = 0b001, [0b011, 0b100, 0]
@@ -88,7 +88,7 @@ def test_a_branch_is_told_what_others_want(net: FakeNet) -> None:
     assert [(j, m.channels) for _, j, m in net.sent] == [(0, 0b101), (1, 0b011), (2, 0b111)]
 
 
-def test_a_parent_is_the_first_of_the_closest(net: FakeNet) -> None:
+def test_source_trees_choose_the_first_of_the_closest_neighbours_as_the_parent(net: FakeNet) -> None:
     st = stack(SOURCE_TREES)
     message = source_trees.Dist(4, (NONE, NONE, 0, 2))
     source_trees.on_dist(st, net, 0, 2, message)
@@ -100,7 +100,7 @@ def test_a_parent_is_the_first_of_the_closest(net: FakeNet) -> None:
     assert net.sent == [(0, source_trees.Dist(4, [0, NONE, NONE, NONE]))]
 
 
-def test_flooding_passes_on_once(net: FakeNet) -> None:
+def test_flooding_forwards_a_publication_once_and_not_beyond_the_hop_limit(net: FakeNet) -> None:
     st = stack(FLOODING)
     st.flood.wants[1] = 1
     for publication in (7, 7, 8):
@@ -111,7 +111,7 @@ def test_flooding_passes_on_once(net: FakeNet) -> None:
 
 
 @by_name
-def test_report_and_inspector_show_its_layers(spec: ProtocolSpec) -> None:
+def test_the_report_and_the_inspector_show_the_layers_of_each_baseline(spec: ProtocolSpec) -> None:
     run = a_run(spec, {"kind": "line", "n": 4}, [subscribe("3"), publish("0", 30)])
     run.advance(32.0)
     report = run_report(run)

@@ -1,4 +1,4 @@
-"""MFT-PubSub, Phoenix and Simple Routing after faults, joins and moves. Who gets what is worked out from the paper."""
+"""Tests MFT-PubSub, Phoenix and Simple Routing after faults, joins and moves. Expected receivers follow from the paper."""
 
 import json
 from pathlib import Path
@@ -22,17 +22,19 @@ CASES = [
 
 
 def scenario(protocol, links, events, **params):
-    """`links` such as "ab bc"."""
+    """Return a scenario on links between letters, such as "ab bc", that ends 2 s after its last event."""
     nodes = [{"id": node} for node in sorted(set(links) - {" "})]
     topology = {"kind": "explicit", "nodes": nodes, "links": list(map(list, links.split()))}
     return document_of(protocol, topology, events, max(event["t"] for event in events) + 2, params=params)
 
 
 def join(node, to, t):
+    """Return the command that adds a node at time t, with a link to the node `to`."""
     return {"t": t, "do": "add-node", "id": node, "x": 0, "y": 0, "links": [to]}
 
 
 def outage(what, begin, end, **which):
+    """Return the commands that fail a node or link (`what`) at `begin`, and restore it at `end`."""
     return [{"t": begin, "do": f"fail-{what}", **which}, {"t": end, "do": f"restore-{what}", **which}]
 
 
@@ -40,7 +42,7 @@ def outage(what, begin, end, **which):
 @pytest.mark.parametrize(
     ("name", "protocol", "expected"), [(name, p, who) for name, protocols, who in CASES for p in protocols]
 )
-def test_small_cases(name, protocol, expected):
+def test_stored_fault_scenarios_deliver_to_the_expected_subscribers(name, protocol, expected):
     document = json.loads((Path(__file__).with_name("broker_cases") / f"{name}.json").read_text("utf-8"))
     document["protocol"]["name"] = protocol
     run = play(document)
@@ -103,7 +105,7 @@ def test_mft_heals_when_the_hub_fails_and_the_tree_gets_deep():
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ALL)
 @pytest.mark.parametrize("after_s", [0, 0.5, 1])
-def test_a_broker_subscribes_before_it_has_joined_the_tree(protocol, after_s):
+def test_a_subscription_made_before_its_broker_joined_the_tree_takes_effect(protocol, after_s):
     events = [join("c", "b", 10), join("d", "c", 10), subscribe("d", t=10 + after_s), publish("a", 20)]
     assert reached(play(scenario(protocol, "ab", events))) == [["d"]]
 
@@ -122,7 +124,9 @@ def test_brokers_that_join_in_a_row_learn_earlier_subscriptions(protocol):
 @pytest.mark.parametrize("protocol", ALL)
 @pytest.mark.parametrize("brokers", [["a"], ["a", "c"]])
 @pytest.mark.parametrize(("subscriber", "publisher"), ["ac", "ca"])
-def test_judges_object_where_only_a_client_connects_two_nodes(protocol, brokers, subscriber, publisher):
+def test_a_network_whose_brokers_are_connected_only_by_a_client_is_not_legitimate(
+    protocol, brokers, subscriber, publisher
+):
     run = play(
         scenario(protocol, "ab bc", [subscribe(subscriber, t=5), publish(publisher, 10)], brokers=brokers)
     )
@@ -144,7 +148,7 @@ def test_judges_object_where_only_a_client_connects_two_nodes(protocol, brokers,
         ({"share": 1}, "b c b2 x"),
     ],
 )
-def test_brokers_among_routers_clients_and_those_that_join(choice, brokers):
+def test_the_brokers_parameter_selects_among_routers_clients_and_joining_nodes(choice, brokers):
     document = scenario("mft", "bc", [join("b2", "b", 1), join("x", "b2", 3)], brokers=choice)
     run = Run.resume(play(document | {"clients": {"at": "*"}}, 2.0).snapshot())
     run.advance(4.0)
@@ -154,7 +158,7 @@ def test_brokers_among_routers_clients_and_those_that_join(choice, brokers):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", MOBILE)
-def test_a_client_with_many_filters_changes_some_while_it_is_away(protocol):
+def test_filter_changes_of_a_disconnected_client_take_effect_when_it_returns(protocol):
     def request(t, do, node, temp):
         return {"t": t, "do": do, "node": node, "content": {"temp": temp}}
 
@@ -172,13 +176,13 @@ def test_a_client_with_many_filters_changes_some_while_it_is_away(protocol):
 
 
 @pytest.mark.parametrize("protocol", ALL)
-def test_a_limit_on_channels_that_the_scenario_sets_stays(protocol):
+def test_an_explicit_limit_on_channels_is_enforced(protocol):
     with pytest.raises(ScenarioError, match="too many channels"):
         play(scenario(protocol, "ab", [subscribe("a", name) for name in "xyz"], channels=2))
 
 
 @pytest.mark.slow
-def test_a_broker_has_room_for_a_burst_while_its_clients_are_away():
+def test_the_default_store_holds_a_burst_for_disconnected_clients():
     clients = "stuvwxyz"
     events = [subscribe(v, t=5) for v in clients] + [publish("a", 12)] * 140
     events += [event for v in clients for event in outage("link", 10, 16, link=["a", v])]

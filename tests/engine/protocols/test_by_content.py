@@ -1,4 +1,4 @@
-"""Subscriptions by content: their room, their replay, and whom they serve."""
+"""Tests the table sizes, the replay and the allowed subscribers of content-based protocols."""
 
 from typing import Any
 
@@ -20,12 +20,12 @@ def begin(
     engine: str = "interpreted",
     **params: Any,
 ) -> Run:
-    """A run that is about to begin."""
+    """Return a new run of the protocol, at time 0."""
     return Run(load_scenario(document_of(protocol, topology, events, 30, params=params)), engine=engine)
 
 
 @by_name
-def test_more_subscriptions_than_there_is_room_for_are_an_error(protocol: str) -> None:
+def test_more_subscriptions_than_the_records_parameter_allows_are_an_error(protocol: str) -> None:
     events = [{"t": 5, "do": "subscribe", "node": "0", "channel": f"c{k}"} for k in range(3)]
     with pytest.raises(ScenarioError) as refused:
         begin(protocol, {"kind": "line", "n": 3}, events, records=2).advance(10)
@@ -34,7 +34,7 @@ def test_more_subscriptions_than_there_is_room_for_are_an_error(protocol: str) -
 
 @pytest.mark.slow
 @by_name
-def test_a_run_replays_alike_with_subscriptions_that_were_made_live(
+def test_a_run_with_live_subscriptions_replays_with_the_same_digest(
     protocol: str,
 ) -> None:
     run = begin(protocol, {"kind": "ring", "n": 5}, [])
@@ -47,14 +47,14 @@ def test_a_run_replays_alike_with_subscriptions_that_were_made_live(
     assert again.digest == run.digest
 
 
-def test_spine_serves_only_the_clients_of_a_network_that_has_some() -> None:
+def test_spine_rejects_subscriptions_by_routers_if_the_network_has_clients() -> None:
     events = [{"t": 0, "do": "subscribe", "node": "r0-0", "channel": "news"}]
     with pytest.raises(ScenarioError, match=r"events\[0\]\.node: .*only them"):
         begin("spine", {"kind": "zones", "Z": 2, "clients": 1}, events).advance(1.0)
 
 
 @pytest.mark.slow
-def test_room_for_subscriptions_counts_those_that_nodes_still_remember() -> None:
+def test_the_records_table_is_sized_for_ended_subscriptions_that_have_not_expired() -> None:
     events = [
         {"t": 10 + 0.1 * k, "do": what, "node": str(k % 6), "channel": f"c{k}"}
         for k in range(100)
@@ -66,7 +66,7 @@ def test_room_for_subscriptions_counts_those_that_nodes_still_remember() -> None
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
-def test_more_contacts_than_there_is_room_for_are_an_error_unless_a_fault_made_them(engine: str) -> None:
+def test_a_full_contact_table_is_an_error_unless_a_memory_fault_filled_it(engine: str) -> None:
     crowd = {"kind": "zones", "Z": 1, "clients": 8}
     with pytest.raises(ScenarioError, match=r"protocol\.params\.contacts: .*more than 6"):
         begin("spine", crowd, [], engine, contacts=6).advance(20)

@@ -1,4 +1,4 @@
-"""Channels are independent of each other, in every protocol with publications."""
+"""Tests that channels are independent of each other, in every protocol with publications."""
 
 import pytest
 

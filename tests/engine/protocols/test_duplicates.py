@@ -1,4 +1,4 @@
-"""Remembered publication numbers expire, but not before the last copy of the publication has arrived."""
+"""Tests that remembered publication numbers expire, but not before the last copy of the publication has arrived."""
 
 import pytest
 
@@ -21,11 +21,12 @@ def corrupt(t, layer, field, value):
 
 
 def deliveries(run):
+    """Return (receivers, duplicates) for each publication."""
     return [(len(p.delivered), p.duplicates) for p in run.publications]
 
 
 def after_corruption(name, memory, settle_s, stamp):
-    """At 20 s all nodes remember publication 1, which is made `settle_s` later."""
+    """Return a scenario in which a fault at 20 s makes all nodes remember publication 1, which is made `settle_s` later."""
     layer, numbers, stamps = memory
     t = 20 + settle_s
     faults = [corrupt(20, layer, numbers, 1), corrupt(20, layer, stamps, stamp(t))]
@@ -48,7 +49,7 @@ def test_hash_delivers_long_after_only_its_numbers_were_corrupted():
     assert deliveries(play(document_of("hash", {"kind": "line", "n": 2}, events, 505))) == [(1, 0)]
 
 
-def test_the_numbers_of_the_template_expire(monkeypatch):
+def test_remembered_publication_numbers_expire_in_the_plugin_template(monkeypatch):
     names = {"__name__": __name__}
     exec(template().text, names)
     spec = names["PROTOCOL"]
@@ -85,7 +86,7 @@ def test_late_copies_on_slow_links_are_still_duplicates(radio):
     assert run.counts["PUB"] == 9
 
 
-def test_too_short_a_memory_gets_a_warning():
+def test_a_remember_s_shorter_than_the_network_needs_causes_a_warning():
     radio = {"kind": "ideal", "delay_s": 2}
     run = play(document_of("flooding", LINE, [], 1, radio=radio, params={"remember_s": 3.0}))
     assert any("remember_s = 3.0 is less than the 10" in warning for warning in run.sizes.warnings())

@@ -1,4 +1,4 @@
-"""Protocols that bring every subscription to every node: `sf` and `brokers` over the tree, `sb` by flooding."""
+"""Tests the protocols that bring every subscription to every node: `sf` and `brokers` over the tree, `sb` by flooding."""
 
 from collections.abc import Iterator
 from itertools import pairwise
@@ -31,7 +31,7 @@ def document(
 
 
 def messages(run: Run) -> dict[str, int]:
-    """How many of each kind were sent."""
+    """Return the number of messages sent, by message type."""
     found: dict[str, int] = run_report(run)["messages"]
     return found
 
@@ -44,7 +44,7 @@ def tree(run: Run) -> Any:
 
 
 def way(run: Run, v: int, who: int) -> Iterator[int]:
-    """The nodes from v back to a subscriber, by the records of `sb`."""
+    """Yield the nodes on the reverse path from v to a subscriber, following the records of `sb`."""
     st = run.simulation.sim.st
     while v != who:
         yield v
@@ -114,7 +114,7 @@ def test_a_covered_filter_is_sent_when_the_wider_one_ends(seed: int) -> None:
 
 
 @pytest.mark.parametrize(("flood", "sent"), [("broadcast", 6 * 6), ("links", (3 * 6 - 1) * (6 - 1))])
-def test_a_flood_on_a_lattice(flood: str, sent: int) -> None:
+def test_an_sb_flood_on_a_lattice_takes_the_predicted_number_of_messages(flood: str, sent: int) -> None:
     params = {**ONCE["sb"], "flood": flood}
     run = play(document("sb", {"kind": "zones", "Z": 6}, [subscribe("r2-1", t=10.0)], 12.0, params=params))
     assert messages(run)["SUB"] == sent
@@ -164,7 +164,7 @@ def test_subscriptions_while_the_tree_grows_replay_and_resume_alike_in_both_engi
         assert again.digest == run.digest
 
 
-def test_subscriptions_do_not_wait_for_ever_where_no_tree_can_span_the_network():
+def test_sf_sends_subscriptions_eventually_even_if_no_tree_spans_the_network():
     events = [subscribe("0"), publish("1", 79)]
     run = play(document("sf", {"kind": "line", "n": 4}, events, 80, params={"root": "0", "max_depth": 1}))
     assert run.publications[0].delivered.keys() == {0}
@@ -179,7 +179,7 @@ def test_a_change_of_the_tree_loses_a_subscription_without_leases():
     assert legitimate(play(document("brokers", topology, events, params=LEASES | {"root": "0"})))
 
 
-def test_the_end_of_a_subscription_does_not_chase_its_renewal_around_a_ring() -> None:
+def test_in_sb_an_unsubscription_and_a_new_subscription_each_flood_a_ring_once() -> None:
     events = [subscribe("0", t=10.0), {"t": 11, "do": "unsubscribe", "node": "0", "channel": "c"}]
     run = play(document("sb", {"kind": "ring", "n": 3}, [*events, subscribe("0", t=11.0)], 12.0))
     assert legitimate(run)

@@ -1,4 +1,4 @@
-"""docs/declared-protocols.md shows the file that runs."""
+"""Tests that the code and the results in docs/declared-protocols.md match the files that run."""
 
 import re
 from pathlib import Path
@@ -23,16 +23,16 @@ def block(language: str) -> str:
     return found[1]
 
 
-def test_it_includes_both_files_word_for_word() -> None:
+def test_the_guide_quotes_the_template_and_the_token_ring_word_for_word() -> None:
     assert re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL) == [TEMPLATE.read_text("utf-8"), SOURCE]
 
 
-def test_the_file_is_short() -> None:
+def test_the_token_ring_source_has_fewer_than_80_lines() -> None:
     assert len(SOURCE.splitlines()) < 80
 
 
 @pytest.mark.slow
-def test_its_scenario_heals() -> None:
+def test_the_guides_token_ring_scenario_heals_after_corruption() -> None:
     run = Run(load_scenario(block("json")))
     run.advance(20.0)
     assert sum(run.samples[-1][1]) > 500
@@ -42,11 +42,13 @@ def test_its_scenario_heals() -> None:
 
 
 @pytest.mark.parametrize("path", sorted(set(re.findall(r"\]\(\.\./([^)]+)\)", GUIDE))))
-def test_its_links_lead_somewhere(path: str) -> None:
+def test_the_guides_links_to_repository_files_exist(path: str) -> None:
     assert (Path(__file__).parents[3] / path).is_file()
 
 
-def test_its_timer_sends_the_heartbeats_that_it_shows(tmp_path, own_registry) -> None:
+def test_the_guides_timer_example_sends_the_number_of_heartbeats_that_it_shows(
+    tmp_path, own_registry
+) -> None:
     lines = TEMPLATE.read_text("utf-8").splitlines(keepends=True)
     (tmp_path / "my-flood.py").write_text("".join(lines[:-1]) + block("py"), "utf-8")
     ringcast.register(tmp_path / "my-flood.py")

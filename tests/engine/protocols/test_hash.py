@@ -1,4 +1,4 @@
-"""Hash on a lattice costs what its closed forms say, message by message."""
+"""Tests that the message counts of Hash on a lattice equal its closed forms, and that it survives failures."""
 
 from collections import Counter
 from itertools import count
@@ -26,10 +26,12 @@ TOPICS = [topic(zone) for zone in ZONES]
 
 
 def at(zone: int) -> str:
+    """Return the id of a zone's router."""
     return f"r{zone % Z}-{zone // Z}"
 
 
 def distance(a: int, b: int) -> int:
+    """Return the number of hops between two zones of the lattice."""
     return abs(a % Z - b % Z) + abs(a // Z - b // Z)
 
 
@@ -47,13 +49,14 @@ def route(a: int, b: int) -> set[tuple[int, int]]:
 
 
 def played(events: list[dict[str, Any]], clients: int = 0, **params: Any) -> Run:
+    """Simulate Hash on the lattice for 20 s, by default without renewals, and return the run."""
     zones = {"kind": "zones", "Z": Z, "clients": clients}
     return play(document_of("hash", zones, events, 20, seed=4, params={"renewal": "never", **params}))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("copies", [0, 1])
-def test_subscribing_takes_the_mean_distance_and_the_copies_the_mean_degree(copies: int) -> None:
+def test_sub_and_copy_counts_equal_the_mean_distance_and_the_mean_degree(copies: int) -> None:
     """Every router subscribes to a topic of every zone, so means are exact: D = 2(Z² - 1)/3Z, δ = 4 - 4/Z."""
     events = [{"t": 8, "do": "subscribe", "node": at(v), "channel": name} for v in ZONES for name in TOPICS]
     run = played(events, copies=copies)
@@ -112,13 +115,14 @@ def test_a_neighbour_takes_over_when_the_broker_fails() -> None:
 
 
 @pytest.mark.parametrize("failed", [[0, 1, 4], [1, 5, 9, 13]], ids=["with its neighbours", "cut off"])
-def test_another_router_takes_over_when_no_copy_is_in_reach(failed):
+def test_another_router_takes_over_when_no_router_with_a_copy_is_reachable(failed):
     events = [subscribe(at(15), TOPICS[0], 5), publish(at(10), 19, TOPICS[0])]
     events += [{"t": 7, "do": "fail-node", "node": at(v)} for v in failed]
     assert set(played(events, renewal="leases").publications[0].delivered) == {15}
 
 
 def subscribers_kept(run):
+    """Return the number of records in all routers, by subscriber."""
     return Counter(run.network.ids[w] for row in run.simulation.sim.st.broker.who for w in row if w >= 0)
 
 
@@ -134,7 +138,7 @@ def test_a_failed_notification_ends_a_subscription_and_its_copies(node, leaves):
     assert run.publications[1].messages == distance(0, 5) + distance(5, run.network.home[-1]) + 1
 
 
-def test_a_failed_notification_leaves_other_filters_at_the_same_broker():
+def test_a_failed_notification_keeps_the_subscribers_other_filters():
     steps = [(5, "subscribe", [0, 9]), (5, "subscribe", [20, 29]), (6, "unsubscribe", [0, 9])]
     events = [{"t": t, "do": do, "node": "c0", "content": {"temp": x}} for t, do, x in steps]
     events += [
@@ -145,7 +149,7 @@ def test_a_failed_notification_leaves_other_filters_at_the_same_broker():
     assert (run.counts["ERROR"], subscribers_kept(run)) == (1, {"c0": 1})
 
 
-def test_a_sweep_measures_the_costs_in_three_parts() -> None:
+def test_sweep_results_split_travel_into_overlay_underlay_and_access() -> None:
     run = played([{"t": 8, "do": "subscribe", "node": at(15), "channel": TOPICS[0]}])
     row = results(run)
     assert [row[f"travel.SUB.{part}"] for part in ("overlay", "underlay", "access")] == [6, 6, 0]

@@ -1,4 +1,4 @@
-"""MFT §2.3 and §6.1: an event for a known subscriber waits at a broker, and arrives once the subscriber is reachable."""
+"""Tests that an event for a known subscriber waits at a broker until the subscriber is reachable (MFT §2.3 and §6.1)."""
 
 from itertools import permutations
 from types import SimpleNamespace
@@ -33,7 +33,7 @@ def run_of(links, events, duration, **more):
 
 
 def failures(run, subscribers):
-    """The publications that did not reach each other subscriber exactly once."""
+    """Return the times of the publications that did not reach each subscriber, except their publisher, exactly once."""
     wanted = set(map(run.network.index, subscribers))
     return [p.t for p in run.publications if p.duplicates or set(p.delivered) != wanted - {p.node}]
 
@@ -47,7 +47,7 @@ def test_an_event_waits_although_two_brokers_route_to_each_other():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", [long_unless(shape == "line of 3", shape) for shape in SHAPES])
-def test_every_cut_link_publisher_and_time(shape):
+def test_events_arrive_exactly_once_whichever_link_fails_and_whoever_publishes(shape):
     """The order of the names decides which broker leads each partition, so every order is tried."""
     pairs = SHAPES[shape]
     names = "ABCD"[: len(pairs) + 1]
@@ -67,7 +67,7 @@ def test_an_event_waits_at_a_new_parent_that_has_never_heard_of_the_subscriber()
 
 
 @pytest.mark.parametrize("seed", [1, 2])
-def test_an_event_that_comes_back_after_its_route_has_turned_is_kept(seed):
+def test_an_unacknowledged_event_is_kept_although_its_route_has_changed_meanwhile(seed):
     """On slow links, events still return from the failed link after C has migrated to B."""
     events = [*map(subscribe, "ABC"), *outage("AC", 10, 90)]
     events += [publish(v, 10 + k / 5) for k in range(30) for v in "AC"]
@@ -77,7 +77,7 @@ def test_an_event_that_comes_back_after_its_route_has_turned_is_kept(seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_a_client_publishes_while_its_broker_waits_for_the_leader(seed):
+def test_a_clients_events_arrive_although_its_broker_has_lost_the_leader(seed):
     events = [subscribe("A"), *outage("AB", 10, 20), *(publish("c0", 10 + k / 10) for k in range(60))]
     assert failures(run_of(["AB"], events, 45, clients={"count": 1, "at": ["B"]}, seed=seed), "A") == []
 
@@ -92,13 +92,14 @@ def test_an_event_for_the_new_parent_itself_is_not_kept():
 
 
 def store(size):
+    """Return an empty event store with `size` entries for node 0."""
     return SimpleNamespace(
         store_overflows=[0], latest=[0], kept=[[NONE] * size], topic=[[0] * size], owed=[[NONE] * size]
     )
 
 
 def take(table, s):
-    """Remove the events that are kept for s, oldest first."""
+    """Remove the events that are kept for subscriber s, and return them as (publication, channel), the oldest first."""
     taken = []
     while (k := oldest_for(table, 0, s)) != NONE:
         table.owed[0][k] = NONE

@@ -1,4 +1,4 @@
-"""Subscribers that leave: two claims of PSVR §4.3 do not hold for PSVR, and both hold for PSVR 2.
+"""Tests two claims of PSVR §4.3 about subscribers that leave. They do not hold for PSVR, but both hold for PSVR 2.
 
 The claims are that no subscriber is skipped, and that the tables are consistent again within T_wb.
 """
@@ -14,18 +14,19 @@ from tests.engine.support import converge, document_of, legitimate, play, reache
 T_WB = 25.0
 
 
-def test_psvr_skips_a_subscriber_and_says_so():
+def test_psvr_skips_a_subscriber_after_two_others_leave_and_declares_this_weakness():
     assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr"}))) == [[]]
     assert "§4.3" in protocol("psvr").promised.weaknesses[Promise.CHURN]
 
 
 @pytest.mark.slow
-def test_psvr2_does_not_skip_that_subscriber():
+def test_psvr2_skips_no_subscriber_after_two_others_leave():
     assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr2"}))) == [["D"]]
     assert Promise.CHURN in protocol("psvr2").promised.made
 
 
 def time_to_consistency(name):
+    """Return how long the tables stay wrong after the last unsubscription of the stored scenario, in seconds."""
     document = schedule("psvr-outlasts-t-wb", protocol={"name": name})
     left = document["events"][-1]["t"]
     run = play(document)
@@ -39,12 +40,15 @@ def test_psvr_takes_longer_than_t_wb_to_become_consistent():
 
 
 @pytest.mark.slow
-def test_psvr2_is_consistent_within_a_second_in_that_run():
+def test_psvr2_is_consistent_within_a_second_after_subscribers_leave():
     assert time_to_consistency("psvr2") <= 1
 
 
 def leave(run, nodes, leavers, gap_s, phases):
-    """All nodes but A subscribe, and two of them leave. Meanwhile every node publishes again and again."""
+    """Let two subscribers unsubscribe `gap_s` apart while nodes publish, and check that all others get everything once.
+
+    All nodes but A subscribe. `phases` sets when each node's timer fires next.
+    """
     for node in leavers:
         run.command({"do": "subscribe", "node": node, "channel": "c"})
     run.advance(run.now + 1.5)
@@ -68,7 +72,10 @@ def leave(run, nodes, leavers, gap_s, phases):
 
 
 def check_leavers(links, leavers):
-    """The gaps between the two leavers cover a hop, a period, a CHECK and the gap at which PSVR fails."""
+    """Check that PSVR 2 skips no subscriber when two subscribers leave, for several gaps and timer phases.
+
+    The gaps between the two leavers cover a hop, a period, a CHECK and the gap at which PSVR fails.
+    """
     nodes = sorted(set("".join(links)))
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in nodes], "links": [list(x) for x in links]}
     run = play(document_of("psvr2", topology, [subscribe(x) for x in nodes[1:]], 10_000), 1.0)

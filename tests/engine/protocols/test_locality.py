@@ -1,4 +1,4 @@
-"""Locality and layering of every layer of every protocol, from the source and at run time; and that the check can fail."""
+"""Tests, from the source and at run time, that rules use only their own node's state and write only their own layer."""
 
 import inspect
 import sys
@@ -41,11 +41,11 @@ def test_no_rule_touches_another_node(protocol: str) -> None:
 
 
 @pytest.mark.parametrize("module", [branches, next_subscribers, on_ring], ids=lambda module: module.__name__)
-def test_what_protocols_share_writes_nothing(module: ModuleType) -> None:
+def test_shared_helper_modules_write_no_protocol_state(module: ModuleType) -> None:
     assert violations(inspect.getsource(module), "", module.__name__) == []
 
 
-def test_a_judge_of_one_node_reads_nothing_of_others() -> None:
+def test_a_per_node_judge_that_reads_another_nodes_state_is_a_violation() -> None:
     body = "(st, truth, {}):\n    x = st.tree.dist[truth.peer[v][0]]\n"
     assert violations("def wrong" + body.format("v"), "tree")
     assert not violations("def judge" + body.format("wrong"), "tree")
@@ -62,7 +62,7 @@ def test_a_judge_of_one_node_reads_nothing_of_others() -> None:
         ("x = min(st.tree.dist)", "used without the index of a node"),
     ],
 )
-def test_breaches_are_named(line: str, complaint: str) -> None:
+def test_locality_violations_are_reported_with_their_line_and_cause(line: str, complaint: str) -> None:
     source = f"def rule(st, net, v, j, m):\n    {line}\n"
     (found,) = violations(source, "tree", "rule.py")
     assert found.startswith("rule.py:2: ")

@@ -1,4 +1,4 @@
-"""SF and the token ring fail on links that reorder messages, and declare that they need FIFO links."""
+"""Tests that SF and the token ring fail on links that reorder messages, and declare that they need FIFO links."""
 
 import pytest
 
@@ -19,7 +19,7 @@ def test_in_sf_a_late_unsub_ends_the_new_subscription(in_order, receivers):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps", "shen", "single-tree", "source-trees", "sb"])
-def test_protocols_that_repeat_their_state_recover_from_that_order(name):
+def test_protocols_that_repeat_their_state_recover_from_a_reordered_unsubscription(name):
     assert reached(play(schedule("sf-reordered-unsub", protocol={"name": name}))) == [["B"]]
     assert not protocol(name).promised.assumptions
 

@@ -1,4 +1,4 @@
-"""MFT-PubSub: the paper's example, subscribers that leave and come back, and what is left when everybody stands still."""
+"""Tests MFT-PubSub on the paper's example, with subscribers that leave and return, and after all nodes have stopped."""
 
 from random import Random
 from typing import Any
@@ -30,7 +30,7 @@ Document = dict[str, Any]
 
 
 def fig_1a() -> Document:
-    """Broker b3 leaves b1 for b2, and takes its subscriber along."""
+    """Return the scenario of Fig. 1a, in which broker b3 moves from b1 to b2 together with its subscriber."""
     places = {"b1": [0.0, 0.0], "b2": [10.0, 0.0], "b3": [-10.0, 0.0], "s": [-20.0, 0.0], "p": [0.0, -11.0]}
     paths: dict[str, Path] = {"b3": [[20, -10, 0], [20.5, 20, 0]], "s": [[20, -20, 0], [20.5, 30, 0]]}
     return walkers(places, paths, events=[subscribe("s", t=10), publish("p", 15), publish("p", 40)])
@@ -49,7 +49,7 @@ def test_the_migration_of_fig_1a_takes_two_messages() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
-def test_a_migration_that_comes_back_takes_no_subscriber_away(mode: str) -> None:
+def test_a_bmig_that_returns_to_its_sender_does_not_change_the_route_to_its_client(mode: str) -> None:
     run = play(fig_1a() | {"protocol": {"name": "mft", "params": {"brokers": "b*", "mode": mode}}}, 19.0)
     st, (b1, b3, s) = run.simulation.sim.st, map(run.network.index, ("b1", "b3", "s"))
     there = st.routes.next[b3][s]
@@ -61,7 +61,7 @@ def test_a_migration_that_comes_back_takes_no_subscriber_away(mode: str) -> None
 
 @pytest.mark.slow
 @pytest.mark.parametrize("until", [23.0, 50.0])
-def test_who_comes_back_gets_everything_once(until: float) -> None:
+def test_a_returning_subscriber_gets_stored_events_without_duplicates(until: float) -> None:
     run = play(subscriber_away(until))
     index = run.network.index("s")
     latest = max(p.delivered[index][0] - p.t for p in run.publications)
@@ -71,7 +71,7 @@ def test_who_comes_back_gets_everything_once(until: float) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("choice", "kept"), [("again", 1), ("once", 0)])
-def test_what_is_lost_on_the_way_is_kept_again(choice: str, kept: int) -> None:
+def test_an_unacknowledged_stored_event_is_stored_again_unless_replay_is_once(choice: str, kept: int) -> None:
     run = play(
         subscriber_away(50.0) | {"protocol": {"name": "mft", "params": {"brokers": "b*", "replay": choice}}},
         15.0,
@@ -84,7 +84,7 @@ def test_what_is_lost_on_the_way_is_kept_again(choice: str, kept: int) -> None:
 
 
 @pytest.mark.slow
-def test_readers_see_what_a_broker_keeps_for_whom() -> None:
+def test_the_inspector_shows_the_events_that_a_broker_keeps_for_each_subscriber() -> None:
     run = play(subscriber_away(50.0), 30.5)
     b1, s = run.network.index("b1"), run.network.index("s")
     kept = run.simulation.sim.st.routes.owed[b1].count(s)
@@ -97,7 +97,7 @@ def test_readers_see_what_a_broker_keeps_for_whom() -> None:
 
 
 @pytest.mark.slow
-def test_readers_see_who_is_with_which_broker() -> None:
+def test_the_node_columns_show_the_broker_of_each_client() -> None:
     run, seen = play(subscriber_away(50.0), 20.0), []
     for t in (20.0, 40.0, 70.0):
         run.advance(t)
@@ -109,8 +109,8 @@ def test_readers_see_who_is_with_which_broker() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_deliveries_are_counted_three_ways(engine: str) -> None:
-    """Of those in reach, of all subscribers, and of those that a broker on the way knew."""
+def test_deliveries_are_counted_against_reachable_all_and_known_subscribers(engine: str) -> None:
+    """A known (`routed`) subscriber is a subscriber that some broker on the event's route had a record of."""
     places = {"b1": [0.0, 0.0], "b2": [50.0, 0.0], "s": [5.0, 0.0], "p": [50.0, 5.0]}
     path: Path = [[20, 50, 0], [21, 10, 0], [30, 10, 0], [31, 50, 0], [70, 50, 0], [71, 10, 0]]
     with_p: Path = [[20, 50, 5], [21, 10, 5], [30, 10, 5], [31, 50, 5], [70, 50, 5], [71, 10, 5]]
@@ -127,7 +127,7 @@ def test_deliveries_are_counted_three_ways(engine: str) -> None:
 
 
 @pytest.mark.slow
-def test_protocols_that_know_no_subscribers_do_not_count_them() -> None:
+def test_protocols_without_subscriber_tables_report_no_routed_count() -> None:
     run = play({**fig_1a(), "protocol": {"name": "flooding"}})
     assert "routed" not in run_report(run)["publications"][0]
     assert "routed" not in results(run)
@@ -147,7 +147,7 @@ def test_subscriptions_are_corrected_where_brokers_missed_them(protocol: str) ->
 
 
 def crowd(seed: int, mode: str) -> Document:
-    """Everybody walks for a minute and then stands where a network is connected."""
+    """Return a scenario in which all nodes move randomly for a minute, and then stop in a connected network."""
     r, ids = Random(seed), [*(f"b{k}" for k in range(8)), *(f"s{k}" for k in range(5)), "p"]
     paths: dict[str, Path] = {}
     for k, node in enumerate(ids):
@@ -163,7 +163,7 @@ def crowd(seed: int, mode: str) -> Document:
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
 @pytest.mark.parametrize("seed", [long_unless(seed < 2, seed) for seed in range(4)])
-def test_after_a_standstill_all_that_was_kept_is_delivered(seed: int, mode: str) -> None:
+def test_all_stored_events_are_delivered_after_the_nodes_stop_moving(seed: int, mode: str) -> None:
     run = play(crowd(seed, mode), 60.0)
     assert any(s != NONE for row in run.simulation.sim.st.routes.owed for s in row)
     run.advance(100.0)
@@ -173,7 +173,7 @@ def test_after_a_standstill_all_that_was_kept_is_delivered(seed: int, mode: str)
 
 
 @pytest.mark.slow
-def test_each_part_has_one_leader() -> None:
+def test_each_partition_elects_one_leader() -> None:
     places = {"b1": [0.0, 0.0], "b2": [10.0, 0.0], "b3": [20.0, 0.0], "b4": [30.0, 0.0]}
     run = play(walkers(places, {"b4": [[90, 30, 0]]}, duration_s=40), 10.0)
     leader = run.simulation.sim.st.overlay.leader
@@ -196,7 +196,9 @@ def test_each_part_has_one_leader() -> None:
 @pytest.mark.parametrize(
     ("brokers", "chosen"), [("*", [1, 1, 1]), ("b*", [0, 1, 1]), (["a"], [1, 0, 0]), (3, [1, 1, 1])]
 )
-def test_brokers_are_the_nodes_that_the_parameter_means(brokers: Any, chosen: list[int]) -> None:
+def test_the_brokers_parameter_selects_by_wildcard_prefix_list_or_count(
+    brokers: Any, chosen: list[int]
+) -> None:
     places = {"a": [0.0, 0.0], "b1": [5.0, 0.0], "b2": [10.0, 0.0]}
     run = play(walkers(places, {"a": [[1, 0, 0]]}, params={"brokers": brokers}), 1.0)
     assert run.simulation.sim.st.overlay.brokers == chosen
@@ -208,6 +210,6 @@ def test_brokers_are_the_nodes_that_the_parameter_means(brokers: Any, chosen: li
 @pytest.mark.parametrize(
     ("brokers", "says"), [("x*", "no node has such an id"), ("b1", "id prefix"), (["c"], "brokers")]
 )
-def test_a_choice_of_no_node_is_refused(brokers: Any, says: str) -> None:
+def test_a_brokers_parameter_that_matches_no_node_is_rejected(brokers: Any, says: str) -> None:
     with pytest.raises(ScenarioError, match=says):
         play(walkers({"a": [0.0, 0.0], "b1": [5.0, 0.0]}, {"a": [[1, 0, 0]]}, params={"brokers": brokers}))

@@ -1,4 +1,4 @@
-"""MPL against the rules of RFC 7731 and RFC 6206, and against the class in `examples/`. Numbers are sections."""
+"""Tests MPL against RFC 7731, RFC 6206 and the class in `examples/`. Numbers in test names are sections of RFC 7731."""
 
 from pathlib import Path
 from statistics import fmean
@@ -46,6 +46,7 @@ class Node(FakeNet):
         self.delivered.append(publication)
 
     def until(self, t):
+        """Fire the node's timers up to time t, and return the node."""
         while self.timers and (first := min(self.timers, key=lambda timer: timer[0]))[0] <= t:
             self.timers.remove(first)
             self.time, m = first
@@ -54,11 +55,13 @@ class Node(FakeNet):
         return self
 
     def hears(self, t, *messages):
+        """Give the node these messages at time t, and return the node."""
         for m in messages:
             MPL.layers[-1].on[type(m)](self.st, self.until(t), 0, 0, m)
         return self
 
     def times(self, kind):
+        """Run all remaining timers, and return the times at which the node broadcast messages of this type."""
         return [t for t, m in self.until(1000).sent if isinstance(m, kind)]
 
     def summary(self):
@@ -90,7 +93,7 @@ def test_trickle_doubles_its_interval_up_to_imax_and_stops():
 
 
 @pytest.mark.parametrize(("chance", "t"), [(0.0, 0.5), (0.999, 0.9995)])
-def test_trickle_transmits_in_the_second_half(chance, t):
+def test_trickle_transmits_in_the_second_half_of_an_interval(chance, t):
     node = Node()
     node.uniform = lambda v: chance
     assert node.hears(0, data(0)).times(Data)[0] == pytest.approx(t)
@@ -107,7 +110,7 @@ def test_10_2_a_new_message_resets_the_control_timer_unless_it_is_at_imin():
     assert Node(control_expirations=2).hears(0, data(0)).hears(2, data(1)).times(Control) == [0.75, 2.75, 4.5]
 
 
-def test_either_kind_of_forwarding_can_be_turned_off():
+def test_proactive_and_reactive_forwarding_can_each_be_turned_off():
     assert Node(control_expirations=0).hears(0, data(0), control()).times(Control) == []
     assert Node(proactive=0).hears(0, data(0)).hears(5, control()).times(Data) == [5.75, 6.75, 7.75]
 
@@ -139,7 +142,7 @@ def test_10_3_a_summary_is_compared_with_the_buffer(summary, is_consistent, sent
     assert sorted(m.sequence for _, m in node.sent if isinstance(m, Data)) == sent_again
 
 
-def test_10_3_a_gap_gives_a_running_timer_three_more_intervals():
+def test_10_3_a_gap_in_a_neighbours_summary_extends_forwarding_by_three_intervals():
     assert Node().hears(0, data(0)).hears(2.5, control()).times(Data) == [0.75, 1.75, 2.75, 3.75, 4.75]
 
 
@@ -163,7 +166,7 @@ def test_7_3_a_seed_is_forgotten_only_after_its_lifetime():
 
 
 @pytest.mark.parametrize(("heard", "first"), [((), 0), ((data(6, seed=0),), 7), ((control(0, 9, 0),), 9)])
-def test_8_a_seed_counts_on_from_what_its_neighbours_report(heard, first):
+def test_8_a_seed_continues_after_the_sequence_number_that_its_neighbours_report(heard, first):
     node = Node().hears(0, *heard, Publish(0, 1), Publish(0, 2)).until(1)
     own = [m.sequence for _, m in node.sent if isinstance(m, Data) and m.publication in (1, 2)]
     assert (own, node.delivered) == ([first, first + 1], [])
@@ -187,7 +190,7 @@ def test_a_seed_that_restarts_is_heard_at_once_and_the_network_falls_silent():
     assert run.events == events
 
 
-def test_suppression_starves_a_node_so_the_defaults_promise_nothing():
+def test_suppression_can_starve_a_node_so_the_default_parameters_promise_nothing():
     fan = tuple(f"n{k}" for k in range(21))
     links = (*((end, v) for end in "pm" for v in fan), ("m", "s"))
     events = ({"t": 0, "do": "subscribe", "node": "s", "channel": "x"},)
@@ -200,7 +203,7 @@ def test_suppression_starves_a_node_so_the_defaults_promise_nothing():
     assert outlook(play(document_of("mpl", LINE, [], 1, params={"data_k": 0}))).state == "promised"
 
 
-def test_why_names_the_neighbour_that_stayed_silent():
+def test_the_explanation_of_a_missed_delivery_names_the_suppressed_neighbour():
     run = play(BREAK_IT["mpl"].scenario, 19)
     (reason,) = why(again(run), run.publications[0], run.now).reasons.values()
     assert reason.title == "Nobody sent it to s."
@@ -238,13 +241,14 @@ def test_the_default_of_keep_s_follows_a_slow_control_timer_without_a_warning():
 
 
 @pytest.mark.slow
-def test_it_costs_and_delivers_what_the_class_in_the_examples_does():
+def test_built_in_mpl_matches_the_example_class_in_deliveries_and_message_counts():
     """The class was written separately, with sets in place of bitmaps."""
     (example,) = register(Path(__file__).parents[3] / "examples" / "mpl.py")
     events = [*(subscribe(v) for v in "358"), *(publish(str(k % 3), 1 + 5 * k) for k in range(8))]
     options = {"radio": {"kind": "ideal", "loss": 0.3}, "params": {"control_imin_s": 0.3}}
 
     def means(name):
+        """Return the mean numbers of DATA and CONTROL messages over eight seeds, and check that everything is delivered."""
         documents = [
             document_of(name, {"kind": "grid", "n": 9}, events, 60, seed=k, **options) for k in range(8)
         ]
@@ -256,7 +260,7 @@ def test_it_costs_and_delivers_what_the_class_in_the_examples_does():
 
 
 @pytest.mark.slow
-def test_a_node_that_lacks_a_long_buffer_gets_it_on_both_engines():
+def test_a_node_that_missed_60_messages_gets_them_all_in_both_engines():
     """One summary makes the neighbour start a timer for each of 60 messages."""
     events = [{"t": 1, "do": "fail-link", "link": ["1", "2"]}, subscribe("2")]
     events += [publish("0", 2 + k / 20) for k in range(60)]

@@ -1,4 +1,4 @@
-"""Phoenix: subscribers walk from broker to broker, or out of the field, and get everything once."""
+"""Tests that Phoenix delivers every event once to subscribers that move between brokers or out of range."""
 
 from random import Random
 
@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("until", [23.0, 50.0])
-def test_who_comes_back_gets_everything_once(until: float) -> None:
+def test_a_returning_subscriber_gets_every_event_exactly_once(until: float) -> None:
     run = play(subscriber_away(until, "phoenix"), 20.0)
     migrations = run.counts["MIG"]
     run.advance(100.0)
@@ -32,8 +32,8 @@ def test_only_the_broker_that_a_subscriber_has_left_keeps_its_events() -> None:
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_who_walks_about_gets_everything_once(seed: int) -> None:
-    """Subscribers walk for a minute around brokers that stand, and then stop beside them."""
+def test_mobile_subscribers_get_every_event_exactly_once(seed: int) -> None:
+    """Subscribers move among static brokers for a minute, and then stop beside them."""
     r, subscribers = Random(seed), [f"s{k}" for k in range(5)]
     places = {f"b{k}": [8.0 * k, 0.0] for k in range(8)} | {"p": [30.0, 5.0]}
     paths: dict[str, Path] = {}

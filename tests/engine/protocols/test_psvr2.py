@@ -1,4 +1,4 @@
-"""PSVR 2: what neighbours in the tree tell each other, and publications that find another way."""
+"""Tests PSVR 2's exchange of step counts, and how it reroutes or floods publications after faults."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ def scenario(topology: dict[str, Any], events: list[dict[str, Any]], **more: Any
 
 
 def middle_of_three() -> Any:
-    """Node 1 of the line 0 – 1 – 2, whose root is 0: its positions are 1 and 3, and it enters 2, then 0."""
+    """Return a state for node 1 of the line 0 – 1 – 2 with the root 0. Its positions are 1 and 3, and lead to 2 and 0."""
     st = stack([(0, 1), (1, 2)], 3, PSVR2)
     st.tree.parent[1], st.ring.below[1][1] = 0, 1
     st.ring.length[1], st.ring.size[1] = 4, 2
@@ -47,7 +47,7 @@ def test_steps_lead_to_the_next_subscriber_on_the_other_side(net: FakeNet) -> No
     assert st.pubsub.ns[1][0] == [2, 2], "nobody is its own next subscriber"
 
 
-def test_a_publication_that_comes_back_goes_to_the_next_best_neighbour(net: FakeNet) -> None:
+def test_an_unacknowledged_publication_goes_to_the_next_best_neighbour(net: FakeNet) -> None:
     st = stack([(0, 1), (0, 2), (0, 3)], 4, PSVR2)
     st.ring.length[0] = 20
     for j, positions in enumerate(([3, 9], [5], [12])):
@@ -70,7 +70,7 @@ def test_fig_5_takes_the_messages_of_the_paper() -> None:
     assert run.publications[0].duplicates == 0
 
 
-def test_the_table_shows_what_the_neighbours_told() -> None:
+def test_the_inspector_shows_the_step_counts_that_neighbours_reported() -> None:
     run = play(scenario(FIG_5, [subscribe("a"), subscribe("b")], params={"root": "r"}))
     table = views.inspect(run.simulation, run.network.index("d"), "c")["table"]
     # After d comes its child b, then its parent e, four steps before a.
@@ -78,7 +78,7 @@ def test_the_table_shows_what_the_neighbours_told() -> None:
 
 
 def healing_s(run: Run, command: dict[str, Any]) -> float:
-    """How long after this command some layer was wrong for the last time."""
+    """Run a command, and return the seconds until all layers are legitimate again."""
     begin = run.now
     run.command(command)
     converge(run, 30.0)
@@ -92,7 +92,7 @@ def test_a_subscription_is_known_everywhere_within_two_seconds() -> None:
     assert healing_s(run, {"do": "unsubscribe", "node": "3", "channel": "c"}) <= 2.0
 
 
-def test_steps_are_sent_again_only_if_they_come_back_or_after_a_long_time(net: FakeNet) -> None:
+def test_steps_are_resent_only_if_unacknowledged_or_after_the_refresh_period(net: FakeNet) -> None:
     st = middle_of_three()
     st.hood.up[1][:], st.tree.child[1][1] = [1, 1], 1
     for _ in range(REFRESH - 1):
@@ -105,7 +105,7 @@ def test_steps_are_sent_again_only_if_they_come_back_or_after_a_long_time(net: F
 
 
 @pytest.mark.slow
-def test_a_calm_network_sends_only_broadcasts_and_they_reveal_faults() -> None:
+def test_a_stable_network_sends_only_broadcasts_which_suffice_to_repair_faults() -> None:
     events = [subscribe(str(c % 9), f"c{c}") for c in range(32)]
     run = play(scenario(GRID, events, params={"channels": 32}))
     before, st = dict(run.counts), run.simulation.sim.st
@@ -138,7 +138,7 @@ def test_a_publication_for_another_position_is_flooded(net: FakeNet) -> None:
     assert [m for _, m in net.sent] == [Flood(0, 7, 1)]
 
 
-def test_floods_do_not_breed_in_a_full_memory(net: FakeNet) -> None:
+def test_floods_do_not_multiply_when_the_memory_is_full(net: FakeNet) -> None:
     st = middle_of_three()
     for publication in [*range(40)] * 2:
         on_flood(st, net, 1, 0, Flood(0, publication, 1))
@@ -156,7 +156,7 @@ def test_a_node_is_restless_only_while_its_links_keep_changing() -> None:
 
 
 @pytest.mark.slow
-def test_walking_nodes_get_their_publications_for_less_upkeep_than_shens() -> None:
+def test_psvr2_delivers_more_than_shen_with_less_control_overhead_on_mobile_nodes() -> None:
     document = scenario(
         {"kind": "geometric", "n": 16, "mean_degree": 6, "side_m": 100},
         [],
@@ -173,7 +173,7 @@ def test_walking_nodes_get_their_publications_for_less_upkeep_than_shens() -> No
 
 
 @pytest.mark.long  # `./test all` compares the engines for PSVR 2 on the ideal radio, and for PSVR on this radio
-def test_both_engines_play_alike_under_a_real_radio() -> None:
+def test_both_engines_give_the_same_results_on_a_fading_radio() -> None:
     radio = {"kind": "log-distance", "fading_db": 3.0}
     topology = {"kind": "geometric", "n": 25, "side_m": 100, "range_m": 40}
     events = [subscribe(str(v), "cd"[v % 2]) for v in (3, 12, 22)]

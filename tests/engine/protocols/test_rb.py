@@ -1,4 +1,4 @@
-"""RB: messages take as few hops as Chord promises, and the circle closes over peers that fail."""
+"""Tests that RB's messages take as few hops as Chord predicts, and that the circle closes over failed peers."""
 
 from bisect import bisect_left
 from functools import partial
@@ -19,7 +19,7 @@ EVENT = {"room": "3", "temp": 24, "tags": ["fire", "east"]}
 
 
 def begin(topology: dict[str, Any], events: list[dict[str, Any]], seed: int = 1, **params: Any) -> Run:
-    """A run that is about to begin."""
+    """Return a new run of RB with short leases, at time 0."""
     document = document_of("rb", topology, events, 300, seed=seed, params=SHORT_LEASES | params)
     return Run(load_scenario(document))
 
@@ -37,7 +37,7 @@ def publish_from_everywhere(run: Run, **about: Any) -> None:
 
 
 def right_fingers(peers: list[int]) -> dict[int, list[int]]:
-    """Per peer: the first peer from its id + 2^k on, for every k."""
+    """Return each peer's correct fingers: for every k, the first peer from its id + 2^k on."""
     order = sorted(peers, key=id_of)
     ids = [id_of(v) for v in order]
     return {
@@ -56,7 +56,7 @@ def test_no_two_nodes_have_the_same_id() -> None:
 
 
 @pytest.mark.slow
-def test_a_message_takes_half_of_log_n_and_one_hops() -> None:
+def test_a_subscription_takes_about_half_of_log2_n_plus_one_hops() -> None:
     """½·log₂ N + 1 is an upper approximation; the reference has 1,700 messages for 450 subscriptions of 64 peers."""
     run = begin({"kind": "zones", "Z": 8}, [], lease_s=100.0, forget_s=300.0, records=500)
     converge(run, 30.0)
@@ -66,7 +66,7 @@ def test_a_message_takes_half_of_log_n_and_one_hops() -> None:
     assert hops < log2(64) / 2 + 1
 
 
-def test_each_attribute_costs_a_message_more_but_one_rendezvous_notifies() -> None:
+def test_each_attribute_adds_a_sub_but_only_one_rendezvous_notifies() -> None:
     run = begin(LATTICE, [], lease_s=100.0, forget_s=300.0)
     converge(run, 30.0)
     alone = [
@@ -85,7 +85,7 @@ def test_each_attribute_costs_a_message_more_but_one_rendezvous_notifies() -> No
 
 @pytest.mark.slow
 @pytest.mark.parametrize("delivery", ["direct", "tree"])
-def test_a_rendezvous_notifies_each_subscriber_or_shares_the_ways(delivery: str) -> None:
+def test_each_subscriber_gets_one_note_with_direct_and_with_tree_delivery(delivery: str) -> None:
     events = [subscribe(f"r{x}-{y}", t=12.0) for x in range(4) for y in range(4)]
     run = begin(LATTICE, events, delivery=delivery)
     run.advance(13.0)
@@ -115,7 +115,7 @@ def test_a_peer_that_is_alone_forgets_all_others() -> None:
     run = begin({"kind": "line", "n": 6}, [])
     for node in "01234":
         run.command({"do": "fail-node", "node": node})
-    # Peer 2 is farther away than 3, so neither takes all places of the other.
+    # Peer 2 is farther away than 3, so neither replaces the other in all fingers.
     chord = run.simulation.sim.st.chord
     chord.finger[5][:], chord.predecessor[5] = [3] * 28 + [2, 3, 3, 3], NONE
     converge(run, 60.0)

@@ -1,4 +1,4 @@
-"""Simple Routing and Phoenix repeat a SUB or MIG that was lost, and the repeats do not multiply."""
+"""Tests that Simple Routing and Phoenix repeat a lost SUB or MIG, and that the repeats do not multiply."""
 
 import pytest
 

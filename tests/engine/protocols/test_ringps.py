@@ -1,4 +1,4 @@
-"""RingPS: the papers' numbers, its rules, and what renewals cost."""
+"""Tests RingPS against the papers' examples, and tests its rules and the cost of its renewals."""
 
 from itertools import pairwise
 from typing import Any
@@ -21,30 +21,32 @@ FAST = {"lease_s": 3.0, "forget_s": 8.0}
 def ringps(
     topology: dict[str, Any], events: list[dict[str, Any]], duration: float = 60.0, **more: Any
 ) -> Any:
-    """A scenario document."""
+    """Return a RingPS scenario with short leases."""
     protocol = {"name": "ringps", "params": {**FAST, **more.pop("params", {})}}
     return scenario(topology, events, duration, protocol=protocol, **more)
 
 
 def fig_5(**params: Any) -> Run:
+    """Simulate the example of PSVR's Fig. 5, in which d publishes to a and b."""
     events = [subscribe("a"), subscribe("b"), publish("d", 60)]
     return play(ringps({"kind": "builtin", "name": "psvr-fig5"}, events, 61, params={"root": "r", **params}))
 
 
 def fig_4(**params: Any) -> Run:
+    """Simulate the example of PSVR's Fig. 4, in which a publishes to three subscribers."""
     events = [subscribe("n2"), subscribe("n5"), subscribe("n16"), publish("a", 60)]
     return play(ringps({"kind": "builtin", "name": "psvr-fig4"}, events, 61, params={"root": "X", **params}))
 
 
 def positions(run: Run) -> list[int]:
-    """Where the first publication went, in order."""
+    """Return the ring positions that the first publication visited, in order."""
     sends = [m for _, _, _, m in run.publications[0].sends]
     assert all(a.goal == b.from_pos for a, b in pairwise(sends))
     return [sends[0].from_pos, *(m.goal for m in sends)]
 
 
 def hops_from(run: Run, start: int) -> int:
-    """Messages of a walk from this position, by the rule and the tables that the run has come to."""
+    """Return the number of messages that a publication from this ring position would take with the run's current tables."""
     st, owner, net = run.simulation.sim.st, rings(run.simulation.truth())[0], FakeNet()
     p = start
     while True:
@@ -58,7 +60,7 @@ def hops_from(run: Run, start: int) -> int:
 
 
 @pytest.mark.parametrize("shortcuts", ["all-links", "non-tree"])
-def test_fig_5_walks_as_the_paper_says(shortcuts: str) -> None:
+def test_a_publication_in_fig_5_visits_the_positions_given_in_the_paper(shortcuts: str) -> None:
     run = fig_5(shortcuts=shortcuts)
     assert positions(run) == [6, 7, 8, 2, 3, 4]
     report = run_report(run)["publications"][0]
@@ -78,7 +80,7 @@ def test_fig_4_takes_twelve_messages_from_the_publishers_later_positions() -> No
     assert positions(fig_4(shortcuts="all-links")) == [1, 2, 3, 4, 5, 6, 7, 14, 15, 16, 19]
 
 
-def test_the_walk_goes_on_behind_the_last_subscriber() -> None:
+def test_a_publication_continues_around_the_ring_after_the_last_subscriber() -> None:
     # PSVR Fig. 6. On the line 0 – 1 – … – 5, node 1 publishes and 2 subscribes: PSVR needs one message.
     line = {"kind": "line", "n": 6}
     run = play(ringps(line, [subscribe("2"), publish("1", 30)], 31, params={"root": "0"}))
@@ -91,7 +93,7 @@ def test_the_walk_goes_on_behind_the_last_subscriber() -> None:
 
 
 def stack(**params: Any) -> Any:
-    """The ring ⟨0, 1, 0, 2⟩ of a root with two children."""
+    """Return the state of the ring ⟨0, 1, 0, 2⟩ of a root with two children."""
     values = {**parameters(RINGPS, params, []), "max_depth": 3}
     sim = Simulator(RINGPS, [[1, 2], [0], [0]], as_tuple(RINGPS, values), root=0, channels=2)
     for v, own in enumerate(([0, 2], [1], [3])):
@@ -110,7 +112,7 @@ def test_a_subscription_starts_at_the_first_position_for_each_channel(net: FakeN
     assert net.sent == [(0, 0, Sub(0, 1, 1, c, 2, [0, 2])) for c in (0, 1)]
 
 
-def test_it_is_noted_for_all_positions_and_goes_on_to_the_end_of_the_ring(net: FakeNet) -> None:
+def test_a_sub_updates_all_own_positions_and_is_forwarded_until_the_ring_ends(net: FakeNet) -> None:
     st = stack()
     on_sub(st, net, 0, 0, Sub(1, 2, 1, 1, 1, [1]))
     assert st.pubsub.ns[0][1] == [1, 1]
@@ -123,13 +125,13 @@ def test_it_is_noted_for_all_positions_and_goes_on_to_the_end_of_the_ring(net: F
     assert net.sent == []
 
 
-def test_nobody_is_its_own_next_subscriber(net: FakeNet) -> None:
+def test_a_node_never_stores_itself_as_its_next_subscriber(net: FakeNet) -> None:
     st = stack()
     on_sub(st, net, 0, 0, Sub(1, 2, 2, 0, 2, [0, 2]))
     assert st.pubsub.ns[0][0] == [NONE, NONE]
 
 
-def test_what_is_not_renewed_is_deleted_and_a_stamp_from_the_future_is_not_trusted(net: FakeNet) -> None:
+def test_clean_deletes_expired_entries_and_resets_timestamps_in_the_future(net: FakeNet) -> None:
     st = stack(**FAST)
     st.pubsub.ns[0][0][:], st.pubsub.heard[0][0][:] = [1, 3], [5.0, 500.0]
     net.time = 13.5
@@ -148,7 +150,7 @@ def test_without_an_entry_a_publication_goes_to_the_next_position(net: FakeNet) 
     assert net.sent == [], "the next hop would reach the start"
 
 
-def test_a_subscriber_delivers_at_its_first_position_on_the_way(net: FakeNet) -> None:
+def test_a_subscriber_delivers_only_at_its_first_position_on_the_route(net: FakeNet) -> None:
     st = stack()
     st.pubsub.wants[0] = 1
     on_pub(st, net, 0, 1, Pub(3, 0, 3, 0, 7, 1))
@@ -158,7 +160,7 @@ def test_a_subscriber_delivers_at_its_first_position_on_the_way(net: FakeNet) ->
     assert net.sent == []  # and position 3, the next, is the start
 
 
-def test_what_makes_no_sense_is_data(net: FakeNet) -> None:
+def test_inconsistent_messages_are_dropped_without_an_exception(net: FakeNet) -> None:
     st = stack()
     on_sub(st, net, 1, 0, Sub(0, 3, 1, 0, 3, [0, 2, 1]))  # position 3 is another's
     on_pub(st, net, 1, 0, Pub(0, 3, 2, 0, 7, 1))
@@ -182,7 +184,7 @@ def test_a_renewal_takes_a_walk_around_the_ring_for_each_channel() -> None:
 
 
 @pytest.mark.parametrize("made", [ringps, scenario])
-def test_unsubscribing_is_forgotten_and_routing_correct_meanwhile(made: Any) -> None:
+def test_an_ended_subscription_expires_and_routing_stays_correct_meanwhile(made: Any) -> None:
     events = [
         subscribe("2"),
         subscribe("9"),
@@ -195,7 +197,7 @@ def test_unsubscribing_is_forgotten_and_routing_correct_meanwhile(made: Any) -> 
     converge(run, 30.0)
 
 
-def test_the_table_of_a_failed_node_names_no_owners_of_a_later_ring() -> None:
+def test_the_inspector_labels_no_positions_of_a_failed_node_with_current_owners() -> None:
     run = fig_5()
     run.command({"do": "fail-node", "node": "c"})
     run.advance(run.now + 30)
@@ -203,7 +205,7 @@ def test_the_table_of_a_failed_node_names_no_owners_of_a_later_ring() -> None:
     assert [row["cells"][:2] for row in table["rows"]] == [["2", "3"], ["4", "7"]]
 
 
-def test_the_inspector_shows_its_table() -> None:
+def test_the_inspector_shows_the_next_subscribers_and_marks_wrong_entries() -> None:
     run = fig_5()
     d = run.network.index("d")
     inspected = views.inspect(run.simulation, d, "c")

@@ -1,4 +1,4 @@
-"""Shen: branches of the tree, repair by neighbours' tables, and what they cannot repair."""
+"""Tests Shen's routing on the tree, the repair by neighbours' tables, and the losses that they cannot repair."""
 
 from collections.abc import Callable
 from itertools import pairwise
@@ -45,13 +45,13 @@ FEW = settings(max_examples=12, deadline=None, suppress_health_check=list(Health
 
 
 def shen(topology: dict[str, Any], events: list[dict[str, Any]], duration: float = 60.0, **more: Any) -> Any:
-    """A scenario document."""
+    """Return a scenario for Shen's protocol in which tables are exchanged every second."""
     protocol = {"name": "shen", "params": {"exchange_s": 1.0, **more.pop("params", {})}}
     return scenario(topology, events, duration, protocol=protocol, **more)
 
 
 def lose(node: str, t: float | None = None) -> list[dict[str, Any]]:
-    """A node's whole routing table is gone."""
+    """Return the commands that erase a node's whole routing table."""
     when = {} if t is None else {"t": t}
     fields = ("own", "behind")
     return [
@@ -76,7 +76,7 @@ def networks(draw: Callable[..., Any]) -> tuple[dict[str, Any], list[str]]:
 
 
 def stack() -> Any:
-    """Node 1 of the line 0 – 1 – 2, rooted at 0."""
+    """Return the state of the line 0 – 1 – 2 with a correct tree under the root 0."""
     values = {**parameters(SHEN, {}, []), "max_depth": 3}
     sim = Simulator(SHEN, [[1], [0, 2], [1]], as_tuple(SHEN, values), root=0, channels=4)
     for v, peers in enumerate(sim.peers):
@@ -91,7 +91,7 @@ def stack() -> Any:
     return sim.st
 
 
-def test_a_subscription_is_noted_and_told_to_all(net: FakeNet) -> None:
+def test_a_subscription_is_stored_and_floods_the_tree(net: FakeNet) -> None:
     st = stack()
     on_subscribe(st, net, 2, NONE, Subscribe(3))
     assert (st.pubsub.wants[2], st.pubsub.own[2]) == (8, 8)
@@ -105,7 +105,7 @@ def test_a_subscription_is_noted_and_told_to_all(net: FakeNet) -> None:
     assert len(net.sent) == 3, "a leaf does not forward"
 
 
-def test_tables_say_what_is_on_either_side_of_a_link(net: FakeNet) -> None:
+def test_a_table_message_lists_the_channels_on_both_sides_of_its_link(net: FakeNet) -> None:
     st = stack()
     st.pubsub.wants[1] = st.pubsub.own[1] = 1
     st.pubsub.behind[1][:] = [3, 6]
@@ -113,7 +113,7 @@ def test_tables_say_what_is_on_either_side_of_a_link(net: FakeNet) -> None:
     assert net.sent == [(1, 0, Tables(mine=1 | 6, yours=3)), (1, 1, Tables(mine=1 | 3, yours=6))]
 
 
-def test_what_a_neighbour_has_lost_it_is_told_and_its_word_counts(net: FakeNet) -> None:
+def test_a_neighbour_is_reminded_of_a_lost_entry_and_restores_it_only_if_subscribed(net: FakeNet) -> None:
     st = stack()
     st.pubsub.behind[1][:] = [0, 8]
     on_tables(st, net, 1, 1, Tables(0, 0))
@@ -128,7 +128,7 @@ def test_what_a_neighbour_has_lost_it_is_told_and_its_word_counts(net: FakeNet) 
     assert st.pubsub.own[2] == 0, "who does not subscribe is not to be talked into it"
 
 
-def test_an_own_entry_is_dropped_without_an_application_but_not_made_up_for_one(net: FakeNet) -> None:
+def test_the_own_entry_drops_unsubscribed_channels_and_is_rebuilt_only_at_power_on(net: FakeNet) -> None:
     st = stack()
     st.pubsub.wants[1], st.pubsub.own[1] = 0b011, 0b110
     exchange(st, net, 1)
@@ -138,7 +138,7 @@ def test_an_own_entry_is_dropped_without_an_application_but_not_made_up_for_one(
     assert (st.pubsub.own[1], st.pubsub.awake[1]) == (0b011, 1)
 
 
-def test_what_is_noted_for_others_than_tree_neighbours_is_void(net: FakeNet) -> None:
+def test_entries_for_neighbours_outside_the_tree_are_not_updated_and_get_cleared(net: FakeNet) -> None:
     st = stack()
     st.pubsub.behind[1][:] = [1, 1]
     st.tree.child[1][1] = 0
@@ -175,7 +175,7 @@ def test_unsubscribing_clears_the_own_entry(net: FakeNet) -> None:
 
 
 def sides(truth: Truth, wants: list[int]) -> tuple[list[int], list[int]]:
-    """Inside and outside each subtree, by walking it."""
+    """Return for each node the channels wanted inside its subtree and outside it, computed by a plain traversal."""
     inside, outside = [], []
     for v in range(len(wants)):
         below, todo = {v}, [v]
@@ -200,7 +200,7 @@ def union(wants: list[int], nodes: set[int]) -> int:
 @pytest.mark.slow
 @FEW
 @given(networks(), some.integers(0, 10_000), some.lists(some.integers(0, 15), min_size=24, max_size=24))
-def test_the_judge_knows_what_is_wanted_on_either_side(
+def test_the_ground_truth_lists_the_channels_wanted_inside_and_outside_each_subtree(
     network: tuple[dict[str, Any], list[str]], seed: int, wants: list[int]
 ) -> None:
     run = Run(load_scenario(shen(network[0], [], seed=seed)))
@@ -230,7 +230,7 @@ def test_fig_5_takes_the_links_of_the_tree() -> None:
 
 
 def subtree(truth: Truth, ends: set[int]) -> int:
-    """Links of the smallest part of the tree that holds these nodes."""
+    """Return the number of links in the smallest subtree that contains these nodes."""
     paths = []
     for v in ends:
         path = [v]
@@ -269,7 +269,7 @@ def test_the_loss_of_any_one_table_is_repaired() -> None:
 
 
 @pytest.mark.slow
-def test_what_a_subscriber_and_its_tree_neighbours_lose_at_once_is_gone() -> None:
+def test_an_entry_that_a_subscriber_and_its_neighbour_lose_together_stays_lost() -> None:
     line = {"kind": "line", "n": 5}
     losses = [event for node in ("3", "4") for event in lose(node, 20.0)]
     events = [subscribe("4"), *losses, publish("0", 19), publish("0", 290)]
@@ -286,7 +286,9 @@ def test_what_a_subscriber_and_its_tree_neighbours_lose_at_once_is_gone() -> Non
 @pytest.mark.slow
 @FEW
 @given(networks(), some.data())
-def test_tables_follow_the_tree(network: tuple[dict[str, Any], list[str]], data: Any) -> None:
+def test_routing_tables_heal_after_failures_change_the_tree(
+    network: tuple[dict[str, Any], list[str]], data: Any
+) -> None:
     topology, nodes = network
     run = Run(load_scenario(shen(topology, [subscribe(v) for v in nodes])))
     run.advance(8.0)

@@ -1,4 +1,4 @@
-"""Simple Routing: subscriptions go to every broker once, events to each next hop, and nobody hears of who walks away."""
+"""Tests that Simple Routing floods subscriptions once, forwards events by next hops, and does not follow mobile clients."""
 
 import pytest
 
@@ -17,7 +17,7 @@ PLACES = {
 }
 
 
-def test_a_subscription_floods_the_brokers_and_an_event_takes_one_copy_for_each_next_hop() -> None:
+def test_a_sub_floods_the_brokers_and_an_event_is_sent_once_per_next_hop() -> None:
     events = [subscribe("s", t=10), subscribe("t", t=11), publish("p", 20)]
     run = play(walkers(PLACES, {"p": [[1, 25, 0]]}, "simple-routing", events=events), 30.0)
     assert run.counts["SUB"] == 2 * 3
@@ -38,7 +38,7 @@ def test_a_client_subscribes_when_it_finds_its_broker() -> None:
     assert reached(run) == [["s"]]
 
 
-def test_what_nobody_acknowledged_is_sent_again() -> None:
+def test_an_unacknowledged_sub_is_sent_again() -> None:
     loss = {"do": "set-loss", "link": ["b1", "b2"]}
     events = [
         {"t": 10, "loss": 1.0, **loss},
@@ -51,7 +51,7 @@ def test_what_nobody_acknowledged_is_sent_again() -> None:
     assert reached(run) == [["s"]]
 
 
-def test_nobody_hears_of_a_client_that_walks_to_another_broker() -> None:
+def test_a_client_that_moves_to_another_broker_gets_no_more_events() -> None:
     path: Path = [[20, -5, 0], [25, 25, 5]]
     events = [subscribe("s", t=10), publish("p", 15), publish("p", 40)]
     run = play(walkers(PLACES, {"s": path}, "simple-routing", events=events), 50.0)

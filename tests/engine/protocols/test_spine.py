@@ -1,4 +1,4 @@
-"""SPINE: zones tile the area, rows and columns meet, and costs are those of the closed forms."""
+"""Tests that SPINE's zones tile the area, that rows and columns cross, and that its costs equal the closed forms."""
 
 from collections.abc import Callable
 from functools import partial
@@ -41,7 +41,7 @@ def begin(
     engine: str = "interpreted",
     **params: Any,
 ) -> Run:
-    """A run that is about to begin."""
+    """Return a new run of SPINE with short leases, at time 0."""
     document = document_of("spine", topology, events, 300, seed=seed, params=SHORT_LEASES | params)
     return Run(load_scenario(document), engine=engine)
 
@@ -53,7 +53,7 @@ sent = partial(messages_of, ("SUB", "UNSUB", "PUB", "CBR"))
 
 
 def zones_by_place(points: list[tuple[int, int]]) -> list[Area]:
-    """The zone of each place."""
+    """Return the zone of each position under the rule `zones = places`."""
     found = []
     for x, y in points:
         zone = Area(0, SIDE, 0, SIDE)
@@ -64,7 +64,7 @@ def zones_by_place(points: list[tuple[int, int]]) -> list[Area]:
 
 
 def zones_as_joined(points: list[tuple[int, int]]) -> list[Area]:
-    """The zone of each place after the peers have joined in this order."""
+    """Return the zone of each position under the rule `zones = joined`, after the peers have joined in this order."""
     found: list[Area] = []
     for x, y in points:
         zone = Area(0, SIDE, 0, SIDE)
@@ -79,7 +79,7 @@ both_rules = pytest.mark.parametrize("zones_of", [zones_by_place, zones_as_joine
 
 
 def chain(zones: list[Area], start: int, directions: tuple[int, int]) -> set[int]:
-    """Zones from one border to the opposite one, by way of a given one."""
+    """Return the indices of a chain of adjacent zones that leads from the zone `start` to the border in both directions."""
     found = {start}
     for d in directions:
         at = start
@@ -136,7 +136,7 @@ def test_each_operation_costs_what_the_closed_forms_say() -> None:
 
 
 @pytest.mark.slow
-def test_a_contact_that_a_fault_has_written_twice_is_told_once() -> None:
+def test_a_contact_that_a_fault_has_duplicated_gets_a_sub_only_once() -> None:
     run = begin(LATTICE, [], lease_s=100.0, forget_s=300.0)
     converge(run, 30.0)
     for contacts in run.simulation.sim.st.zones.contact:
@@ -147,7 +147,7 @@ def test_a_contact_that_a_fault_has_written_twice_is_told_once() -> None:
 
 
 @pytest.mark.slow
-def test_a_shared_way_back_is_used_once() -> None:
+def test_a_reverse_path_shared_by_subscribers_carries_an_event_once() -> None:
     run = begin(
         LATTICE, [subscribe(node, t=10.0) for node in ("r0-2", "r1-2", "r2-2")], lease_s=100.0, forget_s=300.0
     )
@@ -182,7 +182,7 @@ def test_zones_as_joined_cost_what_the_paper_measured() -> None:
 
 
 @pytest.mark.slow
-def test_zones_as_joined_are_shared_at_one_router_and_alike_in_both_engines() -> None:
+def test_joined_zones_with_shared_routers_deliver_and_agree_in_both_engines() -> None:
     events = [subscribe(f"c{k}", "x", t=30.0) for k in (1, 3, 6)]
     runs = [
         begin({"kind": "zones", "Z": 3, "clients": 12}, events, engine=engine, zones="joined")
@@ -212,6 +212,7 @@ def test_a_neighbour_merges_the_zone_of_a_failed_peer():
 
 
 def zones_now(run):
+    """Return the zone of each live peer."""
     sim = run.simulation.sim
     return {v: zone_of(sim.st, v) for v in range(sim.n) if sim.alive[v] and run.network.is_peer(v)}
 
@@ -236,7 +237,7 @@ FAULTS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS)
-def test_zones_as_joined_tile_the_area_again_in_both_engines(fault):
+def test_joined_zones_tile_the_area_again_after_a_fault_in_both_engines(fault):
     events = [subscribe(v, "x") for v in ("c0", "c5", "c7")] + FAULTS[fault]
     clients, params = {"count": 13, "at": list("012345678")}, {"zones": "joined"}
     document = document_of("spine", {"kind": "grid", "n": 9}, events, 80, clients=clients, params=params)
@@ -251,7 +252,7 @@ def test_zones_as_joined_tile_the_area_again_in_both_engines(fault):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("params", "places"), [({}, [0, 2, 2, 4]), ({"handover": 0}, [1, 2, 3, 4])])
-def test_a_client_takes_a_new_place_after_a_tenth_of_the_side(params, places):
+def test_a_client_takes_a_new_position_after_moving_a_tenth_of_the_side(params, places):
     """Sixteen routers in a row: one step is a fifteenth of the side."""
     row = {
         "kind": "explicit",

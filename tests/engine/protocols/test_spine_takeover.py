@@ -1,4 +1,4 @@
-"""SPINE with CAN's takeover: peers leave, crash and join, and the zones keep tiling the area."""
+"""Tests that with CAN's takeover, SPINE's zones keep tiling the area while peers leave, crash and join."""
 
 from itertools import combinations
 from random import Random
@@ -16,7 +16,7 @@ PAPER = CAN | {"renewal": "never"}
 
 
 def complete(places):
-    """Every node hears every other node, so no failure divides the network."""
+    """Return a complete graph on these positions, so that no failure partitions the network."""
     nodes = [{"id": node, "x": x, "y": y} for node, (x, y) in places.items()]
     return {"kind": "explicit", "nodes": nodes, "links": [list(pair) for pair in combinations(places, 2)]}
 
@@ -34,7 +34,7 @@ def area(zones):
 
 
 def assert_tiled(run):
-    """The zones of different places are disjoint and fill the area, and each peer holds its own place."""
+    """Check that the zones of different positions are disjoint and fill the area, and contain their peers' positions."""
     by_place = {}
     for node, zones in holdings(run).items():
         x, y = run.network.place(run.network.home[run.network.index(node)])
@@ -48,6 +48,7 @@ def assert_tiled(run):
 
 
 def lost(run):
+    """Return the number of expected deliveries that did not happen."""
     return sum(len(p.expected - p.delivered.keys()) for p in run.publications)
 
 
@@ -55,7 +56,7 @@ def lost(run):
 
 
 def row(event, b_at=40):
-    """A subscribes, C publishes twice a second, and something happens to B at 15 s."""
+    """Return a new run in which A subscribes, C publishes twice a second, and B gets the command `event` at 15 s."""
     events = [subscribe("A", t=12), *(publish("C", 13.01 + k / 2) for k in range(20))]
     events.append({"t": 15, "do": event, "node": "B"})
     network = complete({"A": (0, 0), "B": (b_at, 0), "C": (100, 0)})
@@ -126,7 +127,7 @@ def test_a_new_peer_gets_the_records_of_its_zone():
     assert len(run.publications[0].delivered) == 1
 
 
-def test_takeover_without_zones_as_joined_is_reported():
+def test_can_takeover_without_joined_zones_causes_a_warning():
     run = play(document_of("spine", complete(TEE), [], 0.1, params={"takeover": "can"}))
     assert any("Set zones = joined" in warning for warning in run.warnings())
 
@@ -135,7 +136,9 @@ def test_takeover_without_zones_as_joined_is_reported():
 
 
 def churn(seed, peers=12, rounds=6, params=PAPER):
-    """In each round up to three peers join, leave or crash, at once or in quick succession. Some peers share a place.
+    """Return a scenario with random churn, and the peers that are alive at its end.
+
+    In each round up to three peers join, leave or crash, at once or in quick succession. Some peers share a position.
 
     At most one peer crashes in a round, so it never crashes together with all its neighbours.
     """
@@ -165,7 +168,7 @@ def churn(seed, peers=12, rounds=6, params=PAPER):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [long_unless(seed in (10, 22), seed) for seed in range(100)])
 def test_zones_tile_the_area_after_random_joins_leaves_and_crashes(seed):
-    """With seed 10 one peer encloses another. With seed 22 two peers at one place give a zone to a newcomer."""
+    """With seed 10 one peer encloses another. With seed 22 two peers at one position give a zone to a newcomer."""
     document, working = churn(seed)
     run = play(document, judged=False)
     assert_tiled(run)

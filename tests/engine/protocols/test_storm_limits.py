@@ -1,4 +1,4 @@
-"""Forwarded messages do not multiply, whatever the nodes' memory holds.
+"""Tests that forwarded messages do not multiply, whatever the nodes' memory holds.
 
 The rules run here without timers, so no repair ends a storm. Values are small, and therefore often agree with each other.
 """
@@ -29,11 +29,12 @@ from tests.engine.support import (
 
 
 def scrambled(r, spec, n):
-    """A dense network in a random state in which messages get far: links are in use, and most routes exist."""
+    """Return a random state of a dense network in which messages travel far, and the function that draws its values."""
     links = [x for x in combinations(range(n), 2) if x[1] == x[0] + 1 or r.random() < 0.8]
     st = stack(links, n, spec)
 
     def value(kind, v):
+        """Draw a small random value of this kind for node v."""
         if kind.name == "seconds":
             return r.choice((-5.0, 0.0, 5.0))
         if kind.name == "flag":
@@ -42,6 +43,7 @@ def scrambled(r, spec, n):
         return r.randint(kind.lo, min(top, 2) if kind.name == "hops" else top)
 
     def like(old, kind, v):
+        """Return random values in the shape of `old`, which may be nested lists."""
         return [like(x, kind, v) for x in old] if isinstance(old, list) else value(kind, v)
 
     for layer in spec.layers[1:]:
@@ -53,7 +55,7 @@ def scrambled(r, spec, n):
 
 
 def caused(r, spec, st, v, j, first, most):
-    """Handle a message and all that follow from it, in random order. Returns their numbers by type."""
+    """Handle the message `first` and all messages that it causes, in random order. Return their counts by type."""
     handlers = {kind: rule for layer in spec.layers for kind, rule in layer.on.items()}
     waiting, sent = deque([(v, j, first)]), Counter()
     while waiting and sent.total() <= most:
@@ -70,7 +72,7 @@ def caused(r, spec, st, v, j, first, most):
 
 
 def agree_on_positions(st, n, same_length):
-    """Neighbours know each other's positions, which stay out of order. So each PUB is for a position of its receiver."""
+    """Tell all nodes their neighbours' scrambled positions, so that each PUB is for a position that its receiver has."""
     for v in range(n):
         st.ring.size[v] = st.hood.degree[v]
         if same_length:
@@ -122,7 +124,7 @@ def test_on_any_tree_a_publication_crosses_a_link_at_most_once_each_way(name):
 
 
 def complete(name, n, events, duration_s, **params):
-    """A complete graph whose nodes all take each other for their children from 30 s on."""
+    """Return a scenario on a complete graph whose nodes all take each other for their children from 30 s on."""
     ids = [str(v) for v in range(n)]
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in ids], "links": list(combinations(ids, 2))}
     wrong = {"child": 1, "parent": NONE, "dist": 0, "heard": 1}
@@ -132,11 +134,13 @@ def complete(name, n, events, duration_s, **params):
 
 
 def corrupt(layer, field, value=None):
+    """Return the command that corrupts this field of all nodes at 30 s."""
     given = {} if value is None else {"value": value}
     return {"t": 30, "do": "corrupt", "node": "*", "layer": layer, "field": field, **given}
 
 
 def sent_after_the_fault(document, message):
+    """Simulate the scenario, and return how many messages of this type are sent from the fault at 30 s on."""
     run = play(document, 29.99)
     before = run.counts[message]
     assert run.advance(document["duration_s"], 200_000)
@@ -198,7 +202,7 @@ def test_no_sub_is_dropped_if_all_nodes_subscribe_to_all_channels_at_once(name):
     assert run.counts["SUB"] >= 2 * (n - 1) * channels
 
 
-def test_a_corrupted_count_of_subs_is_no_licence_for_more():
+def test_a_corrupted_sub_counter_does_not_lift_the_limit_on_forwarded_subs():
     st, net = stack([(0, 1), (0, 2)], 3), FakeNet()
     st.tree.child[0][:], st.tree.heard[0][:] = [1, 1], [1, 1]
     st.pubsub.relayed[0][0] = 10**9
@@ -226,7 +230,7 @@ def test_a_corrupted_unsubscription_does_not_block_a_later_subscription_in_sb():
     assert reached(play(document_of("sb", {"kind": "line", "n": 2}, events, 102))) == [["0"]]
 
 
-def test_the_storm_of_a_corrupted_ring_is_a_few_messages():
+def test_a_corrupted_ring_causes_a_few_pubs_instead_of_a_message_storm():
     run = play(schedule("psvr-publication-storm"))
     assert 0 < run.counts["PUB"] <= 2 * 7
     assert list(run.overflows()) == ["free_copies"]

@@ -1,4 +1,4 @@
-"""The example of docs/declared-protocols.md: one token a ring, from any state."""
+"""Tests that the token ring of docs/declared-protocols.md ends with one token in each ring, from any state."""
 
 from collections.abc import Callable
 from itertools import pairwise
@@ -22,14 +22,14 @@ FAST = {"hello_s": 0.5, "hello_timeout_s": 1.6, "beacon_s": 0.5, "number_s": 0.5
 
 
 def token_ring(topology: dict[str, Any], events: list[dict[str, Any]], **more: Any) -> Run:
-    """A run of the protocol, its clocks twice as fast as usual."""
+    """Return a new run of the token ring with shortened periods, at time 0."""
     params = {**FAST, **more.pop("params", {})}
     document = document_of("token-ring", topology, events, 60, params=params, **more)
     return Run(load_scenario(document), trace="all")
 
 
 def holders(run: Run) -> list[int]:
-    """Per ring: how many of its positions have a value that the next has yet to take."""
+    """Return the number of tokens in each ring: the positions whose value the next position has yet to copy."""
     st, truth = run.simulation.sim.st, run.simulation.truth()
     found = []
     for ring in rings(truth):
@@ -64,7 +64,7 @@ def test_from_any_state_every_ring_ends_with_exactly_one_token(
     assert holders(run) == [1] * len(set(run.simulation.part()))
 
 
-def test_two_tokens_are_wrong_and_become_one() -> None:
+def test_several_tokens_are_judged_wrong_and_merge_into_one() -> None:
     run = token_ring({"kind": "ring", "n": 8}, [])
     run.advance(10.0)
     assert legitimate(run)
@@ -86,7 +86,7 @@ def test_the_token_visits_every_position_in_turn() -> None:
     assert all(b.from_pos == a.goal for a, b in pairwise(sent))
 
 
-def test_a_lost_token_is_told_again() -> None:
+def test_a_lost_token_is_recovered_by_repeated_values() -> None:
     run = token_ring({"kind": "line", "n": 3}, [])
     run.advance(10.0)
     value = max(run.simulation.sim.st.token.value[0])
@@ -99,7 +99,7 @@ def test_a_lost_token_is_told_again() -> None:
 
 
 def stack() -> Any:
-    """Position 0 at node 0, position 1 at its only neighbour, node 1."""
+    """Return the state of a ring of two nodes, with position 0 at node 0 and position 1 at node 1."""
     values = {**parameters(TOKEN_RING, {}, []), "max_depth": 2}
     sim = Simulator(TOKEN_RING, [[1], [0]], as_tuple(TOKEN_RING, values), root=0)
     for v in (0, 1):
@@ -113,7 +113,7 @@ def stack() -> Any:
     ("node", "own", "heard", "now"),
     [(0, 5, 5, 6), (0, 5, 4, 5), (0, K - 1, K - 1, 0), (1, 5, 6, 6), (1, 5, 5, 5)],
 )
-def test_position_0_counts_on_and_others_copy(
+def test_position_0_increments_the_value_and_other_positions_copy_it(
     net: FakeNet, node: int, own: int, heard: int, now: int
 ) -> None:
     st = stack()
@@ -122,7 +122,7 @@ def test_position_0_counts_on_and_others_copy(
     assert (st.token.value[node][0], st.token.fresh[node][0]) == (now, int(now != own))
 
 
-def test_what_is_new_travels_as_the_token_and_is_then_repeated(net: FakeNet) -> None:
+def test_a_new_value_is_sent_as_a_token_and_then_repeated_as_a_value(net: FakeNet) -> None:
     st = stack()
     st.token.value[1][0], st.token.fresh[1][0] = 9, 1
     tell(st, net, 1)
@@ -130,7 +130,7 @@ def test_what_is_new_travels_as_the_token_and_is_then_repeated(net: FakeNet) -> 
     assert net.sent == [(1, 0, Token(1, 0, 9)), (1, 0, Value(0, 9))]
 
 
-def test_report_and_inspector_show_its_layers() -> None:
+def test_the_report_and_the_inspector_show_the_token_rings_layers() -> None:
     run = token_ring({"kind": "line", "n": 4}, [])
     run.advance(12.0)
     report = run_report(run)

@@ -1,4 +1,4 @@
-"""Subscriptions with wildcards, in every protocol."""
+"""Tests subscriptions with wildcards in every protocol."""
 
 import pytest
 
@@ -19,6 +19,7 @@ RECEIVERS = {"farm/rain": {1, 2, 3}, "farm": {1, 3, 4}, "town/rain": {1, 2}, "$S
 
 
 def request(t, do, node, text, field="channel"):
+    """Return an application's command for a topic, which it gives either as its `channel` or in its `content`."""
     about = {"channel": text} if field == "channel" else {"content": {"channel": text}}
     return {"t": t, "do": do, "node": node, **about}
 
@@ -29,6 +30,7 @@ def scenario(name, events, params=None, **more):
 
 
 def played(document, engine="interpreted"):
+    """Simulate a scenario for 50 s, and return the run."""
     run = Run(document, engine=engine)
     run.advance(50)
     return run
@@ -40,7 +42,7 @@ def receivers(run):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "params"), BY_CONTENT)
-def test_protocols_by_content_deliver_the_same_under_channel_and_content(name, params):
+def test_wildcards_match_the_same_topics_whether_given_as_channel_or_as_content(name, params):
     digests = set()
     for field in ("channel", "content"):
         events = [request(20, "subscribe", node, wanted, field) for node, wanted in FILTERS.items()]
@@ -56,7 +58,7 @@ def test_protocols_by_content_deliver_the_same_under_channel_and_content(name, p
 @pytest.mark.slow
 @pytest.mark.parametrize("workload", [None, {"content": {"room": 2}, "start_s": 10}])
 @pytest.mark.parametrize(("name", "params"), [("hash", {}), ("rb", {}), ("brokers", {"advertisements": 1})])
-def test_a_live_wildcard_its_replay_and_a_snapshot_agree(name, params, workload):
+def test_a_run_with_a_live_wildcard_subscription_replays_and_resumes_identically(name, params, workload):
     events = [request(t, "publish", "0", "farm/rain") for t in (15, 45)]
     live = Run(scenario(name, events, params, workload=workload))
     live.advance(20)
@@ -70,7 +72,7 @@ def test_a_live_wildcard_its_replay_and_a_snapshot_agree(name, params, workload)
 
 
 @pytest.mark.slow
-def test_the_compiled_engine_sees_a_wildcard_that_comes_later():
+def test_both_engines_agree_on_a_wildcard_subscription_made_during_the_run():
     events = [request(t, "publish", "0", "farm/rain") for t in (15, 45)] + [
         request(20, "subscribe", "4", "#")
     ]
@@ -80,7 +82,7 @@ def test_the_compiled_engine_sees_a_wildcard_that_comes_later():
 
 @pytest.mark.parametrize("field", ["channel", "content"])
 @pytest.mark.parametrize("name", BY_CHANNEL)
-def test_a_protocol_without_wildcards_says_so(name, field):
+def test_a_protocol_without_wildcards_warns_about_a_wildcard_subscription(name, field):
     warning = Run(scenario(name, [request(1, "subscribe", "1", "farm/#", field)])).warnings()[0]
     assert warning.startswith('events[0], "farm/#": this protocol has no wildcards')
 
@@ -95,7 +97,7 @@ def test_a_protocol_without_wildcards_says_so(name, field):
         ("publish", "sport/+", "a published topic has no wildcards"),
     ],
 )
-def test_what_mqtt_forbids_gets_one_warning(do, text, words, field):
+def test_a_topic_that_mqtt_forbids_causes_one_warning(do, text, words, field):
     (warning,) = Run(scenario("hash", [request(1, do, "1", text, field)] * 3)).warnings()
     assert words in warning
     assert "(and 2 more)" in warning

@@ -1,4 +1,4 @@
-"""The papers' worked examples, with their numbers."""
+"""Tests PSVR against the worked examples of its paper, with their numbers."""
 
 from itertools import pairwise
 from typing import Any
@@ -14,7 +14,7 @@ from tests.engine.support import FakeNet, legitimate, play, publish, scenario, s
 
 
 def sends(run: Any, publication: int = 0) -> list[tuple[int, int, int]]:
-    """(from position, goal, end point) of every PUB, in order of position."""
+    """Return (from position, goal, end point) of every PUB of a publication, sorted by position."""
     return sorted((m.from_pos, m.goal, m.ep) for _, _, _, m in run.publications[publication].sends)
 
 
@@ -42,6 +42,7 @@ def test_fig_5_sends_exactly_three_messages() -> None:
 
 
 def fig_4(shortcuts: str, publisher: str) -> Any:
+    """Simulate a publication in the network of Fig. 4, check its ring and its deliveries, and return the run."""
     events = [subscribe("n2"), subscribe("n5"), subscribe("n16"), publish(publisher, 50)]
     params = {"root": "X", "shortcuts": shortcuts}
     run = play(scenario(builtin("psvr-fig4"), events, 51, params=params))
@@ -64,12 +65,12 @@ def test_fig_4_takes_six_messages_when_tree_links_are_shortcuts_too() -> None:
     assert (7, 14) in [(p, goal) for p, goal, _ in sends(run)]
 
 
-def test_fig_4_publisher_b_starts_as_printed() -> None:
+def test_fig_4_publisher_b_sends_the_first_two_pubs_given_in_the_paper() -> None:
     first = [s for s in sends(fig_4("non-tree", "b")) if s[0] in (15, 19)]
     assert first == [(15, 16, 19), (19, 2, 15)]
 
 
-def test_routing_structure_update_of_section_4_1(net: FakeNet) -> None:
+def test_update_next_reproduces_the_example_of_section_4_1(net: FakeNet) -> None:
     st = stack([(0, 1), (0, 2), (0, 3)], 4)
     st.ring.length[0], st.ring.size[0] = 24, 3
     st.ring.pos[0][:] = [5, 12, 18]
