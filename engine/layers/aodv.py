@@ -140,6 +140,7 @@ def clean(st: AodvState, net: Net, v: int) -> None:
 
 
 def on_send(st: AodvState, net: Net, v: int, j: int, m: Send) -> None:
+    """Send an event from the layer above to its target, followed by the events that were waiting for that target."""
     if m.target == v:
         net.after(v, 0.0, Arrived(m.channel, m.publication))
     elif m.target != NONE:

@@ -203,6 +203,7 @@ def search(st: ChordState, net: RoutedNet, v: int) -> None:
 
 
 def on_join(st: ChordState, net: RoutedNet, v: int, j: int, m: Join) -> None:
+    """Forward a JOIN towards the id of its peer, or answer it if v is that peer's successor."""
     if is_other(v, m.peer):
         to = next_peer(st, v, id_of(m.peer))
         if to == v:
@@ -234,6 +235,7 @@ def set_fingers(st: ChordState, net: RoutedNet, v: int, k: int, w: int) -> None:
 
 
 def on_find(st: ChordState, net: RoutedNet, v: int, j: int, m: Find) -> None:
+    """Forward a FIND towards its target id, or answer it if v is the first peer from that id on."""
     if is_other(v, m.peer):
         to = next_peer(st, v, (id_of(m.peer) + (1 << m.finger)) % SIZE)
         if to == v:
@@ -243,6 +245,7 @@ def on_find(st: ChordState, net: RoutedNet, v: int, j: int, m: Find) -> None:
 
 
 def on_found(st: ChordState, net: RoutedNet, v: int, j: int, m: Found) -> None:
+    """Store the sender as the requested finger, if it is far enough ahead."""
     if is_other(v, m.sender) and ahead(id_of(v), id_of(m.sender)) >= 1 << m.finger:
         set_fingers(st, net, v, m.finger, m.sender)
 

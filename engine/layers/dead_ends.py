@@ -36,6 +36,7 @@ def turn(st: RoutesState, v: int, s: int, j: int) -> None:
 
 
 def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
+    """Route a new event. A client without a broker sends it to the broker that it heard last, if that was recent."""
     if publish(st, net, v, m):
         route_or_keep(st, net, v, NONE, Pub(m.event, m.publication))
     elif st.overlay.parent[v] == NONE and silent_broker(st, net, v) != NONE:

@@ -117,6 +117,7 @@ def on_renew(st: RepairState, net: Net, v: int, j: int, m: Renew) -> None:
 
 
 def on_poll(st: RepairState, net: Net, v: int, j: int, m: Poll) -> None:
+    """At a client, treat a POLL from its own broker as a RENEW."""
     if not is_broker(st, v) and j == st.overlay.parent[v]:
         on_renew(st, net, v, j, Renew(0))
 

@@ -207,6 +207,7 @@ def replay_next(st: RoutesState, net: Net, v: int, m: Resend) -> int:
 
 
 def on_resend(st: RoutesState, net: Net, v: int, j: int, m: Resend) -> None:
+    """Send kept events to the next waiting subscriber, and schedule the same for the subscriber after it."""
     s = replay_next(st, net, v, m)
     if s != NONE:
         net.after(v, 0.0, Resend(s, m.retry))
