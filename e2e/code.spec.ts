@@ -143,7 +143,7 @@ test('the code is that of the compared run that is inspected @slow', async ({ pa
   await expect(fileButton(page)).toHaveAccessibleName('File psvr.py')
   await expect(view.getByRole('textbox')).toContainText('def route(')
   await view.locator('.cm-scroller').evaluate((element) => (element.scrollTop = 0))
-  await expect(view.getByRole('textbox')).toContainText('PSVR: self-stabilising publish/subscribe')
+  await expect(view.getByRole('textbox')).toContainText('PSVR provides self-stabilising publish/subscribe')
 })
 
 test('a lesson marks its function only, and fits with code and map on every screen @slow', async ({

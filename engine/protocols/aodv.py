@@ -1,4 +1,4 @@
-"""AODV as publish/subscribe: the publisher sends each event to every subscriber separately.
+"""In publish/subscribe over AODV, the publisher sends each event to every subscriber separately.
 
 Source: the baseline of MFT §6; routes as in RFC 3561 (engine/layers/aodv.py). In MFT, publishers know all subscribers
 from the beginning. Here the engine tells them of every subscription at once, which costs no message.
@@ -10,8 +10,8 @@ Deviations: a node that cannot pass on an event sends a RERR, but also keeps the
 local repair of §6.12 tries once, nearby, and before the RERR. A RREP that changes no route is passed on once, with the
 node's own route; §6.7 drops it, so that two searches for the same node hinder each other. A RERR goes to all neighbours,
 without a rate limit, and they raise their sequence numbers themselves (§6.11). There are no routes without a sequence
-number (§6.5), and a node distinguishes only the latest 31 requests of another node. The radio's acknowledgements take the
-place of RREP-ACK; a lost event also puts a neighbour on the blacklist, and an echo takes it off (§6.8). Only next hops in
+number (§6.5), and a node distinguishes only the latest 31 requests of another node. The radio's acknowledgements replace
+RREP-ACK; a lost event also puts a neighbour on the blacklist, and an echo takes it off (§6.8). Only next hops in
 use are watched for silence (§6.9). The timeouts of §10 grow in proportion to `timeout_factor`, except those of hellos
 and of routes in use. Only a reboot is followed by the wait of §6.13, not the first start.
 
@@ -42,14 +42,14 @@ from engine.layers.application import Publish, Subscribe, Unsubscribe
 
 
 class Unicasts(NamedTuple):
-    """What a node wants, and what all others want."""
+    """A node's own subscriptions, and the subscriptions of all other nodes."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     all_wants: Annotated[Sparse[int], "node", Input("its subscribed channels", 0, "channels")]
 
 
 class Next(NamedTuple):
-    """To oneself: send an event to the next subscriber, from node s on."""
+    """A message to the publisher itself: send an event to the next subscriber, from node s on."""
 
     s: Annotated[int, NodeId("subscriber")]
     channel: Annotated[int, Int("channel", 0, "channel")]
@@ -76,6 +76,7 @@ def on_publish(st: UnicastState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_next(st: UnicastState, net: Net, v: int, j: int, m: Next) -> None:
+    """Hand the event to AODV for the first subscriber from `m.s` on, and schedule the same for the next subscriber."""
     for s in where_not(st.unicasts.all_wants[v], 0, m.s):
         if s != v and st.unicasts.all_wants[v][s] >> m.channel & 1:
             net.after(v, 0.0, Send(s, m.channel, m.publication))

@@ -112,7 +112,7 @@ class Leases(NamedTuple):
 
 
 class Flood(NamedTuple):
-    """An event whose advertisement is new, and the hops it made."""
+    """An event that is flooded because its advertisement is new, with its hop count."""
 
     event: Annotated[int, Int("event", 0, MOST)]
     publication: Annotated[int, Int("publication", 0, 0)]
@@ -125,11 +125,11 @@ def on_subscribe(st: FiltersState, net: Net, v: int, j: int, m: Subscribe) -> No
 
 
 def on_unsubscribe(st: FiltersState, net: Net, v: int, j: int, m: Unsubscribe) -> None:
-    remove_own(st.filters, v, m.filter)  # at the other nodes the lease ends
+    remove_own(st.filters, v, m.filter)  # the other nodes forget the subscription when its lease ends
 
 
 def renew(st: FiltersState, net: Net, v: int) -> None:
-    """Every lease, advertise and subscribe again."""
+    """Every lease: send v's advertisement and subscriptions again."""
     if st.par.advertisements == 1:
         spread_advertisement(st, net, v, NONE, v)
     for k in range(st.filters.owned[v]):
@@ -137,6 +137,7 @@ def renew(st: FiltersState, net: Net, v: int) -> None:
 
 
 def on_sub(st: FiltersState, net: Net, v: int, j: int, m: Sub) -> None:
+    """Store and forward a tree neighbour's SUB, unless v has heard the same SUB within half a lease."""
     if m.who == v or not is_tree(st, v, j):
         return
     k, now = find_record(st.filters, v, m.who, m.filter), net.now()
@@ -146,7 +147,7 @@ def on_sub(st: FiltersState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def spread(st: FiltersState, net: Net, v: int, back: int, m: Sub) -> None:
-    """Over every link of the tree, or those towards its publishers, but not back."""
+    """Send a SUB over every tree link except slot `back`. With advertisements, send it only towards its publishers."""
     for j in slots(st, v):
         if (
             j != back
@@ -194,13 +195,17 @@ def on_flood(st: FiltersState, net: Net, v: int, j: int, m: Flood) -> None:
 
 
 def flood(st: FiltersState, net: Net, v: int, back: int, m: Flood) -> None:
+    """Send an event over every tree link except slot `back`."""
     for j in slots(st, v):
         if j != back and is_tree(st, v, j):
             net.unicast(v, j, m)
 
 
 def judge(st: Any, truth: Truth, wrong: Any) -> None:
-    """Every node knows each filter; with advertisements, every node between its subscriber and its publishers."""
+    """Add each node's missing and stale records, and its incorrect advertisements, to `wrong`.
+
+    Every node must know each filter. With advertisements, only the nodes between its subscriber and its publishers must.
+    """
     if st.par.advertisements == 0:
         count_wrong(st, truth, wrong, 0)
         return
@@ -216,7 +221,7 @@ def judge(st: Any, truth: Truth, wrong: Any) -> None:
 
 
 def is_missing(st: Any, truth: Truth, node: int, j: int, f: int) -> bool:
-    """Whether a node lacks a filter that is wanted behind slot j, although events for it may come from elsewhere."""
+    """Whether a node lacks filter f for slot j, although matching events may come from itself or over another link."""
     for who in range(st.env.n):
         is_elsewhere = who == node or st.filters.advertised_behind[node][who] != j
         if is_elsewhere and overlaps(

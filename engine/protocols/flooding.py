@@ -1,4 +1,4 @@
-"""Flooding: every node passes every publication on, once.
+"""In flooding, every node forwards every publication once.
 
 Source: the baseline of the slides. Stabilises: yes. A node remembers the numbers of the last `memory` publications for
 `remember_s`, so whatever a fault wrote there expires. There is no routing structure that could be wrong.
@@ -30,7 +30,7 @@ FOR_EVER = 1e9  # a time after the end of every run: an entry with this time nev
 
 
 class Flood(NamedTuple):
-    """What a node remembers of publications."""
+    """A node's subscriptions, and the publications that it has seen."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     seen: Annotated[Table[int], "memory", Int("publication seen", NONE, LARGEST, NONE)]
@@ -41,7 +41,7 @@ class Flood(NamedTuple):
 
 
 class Pub(NamedTuple):
-    """A publication, and the hops it made."""
+    """A publication, with its hop count."""
 
     channel: Annotated[int, Int("channel", 0, "channel")]
     publication: Annotated[int, Int("publication", 0, 0)]
@@ -80,6 +80,7 @@ def on_pub(st: FloodState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def is_known(st: FloodState, v: int, publication: int, now: float = 0.0) -> bool:
+    """Whether v has seen this publication within the last `remember_s` seconds."""
     seen = st.flood.seen[v]
     for k in range(st.par.memory):
         if seen[k] == publication and now - st.flood.seen_at[v][k] <= st.par.remember_s:
@@ -88,7 +89,7 @@ def is_known(st: FloodState, v: int, publication: int, now: float = 0.0) -> bool
 
 
 def remember(st: FloodState, v: int, publication: int, now: float = FOR_EVER) -> None:
-    """In place of the oldest."""
+    """Store a publication's number in v's memory, replacing the oldest entry."""
     k = st.flood.next[v] % st.par.memory
     is_live = now - st.flood.seen_at[v][k] <= st.par.remember_s
     note_replaced(st.flood, v, st.flood.seen[v][k], publication, is_live)
@@ -98,7 +99,7 @@ def remember(st: FloodState, v: int, publication: int, now: float = FOR_EVER) ->
 
 
 def facts(st: FloodState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     held = sum(x != NONE for x in st.flood.seen[v])
     return [("Publications seen", f"{held} of at most {st.par.memory}", "older ones are forgotten")]
 

@@ -1,4 +1,4 @@
-"""Hash: the hash of a topic says which router is its broker. Stabilises: yes, by leases; the paper has none (`renewal`).
+"""In Hash, the hash of a topic says which router is its broker. Stabilises: yes, by leases; the paper has none (`renewal`).
 
 Source: Li, Zhang, Xia: Scalable Publish/Subscribe Service in Wireless Mesh Networks (2011), §III. The area is a lattice of
 equal zones with a router each, numbered row by row. Messages go from zone to zone, x first, then y. In any other network a
@@ -92,7 +92,7 @@ KEY = (1 << 31) - 1
 
 
 class Broker(NamedTuple):
-    """What a node wants, and the subscriptions that it keeps as a broker, or as a broker's neighbour."""
+    """A node's own subscriptions, and the records that it keeps as a broker or as a broker's neighbour."""
 
     routers: Annotated[Column[int], Input("zones", 0, "n")]
     columns: Annotated[Column[int], Input("columns of the lattice", 0, "n")]
@@ -116,7 +116,7 @@ class Broker(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """Node `who`, at router `at`, wants a filter, or no longer does."""
+    """Announces that node `who`, at router `at`, subscribes to a filter, or unsubscribes if `gone` is set."""
 
     to: Annotated[int, NodeId("to")]
     who: Annotated[int, NodeId("subscriber")]
@@ -126,7 +126,7 @@ class Sub(NamedTuple):
 
 
 class Copy(NamedTuple):
-    """The same, for a neighbour of the broker."""
+    """A copy of a SUB for a side neighbour of the broker."""
 
     to: Annotated[int, NodeId("to")]
     who: Annotated[int, NodeId("subscriber")]
@@ -186,7 +186,7 @@ def on_unsubscribe(st: HashState, net: RoutedNet, v: int, j: int, m: Unsubscribe
 
 
 def tell(st: HashState, net: RoutedNet, v: int, f: int, gone: int) -> None:
-    """Tell the broker, by way of the own router."""
+    """Send a SUB for filter f to its broker, through v's router. With `gone` = 1 it is an unsubscription."""
     home = st.broker.home[v]
     if home == v:
         on_sub(st, net, v, NONE, Sub(NONE, v, v, f, gone))
@@ -195,28 +195,32 @@ def tell(st: HashState, net: RoutedNet, v: int, f: int, gone: int) -> None:
 
 
 def look(st: HashState, net: RoutedNet, v: int) -> None:
-    """Subscribe anew at another router: the brokers are the same, and write over their records."""
+    """Every period: subscribe again if v has moved to another router. The same brokers then overwrite their records."""
     if st.broker.told[v] != st.broker.home[v]:
         st.broker.told[v] = st.broker.home[v]
         tell_all(st, net, v)
 
 
 def renew(st: HashState, net: RoutedNet, v: int) -> None:
+    """Every lease: send all of v's subscriptions again, unless renewal is turned off."""
     if st.par.renewal == LEASES:
         tell_all(st, net, v)
 
 
 def tell_all(st: HashState, net: RoutedNet, v: int) -> None:
+    """Send a SUB for each of v's subscriptions."""
     for k in range(st.broker.owned[v]):
         tell(st, net, v, st.broker.own[v][k], 0)
 
 
 def clean(st: HashState, net: RoutedNet, v: int) -> None:
+    """Every period: delete the records whose leases have expired."""
     if st.par.renewal == LEASES:
         remove_old_records(st.broker, v, net.now(), st.par.forget_s)
 
 
 def on_sub(st: HashState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
+    """Forward a SUB towards its broker. The broker stores it, and sends copies to its side neighbours."""
     if m.at == v:
         note_presence(st, net, v, m.who)
     key = key_of(st, m.filter)
@@ -239,7 +243,7 @@ def on_sub(st: HashState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
 
 
 def on_error(st: HashState, net: RoutedNet, v: int, j: int, m: Error) -> None:
-    """Tell the brokers of the event. They unsubscribe the filters that match it, unless the subscriber has moved since."""
+    """Send an ERROR to the event's brokers. A broker drops the matching subscriptions, unless the subscriber has moved."""
     if m.who == NONE or m.event >= len(st.content.keys):
         return
     b, keys = st.broker, st.content.keys[m.event]
@@ -264,7 +268,7 @@ def on_copy(st: HashState, net: RoutedNet, v: int, j: int, m: Copy) -> None:
 
 
 def keep(st: HashState, net: RoutedNet, v: int, who: int, at: int, f: int, gone: int) -> None:
-    """Write the record of a subscription, or remove it."""
+    """Store the record of a subscription, or delete it if `gone` is 1."""
     if gone == 1:
         k = find_record(st.broker, v, who, f)
         if k != NONE:
@@ -289,6 +293,7 @@ def on_publish(st: HashState, net: RoutedNet, v: int, j: int, m: Publish) -> Non
 
 
 def on_pub(st: HashState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
+    """Forward an event towards the broker of its key. The broker sends a NOTE to the matching subscribers."""
     broker = broker_of(st, net, v, m.key)
     if broker == v:
         size = find_targets(st, v, m.key, m.event)
@@ -303,7 +308,7 @@ def on_pub(st: HashState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
 
 
 def find_targets(st: HashState, v: int, key: int, event: int) -> int:
-    """Put whoever has a matching filter under this key into `due`, once; returns how many."""
+    """List in `due` each subscriber with a matching filter under this key, with its router. Return their number."""
     b, size = st.broker, 0
     for k in range(end_of_records(b, v)):
         f, target = b.filter[v][k], b.who[v][k] * st.env.n + b.at[v][k]
@@ -317,7 +322,7 @@ def find_targets(st: HashState, v: int, key: int, event: int) -> int:
 
 
 def on_note(st: HashState, net: RoutedNet, v: int, j: int, m: Note) -> None:
-    """Serve the subscribers at this router, and send on the rest: one message for each next zone."""
+    """Deliver an event to the subscribers at this router, and forward it to the others with one NOTE per next zone."""
     n, due = st.env.n, st.broker.due[v]
     for i in range(m.size):
         who, at = m.targets[i] // n, m.targets[i] % n
@@ -349,18 +354,21 @@ def on_event(st: HashState, net: RoutedNet, v: int, j: int, m: Event) -> None:
 
 
 def deliver(st: HashState, net: RoutedNet, v: int, event: int, publication: int) -> None:
-    """Two of a client's filters may match, at two brokers: it gets the event once."""
+    """Deliver an event once, even if two brokers send it. If v does not subscribe to it, report a failed notification."""
     if not is_wanted(st, st.broker, v, event):
         report_failure(st, net, v, v, st.broker.home[v], event)
     elif is_new(st, net, st.broker, v, publication):
         net.deliver(v, event, publication)
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 def judge(st: HashState, truth: Truth, wrong: Any) -> None:
-    """Every subscription has a record at its broker and copies beside it, and there are no others."""
+    """Add each router's missing and superfluous records to `wrong`.
+
+    Each subscription must have a record at its broker, and copies at the broker's side neighbours.
+    """
     b = st.broker
     for who in range(st.env.n):
         home = b.home[who]
@@ -379,7 +387,7 @@ def judge(st: HashState, truth: Truth, wrong: Any) -> None:
 
 
 def right_broker(st: HashState, truth: Truth, home: int, f: int) -> int:
-    """The broker that routers in the same part as `home` should use for a filter."""
+    """Return the broker that the routers in the partition of `home` should use for filter f."""
     for k in range(1 + SIDES + st.env.n):
         w = candidate(st, home, key_of(st, f), k)
         if w != NONE and truth.part[w] == truth.part[home]:
@@ -388,7 +396,7 @@ def right_broker(st: HashState, truth: Truth, home: int, f: int) -> int:
 
 
 def is_kept(st: HashState, truth: Truth, node: int, who: int, f: int) -> bool:
-    """Whether a router has the right record of a subscription."""
+    """Whether a router has a record of this subscription that names the subscriber's current router."""
     k = find_record(st.broker, node, who, f)
     return k != NONE and st.broker.at[node][k] == st.broker.home[who]
 
@@ -407,12 +415,12 @@ def is_right(st: HashState, truth: Truth, node: int, k: int) -> bool:
 
 
 def is_copy(st: HashState, v: int, k: int) -> bool:
-    """Whether node v has its k-th record for a neighbour."""
+    """Whether node v's k-th record belongs to another router's zone, so that v holds it as a copy."""
     return key_of(st, st.broker.filter[v][k]) % st.broker.routers[v] != v
 
 
 def facts(st: HashState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     b = st.broker
     copies = sum(is_copy(st, v, k) for k in in_use(b, v))
     own, for_others = record_facts(b, v, f"{copies} of them for a neighbour")
@@ -422,7 +430,7 @@ def facts(st: HashState, v: int, name: Callable[[int], str]) -> list[tuple[str, 
 
 
 def table(st: HashState, v: int, event: int, now: float) -> dict[str, Any]:
-    """The records of node v, those first that match the event."""
+    """Return the inspector's table of node v's records, with those that match the event first."""
 
     def cells(k: int) -> tuple[Any, ...]:
         return st.broker.at[v][k], "copy" if is_copy(st, v, k) else "broker"

@@ -1,4 +1,4 @@
-"""MFT-PubSub: brokers, subscribers and publishers all move. Brokers store events for unreachable subscribers.
+"""In MFT-PubSub, brokers, subscribers and publishers all move. Brokers store events for unreachable subscribers.
 
 Source: MFT (Amozarrain, Larrea: Using publish/subscribe for message routing in mobile environments, 2023), Alg. 1 to 5.
 In the paper's words: R_i is `who`, `filters` and `next`, T_i(s) is `t` and `h`, N_i is `in_tree`, I_i is `is_open`,
@@ -107,13 +107,13 @@ from engine.layers.undelivered import (
 )
 
 MOST_T = (1 << 28) - 1
-ACCESS = 1  # of the choice `mode`
+ACCESS = 1  # the index of "access" among the choices of `mode`
 T = Int("number of the subscriber's message", 0, MOST_T)
 UNLISTED = Overflows("a migration left the route to a subscriber as it was", parameter="list_room")
 
 
 class Routes(NamedTuple):
-    """What a node wants; what a broker knows of each subscriber, and the events it keeps."""
+    """A node's own subscriptions, and a broker's routes to subscribers and kept events."""
 
     owned: Annotated[Column[int], OWNED]
     own: Annotated[Table[int], "records", OWN]
@@ -151,7 +151,7 @@ class Routes(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """Subscriber s wants a filter, or no longer. `channel` is the number of the filter."""
+    """Announces that node s subscribes to a filter or unsubscribes from it. `channel` is the number of the filter."""
 
     channel: Annotated[int, FILTER]
     on: Annotated[int, Flag("wanted")]
@@ -161,7 +161,7 @@ class Sub(NamedTuple):
 
 
 class Mig(NamedTuple):
-    """Subscriber s has another broker."""
+    """Announces that subscriber s has moved to another broker."""
 
     s: Annotated[int, NodeId("subscriber")]
     old: Annotated[int, NodeId("previous broker")]
@@ -170,13 +170,17 @@ class Mig(NamedTuple):
 
 
 class Filters(NamedTuple):
-    """To a subscriber: what its broker knows of it."""
+    """Tells a subscriber which of its filters its broker knows, encoded by `filter_sets.checksum`."""
 
     channels: Annotated[int, CHECKSUM]
 
 
 class Bmig(NamedTuple):
-    """A broker has another parent. Three numbers a subscriber: s, t, h. It leads to those in the first `own` entries."""
+    """Announces that a broker has changed its parent.
+
+    `entries` has three numbers for each subscriber: s, t and h. The broker leads to the subscribers in the first `own`
+    entries, but not to the others.
+    """
 
     h: Annotated[int, Hops("hops")]
     own: Annotated[int, Int("entries of subscribers behind it", 0, LARGEST)]
@@ -185,7 +189,7 @@ class Bmig(NamedTuple):
 
 
 class Bquery(NamedTuple):
-    """What do you know of subscriber s?"""
+    """Asks a broker for a route to subscriber s that is newer than (t, h)."""
 
     s: Annotated[int, NodeId("subscriber")]
     t: Annotated[int, T]
@@ -193,7 +197,7 @@ class Bquery(NamedTuple):
 
 
 class Bsub(NamedTuple):
-    """Subscriber s wants these filters, says a broker `far` hops from it, `h` hops ago."""
+    """Lists all filters of subscriber s. It began at a broker `far` hops from s, and has travelled `h` hops since."""
 
     s: Annotated[int, NodeId("subscriber")]
     channels: Annotated[int, Int("the first filters, as bits", 0, (1 << BITS) - 1)]
@@ -212,39 +216,45 @@ class MftState(RepairState, Protocol):
 
 
 def is_newer(t: int, h: int, t0: int, h0: int) -> bool:
-    """(t, h) > (t0, h0)."""
+    """Whether the route (t, h) is newer than (t0, h0): it has a higher message number t, or the same t and fewer hops."""
     return t > t0 or (t == t0 and h < h0)
 
 
 def is_news(st: MftState, v: int, s: int, t: int, h: int) -> bool:
-    """Whether broker v hears something new of subscriber s."""
+    """Whether v is a broker, and (t, h) is newer than its route to s, which must be another node."""
     known = s in (v, NONE) or not is_broker(st, v)
     return not known and is_newer(t, h, st.routes.t[v][s], st.routes.h[v][s])
 
 
 def has_way(st: MftState, v: int, s: int) -> bool:
-    """Whether s is v, its client, or behind a link of the tree. A broker that was next to v in the tree is no client."""
+    """Whether v has a usable route to s: s is v itself, a client of v, or behind a tree link.
+
+    A broker that used to be v's tree neighbour does not count as a client.
+    """
     j = st.routes.next[v][s]
     return s == v or in_tree(st, v, j) or (is_open(st, v, s) and st.overlay.heard[v][j] == NEVER)
 
 
 def knows_better(st: MftState, v: int, s: int, t: int, h: int) -> bool:
-    """Whether v has a newer way to s than (t, h), or at least no reason to take a way from a broker that moved."""
+    """Whether v should keep its own route to s instead of the route (t, h) that a migrating broker offers."""
     own_t, own_h = st.routes.t[v][s], st.routes.h[v][s]
     if s == v or own_t != t:
         return s == v or own_t > t
-    # Nobody else can be as close as the broker that s is attached to: this is its own news, which came back.
+    # No other broker is as close to s as its own broker, so an offer to that broker is its own news coming back.
     return has_way(st, v, s) and (own_h == 1 or (st.par.mode != ACCESS and own_h < h))
 
 
 def learn(st: MftState, v: int, j: int, s: int, t: int, h: int) -> None:
-    """Subscriber s is behind slot j."""
+    """Store the route (t, h) to subscriber s through slot j."""
     turn(st, v, s, j)
     st.routes.t[v][s], st.routes.h[v][s] = t, min(h, st.env.n)
 
 
 def flood(st: MftState, net: Net, v: int, but: int, m: Any) -> None:
-    """Pass on news of a subscriber. A child that has just fallen silent misses them, and may return without a BMIG."""
+    """Send news of a subscriber to all tree neighbours except slot `but`.
+
+    If a neighbour has just fallen silent, doubt the routes: that neighbour misses the news, and may return without a BMIG.
+    """
     tell_brokers(st, net, v, but, m)
     notice_restart(st, net, v)
     st.routes.has_routed[v] = 1
@@ -255,14 +265,17 @@ def flood(st: MftState, net: Net, v: int, but: int, m: Any) -> None:
 
 
 def notice_restart(st: MftState, net: Net, v: int) -> None:
-    """Nobody else notices that a broker has lost its routes, if it is back within `silence_s`."""
+    """Doubt the routes if v has lost them in a restart. Other nodes do not notice a restart within `silence_s`."""
     if st.routes.has_routed[v] == 1 and st.routes.remembers[v] == 0:
         doubt(st, net, v)
     st.routes.remembers[v] = 1
 
 
 def maintain(st: MftState, net: Net, v: int) -> None:
-    """Every `retry_s`. If a link at which a BMIG ended is back in the tree, the routes behind it were not turned."""
+    """Every `retry_s`: look for reasons to doubt the routes, and retry the kept events.
+
+    If a link at which a BMIG ended is back in the tree, the routes behind it have missed that migration.
+    """
     skipped, is_back = st.routes.skipped[v], False
     for j in range(len(skipped)):
         if skipped[j] == 1 and in_tree(st, v, j) and is_recent(st, net, st.overlay.heard[v][j]):
@@ -287,7 +300,7 @@ def on_unsubscribe(st: MftState, net: Net, v: int, j: int, m: Unsubscribe) -> No
 
 
 def announce(st: MftState, net: Net, v: int, channel: int) -> None:
-    """Tell the broker, or as a broker the others, whether the node wants a filter."""
+    """Send a SUB that says whether v now subscribes to the filter `channel`, with a new message number t."""
     st.routes.clock[v] += 1
     know_oneself(st, v)
     on = 0 if find_own(st.routes, v, channel) == NONE else 1
@@ -303,7 +316,7 @@ def on_resubscribe(st: MftState, net: Net, v: int, j: int, m: Resubscribe) -> No
 
 
 def send_own(st: MftState, net: Net, v: int, m: Any) -> None:
-    """Send to the broker, or as a broker to the others."""
+    """Send v's own message to its broker or, if v is a broker, to the other brokers."""
     if is_broker(st, v):
         flood(st, net, v, NONE, m)
     elif st.overlay.parent[v] != NONE:
@@ -311,13 +324,13 @@ def send_own(st: MftState, net: Net, v: int, m: Any) -> None:
 
 
 def know_oneself(st: MftState, v: int) -> None:
-    """What v tells others of its own applications."""
+    """Copy v's own subscriptions and message number into its routing table, from which its messages are built."""
     learn(st, v, NONE, v, st.routes.clock[v], 0)
     copy_own(st.routes, v)
 
 
 def on_filters(st: MftState, net: Net, v: int, j: int, m: Filters) -> None:
-    """The brokers of another part may know of no subscription, or of old ones."""
+    """Announce the filters that v's new broker has wrong. Brokers of another partition may know old filters, or none."""
     if is_broker(st, v):
         return
     know_oneself(st, v)
@@ -330,10 +343,11 @@ def on_filters(st: MftState, net: Net, v: int, j: int, m: Filters) -> None:
             announce(st, net, v, f)
 
 
-# --- what brokers hear of them
+# --- how brokers learn of subscribers
 
 
 def on_sub(st: MftState, net: Net, v: int, j: int, m: Sub) -> None:
+    """If a SUB is newer than v's route to its subscriber, store its route and filter, and flood it."""
     s = m.s
     if not is_news(st, v, s, m.t, m.h + 1):
         return
@@ -343,6 +357,7 @@ def on_sub(st: MftState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def on_new_parent(st: MftState, net: Net, v: int, j: int, m: NewParent) -> None:
+    """Announce v's new parent: a broker sends it a BMIG, and a subscriber sends it a MIG."""
     routes, parent = st.routes, st.overlay.parent[v]
     leads_or_led = is_broker(st, v) and (parent == NONE or m.before == NONE)
     if has_doubt(st, v) or (leads_or_led and routes.has_routed[v] == 1):
@@ -358,6 +373,7 @@ def on_new_parent(st: MftState, net: Net, v: int, j: int, m: NewParent) -> None:
 
 
 def on_mig(st: MftState, net: Net, v: int, j: int, m: Mig) -> None:
+    """Turn the route to a subscriber that has moved, forward the MIG along the old route, and send the kept events."""
     s = m.s
     if not is_news(st, v, s, m.t, m.h + 1):
         return
@@ -377,7 +393,10 @@ def on_mig(st: MftState, net: Net, v: int, j: int, m: Mig) -> None:
 
 
 def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
-    """Tell the new parent whom v leads to, and whom not: the way to those is now by the parent."""
+    """Send v's new parent a BMIG that lists the subscribers behind v, and then the others.
+
+    From now on, v reaches the other subscribers through that parent.
+    """
     routes = st.routes
     know_oneself(st, v)
     # A former child that leads has not migrated since, so its routes to everything beyond v still lead to v.
@@ -392,7 +411,7 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
     for s in where_not(routes.t[v], 0):
         if routes.t[v][s] > 0 and (routes.next[v][s] == parent or not has_way(st, v, s)):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
-            if routes.next[v][s] != parent:  # the hops were those of the old way
+            if routes.next[v][s] != parent:  # the hop count belonged to the old route
                 turn(st, v, s, parent)
                 routes.h[v][s] = st.env.n
                 if leads_back:  # except for the route to the parent itself
@@ -413,6 +432,7 @@ def note(st: MftState, v: int, size: int, s: int, t: int, h: int) -> int:
 
 
 def is_noted(m: Bmig, s: int) -> bool:
+    """Whether a BMIG lists subscriber s."""
     for i in range(0, m.size, 3):
         if m.entries[i] == s:
             return True
@@ -420,14 +440,14 @@ def is_noted(m: Bmig, s: int) -> bool:
 
 
 def bsub_of(st: MftState, v: int, s: int) -> Bsub:
-    """All that v knows of subscriber s."""
+    """Return a BSUB with v's filters, message number and hop count of subscriber s."""
     routes = st.routes
     bits, size = checksum(routes, v, s) % (1 << BITS), list_filters(routes, v, s, routes.sending[v])
     return Bsub(s, bits, routes.t[v][s], routes.h[v][s], 0, size, routes.sending[v])
 
 
 def tell(st: MftState, net: Net, v: int, j: int, s: int) -> None:
-    """Tell the broker at slot j of subscriber s, unless the way to s is by that broker."""
+    """Send the broker at slot j a BSUB about subscriber s, unless v's route to s leads through that broker."""
     if st.routes.t[v][s] > 0 and st.routes.next[v][s] != j:
         net.unicast(v, j, bsub_of(st, v, s))
 
@@ -449,7 +469,10 @@ def is_plain(st: MftState, v: int, j: int, m: Bmig) -> bool:
 
 
 def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
-    """Correct what the broker knows; then turn the ways to its subscribers, and tell those to whom they led before."""
+    """Handle a broker's migration: correct its outdated entries, and turn v's routes to its subscribers towards slot j.
+
+    Then forward the BMIG to the tree neighbours through which those routes led before.
+    """
     routes, size = st.routes, 0
     if not is_broker(st, v):
         return
@@ -494,14 +517,17 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
 
 
 def bmig_back(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
-    """A BMIG ends at the link that was lost, or at one that only fails for a while: see `maintain`."""
+    """Record that slot j did not acknowledge a BMIG. The link may have failed only briefly: see `maintain`."""
     st.routes.skipped[v][j] = 1
     if is_recent(st, net, st.overlay.heard[v][j]):
         doubt(st, net, v)
 
 
 def on_bquery(st: MftState, net: Net, v: int, j: int, m: Bquery) -> None:
-    """Answer with what is newer, or ask the others. If the asker has no way, neither has who sends by way of it."""
+    """Answer with a newer route to the subscriber, or forward the query.
+
+    If the sender has no route, and v's route leads through the sender, then v's route counts as broken too.
+    """
     s, routes = m.s, st.routes
     if s == NONE or not is_broker(st, v):
         return
@@ -515,7 +541,7 @@ def on_bquery(st: MftState, net: Net, v: int, j: int, m: Bquery) -> None:
 
 
 def on_resend(st: MftState, net: Net, v: int, j: int, m: Resend) -> None:
-    """At a retry there are no news of the subscriber: ask for a way to it."""
+    """Send kept events to the next waiting subscriber. At a retry, also ask the other brokers for a route to it."""
     s = replay_next(st, net, v, m)
     if s != NONE:
         if m.retry == 1:
@@ -526,13 +552,14 @@ def on_resend(st: MftState, net: Net, v: int, j: int, m: Resend) -> None:
 
 
 def ask(st: MftState, net: Net, v: int, but: int, m: Bquery) -> None:
-    """Ask the next brokers, except the one at slot `but`, at most once a period: questions might go in a circle."""
+    """Send a BQUERY to all tree neighbours except slot `but`, at most once a period, because queries might loop."""
     if not 0.0 <= net.now() - st.routes.asked[v][m.s] < 0.8 * st.par.retry_s:
         st.routes.asked[v][m.s] = net.now()
         tell_brokers(st, net, v, but, m)
 
 
 def on_bsub(st: MftState, net: Net, v: int, j: int, m: Bsub) -> None:
+    """If a BSUB is newer than v's route, store its route and filters, flood it, and send the kept events."""
     s, h = m.s, m.far + m.h + 1
     if s != NONE and st.routes.dead_end[v][s] == j:  # that broker has a route again
         st.routes.dead_end[v][s] = NONE
@@ -546,7 +573,7 @@ def on_bsub(st: MftState, net: Net, v: int, j: int, m: Bsub) -> None:
 
 
 def table(st: MftState, v: int, channel: int, now: float) -> dict[str, Any]:
-    """What broker v knows of every subscriber, and how many events it keeps for it."""
+    """Return the inspector's table of the subscribers that broker v knows, with t, h and the number of kept events."""
     routes = st.routes
     return subscriber_table(
         st,

@@ -1,4 +1,4 @@
-"""MPL: every node buffers every publication, and Trickle timers decide when it is worth sending.
+"""In MPL, every node buffers every publication, and Trickle timers decide when it is worth sending.
 
 Source: RFC 7731, on the Trickle algorithm of RFC 6206. Numbers in brackets are sections of RFC 7731. Stabilises: no.
 A publisher, called a seed, numbers its messages. In proactive forwarding, a node broadcasts a new message in each of three
@@ -82,6 +82,7 @@ def on_publish(st: MplState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_data(st: MplState, net: Net, v: int, j: int, m: Data) -> None:
+    """Accept a new message, or count a copy of a buffered message for its Trickle timer."""
     s = st.mpl
     if m.seed == NONE:
         return
@@ -113,7 +114,7 @@ def accept(st: MplState, net: Net, v: int, m: Data) -> None:
 
 
 def on_control(st: MplState, net: Net, v: int, j: int, m: Control) -> None:
-    """Compare a neighbour's summary with the own buffer (10.3)."""
+    """Compare a neighbour's summary with v's buffer, and forward the messages that the neighbour lacks (10.3)."""
     s, is_consistent = st.mpl, True
     for i in range(0, m.size - 2, 3):
         seed, first = m.summary[i], m.summary[i + 1]
@@ -145,6 +146,7 @@ def announce(st: MplState, net: Net, v: int) -> None:
 
 
 def on_fire(st: MplState, net: Net, v: int, j: int, m: Fire) -> None:
+    """At the time t of a Trickle timer, broadcast the summary or the buffered message, unless it is suppressed."""
     s, k = st.mpl, m.timer
     if k == CONTROL_TIMER and may_transmit(s.control_timer[v], m, st.par.control_k):
         size = summarise(st, v, net.now())
@@ -155,6 +157,7 @@ def on_fire(st: MplState, net: Net, v: int, j: int, m: Fire) -> None:
 
 
 def on_expire(st: MplState, net: Net, v: int, j: int, m: Expire) -> None:
+    """End an interval of a Trickle timer, which then begins its next interval or stops."""
     s, par, k = st.mpl, st.par, m.timer
     if k == CONTROL_TIMER:
         timer = s.control_timer[v]
@@ -167,7 +170,7 @@ def on_expire(st: MplState, net: Net, v: int, j: int, m: Expire) -> None:
 
 
 def facts(st: MplState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     s = st.mpl
     used = list(where_not(s.seed[v], NONE))
     seeds = sum(1 for _ in where_not(s.min_sequence[v], NONE))

@@ -1,4 +1,4 @@
-"""Phoenix: static brokers, mobile subscribers. A subscriber's old broker keeps its events until a new broker reports it.
+"""In Phoenix, brokers are static and subscribers move. The old broker keeps a subscriber's events until it reappears.
 
 Source: MFT §3.2, after Salvador, Larrea, Lafuente: Phoenix: A protocol for seamless client mobility in publish/subscribe
 (2012). It is Simple Routing with two more messages:
@@ -63,7 +63,7 @@ MOVED = Int("Time of its latest MIG (ms)", 0, LARGEST)
 
 
 class Routes(NamedTuple):
-    """What a node wants; what a broker knows of each subscriber, and the events it keeps."""
+    """A node's own subscriptions, and a broker's routes to subscribers and kept events."""
 
     owned: Annotated[Column[int], OWNED]
     own: Annotated[Table[int], "records", OWN]
@@ -91,14 +91,14 @@ class Routes(NamedTuple):
 
 
 class Mig(NamedTuple):
-    """Subscriber s has had another broker since this time."""
+    """Announces that subscriber s moved to another broker at the time `moved`, in milliseconds."""
 
     s: Annotated[int, NodeId("subscriber")]
     moved: Annotated[int, MOVED]
 
 
 def on_new_parent(st: RoutesState, net: Net, v: int, j: int, m: NewParent) -> None:
-    """A subscriber tells its new broker that it is there."""
+    """A subscriber sends its new broker a MIG. A broker records when its parent changed."""
     parent, routes = st.overlay.parent[v], st.routes
     if is_broker(st, v):
         routes.since[v] = net.now()
@@ -107,7 +107,7 @@ def on_new_parent(st: RoutesState, net: Net, v: int, j: int, m: NewParent) -> No
 
 
 def on_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
-    """Slot NONE: nobody acknowledged it."""
+    """Turn the route to a subscriber that has moved. A MIG from slot NONE was not acknowledged, and is sent again."""
     if j == NONE and m.s != NONE:
         repeat(st, net, v, m)
     elif m.s not in (v, NONE) and is_broker(st, v):
@@ -120,7 +120,10 @@ def on_lost_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
 
 
 def turn(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
-    """The subscriber is behind slot j now: tell the brokers on the way to where it was, and send what is kept."""
+    """Route to the subscriber through slot j, forward the MIG along the old route, and send the kept events.
+
+    If the MIG is outdated, answer it with the newer MIG instead.
+    """
     routes, s = st.routes, m.s
     y = routes.next[v][s]
     if m.moved > routes.moved[v][s]:
@@ -133,7 +136,7 @@ def turn(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
 
 
 def table(st: RoutesState, v: int, channel: int, now: float) -> dict[str, Any]:
-    """What broker v knows of every subscriber, and how many events it keeps for it."""
+    """Return the inspector's table of the subscribers that broker v knows, with their latest moves and kept events."""
     return subscriber_table(
         st,
         v,

@@ -1,4 +1,4 @@
-"""PSVR: self-stabilising publish/subscribe on a virtual ring with shortcuts.
+"""PSVR provides self-stabilising publish/subscribe on a virtual ring with shortcuts.
 
 Source: PSVR §4, Alg. 1 (subscribing), Alg. 2 (publications), Alg. 3 (unsubscriptions). Stabilises: yes.
 Symbols: C_S = wants; RS[c, p] = (ns, heard, spare), printed as (ns, t_s, nstmp); δ_S = lease_s; T_wb = forget_s.
@@ -68,7 +68,7 @@ from engine.layers.storm_limits import (
 )
 from engine.layers.virtual_ring import RingState, in_half, in_open, own
 
-AS_PRINTED, OWN_CHANNELS, OLD_CANDIDATES = 1, 1, 2  # places in the lists of choices
+AS_PRINTED, OWN_CHANNELS, OLD_CANDIDATES = 1, 1, 2  # indices among the choices of `rule` and `update`
 MOST_PERIODS = 4096  # of `lease_s` in one lease
 LEASE_PER_POSITION = Param(
     "lease_per_position_s",
@@ -100,7 +100,7 @@ class PubSub(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """SUB⟨r, C, P⟩: a subscriber of channels C has positions P; r sent it to the node that sends it now."""
+    """SUB⟨r, C, P⟩: a subscriber of the channels C has the ring positions P. The sender received this SUB from r."""
 
     previous: Annotated[int, NodeId("previous sender")]
     down: Annotated[int, Flag("on its way down")]
@@ -129,7 +129,7 @@ def on_unsubscribe(st: PsvrState, net: Net, v: int, j: int, m: Unsubscribe) -> N
 
 
 def lease_factor(st: PsvrState, v: int) -> int:
-    """δ_S of node v, in periods of `lease_s` (§4.3)."""
+    """Return node v's lease δ_S as a number of periods of `lease_s` (§4.3)."""
     if st.par.lease_per_position_s == 0.0:
         return 1
     periods = st.ring.length[v] * st.par.lease_per_position_s / st.par.lease_s
@@ -137,7 +137,7 @@ def lease_factor(st: PsvrState, v: int) -> int:
 
 
 def renew_when_due(st: PsvrState, net: Net, v: int) -> None:
-    """Every `lease_s`. A longer lease counts these periods, so no fault can stop its timer."""
+    """Every `lease_s`: renew if the lease is over. A longer lease counts these periods, so no fault can stop its timer."""
     if st.par.lease_per_position_s > 0.0:
         waited = st.pubsub.waited[v]
         if waited[0] + 1 < lease_factor(st, v):
@@ -148,13 +148,14 @@ def renew_when_due(st: PsvrState, net: Net, v: int) -> None:
 
 
 def renew(st: PsvrState, net: Net, v: int) -> None:
-    """TIMER_SUB, every δ_S, and at once on subscribing."""
+    """TIMER_SUB: broadcast a SUB with v's channels and ring positions, every δ_S and at once on subscribing."""
     size = len(own(st, v))
     if st.pubsub.wants[v] != 0 and size > 0:
         net.broadcast(v, Sub(NONE, 0, st.pubsub.wants[v], size, st.ring.pos[v]))
 
 
 def on_sub(st: PsvrState, net: Net, v: int, j: int, m: Sub) -> None:
+    """Update RS from a tree neighbour's SUB, and forward the SUB for the channels that v does not subscribe to."""
     above = from_parent(st, v, j)
     if m.previous == v or not (above or (m.down == 0 and from_child(st, v, j))):
         return
@@ -174,14 +175,14 @@ def on_sub(st: PsvrState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def update_next(st: PsvrState, net: Net, v: int, c: int, sp: int) -> None:
-    """UpdSn for one subscriber position."""
+    """UpdSn: store position sp as the next subscriber where none is closer, or as the candidate of a stale entry."""
     ns, heard, spare = st.pubsub.ns[v][c], st.pubsub.heard[v][c], st.pubsub.spare[v][c]
     length, now, lease = st.ring.length[v], net.now(), st.par.lease_s * lease_factor(st, v)
     if length == 0:
         return
     for k in own(st, v):
         if sp == st.ring.pos[v][k]:
-            return  # from before a renumbering: nobody is its own next subscriber
+            return  # sp is from before a renumbering; no node is its own next subscriber
     for k in own(st, v):
         p = st.ring.pos[v][k]
         if ns[k] == NONE or in_half(sp, p, ns[k], length):
@@ -193,7 +194,7 @@ def update_next(st: PsvrState, net: Net, v: int, c: int, sp: int) -> None:
 
 
 def clean(st: PsvrState, net: Net, v: int) -> None:
-    """TIMER_CLEAN: what was not renewed for T_wb gives way to its candidate."""
+    """TIMER_CLEAN: replace each entry that was not renewed for T_wb with its candidate."""
     rs, now, forget, each = st.pubsub, net.now(), st.par.forget_s * lease_factor(st, v), own(st, v)
     rs.relayed[v][0], rs.unpaid[v][0] = 0, 0
     table = rs.ns[v]
@@ -230,9 +231,9 @@ def on_pub(st: PsvrState, net: Net, v: int, j: int, m: Pub) -> None:
 def route(
     st: PsvrState, net: Net, v: int, cur: int, ep: int, c: int, publication: int, hops: int, left: int = NONE
 ) -> None:
-    """handlePub: into every branch that begins between here and the end point and holds a subscriber.
+    """handlePub: send a PUB into every branch that begins between `cur` and the end point `ep` and has a subscriber.
 
-    left: the position that the PUB came from; NONE at the publisher.
+    `cur` is the position that the PUB has reached. `left` is the position that it came from, or NONE at the publisher.
     """
     pos, length, count = st.ring.pos[v], st.ring.length[v], len(own(st, v))
     printed = st.par.rule == AS_PRINTED
@@ -251,11 +252,11 @@ def route(
                     net.unicast(v, j, Pub(p, goal, new_ep, c, publication, hops + 1))
 
 
-# --- for readers
+# --- the inspector
 
 
 def table(st: PsvrState, v: int, c: int, now: float) -> dict[str, Any]:
-    """RS(v) for one channel: a row a position."""
+    """Return the inspector's table of RS(v) for channel c, with one row for each ring position."""
     rs, rows, factor = st.pubsub, [], lease_factor(st, v)
     for k in own(st, v):
         p, ns, spare = st.ring.pos[v][k], rs.ns[v][c][k], rs.spare[v][c][k]

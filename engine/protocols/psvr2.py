@@ -1,4 +1,4 @@
-"""PSVR 2: PSVR whose routing entries follow from what neighbours in the tree tell each other.
+"""PSVR 2 is a variant of PSVR whose routing entries follow from what neighbours in the tree tell each other.
 
 Source: PSVR §4. Alg. 2 (publications) is the same as in `psvr.py`. Alg. 1 and 3, which flood subscriptions and let them
 expire, are replaced. Stabilises: yes. Symbols: RS[c, p] = ns; C_S = wants.
@@ -72,7 +72,7 @@ SUMS = 1 << 16  # checksums: two bytes, like every number in a frame
 
 
 class PubSub(NamedTuple):
-    """The routing structure RS, and what it follows from."""
+    """The routing structure RS, and the neighbours' step counts from which it is computed."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     ns: Annotated[Cube[int], "channel", "pos", Position("next subscriber", NONE, NONE)]
@@ -91,14 +91,14 @@ class PubSub(NamedTuple):
 
 
 class Steps(NamedTuple):
-    """To a neighbour in the tree, by channel: on my side of our link the next subscriber is so many steps ahead."""
+    """Tells a tree neighbour, for each channel, the number of steps to the next subscriber on the sender's side."""
 
     size: Annotated[int, Int("channels", 0, int(application.CHANNELS.hi))]
     steps: Annotated[Ints, Position("steps", NONE, NONE)]
 
 
 class Check(NamedTuple):
-    """To all neighbours in the tree at once: a checksum of the steps that I have from each."""
+    """Tells all tree neighbours at once a checksum of the step counts that the sender has received from each of them."""
 
     size: Annotated[int, Int("neighbours", 0, "n")]
     sums: Annotated[Ints, Int("checksum", 0, SUMS - 1)]
@@ -125,7 +125,7 @@ def on_unsubscribe(st: Psvr2State, net: Net, v: int, j: int, m: Unsubscribe) -> 
 
 
 def tell_and_check(st: Psvr2State, net: Net, v: int) -> None:
-    """Every period: tell what is new. Every `repeat` periods: let the neighbours check what v has from them."""
+    """Every period: send the step counts that have changed. Every `repeat` periods: also broadcast a CHECK."""
     st.pubsub.unpaid[v][0] = 0
     if not takes_turn(st, net, v):
         return
@@ -140,7 +140,7 @@ def tell_and_check(st: Psvr2State, net: Net, v: int) -> None:
 
 
 def tell(st: Psvr2State, net: Net, v: int) -> int:
-    """Tell each neighbour in the tree its steps if they are new to it. Returns the number of these neighbours."""
+    """Update RS, send each tree neighbour its step counts if they are due, and return the number of tree neighbours."""
     rs, count = st.pubsub, find_exits(st, v)
     for c in range(st.env.channels):
         update_next(st, v, c, count)
@@ -164,6 +164,7 @@ def tell(st: Psvr2State, net: Net, v: int) -> int:
 
 
 def checksum(st: Psvr2State, sender: int, steps: Column[int]) -> int:
+    """Return a 16-bit checksum of the step counts that node `sender` has sent."""
     total = sender + 1
     for c in range(st.env.channels):
         total = mixed(total, steps[c] + 1)
@@ -171,7 +172,7 @@ def checksum(st: Psvr2State, sender: int, steps: Column[int]) -> int:
 
 
 def on_check(st: Psvr2State, net: Net, v: int, j: int, m: Check) -> None:
-    """A neighbour that does not have what v told it is told again."""
+    """Schedule v's step counts to be sent again if the neighbour's CHECK lacks their checksum."""
     if is_tree(st, v, j):
         expected = checksum(st, v, st.pubsub.told[v][j])
         for k in range(m.size):
@@ -181,6 +182,7 @@ def on_check(st: Psvr2State, net: Net, v: int, j: int, m: Check) -> None:
 
 
 def steps_back(st: Psvr2State, net: Net, v: int, j: int, m: Steps) -> None:
+    """Schedule step counts that were not acknowledged to be sent again."""
     st.pubsub.refresh[v][j] = 0
 
 
@@ -190,7 +192,10 @@ def on_steps(st: Psvr2State, net: Net, v: int, j: int, m: Steps) -> None:
 
 
 def find_exits(st: Psvr2State, v: int) -> int:
-    """Fill in `exit`, and count: from v's positions, in order, the walk enters its children, then its parent."""
+    """Set `exit[k]` to the slot by which the ring leaves v's k-th position, and return the number of these exits.
+
+    From v's positions, in order, the walk around the tree enters v's children, and then its parent.
+    """
     exits, parent, size, k = st.pubsub.exit[v], st.tree.parent[v], len(own(st, v)), 0
     if st.ring.length[v] == 0:
         return 0
@@ -205,7 +210,7 @@ def find_exits(st: Psvr2State, v: int) -> int:
 
 
 def update_next(st: Psvr2State, v: int, c: int, count: int) -> None:
-    """RS for a channel: after each position, the next subscriber on any side that the walk enters from there on."""
+    """Recompute RS for channel c: the next subscriber after each of v's positions, from the neighbours' step counts."""
     pos, length, ns, following = st.ring.pos[v], st.ring.length[v], st.pubsub.ns[v][c], NONE
     for i in range(2 * count):  # backwards, twice around: the first time finds what follows the last position
         k = count - 1 - i % count
@@ -218,12 +223,12 @@ def update_next(st: Psvr2State, v: int, c: int, count: int) -> None:
 
 
 def steps_behind(st: Psvr2State, v: int, c: int, k: int, count: int) -> int:
-    """For the neighbour that the walk enters from position k: steps on v's side of their link to the next subscriber."""
+    """Return the steps to the next subscriber on v's side of the link that leaves v's k-th position, or NONE."""
     if st.pubsub.wants[v] >> c & 1:
         return 0
     pos, length, after = st.ring.pos[v], st.ring.length[v], (k + 1) % count  # the walk comes back to `after`
     ns = st.pubsub.ns[v][c][after]
-    if ns == NONE or in_open(ns, pos[k], pos[after], length):  # nobody, or only on the neighbour's own side
+    if ns == NONE or in_open(ns, pos[k], pos[after], length):  # no subscriber on v's side
         return NONE
     return (ns - pos[after]) % length
 
@@ -251,7 +256,7 @@ def on_pub(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def is_on_ring(st: Psvr2State, v: int, p: int, now: float) -> bool:
-    """Whether a publication for position p can go on by the ring: v has that position, and is calm."""
+    """Whether a publication for position p can continue on the ring: v has that position, and is not restless."""
     for k in own(st, v):
         if st.ring.pos[v][k] == p:
             return not is_restless(st, v, now)
@@ -261,9 +266,9 @@ def is_on_ring(st: Psvr2State, v: int, p: int, now: float) -> bool:
 def route(
     st: Psvr2State, net: Net, v: int, cur: int, ep: int, c: int, publication: int, hops: int, left: int = NONE
 ) -> None:
-    """handlePub: into every branch that begins between here and the end point and holds a subscriber.
+    """handlePub: send a PUB into every branch that begins between `cur` and the end point `ep` and has a subscriber.
 
-    left: the position that the PUB came from; NONE at the publisher.
+    `cur` is the position that the PUB has reached. `left` is the position that it came from, or NONE at the publisher.
     """
     pos, length, count = st.ring.pos[v], st.ring.length[v], find_exits(st, v)
     room = room_between(left, ep, st.env.n)
@@ -284,7 +289,7 @@ def route(
 
 
 def pub_back(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
-    """Nobody acknowledged it: to another neighbour, the next farthest along; to all if none is left."""
+    """Send an unacknowledged PUB to the neighbour that is next farthest along the ring, or flood it if none is left."""
     length, to, goal = st.ring.length[v], j, m.goal
     while to == j and length > 0:
         to, goal = closest(st, v, m.from_pos, (goal - 1) % length, length)
@@ -294,11 +299,11 @@ def pub_back(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
         flood(st, net, v, m.channel, m.publication, 0)
 
 
-# --- for readers
+# --- the inspector
 
 
 def table(st: Psvr2State, v: int, c: int, now: float) -> dict[str, Any]:
-    """RS(v) for one channel, a row a position, and what it follows from."""
+    """Return the inspector's table of RS(v) for channel c, with the neighbour and its step count for each position."""
     rs, rows = st.pubsub, []
     for k in own(st, v):
         p, ns, j = st.ring.pos[v][k], rs.ns[v][c][k], rs.exit[v][k]

@@ -1,4 +1,4 @@
-"""RB: subscriptions and events meet at the peer that the hash of an attribute leads to. Stabilises: yes, by leases.
+"""In RB, subscriptions and events meet at the peer that the hash of an attribute leads to. Stabilises: yes, by leases.
 
 Source: the rendezvous-based system that SPINE is compared with: Briones, Koldehofe, Rothermel: SPINE (I2CS 2008), §V. Peers
 form a Chord circle; the rendezvous of an attribute is the first peer at or after its hash.
@@ -67,11 +67,11 @@ from engine.layers.routing import with_routing
 from engine.layers.truth import Truth
 
 KEY = (1 << 31) - 1
-TREE = 1  # of the choice `delivery`
+TREE = 1  # the index of "tree" among the choices of `delivery`
 
 
 class Rendezvous(NamedTuple):
-    """What a peer wants, and the subscriptions that it keeps for others."""
+    """A peer's own subscriptions, and the records that it keeps for other peers."""
 
     owned: Annotated[Column[int], Input("own subscriptions", 0, MOST)]
     own: Annotated[Table[int], "records", Input("own filter", 0, MOST)]
@@ -92,7 +92,7 @@ class Rendezvous(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """Peer `who` wants a filter, or no longer does."""
+    """Announces that peer `who` subscribes to a filter, or unsubscribes if `gone` is set."""
 
     to: Annotated[int, NodeId("to")]
     who: Annotated[int, NodeId("subscriber")]
@@ -132,7 +132,7 @@ class RbState(ChordState, ContentState, Protocol):
 
 
 def place_of(key: int) -> int:
-    """Where a key is on the circle, which is twice as long as the range of keys."""
+    """Return the position of a key on the Chord circle, which is twice as long as the range of keys."""
     return 2 * key
 
 
@@ -158,17 +158,19 @@ def tell(st: RbState, net: RoutedNet, v: int, f: int, gone: int) -> None:
 
 
 def renew(st: RbState, net: RoutedNet, v: int) -> None:
+    """Every lease: send all of v's subscriptions again, unless renewal is turned off."""
     for k in range(st.rendezvous.owned[v] if st.par.renewal == LEASES else 0):
         tell(st, net, v, st.rendezvous.own[v][k], 0)
 
 
 def clean(st: RbState, net: RoutedNet, v: int) -> None:
+    """Every period: delete the records whose leases have expired."""
     if st.par.renewal == LEASES:
         remove_old_records(st.rendezvous, v, net.now(), st.par.forget_s)
 
 
 def on_sub(st: RbState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
-    """Pass it on; the rendezvous keeps it, and with delivery along the ways of the SUBs everybody on the way."""
+    """Forward a SUB towards its rendezvous, which stores it. With `delivery = tree`, every peer on its route does too."""
     to, by_tree = next_peer(st, v, place_of(m.key)), st.par.delivery == TREE
     if to == v or (by_tree and m.who != v):
         keep(st, net, v, m)
@@ -178,7 +180,7 @@ def on_sub(st: RbState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
 
 
 def keep(st: RbState, net: RoutedNet, v: int, m: Sub) -> None:
-    """Write the record of a subscription, or remove it."""
+    """Store the record of a subscription, or delete it if the SUB is an unsubscription."""
     r = st.rendezvous
     if m.gone == 1:
         k = find_record(r, v, m.who, m.filter)
@@ -202,6 +204,7 @@ def on_publish(st: RbState, net: RoutedNet, v: int, j: int, m: Publish) -> None:
 
 
 def on_pub(st: RbState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
+    """Forward an event towards the rendezvous of its key. The rendezvous notifies the matching subscribers."""
     r, to, size = st.rendezvous, next_peer(st, v, place_of(m.key)), 0
     if to != v:
         if m.passed < LONGEST:
@@ -214,7 +217,7 @@ def on_pub(st: RbState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
 
 
 def add_due(st: RbState, v: int, k: int, size: int) -> int:
-    """Put the subscriber of the k-th record behind the first `size` in `due`, if it is not among them; the new size."""
+    """Append the subscriber of the k-th record to the first `size` entries of `due`, if it is new. Return the new size."""
     r = st.rendezvous
     for i in range(size):
         if r.due[v][i] == r.who[v][k]:
@@ -226,7 +229,7 @@ def add_due(st: RbState, v: int, k: int, size: int) -> int:
 
 
 def notify(st: RbState, net: RoutedNet, v: int, event: int, publication: int, passed: int, size: int) -> None:
-    """Send an event to the first `size` in `due`: one message for all on the same way."""
+    """Send an event to the first `size` subscribers in `due`, with one NOTE for all that have the same next peer."""
     r = st.rendezvous
     for i in range(size):
         to, count = r.way[v][i], 0
@@ -241,6 +244,7 @@ def notify(st: RbState, net: RoutedNet, v: int, event: int, publication: int, pa
 
 
 def on_note(st: RbState, net: RoutedNet, v: int, j: int, m: Note) -> None:
+    """Deliver the event if v is a target, and forward it to the other targets along the routes of their SUBs."""
     r, size = st.rendezvous, 0
     for i in range(m.size):
         if m.targets[i] == v:
@@ -253,16 +257,16 @@ def on_note(st: RbState, net: RoutedNet, v: int, j: int, m: Note) -> None:
 
 
 def deliver(st: RbState, net: RoutedNet, v: int, event: int, publication: int) -> None:
-    """Two of a peer's filters may match, at two rendezvous: it gets the event once."""
+    """Deliver an event to v's application once, even if two of its filters match at two rendezvous peers."""
     if is_wanted(st, st.rendezvous, v, event) and is_new(st, net, st.rendezvous, v, publication):
         net.deliver(v, event, publication)
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 def judge(st: RbState, truth: Truth, wrong: Any) -> None:
-    """There is a record of each subscription wherever its SUBs leave one, and no other."""
+    """Add each peer's missing and superfluous records to `wrong`. A record belongs wherever a SUB would be stored."""
     r = st.rendezvous
     for who in range(st.env.n):
         for i in range(r.owned[who] if works(st, truth, who) else 0):
@@ -278,7 +282,7 @@ def judge(st: RbState, truth: Truth, wrong: Any) -> None:
 
 
 def find_missing(st: RbState, truth: Truth, who: int, f: int, key: int, wrong: Any) -> None:
-    """Follow a SUB, and count the records that it should have left and that are not there."""
+    """Follow the route of a SUB, and add to `wrong` the records that it should have left but that are missing."""
     at = who
     for _ in range(LONGEST + 1):
         to = next_peer(st, at, place_of(key))
@@ -290,7 +294,7 @@ def find_missing(st: RbState, truth: Truth, who: int, f: int, key: int, wrong: A
 
 
 def is_right(st: RbState, truth: Truth, node: int, k: int) -> bool:
-    """Whether a SUB would leave the k-th record of a node."""
+    """Whether a node should have its k-th record, because a SUB of a current subscription would be stored there."""
     r = st.rendezvous
     who, f, back, sender = r.who[node][k], r.filter[node][k], r.back[node][k], node
     if find_own(r, who, f) == NONE or not are_connected(st, truth, node, who):
@@ -307,12 +311,12 @@ def is_right(st: RbState, truth: Truth, node: int, k: int) -> bool:
 
 
 def facts(st: RbState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     return record_facts(st.rendezvous, v, "the hash of one of their attributes leads here")
 
 
 def table(st: RbState, v: int, event: int, now: float) -> dict[str, Any]:
-    """The records of node v, those first that match the event."""
+    """Return the inspector's table of node v's records, with those that match the event first."""
 
     def cells(k: int) -> tuple[Any, ...]:
         return st.rendezvous.back[v][k], application.renewed(now - st.rendezvous.heard[v][k], st.par.lease_s)

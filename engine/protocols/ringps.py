@@ -1,4 +1,4 @@
-"""RingPS: publish/subscribe by walks around the virtual ring.
+"""In RingPS, subscriptions and publications travel once around the virtual ring.
 
 Source: slides, from "Self-stabilizing Publish/Subscribe Layer" on; PSVR §4.2 and Fig. 6, on its reference [14]. They give
 no pseudo-code; this follows their description. Stabilises: yes, above a stable ring, if SUBs come around.
@@ -53,7 +53,7 @@ class PubSub(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """On its way around the ring: a subscriber of this channel has these positions."""
+    """Carries the ring positions of a channel's subscriber around the ring."""
 
     from_pos: Annotated[int, Position("from position")]
     goal: Annotated[int, Position("goal")]
@@ -64,7 +64,7 @@ class Sub(NamedTuple):
 
 
 class Pub(NamedTuple):
-    """On its way around the ring, from where it started."""
+    """A publication that travels around the ring from the position `start`."""
 
     from_pos: Annotated[int, Position("from position")]
     goal: Annotated[int, Position("goal")]
@@ -94,13 +94,14 @@ def on_unsubscribe(st: RingPsState, net: Net, v: int, j: int, m: Unsubscribe) ->
 
 
 def renew(st: RingPsState, net: Net, v: int) -> None:
-    """Every lease, channel by channel."""
+    """Every lease: send a SUB around the ring for each channel that v subscribes to."""
     for c in range(st.env.channels):
         if st.pubsub.wants[v] >> c & 1:
             announce(st, net, v, c)
 
 
 def announce(st: RingPsState, net: Net, v: int, c: int) -> None:
+    """Start a SUB for channel c around the ring, from v's first position."""
     size = len(own(st, v))
     if st.ring.length[v] > 0 and size > 0:
         p = st.ring.pos[v][0]
@@ -111,7 +112,7 @@ def announce(st: RingPsState, net: Net, v: int, c: int) -> None:
 
 
 def on_sub(st: RingPsState, net: Net, v: int, j: int, m: Sub) -> None:
-    """Note it, and pass it on until it has been at every position."""
+    """Store the subscriber's positions, and forward the SUB until it has visited every position of the ring."""
     for i in range(m.size):
         update_next(st, net, v, m.channel, m.pos[i])
     if index(st, v, m.goal) != NONE and m.hops < st.ring.length[v] - 1:
@@ -122,16 +123,16 @@ def on_sub(st: RingPsState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def update_next(st: RingPsState, net: Net, v: int, c: int, sp: int) -> None:
-    """For all own positions: sp, if no subscriber is known that comes before it."""
+    """Store position sp as the next subscriber after each of v's positions, unless a closer subscriber is known."""
     ns, heard, length = st.pubsub.ns[v][c], st.pubsub.heard[v][c], st.ring.length[v]
-    if length > 0 and index(st, v, sp) == NONE:  # nobody is its own next subscriber
+    if length > 0 and index(st, v, sp) == NONE:  # no node is its own next subscriber
         for k in own(st, v):
             if ns[k] == NONE or in_half(sp, st.ring.pos[v][k], ns[k], length):
                 ns[k], heard[k] = sp, net.now()
 
 
 def index(st: RingPsState, v: int, p: int) -> int:
-    """Which of the own positions p is, or NONE."""
+    """Return the index of p among v's ring positions, or NONE."""
     for k in own(st, v):
         if st.ring.pos[v][k] == p:
             return k
@@ -139,7 +140,7 @@ def index(st: RingPsState, v: int, p: int) -> int:
 
 
 def clean(st: RingPsState, net: Net, v: int) -> None:
-    """Delete what was not renewed in time."""
+    """Every period: delete the entries that were not renewed for `forget_s`, and renew early if that is due."""
     now, forget, count = net.now(), st.par.forget_s, len(own(st, v))
     for c in range(st.env.channels):
         ns = st.pubsub.ns[v][c]
@@ -166,12 +167,12 @@ def on_publish(st: RingPsState, net: Net, v: int, j: int, m: Publish) -> None:
 def on_pub(st: RingPsState, net: Net, v: int, j: int, m: Pub) -> None:
     if st.pubsub.wants[v] >> m.channel & 1 and is_first(st, v, m.goal, m.start):
         net.deliver(v, m.channel, m.publication)
-    if m.hops < 2 * st.env.n:  # more than positions, so all of them while the ring is in order
+    if m.hops < 2 * st.env.n:  # a limit that no PUB reaches on a correct ring
         walk(st, net, v, m.goal, m.start, m.channel, m.publication, m.hops)
 
 
 def is_first(st: RingPsState, v: int, p: int, start: int) -> bool:
-    """Whether a walk from `start` comes to p before all other own positions; never so for the publisher."""
+    """Whether p is the first of v's positions on the walk from `start`. It is always False for the publisher."""
     for k in own(st, v):
         x = st.ring.pos[v][k]
         if x == start or in_open(x, start, p, max(1, st.ring.length[v])):
@@ -180,7 +181,7 @@ def is_first(st: RingPsState, v: int, p: int, start: int) -> bool:
 
 
 def walk(st: RingPsState, net: Net, v: int, p: int, start: int, c: int, publication: int, hops: int) -> None:
-    """One hop on, unless that would reach or pass the start."""
+    """Forward a PUB from position p towards the next subscriber, unless that hop would reach or pass the start."""
     length, k = st.ring.length[v], index(st, v, p)
     if length > 0 and k != NONE:
         ns = st.pubsub.ns[v][c][k]
@@ -189,11 +190,11 @@ def walk(st: RingPsState, net: Net, v: int, p: int, start: int, c: int, publicat
             net.unicast(v, j, Pub(p, goal, start, c, publication, hops + 1))
 
 
-# --- for readers
+# --- the inspector
 
 
 def table(st: RingPsState, v: int, c: int, now: float) -> dict[str, Any]:
-    """The next subscribers for one channel: a row a position."""
+    """Return the inspector's table of v's next subscribers for channel c, with one row for each ring position."""
     rows = []
     for k in own(st, v):
         p, ns = st.ring.pos[v][k], st.pubsub.ns[v][c][k]

@@ -1,4 +1,4 @@
-"""SB: subscriptions are flooded; events take the reverse paths. Stabilises: yes, by leases; the paper has none (`renewal`).
+"""SB floods subscriptions, and events take the reverse paths. Stabilises: yes, by leases; the paper has none (`renewal`).
 
 Source: Zheng, Cao, Liu, Wang: Efficient Event Delivery in Publish/Subscribe Systems for Wireless Mesh Networks (2007), as
 Li, Zhang and Xia compare it with Hash (§IV). Deviation: as in that comparison, there is no geographic routing and no
@@ -61,13 +61,13 @@ from engine.layers.records import (
 )
 from engine.layers.truth import Truth
 
-BROADCAST = 0  # of the choice `flood`
-ECHO_S = 3.0  # so long after a SUB, neighbours may still bring copies of it
+BROADCAST = 0  # the index of "broadcast" among the choices of `flood`
+ECHO_S = 3.0  # for this long after a SUB, copies of it may still arrive from other neighbours
 UNNOTED = Overflows("a subscription that ended at once may be flooded without end", parameter="endings")
 
 
 class Paths(NamedTuple):
-    """What a node wants itself, and the subscriptions of all others with the way back."""
+    """A node's own subscriptions, and the subscriptions of all other nodes, each with the link back to its subscriber."""
 
     owned: Annotated[Column[int], Input("own subscriptions", 0, MOST)]
     own: Annotated[Table[int], "records", Input("own filter", 0, MOST)]
@@ -86,7 +86,7 @@ class Paths(NamedTuple):
 
 
 class Cbr(NamedTuple):
-    """An event on its way back to these subscribers, and the hops it made."""
+    """An event on the reverse path to the subscribers in `targets`, with its hop count."""
 
     event: Annotated[int, Int("event", 0, MOST)]
     publication: Annotated[int, Int("publication", 0, 0)]
@@ -116,11 +116,13 @@ def on_unsubscribe(st: SbState, net: Net, v: int, j: int, m: Unsubscribe) -> Non
 
 
 def renew(st: SbState, net: Net, v: int) -> None:
+    """Every lease: flood all of v's subscriptions again, unless renewal is turned off."""
     for k in range(st.filters.owned[v] if st.par.renewal == LEASES else 0):
         flood(st, net, v, NONE, Sub(v, st.filters.own[v][k]))
 
 
 def clean(st: SbState, net: Net, v: int) -> None:
+    """Every period: delete the expired records, and the ended subscriptions that a fault has dated in the future."""
     if st.par.renewal == LEASES:
         remove_old_records(st.filters, v, net.now(), st.par.forget_s)
     table = st.filters
@@ -130,7 +132,10 @@ def clean(st: SbState, net: Net, v: int) -> None:
 
 
 def on_sub(st: SbState, net: Net, v: int, j: int, m: Sub) -> None:
-    """Whoever brings it first is the way back; within half a lease the others bring the same flood."""
+    """Store and forward the first copy of a SUB, whose sender becomes the next hop back to the subscriber.
+
+    Copies that arrive within half a lease belong to the same flood, and are ignored.
+    """
     k, now = find_record(st.filters, v, m.who, m.filter), net.now()
     is_new = k == NONE or (
         st.par.renewal == LEASES and abs(now - st.filters.heard[v][k]) > st.par.lease_s / 2
@@ -140,7 +145,7 @@ def on_sub(st: SbState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def on_unsub(st: SbState, net: Net, v: int, j: int, m: Unsub) -> None:
-    """Only the way back ends a subscription: from elsewhere comes the end of an earlier one."""
+    """Delete a record and forward the UNSUB if it comes from the record's next hop. Any other UNSUB may be outdated."""
     k = find_record(st.filters, v, m.who, m.filter)
     if k != NONE and st.filters.towards[v][k] == j:
         note_ending(st, v, k, net.now())
@@ -149,7 +154,7 @@ def on_unsub(st: SbState, net: Net, v: int, j: int, m: Unsub) -> None:
 
 
 def note_ending(st: SbState, v: int, k: int, now: float) -> None:
-    """Remember the k-th record in the first free place, if copies of its SUB may still come."""
+    """Remember that the k-th record has ended, if late copies of its SUB may still arrive."""
     table = st.filters
     if now - table.heard[v][k] > ECHO_S:
         return
@@ -163,7 +168,7 @@ def note_ending(st: SbState, v: int, k: int, now: float) -> None:
 
 
 def is_echo(st: SbState, v: int, j: int, m: Sub, now: float) -> bool:
-    """Whether a SUB is a late copy of one that has ended. A new one comes the same way as the UNSUB, behind it."""
+    """Whether a SUB is a late copy of a subscription that has ended. A new SUB arrives over the same link as the UNSUB."""
     table = st.filters
     for i in range(len(table.ended_who[v])):
         if table.ended_who[v][i] == m.who and table.ended_filter[v][i] == m.filter:
@@ -172,6 +177,7 @@ def is_echo(st: SbState, v: int, j: int, m: Sub, now: float) -> bool:
 
 
 def flood(st: SbState, net: Net, v: int, back: int, m: Sub | Unsub) -> None:
+    """Forward a SUB or UNSUB to all neighbours: by one broadcast, or over each link in use except slot `back`."""
     if st.par.flood == BROADCAST:
         net.broadcast(v, m)
     else:
@@ -184,6 +190,7 @@ def flood(st: SbState, net: Net, v: int, back: int, m: Sub | Unsub) -> None:
 
 
 def on_publish(st: SbState, net: Net, v: int, j: int, m: Publish) -> None:
+    """Find all matching subscribers in the publisher's own table, and start a CBR to them."""
     table, size = st.filters, 0
     due = table.due[v]
     for k in range(end_of_records(table, v)):
@@ -199,7 +206,7 @@ def on_publish(st: SbState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_cbr(st: SbState, net: Net, v: int, j: int, m: Cbr) -> None:
-    """Serve this node, and send on the rest: one message for each neighbour that leads back to some of them."""
+    """Deliver the event if v is a target, and send one CBR to each neighbour that leads back to other targets."""
     for i in range(m.size):
         if m.targets[i] == v and is_wanted(st, st.filters, v, m.event):
             net.deliver(v, m.event, m.publication)
@@ -217,7 +224,7 @@ def on_cbr(st: SbState, net: Net, v: int, j: int, m: Cbr) -> None:
 
 
 def way_back(st: SbState, v: int, who: int, event: int) -> int:
-    """The slot that leads to a subscriber. Of its filters that match, all nodes follow the one with the smallest number."""
+    """Return v's slot towards a subscriber, or NONE. All nodes follow its matching filter with the smallest number."""
     table, first, back = st.filters, MOST + 1, NONE
     for k in where(table.who[v], who, 0, end_of_records(table, v)):
         f = table.filter[v][k]
@@ -226,11 +233,11 @@ def way_back(st: SbState, v: int, who: int, event: int) -> int:
     return back
 
 
-# --- for readers
+# --- the judge
 
 
 def judge(st: SbState, truth: Truth, wrong: Any) -> None:
-    """From every node the way back leads to each subscriber, and nobody keeps a subscription that has ended."""
+    """Add to `wrong` the subscriptions whose reverse path from a node misses the subscriber, and the stale records."""
     table = st.filters
     for who in range(st.env.n):
         for i in range(table.owned[who] if truth.alive[who] else 0):
@@ -248,7 +255,7 @@ def judge(st: SbState, truth: Truth, wrong: Any) -> None:
 
 
 def record_in_order(st: SbState, truth: Truth, node: int, who: int, i: int) -> int:
-    """A node's record of the i-th filter of a subscriber, if it is the next after the records of the earlier filters.
+    """Return the index of a node's record of a subscriber's i-th filter, if it follows the records of the earlier filters.
 
     Otherwise the result is NONE. Most records have this order, so the judge seldom has to search the whole table.
     """
@@ -265,7 +272,7 @@ def record_in_order(st: SbState, truth: Truth, node: int, who: int, i: int) -> i
 
 
 def step_back(st: SbState, truth: Truth, node: int, who: int, f: int, k: int = NONE) -> int:
-    """The neighbour that a node's record of this subscription leads to; the node itself where the way ends.
+    """Return the neighbour that a node's record of this subscription leads to, or the node itself if the path ends there.
 
     `k` is the index of that record, if the caller knows it.
     """

@@ -1,4 +1,4 @@
-"""SF, subscription forwarding: a subscription is sent once over every link of the tree; events follow it back.
+"""In subscription forwarding (SF), a subscription is sent once over every link of the tree, and events follow it back.
 
 Source: Castelli, Costa, Picco: Modeling the Communication Costs of Content-based Routing (2008), the SF of SPINE §4.
 Stabilises: no. Deviation: the paper computes the tree in advance; here it is the spanning tree, and subscriptions wait
@@ -50,6 +50,7 @@ def on_unsubscribe(st: FiltersState, net: Net, v: int, j: int, m: Unsubscribe) -
 
 
 def on_sub(st: FiltersState, net: Net, v: int, j: int, m: Sub) -> None:
+    """Store and forward a new subscription from a tree neighbour."""
     if m.who == v or not is_tree(st, v, j) or find_record(st.filters, v, m.who, m.filter) != NONE:
         return
     if keep(st, v, j, m.who, m.filter, net.now()):
@@ -66,7 +67,7 @@ def on_unsub(st: FiltersState, net: Net, v: int, j: int, m: Unsub) -> None:
 
 
 def spread(st: FiltersState, net: Net, v: int, back: int, m: Sub) -> None:
-    """Over every link of the tree but the one it came from."""
+    """Send a SUB over every tree link except slot `back`. With covering, skip links that carry a covering filter."""
     for j in slots(st, v):
         if j != back and is_tree(st, v, j):
             if st.par.covering == 0:
@@ -76,7 +77,7 @@ def spread(st: FiltersState, net: Net, v: int, back: int, m: Sub) -> None:
 
 
 def withdraw(st: FiltersState, net: Net, v: int, back: int, m: Unsub) -> None:
-    """The same way; first comes what the filter has covered until now."""
+    """Send an UNSUB over the links that its SUB took. With covering, first subscribe to the filters that it has covered."""
     for j in slots(st, v):
         if j != back and is_tree(st, v, j):
             if st.par.covering == 0:
@@ -93,12 +94,15 @@ def withdraw(st: FiltersState, net: Net, v: int, back: int, m: Unsub) -> None:
 
 
 def comes_before(st: FiltersState, f: int, other: int) -> bool:
-    """Whether filter f makes another one needless; of two that match the same, the smaller number does."""
+    """Whether filter f covers the filter `other` and replaces it. Of two equivalent filters, the smaller number wins."""
     return covers(st, f, other) and (f < other or not covers(st, other, f))
 
 
 def wanted(st: FiltersState, v: int, j: int, k: int) -> int:
-    """The k-th filter that v wants from slot j: for itself, then for nodes behind other links; NONE: none of these."""
+    """Return the k-th filter for which v needs events from slot j, counting v's own filters first and then its records.
+
+    The result is NONE for a free record, and for a record of a subscriber behind slot j itself.
+    """
     table = st.filters
     if k < table.owned[v]:
         own: int = table.own[v][k]
@@ -111,7 +115,7 @@ def wanted(st: FiltersState, v: int, j: int, k: int) -> int:
 
 
 def count_wanted(st: FiltersState, v: int, j: int, f: int) -> int:
-    """For how many v wants filter f from slot j."""
+    """Count the subscriptions for which v needs the events of filter f from slot j."""
     count = 0
     for k in range(st.filters.owned[v] + end_of_records(st.filters, v)):
         count += wanted(st, v, j, k) == f
@@ -119,7 +123,7 @@ def count_wanted(st: FiltersState, v: int, j: int, f: int) -> int:
 
 
 def is_covered(st: FiltersState, v: int, j: int, f: int) -> bool:
-    """Whether v wants a filter from slot j that makes f needless."""
+    """Whether v needs events from slot j for another filter that covers f."""
     for k in range(st.filters.owned[v] + end_of_records(st.filters, v)):
         if comes_before(st, wanted(st, v, j, k), f):
             return True
@@ -127,7 +131,7 @@ def is_covered(st: FiltersState, v: int, j: int, f: int) -> bool:
 
 
 def remove_covered(st: FiltersState, v: int, who: int, f: int) -> None:
-    """A neighbour wants f: what that makes needless it no longer says."""
+    """Delete the records of neighbour `who` that its new filter f covers, because it sends no UNSUB for them."""
     table = st.filters
     for k in range(end_of_records(table, v) - 1, -1, -1):
         if table.who[v][k] == who and comes_before(st, f, table.filter[v][k]):

@@ -1,4 +1,4 @@
-"""Shen: publish/subscribe on the spanning tree, with routing tables that neighbours exchange.
+"""Shen's protocol provides publish/subscribe on the spanning tree, with routing tables that neighbours exchange.
 
 Source: slides, "Self-stabilizing Attempt II"; PSVR §2 and §5, on its reference [13]. They give no pseudo-code; this
 follows their description. Stabilises: no.
@@ -74,7 +74,7 @@ class PubSub(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """A subscriber of these channels lives here; `previous` sent it to the node that sends it now."""
+    """Announces a subscriber of these channels. The sender received this SUB from the node `previous`."""
 
     previous: Annotated[int, NodeId("previous sender")]
     down: Annotated[int, Flag("on its way down")]
@@ -82,14 +82,14 @@ class Sub(NamedTuple):
 
 
 class Tables(NamedTuple):
-    """What the sender's table says of a link of the tree: subscribers on the sender's side, and on the receiver's."""
+    """The channels that, by the sender's table, have subscribers on the sender's and on the receiver's side of a link."""
 
     mine: Annotated[int, Int("channels on the sender's side", 0, "channels")]
     yours: Annotated[int, Int("channels on the receiver's side", 0, "channels")]
 
 
 class Pub(NamedTuple):
-    """A publication in a branch, with the hops it made."""
+    """A publication, with its hop count."""
 
     channel: Annotated[int, Int("channel", 0, "channel")]
     publication: Annotated[int, Int("publication", 0, 0)]
@@ -118,6 +118,7 @@ def on_unsubscribe(st: ShenState, net: Net, v: int, j: int, m: Unsubscribe) -> N
 
 
 def on_sub(st: ShenState, net: Net, v: int, j: int, m: Sub) -> None:
+    """Record that a subscriber is behind the sender, and forward the SUB if v has children."""
     above = from_parent(st, v, j)
     if m.previous == v or not (above or (m.down == 0 and from_child(st, v, j))):
         return
@@ -130,7 +131,7 @@ def on_sub(st: ShenState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def exchange(st: ShenState, net: Net, v: int) -> None:
-    """Every period, with every tree neighbour; what is noted for others is void."""
+    """Every period: send each tree neighbour a TABLE, and clear the entries of the neighbours outside the tree."""
     table, behind = st.pubsub, st.pubsub.behind[v]
     forget_handled(table.handled[v])
     table.relayed[v][0] = 0
@@ -147,8 +148,9 @@ def exchange(st: ShenState, net: Net, v: int) -> None:
 
 
 def held(st: ShenState, v: int) -> tuple[int, int]:
-    """Channels in at least one entry of the table, and in more than one: what is left of these without one entry e is
-    twice | once & ~e.
+    """Return `once` and `twice`: the channels that are in at least one entry of v's table, and in at least two entries.
+
+    The channels of all entries except an entry e are then `twice | once & ~e`.
     """
     once, twice = st.pubsub.own[v], 0
     for j in slots(st, v):
@@ -158,13 +160,14 @@ def held(st: ShenState, v: int) -> tuple[int, int]:
 
 
 def on_tables(st: ShenState, net: Net, v: int, j: int, m: Tables) -> None:
+    """Adopt a tree neighbour's entry, and restore v's own entry from it. Remind the neighbour of dropped channels."""
     if not is_tree(st, v, j):
         return
     table, behind = st.pubsub, st.pubsub.behind[v]
     table.own[v] |= m.yours & table.wants[v]
     noted = behind[j]
     behind[j] = m.mine
-    if noted & ~m.mine:  # lost or ended by the neighbour? It decides when it is reminded
+    if noted & ~m.mine:  # the neighbour has lost or ended a subscription; only it knows which
         once, twice = held(st, v)
         net.unicast(v, j, Tables(twice | once & ~m.mine, noted))
 
@@ -178,7 +181,7 @@ def on_publish(st: ShenState, net: Net, v: int, j: int, m: Publish) -> None:
 
 def on_pub(st: ShenState, net: Net, v: int, j: int, m: Pub) -> None:
     if is_tree(st, v, j):
-        # While parents form a circle, so might publications.
+        # While parents form a cycle, a publication can arrive twice.
         repeated = was_forwarded(st.pubsub, v, m.publication)
         if st.pubsub.wants[v] >> m.channel & 1 and not is_copy(repeated, m.publication):
             net.deliver(v, m.channel, m.publication)
@@ -187,22 +190,22 @@ def on_pub(st: ShenState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def spread(st: ShenState, net: Net, v: int, back: int, c: int, publication: int, hops: int) -> None:
-    """Into the branches with a subscriber, except back."""
+    """Send a publication into each branch of the tree that has a subscriber of channel c, except slot `back`."""
     for j in slots(st, v):
         if j != back and st.pubsub.behind[v][j] >> c & 1 and is_tree(st, v, j):
             net.unicast(v, j, Pub(c, publication, hops + 1))
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 def wrong(st: ShenState, truth: Any, v: int) -> int:
-    """The own entry, and those of the neighbours in the tree."""
+    """Count the incorrect entries in v's table: its own entry, and the entries of its tree neighbours."""
     return (st.pubsub.own[v] != st.pubsub.wants[v]) + wrong_branches(st, truth, v)
 
 
 def facts(st: ShenState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help)."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     branches = [j for j in slots(st, v) if is_tree(st, v, j)]
     used = sum(st.pubsub.behind[v][j] != 0 for j in branches)
     lost = st.pubsub.wants[v] & ~st.pubsub.own[v]
@@ -218,7 +221,7 @@ def facts(st: ShenState, v: int, name: Callable[[int], str]) -> list[tuple[str, 
 
 
 def table(st: ShenState, v: int, c: int, now: float) -> dict[str, Any]:
-    """The branches for one channel: a row a tree neighbour."""
+    """Return the inspector's table of v's branches for channel c, with one row for each tree neighbour."""
     return branch_table(st, v, c, st.pubsub.behind[v], "Not renewed: neighbours repair each other's tables.")
 
 

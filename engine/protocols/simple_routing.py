@@ -1,4 +1,4 @@
-"""Simple Routing: every broker knows all subscriptions, and events follow them back over a tree of brokers.
+"""In Simple Routing, every broker knows all subscriptions, and events follow them back over a tree of brokers.
 
 Source: MFT §3.1, after Banavar et al.: An efficient multicast protocol for content-based publish-subscribe systems (1999).
 
@@ -46,7 +46,7 @@ from engine.layers.static_brokers import REPEAT_S, REPEATS, REPORTED, SHARED, SI
 
 
 class Routes(NamedTuple):
-    """What a node wants, and what a broker knows of each subscriber."""
+    """A node's own subscriptions, and a broker's routes to subscribers."""
 
     owned: Annotated[Column[int], OWNED]
     own: Annotated[Table[int], "records", OWN]
@@ -76,7 +76,7 @@ def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def table(st: RoutesState, v: int, channel: int, now: float) -> dict[str, Any]:
-    """What broker v knows of every subscriber."""
+    """Return the inspector's table of the subscribers that broker v knows."""
     return subscriber_table(st, v)
 
 

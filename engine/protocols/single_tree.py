@@ -1,4 +1,4 @@
-"""T_S: publications over the one spanning tree, only into branches with subscribers.
+"""In T_S, publications travel over a single spanning tree, and only into branches with subscribers.
 
 Source: PSVR §5 (T_S). Stabilises: yes, above a stable tree. The paper says what T_S costs, not how nodes know the branches.
 Here each node sends every tree neighbour, every period, the channels that are wanted on its side of that link. This depends
@@ -7,7 +7,7 @@ correct, whatever they held. They are soft state: a node keeps only the latest m
 it when the link leaves the tree.
 
 A publication takes as many messages as the smallest subtree with the publisher and all subscribers has links.
-Weakness, kept on purpose: the tree is rooted in one place, so the route between two neighbours can lead through the root.
+Weakness, kept on purpose: all publishers share one tree, so the route between two neighbours can lead through the root.
 """
 
 from collections.abc import Callable
@@ -32,7 +32,7 @@ from engine.layers.storm_limits import (
 
 
 class Branches(NamedTuple):
-    """Per tree neighbour: the channels that somebody behind it wants, as bits."""
+    """A node's own subscriptions and, for each tree neighbour, the channels with subscribers behind it, as bits."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     behind: Annotated[Table[int], "slot", Int("channels wanted behind it", 0, "channels")]
@@ -41,13 +41,13 @@ class Branches(NamedTuple):
 
 
 class Wanted(NamedTuple):
-    """To a tree neighbour: these channels are wanted on my side of our link."""
+    """Tells a tree neighbour the channels that have subscribers on the sender's side of their link."""
 
     channels: Annotated[int, Int("channels", 0, "channels")]
 
 
 class Pub(NamedTuple):
-    """A publication, and the hops it made."""
+    """A publication, with its hop count."""
 
     channel: Annotated[int, Int("channel", 0, "channel")]
     publication: Annotated[int, Int("publication", 0, 0)]
@@ -75,7 +75,7 @@ def on_unsubscribe(st: SingleTreeState, net: Net, v: int, j: int, m: Unsubscribe
 
 
 def tell(st: SingleTreeState, net: Net, v: int) -> None:
-    """Every period, and when a subscription changes: to each tree neighbour, what is wanted on this side of the link."""
+    """Send each tree neighbour the channels wanted on v's side of their link: every period, and after each change."""
     behind, wanted, twice = st.pubsub.behind[v], st.pubsub.wants[v], 0
     forget_handled(st.pubsub.handled[v])
     for j in slots(st, v):
@@ -86,7 +86,9 @@ def tell(st: SingleTreeState, net: Net, v: int) -> None:
             behind[j] = 0
     for j in slots(st, v):
         if is_tree(st, v, j):
-            net.unicast(v, j, Wanted(twice | (wanted & ~behind[j])))  # also by others than j
+            net.unicast(
+                v, j, Wanted(twice | (wanted & ~behind[j]))
+            )  # the channels wanted by v or behind another slot
 
 
 def on_wanted(st: SingleTreeState, net: Net, v: int, j: int, m: Wanted) -> None:
@@ -112,17 +114,17 @@ def on_pub(st: SingleTreeState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def forward(st: SingleTreeState, net: Net, v: int, back: int, c: int, publication: int, hops: int) -> None:
-    """Into every branch with a subscriber, but not back."""
+    """Send a publication into each branch of the tree that has a subscriber of channel c, except slot `back`."""
     for j in slots(st, v):
         if j != back and is_tree(st, v, j) and st.pubsub.behind[v][j] >> c & 1:
             net.unicast(v, j, Pub(c, publication, hops))
 
 
-# --- for readers
+# --- the inspector
 
 
 def facts(st: SingleTreeState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     used = [j for j in slots(st, v) if is_tree(st, v, j) and st.pubsub.behind[v][j]]
     shown = [f"{name(st.hood.peer[v][j])} ({st.pubsub.behind[v][j].bit_count()})" for j in used]
     note = "in brackets: how many channels are wanted behind this tree neighbour"
@@ -130,7 +132,7 @@ def facts(st: SingleTreeState, v: int, name: Callable[[int], str]) -> list[tuple
 
 
 def table(st: SingleTreeState, v: int, c: int, now: float) -> dict[str, Any]:
-    """The branches for one channel: a row a tree neighbour."""
+    """Return the inspector's table of v's branches for channel c, with one row for each tree neighbour."""
     return branch_table(st, v, c, st.pubsub.behind[v], "Sent again every period.")
 
 

@@ -1,4 +1,4 @@
-"""T_D: a breadth-first tree for every publisher, pruned to the subscribers.
+"""In T_D, every publisher has its own breadth-first tree, which is pruned to the subscribers.
 
 Source: PSVR §5 (T_D). Stabilises: yes. The paper says what T_D costs, not how nodes know the trees. Here they grow by
 distance vectors and are pruned by what children want. Any node may publish at any time, so every node is a source:
@@ -48,7 +48,7 @@ ENTRY = (1 << 32 + NODES) - 1
 
 
 class Sources(NamedTuple):
-    """Per source: where its tree comes from, and what is wanted down that tree."""
+    """For each source: a node's distance and parent in that source's tree, and the channels that its children want."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     dist: Annotated[Table[int], "node", Int("distance to the source", NONE, "node", NONE, "hops")]
@@ -58,21 +58,21 @@ class Sources(NamedTuple):
 
 
 class Dist(NamedTuple):
-    """My distance to every source; NONE: I know of none."""
+    """The sender's distance to every source, or NONE if it knows no route."""
 
     size: Annotated[int, Int("sources", 0, "n")]
     dist: Annotated[Ints, Int("distance", NONE, "node")]
 
 
 class Wanted(NamedTuple):
-    """For every source: the channels wanted in my subtree, and my parent (its node + 1, in the last NODES bits)."""
+    """For every source: the channels wanted in the sender's subtree, and its parent (node + 1, in the low NODES bits)."""
 
     size: Annotated[int, Int("sources", 0, "n")]
     told: Annotated[Ints, Int("channels and parent", 0, ENTRY)]
 
 
 class Pub(NamedTuple):
-    """A publication, and the hops it made."""
+    """A publication, with its source and its hop count."""
 
     source: Annotated[int, Int("source", 0, "node")]
     channel: Annotated[int, Int("channel", 0, "channel")]
@@ -91,7 +91,7 @@ class SourceTreesState(HoodState, Protocol):
 
 
 def grow(st: SourceTreesState, net: Net, v: int) -> None:
-    """Every period: give up sources whose parent is gone, send the distances."""
+    """Every period: forget the distance to each source whose parent is lost, and broadcast all distances."""
     dist, parent = st.pubsub.dist[v], st.pubsub.parent[v]
     for s in range(st.env.n):
         if s == v:
@@ -102,9 +102,10 @@ def grow(st: SourceTreesState, net: Net, v: int) -> None:
 
 
 def on_dist(st: SourceTreesState, net: Net, v: int, j: int, m: Dist) -> None:
+    """Take the sender as the parent towards each source to which it offers the shortest route (distance vector)."""
     dist, parent, n = st.pubsub.dist[v], st.pubsub.parent[v], st.env.n
     for s in range(min(m.size, n)):
-        d = m.dist[s] + 1  # over this neighbour; 0: it knows no way
+        d = m.dist[s] + 1  # the distance through the sender; 0 if it knows no route
         if s == v:
             continue
         if d == 0 or d >= n:
@@ -128,7 +129,7 @@ def on_unsubscribe(st: SourceTreesState, net: Net, v: int, j: int, m: Unsubscrib
 
 
 def prune(st: SourceTreesState, net: Net, v: int) -> None:
-    """Every period, and when a subscription changes: what is wanted here and below, by source."""
+    """Broadcast, for each source, v's parent and the channels wanted in v's subtree: every period, and after a change."""
     parent, told, n = st.pubsub.parent[v], st.pubsub.told[v], st.env.n
     for s in range(n):
         told[s] = st.pubsub.wants[v]
@@ -145,6 +146,7 @@ def prune(st: SourceTreesState, net: Net, v: int) -> None:
 
 
 def on_wanted(st: SourceTreesState, net: Net, v: int, j: int, m: Wanted) -> None:
+    """Store the channels that the sender wants, for each source in whose tree it is a child of v."""
     behind, known = st.pubsub.behind[v][j], (1 << st.env.channels) - 1
     for s in range(min(m.size, st.env.n)):
         is_child = m.told[s] & ((1 << NODES) - 1) == v + 1
@@ -160,7 +162,7 @@ def on_publish(st: SourceTreesState, net: Net, v: int, j: int, m: Publish) -> No
 
 def on_pub(st: SourceTreesState, net: Net, v: int, j: int, m: Pub) -> None:
     if m.source == v or st.pubsub.parent[v][m.source] != j:
-        return  # the tree is being repaired: not the way it should come
+        return  # the tree is being repaired: the PUB did not come from the parent
     if st.pubsub.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)
     if m.hops < st.env.n:
@@ -168,18 +170,18 @@ def on_pub(st: SourceTreesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def forward(st: SourceTreesState, net: Net, v: int, source: int, c: int, publication: int, hops: int) -> None:
-    """To every child in the source's tree that wants it."""
+    """Send a publication to each child in the source's tree whose subtree has a subscriber of channel c."""
     parent = st.pubsub.parent[v]
     for j in slots(st, v):
         if up(st, v, j) and j != parent[source] and st.pubsub.behind[v][j][source] >> c & 1:
             net.unicast(v, j, Pub(source, c, publication, hops))
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 def judge(st: SourceTreesState, truth: Any, wrong: list[int]) -> None:
-    """Distances, parents, and entries about neighbours in use."""
+    """Add each node's incorrect distances, parents and entries about its neighbours in use to `wrong`."""
     right: Trees = truth.pubsub
     right.follow(st.pubsub.wants)
     for actual, true in ((st.pubsub.dist, right.dist), (st.pubsub.parent, right.parent)):
@@ -196,9 +198,9 @@ def judge(st: SourceTreesState, truth: Any, wrong: list[int]) -> None:
 
 
 class Trees:
-    """What `dist`, `parent` and `behind` should be; of the latter only what is not 0, by source.
+    """The ground truth for `dist`, `parent` and `behind`. Of `behind`, it stores only the non-zero entries, by source.
 
-    All trees grow together, hop by hop: a set of sources is a whole number with a bit for each.
+    All trees are computed together, hop by hop. A set of sources is an integer with one bit for each source.
     """
 
     def __init__(self, truth: Truth) -> None:
@@ -233,7 +235,7 @@ class Trees:
                 self._report(v, new, fewer=old & ~new != 0)
 
     def _report(self, changed: int, wants: int, fewer: bool) -> None:
-        """In every tree, up from the node whose subscriptions changed, as far as that makes a difference."""
+        """Update `behind` in every tree, upwards from the node whose subscriptions have changed, until nothing changes."""
         for s in range(len(self.wants)):
             v = changed
             while (j := self.parent[v][s]) != NONE:
@@ -253,7 +255,7 @@ class Trees:
 
 
 def members(found: int) -> Iterator[int]:
-    """The places of the bits that are set."""
+    """Yield the indices of the bits that are set, the lowest first."""
     while found:
         lowest = found & -found
         yield lowest.bit_length() - 1
@@ -261,7 +263,7 @@ def members(found: int) -> Iterator[int]:
 
 
 def facts(st: SourceTreesState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     known = [s for s in range(st.env.n) if st.pubsub.dist[v][s] > 0]
     farthest = max((st.pubsub.dist[v][s] for s in known), default=0)
     serving = sum(any(st.pubsub.behind[v][j][s] for j in slots(st, v)) for s in range(st.env.n))
@@ -276,7 +278,7 @@ def facts(st: SourceTreesState, v: int, name: Callable[[int], str]) -> list[tupl
 
 
 def table(st: SourceTreesState, v: int, c: int, now: float) -> dict[str, Any]:
-    """The children for one channel: a row a neighbour in use."""
+    """Return the inspector's table for channel c: for each neighbour in use, the number of sources that it wants from v."""
     rows = []
     for j in slots(st, v):
         if up(st, v, j):

@@ -1,4 +1,4 @@
-"""SPINE: subscriptions run along rows, publications along columns, and where they cross, events turn back.
+"""In SPINE, subscriptions run along rows and publications along columns. Where they cross, events turn back.
 
 Source: Briones, Koldehofe, Rothermel: SPINE (I2CS 2008), Fig. 6 and 7. Stabilises: yes, by leases; the paper has none
 (`renewal`). In the paper's words: Lt is `own`, Rt are the records, next(d) is `next[v][d]`.
@@ -77,11 +77,11 @@ from engine.layers.truth import Truth
 from engine.layers.zone_state import ZonesState, find_contact, is_mate, leads, place_of, takes_over, zone_of
 from engine.layers.zones import REPORTING_ZONES, are_connected
 
-WITHIN, OWN = 4, 5  # in place of a direction: to a peer of the same zone, or from the subscriber itself
+WITHIN, OWN = 4, 5  # headings besides the four directions: to a peer of the same zone, or from the subscriber
 
 
 class Paths(NamedTuple):
-    """What a peer wants, the next peers, and the subscriptions whose way passes here."""
+    """A peer's own subscriptions, its next peer in each direction, and the subscriptions whose path passes through it."""
 
     owned: Annotated[Column[int], Input("own subscriptions", 0, MOST)]
     own: Annotated[Table[int], "records", Input("own filter", 0, MOST)]
@@ -103,7 +103,7 @@ class Paths(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """Peer `who` wants a filter."""
+    """Announces that peer `who` subscribes to a filter."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -114,7 +114,7 @@ class Sub(NamedTuple):
 
 
 class Renew(NamedTuple):
-    """Peer `who` still wants these filters."""
+    """Renews all subscriptions of peer `who`."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -126,7 +126,7 @@ class Renew(NamedTuple):
 
 
 class Unsub(NamedTuple):
-    """Peer `who` no longer wants a filter."""
+    """Announces that peer `who` unsubscribes from a filter."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -164,7 +164,7 @@ class Record(NamedTuple):
 
 
 class Retell(NamedTuple):
-    """To oneself: the outdated paths in this direction have been removed by now."""
+    """A timer message: send the subscriptions in this direction again, because outdated paths have been removed by now."""
 
     heading: Annotated[int, Int("direction", LEFT, RIGHT)]
 
@@ -180,7 +180,7 @@ class SpineState(ZonesState, ContentState, Protocol):
 
 
 def look(st: SpineState, net: RoutedNet, v: int) -> None:
-    """Keep the next peers while they are behind their edge; else choose others, and tell them the subscriptions."""
+    """Every period: update v's next peers. With CAN's takeover, first delete the records whose paths have broken."""
     if takes_over(st):
         if is_leaving(st, net, v):  # it forwards what is still on its way to it
             return
@@ -189,6 +189,7 @@ def look(st: SpineState, net: RoutedNet, v: int) -> None:
 
 
 def choose_next(st: SpineState, net: RoutedNet, v: int) -> None:
+    """Replace each next peer that no longer lies behind its edge. A new next peer in the row gets all subscriptions."""
     for d in range(4):
         k = find_contact(st, v, st.paths.next[v][d])
         if k == NONE or not leads(st, v, k, d):
@@ -198,7 +199,7 @@ def choose_next(st: SpineState, net: RoutedNet, v: int) -> None:
 
 
 def nearest(st: SpineState, net: RoutedNet, v: int, d: int) -> int:
-    """The contact behind edge d with the fewest hops, then the closest place; NONE: the area ends there."""
+    """Return the contact behind edge d that is the fewest hops away, or NONE. The closest position breaks ties."""
     z, best, least, closest = st.zones, NONE, 0, 0
     x, y = place_of(st, v)
     for k in range(len(z.contact[v])):
@@ -211,7 +212,7 @@ def nearest(st: SpineState, net: RoutedNet, v: int, d: int) -> int:
 
 
 def tell_again(st: SpineState, net: RoutedNet, v: int, d: int) -> None:
-    """Tell a new next peer of all subscriptions that go in its direction."""
+    """Send the next peer in direction d a SUB for each subscription that travels in that direction."""
     p, to = st.paths, st.paths.next[v][d]
     for i in range(p.owned[v]):
         net.send(v, Sub(to, v, v, p.own[v][i], d, 1))
@@ -224,6 +225,7 @@ def tell_again(st: SpineState, net: RoutedNet, v: int, d: int) -> None:
 
 
 def on_changed(st: SpineState, net: RoutedNet, v: int, j: int, m: Changed) -> None:
+    """React to changed zones or contacts: send v's records to the successor, if any, and update the next peers."""
     if m.successor != NONE:
         send_records(st, net, v, m.successor)
     if not is_leaving(st, net, v):
@@ -250,7 +252,7 @@ def send_records(st: SpineState, net: RoutedNet, v: int, w: int) -> None:
 
 
 def on_record(st: SpineState, net: RoutedNet, v: int, j: int, m: Record) -> None:
-    """At a peer of another place, the record only bridges the time until the row has been repaired."""
+    """Store a record that was handed over. At a peer of another position, it serves only until the row is repaired."""
     if m.who != v and m.who != NONE and m.back != v and find_record(st.paths, v, m.who, m.filter) == NONE:
         keep(st, net, v, m.who, m.filter, WITHIN, m.back)
 
@@ -275,7 +277,10 @@ def drop_orphans(st: SpineState, net: RoutedNet, v: int) -> None:
 
 
 def direction_to(st: SpineState, v: int, k: int, heading: int) -> int:
-    """In which direction the k-th contact hears of a subscription that came in direction `heading`; NONE: it does not."""
+    """Return the heading with which v forwards a subscription to its k-th contact, or NONE if it does not forward it.
+
+    `heading` is the direction in which the subscription reached v.
+    """
     if heading == WITHIN or st.zones.contact[v][k] == NONE:
         return NONE
     if is_mate(st, v, k):
@@ -313,7 +318,7 @@ def on_sub(st: SpineState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
 
 
 def spread(st: SpineState, net: RoutedNet, v: int, m: Sub) -> None:
-    """Tell the next peer in the row, and the other peers of the zone."""
+    """Forward a SUB to the next peer in the row, and to the other peers of v's zone."""
     for k in range(len(st.zones.contact[v])):
         d = direction_to(st, v, k, m.heading)
         if d != NONE and m.zones < st.env.n:
@@ -321,13 +326,14 @@ def spread(st: SpineState, net: RoutedNet, v: int, m: Sub) -> None:
 
 
 def keep(st: SpineState, net: RoutedNet, v: int, who: int, f: int, heading: int, back: int) -> None:
-    """Write the record of a subscription."""
+    """Store the record of a subscription, with its heading and the peer `back` that it came from."""
     k = write_record(st.paths, v, who, f, net.now())
     if k != NONE:
         st.paths.heading[v][k], st.paths.back[v][k] = heading, back
 
 
 def renew(st: SpineState, net: RoutedNet, v: int) -> None:
+    """Every lease: send a RENEW with all of v's subscriptions along the row, unless renewal is turned off."""
     if st.par.renewal == LEASES and st.paths.owned[v] > 0:
         spread_renewal(st, net, v, Renew(v, v, v, OWN, 0, st.paths.owned[v], st.paths.own[v]))
         if is_enclosed(st, v):
@@ -342,7 +348,7 @@ def on_renew(st: SpineState, net: RoutedNet, v: int, j: int, m: Renew) -> None:
 
 
 def spread_renewal(st: SpineState, net: RoutedNet, v: int, m: Renew) -> None:
-    """The way of a SUB."""
+    """Forward a RENEW to the same peers as a SUB: the next peer in the row, and the other peers of v's zone."""
     for k in range(len(st.zones.contact[v])):
         d = direction_to(st, v, k, m.heading)
         if d != NONE and m.zones < st.env.n:
@@ -350,6 +356,7 @@ def spread_renewal(st: SpineState, net: RoutedNet, v: int, m: Renew) -> None:
 
 
 def clean(st: SpineState, net: RoutedNet, v: int) -> None:
+    """Every period: delete the records whose leases have expired."""
     if st.par.renewal == LEASES:
         remove_old_records(st.paths, v, net.now(), st.par.forget_s)
 
@@ -368,7 +375,7 @@ def on_unsub(st: SpineState, net: RoutedNet, v: int, j: int, m: Unsub) -> None:
 
 
 def spread_end(st: SpineState, net: RoutedNet, v: int, who: int, f: int, heading: int) -> None:
-    """Tell whoever was told of the subscription."""
+    """Send an UNSUB to each contact to which v forwards this subscription."""
     for k in range(len(st.zones.contact[v])):
         if direction_to(st, v, k, heading) != NONE:
             net.send(v, Unsub(st.zones.contact[v][k], v, who, f))
@@ -386,6 +393,7 @@ def on_publish(st: SpineState, net: RoutedNet, v: int, j: int, m: Publish) -> No
 
 
 def on_pub(st: SpineState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
+    """Forward a new event along its column, deliver it if v subscribes, and match it against v's records."""
     is_first = is_new(st, net, st.paths, v, m.publication)
     # A peer with several zones may lie on the column above and below the publisher, and a CBR may overtake the PUB.
     again = LARGEST - 2 * m.publication - (m.heading & 1)
@@ -399,7 +407,7 @@ def on_pub(st: SpineState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
 
 
 def match(st: SpineState, net: RoutedNet, v: int, event: int, publication: int) -> None:
-    """Turn back to all subscribers with a matching record."""
+    """Send an event back towards all subscribers of which v has a matching record."""
     p, size = st.paths, 0
     for k in range(end_of_records(p, v)):
         if (
@@ -424,7 +432,7 @@ def on_cbr(st: SpineState, net: RoutedNet, v: int, j: int, m: Cbr) -> None:
 
 
 def turn_back(st: SpineState, net: RoutedNet, v: int, m: Cbr) -> None:
-    """Send one CBR to each peer that told v of some of the targets."""
+    """Forward a CBR along the subscriptions' paths: one copy to each peer from which v heard of some of its targets."""
     p, due = st.paths, st.paths.due[v]
     size = min(m.size, len(due))
     for i in range(size):
@@ -442,7 +450,11 @@ def turn_back(st: SpineState, net: RoutedNet, v: int, m: Cbr) -> None:
 
 
 def find_due(st: SpineState, v: int, k: int, event: int, size: int) -> int:
-    """Where the subscriber of the k-th record is among the first `size` in `due`, if it matches; else NONE."""
+    """Return the index of the k-th record's subscriber in the first `size` entries of `due`, if the record matches the
+    event.
+
+    Otherwise, or if the subscriber is not among these entries, return NONE.
+    """
     p = st.paths
     if p.who[v][k] != NONE and matches(st, p.filter[v][k], event):
         for i in range(size):
@@ -451,11 +463,11 @@ def find_due(st: SpineState, v: int, k: int, event: int, size: int) -> int:
     return NONE
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 def judge(st: SpineState, truth: Truth, wrong: Any) -> None:
-    """The next peers are where they should be, whoever is to hear of a subscription has a record of it, and nobody else."""
+    """Add to `wrong` each peer's incorrect next peers, the records that its contacts lack, and its own stale records."""
     p = st.paths
     for v in range(st.env.n):
         if st.zones.is_peer[v] == 1 and truth.alive[v] and truth.alive[st.zones.home[v]]:
@@ -469,7 +481,7 @@ def judge(st: SpineState, truth: Truth, wrong: Any) -> None:
 
 
 def is_next(st: SpineState, truth: Truth, v: int, d: int) -> bool:
-    """Whether the next peer in a direction is one behind that edge, or there is none because the area ends."""
+    """Whether v's next peer in direction d is correct: a reachable peer behind that edge, or NONE where the area ends."""
     w = st.paths.next[v][d]
     if takes_over(st):
         return is_next_holder(st, truth, v, w, d)
@@ -479,7 +491,7 @@ def is_next(st: SpineState, truth: Truth, v: int, d: int) -> bool:
 
 
 def is_next_holder(st: SpineState, truth: Truth, node: int, w: int, d: int) -> bool:
-    """The same for peers that may hold several zones."""
+    """Whether w is a correct next peer of a node in direction d, if peers may hold several zones."""
     held = st.zones.held
     if w == NONE:
         return outer_edge(held[node], d) == (SIDE if d & 1 else 0)
@@ -487,7 +499,7 @@ def is_next_holder(st: SpineState, truth: Truth, node: int, w: int, d: int) -> b
 
 
 def missing(st: SpineState, truth: Truth, node: int, k: int) -> int:
-    """Of how many subscriptions the k-th contact has no record, though node tells it."""
+    """Count the subscriptions that a node forwards to its k-th contact, but of which that contact has no correct record."""
     p, count = st.paths, 0
     for i in range(p.owned[node]):
         count += not has_heard(st, truth, node, k, node, p.own[node][i], OWN)
@@ -498,7 +510,7 @@ def missing(st: SpineState, truth: Truth, node: int, k: int) -> int:
 
 
 def has_heard(st: SpineState, truth: Truth, node: int, k: int, who: int, f: int, heading: int) -> bool:
-    """Whether the k-th contact has a record of a subscription from node, if it is to have one."""
+    """Whether a node's k-th contact has the correct record of a subscription from that node, or does not need one."""
     d, w = direction_to(st, node, k, heading), st.zones.contact[node][k]
     if d == NONE:
         return True
@@ -509,7 +521,7 @@ def has_heard(st: SpineState, truth: Truth, node: int, k: int, who: int, f: int,
 
 
 def is_right(st: SpineState, truth: Truth, node: int, k: int) -> bool:
-    """Whether the subscription of a record exists, and whoever told node of it would do so again."""
+    """Whether a node's k-th record is correct: its subscription exists, and the peer that sent it would send it again."""
     p = st.paths
     who, f, back = p.who[node][k], p.filter[node][k], p.back[node][k]
     if not are_connected(st, truth, node, who) or back == NONE or find_own(p, who, f) == NONE:
@@ -525,7 +537,7 @@ def is_right(st: SpineState, truth: Truth, node: int, k: int) -> bool:
 
 
 def facts(st: SpineState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     p = st.paths
     ways = ("left", "right", "up", "down")
     following = ", ".join(f"{way} {name(w)}" for way, w in zip(ways, p.next[v], strict=True) if w != NONE)
@@ -540,7 +552,7 @@ def facts(st: SpineState, v: int, name: Callable[[int], str]) -> list[tuple[str,
 
 
 def table(st: SpineState, v: int, event: int, now: float) -> dict[str, Any]:
-    """The records of node v, those first that match the event."""
+    """Return the inspector's table of node v's records, with those that match the event first."""
 
     def cells(k: int) -> tuple[Any, ...]:
         return st.paths.back[v][k], application.renewed(now - st.paths.heard[v][k], st.par.lease_s)
