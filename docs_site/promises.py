@@ -93,6 +93,7 @@ def _makes(spec: ProtocolSpec, promise: Promise) -> str:
 
 
 def _search(search: PassedSearch) -> list[str]:
+    """Return the table cells that describe a passed exhaustive search."""
     bounds = plain(search.bounds) + ("" if search.complete else "; **cut short**")
     return [plain(search.title.lower()), bounds, f"{search.cases:,}", f"{search.states:,}"]
 

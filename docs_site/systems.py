@@ -114,6 +114,7 @@ def _module(spec: ProtocolSpec) -> ModuleType:
 
 
 def _examples(spec: ProtocolSpec) -> str:
+    """Return a Markdown list of links to the protocol's demos and examples."""
     own = demos.of(spec)
     items = [
         f'- <a href="{demo.href(run.scenario, run.from_s)}">{title}</a>. {plain(run.look_for)}'
@@ -133,6 +134,7 @@ def _message(message: Message) -> tuple[str, ...]:
 
 
 def _state(layer: Layer) -> str:
+    """Return the section that lists a layer's variables."""
     variables = table(("variable", "meaning", "number of entries"), map(_variable, fields(layer.state)))
     return section(f"### {layer.title}", variables)
 

@@ -182,6 +182,7 @@ def messages_ts() -> str:
 
 
 def _const(name: str, values: dict[str, int]) -> str:
+    """Return a TypeScript constant object with these values."""
     return (
         f"export const {name} = {{\n" + "".join(f"  {k}: {v},\n" for k, v in values.items()) + "} as const;\n"
     )

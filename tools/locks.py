@@ -64,6 +64,7 @@ def _compile(name: str, *options: str, python: str = "3.11") -> None:
 
 
 def _call(what: str, command: list[str | Path], env: dict[str, str]) -> None:
+    """Announce and run a command. Raises Stop if it fails."""
     say(what.capitalize())
     if run_logged(what, command, None, env):
         raise Stop(f"could not {what}")

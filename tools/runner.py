@@ -67,6 +67,7 @@ def run(  # noqa: C901
                 results.store(check, counts, inputs[check.name])
 
     def start(*, background: bool = False, alone: bool = False) -> list[Future[None]]:
+        """Submit the checks of the suites with these flags to their thread pool."""
         chosen = [s for s in suites if (s.background, s.alone) == (background, alone)]
         ordered = sorted((check for suite in chosen for check in suite.checks), key=_rank)
         pool = low if background else single if alone else normal
@@ -115,6 +116,7 @@ def _keep(suites: Sequence[Suite], checks: Sequence[Check]) -> list[Suite]:
 
 
 def _rank(check: Check) -> int:
+    """Return the position of a check in the starting order; unlisted tools come last."""
     tool = check.name.split(" ")[0]
     return [*_ORDER, tool].index(tool)
 

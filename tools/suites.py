@@ -58,10 +58,12 @@ _QUICK = [
 
 
 def _node(tool: str, *arguments: str | Path, ignores: Sequence[str] = ()) -> Check:
+    """Return a check that runs a tool from node_modules."""
     return Check(tool, [MODULES / ".bin" / tool, *arguments], ignores=ignores)
 
 
 def _python(name: str, tool: str, *arguments: str, ignores: Sequence[str] = (*_PROSE, *_BROWSER)) -> Check:
+    """Return a check that runs a tool from the virtual environment."""
     return Check(name, [VENV / "bin" / tool, *arguments], ignores=ignores)
 
 

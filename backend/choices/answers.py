@@ -7,7 +7,7 @@ from pydantic import BaseModel, Field
 from backend.errors import Problem
 
 Chosen: TypeAlias = Literal["network", "radio", "protocol", "other"]
-"""The part of a scenario that the user has just chosen. A way out changes the other parts if it can."""
+"""The part of a scenario that the user has just chosen. A remedy changes the other parts if it can."""
 
 
 class WayOut(BaseModel):

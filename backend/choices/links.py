@@ -45,7 +45,7 @@ def weak_routes(made: Setup) -> list[str]:
 
 
 def of_range(own: Network) -> list[str]:
-    """A warning if the range that the user has chosen does not connect the nodes."""
+    """Return a warning if the range that the user has chosen does not connect the nodes."""
     sizes = _sizes(own.components(), own.n)
     if own.range_m is None or len(sizes) == 1:
         return []

@@ -193,6 +193,7 @@ def is_pending(name: str, now: Moment) -> bool:
 
 
 def _wrong_in(now: Moment, layer: int) -> Value:
+    """Return the number of wrong variables in this layer; 1 before the first sample."""
     return now.run.samples[-1][1][layer] if now.run.samples else 1
 
 
@@ -202,10 +203,12 @@ def _sent(now: Moment, name: str) -> Value:
 
 
 def _positions(now: Moment, v: int) -> str:
+    """Return the ring positions of node `v` as text."""
     return listed([str(p) for p in views.positions(now.run.simulation)[v]])
 
 
 def _parent(now: Moment, v: int) -> str:
+    """Return the name of the parent of node `v`, or "nobody"."""
     parent = now.run.simulation.parent(v)
     return now.run.network.names[parent] if parent != NONE else "nobody"
 
@@ -347,7 +350,7 @@ class Comparison(NamedTuple):
         return value
 
     def admits(self, value: float) -> bool:
-        """Whether it holds for this value."""
+        """Return whether the comparison holds for this value of its measure."""
         return _OPERATORS[self.sign](value, self.number)
 
 

@@ -291,6 +291,7 @@ class Player:
             step.show = step.show or usual
 
     def _labels(self, step: Step, show: list[ScreenPart], now: Moment) -> list[LessonLabel]:
+        """Parse the step's lines `Label:`, and fill in their placeholders. Raises ScenarioError."""
         labels: list[LessonLabel] = []
         for line in step.labels:
             if show and "map" not in show:

@@ -18,6 +18,7 @@ _BETWEEN_ENDS = re.compile(r"\s*[-–—,]\s*|\s+")
 
 
 def _in_order(names: Iterable[str]) -> list[ScreenPart]:
+    """Return these screen parts without duplicates, in the standard order."""
     chosen = set(names)
     return [part for part in PARTS if part in chosen]
 

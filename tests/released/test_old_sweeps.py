@@ -61,7 +61,7 @@ def test_csv_exports_warn_about_the_delivery_ratio_of_an_old_sweep(path):
         assert re.search(f"{fault_of(path)}.*delivery_ratio", warning)
 
 
-def test_only_affected_metrics_get_a_warning():
+def test_the_old_format_warning_names_only_affected_metrics():
     others = ["messages", "bytes", "healed_s", "stabilised_s.ring", "publications"]
     assert [format_warning(number, others) for number in (1, 2, 3)] == [None] * 3
     assert format_warning(3, [*others, "delay_s", "hops"]).endswith(": delay_s, hops.")

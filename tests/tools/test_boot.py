@@ -63,7 +63,7 @@ def test_python_can_read_a_clone_path_that_is_not_ascii_in_any_locale(monkeypatc
     assert printed.decode() == f"{clone}\n"
 
 
-def test_the_rewritten_path_file_works_in_an_ascii_locale(tmp_path):
+def test_the_pth_file_of_a_non_ascii_clone_works_in_an_ascii_locale(tmp_path):
     clone = tmp_path / "my clone ü"
     clone.mkdir()
     (clone / "inside.py").write_text("print('found')")

@@ -83,7 +83,7 @@ def play_runs(
     *,
     judged: bool = True,
 ) -> dict[str, list[Any]]:
-    """`run_batch` on the compiled engine: on threads of this process, or one run per call on Spark."""
+    """Simulate runs on the compiled engine, on local threads or on Spark, and return the columns of `run_batch`."""
     if _spark_process.get() is None:
         return run_batch(
             document, runs, threads=threads, engine="compiled", judged=judged, on_progress=on_progress

@@ -250,6 +250,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
 
 
 def _panel(axes: Axes, cells: list[Cell], metric: str, scale: float) -> None:
+    """Draw one metric of all protocols by density."""
     for title, colour in COLOURS.items():
         for suffix, dashes in zip(RADIOS, ("-", "--"), strict=True):
             points = line(cells, title + suffix, metric)

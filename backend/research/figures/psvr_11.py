@@ -131,6 +131,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         all_seeds = sorted({seed for seeds in draws.values() for seed in seeds})
 
         def part(done: int, k: int = k, of: int = len(all_seeds)) -> None:
+            """Report the progress after `done` runs of this network size."""
             on_progress(0.5 * (k + done / of) / len(plan.sizes))
 
         columns = delivery_columns(base, [{"seed": seed} for seed in all_seeds], part)
@@ -212,10 +213,12 @@ def shares(publications: Sequence[Publication], start: float, end: float) -> lis
 
 
 def _means(cells: Sequence[Cell]) -> str:
+    """Format the means with their confidence intervals and numbers of nodes."""
     return ", ".join(f"{c.mean:.2f} ± {c.half:.2f} ({c.axes['nodes']:g})" for c in cells)
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
+    """Judge the paper's claims about the delivery ratio, the network size and recovery from interference."""
     powers = sorted((c for c in cells if c.series == "by power"), key=lambda c: -c.axes["tx_dbm"])
     by_power = [
         f"{a.axes['tx_dbm']:g} dBm {a.mean:.2f} ± {a.half:.2f} at depth {b.mean:.1f}"

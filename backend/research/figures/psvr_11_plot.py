@@ -32,6 +32,7 @@ def draw(figure: Figure, cells: list[Cell]) -> None:
 
 
 def _sizes(axes: Axes, cells: list[Cell]) -> None:
+    """Draw box plots of the delivery ratio by number of nodes."""
     width = 0.26
     for k, (kind, colour) in enumerate(KINDS.items()):
         tests = cells_by_size(cells, kind)
@@ -56,6 +57,7 @@ def _sizes(axes: Axes, cells: list[Cell]) -> None:
 
 
 def _over_time(axes: Axes, cells: list[Cell]) -> None:
+    """Draw the delivery ratios of the long runs, with the times of interference shaded."""
     for k, c in enumerate(episode_cells(cells)):
         start, end = c.axes["t_s"] / 3600, c.axes["t_end_s"] / 3600
         label = "interference" if k == 0 else None

@@ -46,6 +46,7 @@ COLOURS |= {("T_S", "all-links"): "#D55E00", ("T_S", "non-tree"): "#E69F00"}
 
 
 def _degrees(n: int) -> list[int]:
+    """Return the mean degrees to measure for `n` nodes."""
     dense = (round(p * (n - 1)) for p in DENSE)
     return [*DEGREES, *(degree for degree in dense if degree > DEGREES[-1])]
 
@@ -75,11 +76,13 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _text(c: Cell) -> str:
+    """Format a data point with its confidence interval and its parameters."""
     n, degree, s = (int(c.axes[axis]) for axis in ("nodes", "degree", "subscribers"))
     return f"{c.mean:.1f} ± {c.half:.1f} % (n = {n}, degree {degree}, s = {s})"
 
 
 def _by_density(cells: list[Cell], series: str, n: int, s: int) -> list[Cell]:
+    """Return the data points of a series over all densities, for `n` nodes and `s` subscribers."""
     return [c for c in cells if (c.series, c.axes["nodes"], c.axes["subscribers"]) == (series, n, s)]
 
 
@@ -208,6 +211,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
 
 
 def _panel(axes: Axes, cells: list[Cell]) -> None:
+    """Draw the overhead of PSVR over both trees, by number of subscribers."""
     axes.axhline(0, color="#999999", linewidth=1)
     for (way, kind), colour in COLOURS.items():
         line = [c for c in cells if c.series == f"over {way}, {kind}"]

@@ -134,6 +134,7 @@ def _samples(columns: dict[str, list[Any]]) -> dict[str, list[float]]:
     """By metric: a value for each network."""
 
     def per(total: str, count: str) -> list[float]:
+        """Divide the column `total` by the column `count`, run by run."""
         return [a / b for a, b in zip(columns[total], columns[count], strict=True)]
 
     samples = {

@@ -38,6 +38,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     for k, degree in enumerate(DEGREES):
 
         def part(done: int, k: int = k) -> None:
+            """Report the progress after `done` networks of this degree."""
             on_progress((k + done / networks) / (len(DEGREES) + 1))
 
         results = hops_by_degree(degree, range(networks), on_progress=part)
@@ -69,6 +70,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         return by_key[metric, name, degree, subscribers]
 
     def compare(metric: str, scale: float, places: int) -> str:
+        """Format a metric of all routing schemes for each degree, with `places` decimal places."""
         texts = []
         for degree in DEGREES:
             row = [find(metric, name, degree) for name in WAYS]
@@ -154,6 +156,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
 
 
 def _panel(axes: Axes, cells: list[Cell]) -> None:
+    """Draw the histogram of route lengths for one density."""
     width = 0.28
     for k, (name, colour) in enumerate(COLOURS.items()):
         bars = [c for c in cells if c.metric == "share" and c.series == name]

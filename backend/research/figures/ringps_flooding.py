@@ -140,6 +140,7 @@ def _document(network: Network, protocol: str, until: float) -> dict[str, Any]:
 
 
 def _by_cell(cells: list[Cell], metric: str = "messages") -> dict[tuple[str, int, int], Cell]:
+    """Index the data points of a metric by series, density and number of subscribers."""
     return {
         (c.series, int(c.axes["in_range"]), int(c.axes["subscribers"])): c
         for c in cells

@@ -135,6 +135,7 @@ def verdicts(runs: Runs) -> list[Verdict]:
 
 
 def _point(file: str, name: str) -> Point:
+    """Return the sweep point of a protocol; a name that ends in + selects its tuned variant."""
     return Point(file, name.removesuffix("+"), TUNED_VARIANT if name.endswith("+") else DEFAULT)
 
 

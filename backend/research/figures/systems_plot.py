@@ -73,6 +73,8 @@ def given(system: str) -> str:
 
 
 class _Cells:
+    """The data points of the figure, indexed by protocol, metric, sweep, variant and rate."""
+
     def __init__(self, cells: Sequence[Cell]) -> None:
         self._by_key = {(c.series, c.metric, *c.axes.values()): c for c in cells}
         self.systems = list(dict.fromkeys(c.series for c in cells))
@@ -142,6 +144,7 @@ def _bare(axes: Axes, title: str) -> None:
 
 
 def _table(panels: Sequence[Axes], cells: _Cells, shown: Sequence[tuple[str, str]]) -> None:
+    """Draw one panel for each sweep and metric, with bars for every protocol."""
     for axes, (file, metric) in zip(panels, shown, strict=True):
         _bare(axes, ("" if file == FIRST else f"{SETTINGS[file].heading}\n") + COLUMNS[metric].title)
         for y, system in enumerate(cells.systems):
@@ -181,6 +184,7 @@ def _rates(part: Any, cells: _Cells) -> None:
     ends, nodes = (0, 1.6 * rates[-1]), SCENARIO["topology"]["n"]
 
     def line(axes: Axes, system: str, variant: str, *, upkeep: bool = True, **style: Any) -> None:
+        """Draw a protocol's predicted bytes by publication rate; `upkeep` includes its control overhead."""
         idle, each = (cells.mean(system, metric, FIRST, variant) for metric in ("upkeep", "publication"))
         axes.plot(ends, [upkeep * idle + x * each / nodes for x in ends], linewidth=1.2, **style)
 
@@ -205,6 +209,7 @@ def _rates(part: Any, cells: _Cells) -> None:
 
 
 def _break_even(cells: _Cells, system: str) -> str:
+    """Return a caption with the protocol's break-even rates against flooding."""
     found = (cells.get(system, "break_even", FIRST, variant) for variant in VARIANTS)
     default, tuned = ("never" if c is None else f"{c.mean:.1f}" for c in found)
     return f"default {default}" + (f", tuned {tuned}" if (system, FIRST, VARIANTS[1]) in cells.played else "")

@@ -37,10 +37,12 @@ class Column(NamedTuple):
 
 
 def _scaled(name: str, factor: float) -> Callable[[Row], float | None]:
+    """Return a function that reads a column of a row and multiplies it by `factor`."""
     return lambda row: None if row[name] is None else factor * row[name]
 
 
 def _a_node_a_second(name: str) -> Callable[[Row], float]:
+    """Return a function that reads a column of a row, per node and second."""
     return lambda row: row[name] / row["nodes"] / row["end_s"]
 
 

@@ -103,6 +103,7 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
     with_tree = [system for system in others if tuning.quiet_tree(system)]
 
     def winners(rivals: Sequence[str], metric: str) -> str:
+        """Describe which rivals beat PSVR 2, and at how many points of its curve."""
         beaten = {x: sum(_is_beaten(point, by_system[x], metric) for point in ours) for x in rivals}
         return ", ".join(f"{PROTOCOLS[system].title} at {count}" for system, count in beaten.items() if count)
 

@@ -110,6 +110,7 @@ def _of_brokers(row: Row) -> float | None:
 
 
 def _subscribers(row: Row) -> float:
+    """Return the mean number of subscribers per publication in a run."""
     return float(row["subscribed"] / row["publications"])
 
 

@@ -245,7 +245,7 @@ def test_an_alternative_correct_answer_passes(title):
     "title",
     ["a wait before passing on", "distances along the ring", "leases on a stopwatch", "leases as times"],
 )
-def test_a_solution_with_other_timers_or_state_passes_the_first_cases(title):
+def test_an_answer_with_other_timers_or_state_passes_the_first_five_cases(title):
     answer = OTHER_SOLUTIONS[title]
     report = judged(answer[0], code(*answer), cases=5)
     assert report.outcome == "passed", report.sentence
@@ -502,7 +502,7 @@ def test_an_answer_that_fails_only_on_long_routes_is_caught(answer):
 
 
 @pytest.mark.slow
-def test_dropping_duplicates_is_over_the_budget_even_without_long_routes():
+def test_a_ring_answer_that_only_discards_duplicates_exceeds_the_message_budget():
     _, *answer = WRONG["drops duplicates when they arrive"]
     assert OVER in judged(RULE, code(*answer), cases=1, limits=Limits()).sentence
 

@@ -94,7 +94,7 @@ def paused_after(*events):
     return player, run
 
 
-def test_the_step_that_keeps_the_order_has_no_warning():
+def test_the_lesson_step_without_reordering_has_no_warning():
     player = lessons.played(NAME)
     run = player.runs[player.steps[1].run]
     assert run.simulation.interventions.reordered_s is not None  # by the beacons

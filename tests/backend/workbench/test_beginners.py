@@ -99,7 +99,7 @@ def test_an_error_names_the_node(sandbox):
         ("st.flood.sen", "st.flood has no sen"),
     ],
 )
-def test_a_misspelt_name_in_a_fused_rule_has_its_line_and_its_node(sandbox, wrong, message):
+def test_a_misspelt_name_in_a_broadcast_handler_is_reported_with_line_and_node(sandbox, wrong, message):
     """The first rule that runs here is the fused rule for a broadcast."""
     text = SOURCE.replace(
         "on_pub(st, net, v, NONE, Pub(m.channel, m.publication))", "net.broadcast(v, Pub(0, 1))"
@@ -198,12 +198,12 @@ ROWS = f'from ringcast.declare import *\n{IN_CLASS}seen: Annotated[Table[int], "
         ("def f(st, x, v):\n    x = v; y = x; st.flood.sent[y] = 1", "f(st, m.channel, v)", None),
     ],
 )  # fmt: skip
-def test_only_certain_misuse_of_rows_and_slots_is_refused(sandbox, helper, rule, problem):
+def test_only_unambiguous_misuse_of_table_rows_and_neighbour_slots_is_refused(sandbox, helper, rule, problem):
     mistake = output(sandbox, BARE.format(top=ROWS + helper, rule=rule, state=STATE))["mistake"]
     assert problem in mistake["message"] if problem else mistake is None
 
 
-def test_the_example_for_a_container_in_st_uses_the_layer_of_the_rule(sandbox):
+def test_advice_on_container_state_uses_the_layer_name_of_the_failing_rule(sandbox):
     text = BARE.format(top="from ringcast.declare import NEIGHBOURHOOD", rule="st.seen = set()", state="")
     text = text.replace("FLOOD))", "FLOOD, NEIGHBOURHOOD))")
     assert "`st.flood.seen[v][x % 256] = x`" in output(sandbox, text)["mistake"]["remedy"]
@@ -235,7 +235,7 @@ def test_a_message_storm_is_stopped_while_it_is_small(sandbox, storm, most, side
     assert sum(run.simulation.sim.sent_by) < most
 
 
-def test_the_verdict_on_a_storm_names_the_moment_at_which_the_editor_stops_it(sandbox):
+def test_a_message_storm_verdict_gives_the_time_at_which_the_editor_stops_the_run(sandbox):
     run = run_in_editor(sandbox, NO_STOP, expect={"what": "no-error", "by_s": 3})
     found = verdict(run.scenario)
     run.advance(found.t)
@@ -275,7 +275,7 @@ def test_a_stopped_message_storm_has_the_same_counts_for_any_slice_size(sandbox)
     ],
     ids=["storm", "second receiver of a broadcast", "publisher"],
 )
-def test_the_step_of_a_stopped_run_is_the_call_that_has_failed(sandbox, text):
+def test_the_step_view_of_a_failed_run_shows_the_call_that_raised_the_error(sandbox, text):
     sandbox.load(text)
     session = sandbox.play(GRID)
     mistake = sandbox.ask("GET", "workbench/output")["mistake"]
@@ -492,7 +492,7 @@ def test_an_error_does_not_name_the_class_of_net(sandbox, rule, detail):
         "def is_own(st, v, j):\n    other = j\n    return other == v\n",
     ],
 )
-def test_the_parameters_of_a_helper_may_be_nodes_or_slots(sandbox, helper):
+def test_helper_parameters_of_unknown_kind_are_not_reported_as_slot_misuse(sandbox, helper):
     text = declared("write-flooding").code["solution"].text
     assert sandbox.load(f"{text}\n\n{helper}")["mistake"] is None
 
