@@ -1,6 +1,8 @@
 """Finds the source code of a protocol's function, and records which of its lines a lesson's step executes."""
 
+import ast
 import inspect
+import textwrap
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from importlib import import_module
@@ -34,15 +36,22 @@ class Function:
         self.executed: set[int] = set()
 
     def marked(self) -> list[tuple[str, bool]]:
-        """Its lines without the docstring, each with whether it has run."""
-        lines = [line.rstrip() for line in self.lines]
-        found, inside = [], self._function.__doc__ is not None
-        for k, line in enumerate(lines):
-            if inside and line.strip().startswith('"""'):
-                inside = False
-                continue
-            found.append((line, k + self.first in self.executed))
-        return found
+        """Return the function's lines without the docstring, each with whether it has run."""
+        hidden = self._docstring_lines()
+        return [
+            (line.rstrip(), k + self.first in self.executed)
+            for k, line in enumerate(self.lines)
+            if k not in hidden
+        ]
+
+    def _docstring_lines(self) -> range:
+        """Return the indices of the docstring's lines in `self.lines`."""
+        (definition,) = ast.parse(textwrap.dedent("".join(self.lines))).body
+        assert isinstance(definition, ast.FunctionDef)
+        if ast.get_docstring(definition) is None:
+            return range(0)
+        docstring = definition.body[0]
+        return range(docstring.lineno - 1, docstring.end_lineno or docstring.lineno)
 
     def place(self) -> LessonCode:
         """Return the function's file and source lines, and the numbers of the lines that have run."""

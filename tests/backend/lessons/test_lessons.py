@@ -8,6 +8,7 @@ from backend import lessons
 from backend.cli import main
 from backend.lessons.document import LessonFile
 from backend.lessons.play import Player, right_option
+from backend.lessons.source import Function
 from backend.settings import ROOT
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
@@ -100,6 +101,13 @@ def test_the_lines_that_ran_are_marked(function: str, runs: bool) -> None:
     first, *lines = play(steps).lesson.steps[0].code
     assert first.text.startswith(f"def {function}(")
     assert {line.ran for line in lines} == {runs}
+
+
+def test_a_code_listing_leaves_out_all_lines_of_a_long_docstring() -> None:
+    function = Function("psvr.route")
+    before, docstring, after = "".join(function.lines).split('"""')
+    assert "\n" in docstring
+    assert [text for text, _ in function.marked()] == (before.rstrip() + after).splitlines()
 
 
 def test_a_step_gives_the_file_and_source_lines_of_its_code() -> None:
