@@ -195,7 +195,7 @@ def _metrics(spec: ProtocolSpec) -> Iterator[Mistake]:
         at = name if spec.objects is None else "metrics"
         if columns[metric.column(name)] > 1:
             yield Mistake(f"two layers have the metric {metric.column(name)}", "Rename one of the fields", at)
-        if not (isinstance(metric.label, str) and isinstance(metric.unit, str) and metric.lo == 0):
+        if metric.lo != 0 or not all(isinstance(text, str) for text in (metric.label, metric.unit)):
             remedy = f'Write {type(metric).__name__}("its title", unit="its unit")'
             yield Mistake(f"the metric {name} has wrong arguments", remedy, at)
 
