@@ -44,6 +44,7 @@ Measuring
     _untraced              when the hops and transmissions of publications are unknown
     energy                 the bytes, air time and energy of each node
     _window                the counts after the warm-up, or in any other window of time
+    _percentiles           percentiles of the delay
     metrics                the metrics that sweeps and batches offer
     figures                the few metrics by which runs are compared side by side
 
