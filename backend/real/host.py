@@ -23,9 +23,10 @@ from backend.real.link import Link
 from engine.core import storage
 from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
-from engine.core.declare import NONE, Content, Env, Field, Input, Overflows, ProtocolSpec, fields, has_list
+from engine.core.declare import NONE, Content, Env, Field, Overflows, ProtocolSpec, fields, has_list
 from engine.core.errors import ProtocolBug
 from engine.core.simulator import JITTER
+from engine.run.inputs import _is_input
 
 IDS = 1 << 31
 LARGEST = (1 << 63) - 1
@@ -115,7 +116,7 @@ class Host:
             start = inputs.get(f.name, storage.make(f, v, self._network, env, par))
             rows[f"{key}.{f.name}"] = {v: inputs.get(f"{key}.{f.name}", start)}
         self.st = storage.create(spec, env, par, self._network, content=_channels_as_content(env), given=rows)
-        self._inputs = [(f, rows[f"{key}.{f.name}"]) for key, f in declared if isinstance(f.kind, Input)]
+        self._inputs = [(f, rows[f"{key}.{f.name}"]) for key, f in declared if _is_input(f)]
         self._fill_neighbours()
         self._wires = _wires(program, rows)
         pairs = list(zip(spec.messages, self._wires, strict=True))

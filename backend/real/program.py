@@ -10,10 +10,10 @@ from backend.real.host import IDS, Program, needs_small_ids
 from backend.real.link import Settings
 from engine import registry
 from engine.core import storage
-from engine.core.declare import ALL_NODES, NONE, Env, Input, ProtocolSpec, Role
+from engine.core.declare import ALL_NODES, NONE, Env, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
-from engine.run.inputs import ALL_WANTS, VALUES
+from engine.run.inputs import ALL_WANTS, VALUES, _is_input
 
 MOST_NODES = 256
 LONGEST_NAME = 64
@@ -23,7 +23,7 @@ DEPTH, TABLE_SIZE, CHANNELS = 16, 256, 8
 
 def obstacle(spec: ProtocolSpec) -> str | None:
     """Why a protocol can run only in the simulator; None if it can run on a real network."""
-    given = {(field.name, field.axes) for _, field in storage.columns(spec) if isinstance(field.kind, Input)}
+    given = {(field.name, field.axes) for _, field in storage.columns(spec) if _is_input(field)}
     from_scenario = {name for name, _ in given & VALUES.keys()} - {"degree", "peer"}
     needs = {
         "it relies on the simulator for routes to distant nodes": spec.has_far_messages,

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypeAlias
 
-from engine.core.declare import Field, Input, ProtocolSpec, fields
+from engine.core.declare import Count, Field, Input, Mean, ProtocolSpec, fields
 from engine.run.live_network import LiveNetwork
 from engine.run.topics import Channels
 
@@ -30,6 +30,11 @@ ALL_WANTS = ("all_wants", ("node",))
 """The channels that each node subscribes to, as bits. For protocols whose publishers know all subscribers."""
 
 
+def _is_input(field: Field) -> bool:
+    """Return whether the engine may fill this field. A protocol's own metric may have any name, such as `degree`."""
+    return isinstance(field.kind, Input) and not isinstance(field.kind, Count | Mean)
+
+
 def _chosen(field: Field) -> Value:
     """Return the function for an input that is 1 at the nodes that the parameter of the same name selects."""
     return lambda network, v, peers: int(v in network.chosen[field.name])
@@ -37,7 +42,7 @@ def _chosen(field: Field) -> Value:
 
 def knows_places(spec: ProtocolSpec) -> bool:
     """Return whether the protocol reads node positions, so that the results of a run depend on them."""
-    known = (f for layer in spec.layers for f in fields(layer.state) if isinstance(f.kind, Input))
+    known = (f for layer in spec.layers for f in fields(layer.state) if _is_input(f))
     return any(f.name in PLACES for f in known)
 
 
@@ -49,7 +54,7 @@ class Inputs:
         self._filled = [
             (key, f, VALUES[f.name, f.axes])
             for key, f in declared
-            if isinstance(f.kind, Input) and (f.name, f.axes) in VALUES
+            if _is_input(f) and (f.name, f.axes) in VALUES
         ]
         choices = {p.name for p in spec.all_params() if p.chooses_nodes}
         self._filled += [(key, f, _chosen(f)) for key, f in declared if f.name in choices]

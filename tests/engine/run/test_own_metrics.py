@@ -7,10 +7,12 @@ import pytest
 
 import ringcast
 from backend.http.run_report import Report
+from backend.real.program import obstacle
 from engine.core.errors import PluginError
 from engine.core.trace import RECV
 from engine.registry import describe, register
 from engine.run.figures import figures
+from engine.run.inputs import knows_places
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -96,6 +98,24 @@ def test_a_resumed_snapshot_continues_the_metrics(document, source):
     resumed = Run.resume(run.snapshot())
     resumed.advance(10)
     assert from_report(run_report(resumed)) == from_trace(finished(given))
+
+
+@pytest.mark.parametrize("number", ["np.float64", "np.int64", "np.float32"])
+def test_a_snapshot_keeps_observations_of_numpy_numbers(document, number):
+    source = "import numpy as np\n" + CLASS.replace("self.id / 4", f"{number}(self.id)")
+    given = document(source, warmup_s=2)
+    run = Run(load_scenario(given))
+    run.advance(6)
+    resumed = Run.resume(run.snapshot())
+    resumed.advance(10)
+    assert run_report(resumed)["means"]["place"] == 4 * from_trace(finished(given))["mean.place"]
+
+
+@pytest.mark.parametrize("name", ["degree", "x", "home"])
+def test_a_count_with_the_name_of_an_input_is_not_filled_by_the_engine(document, name):
+    run = finished(document(DECLARED.replace("copies", name)))
+    assert run_report(run)["counters"] == {name: from_trace(run)["count.copies"]}
+    assert (obstacle(run.protocol), knows_places(run.protocol)) == (None, False)
 
 
 @STYLES
