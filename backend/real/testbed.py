@@ -108,7 +108,8 @@ def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
 
 def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield the label and the formatted value of each row of a comparison, for one report."""
-    published, delivery = report["publications"], report["delivery"]
+    delivery, everything = report["delivery"], report["publications"]
+    published = everything[len(everything) - delivery["publications"] :]  # without the warm-up
     # A latency counts from the first send, because the testbed's command takes a while to reach the publisher.
     arrivals = [
         (x["t"], x["t"] - (p["sends"] or [p])[0]["t"]) for p in published for x in p["delivered"].values()

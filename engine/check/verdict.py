@@ -77,7 +77,7 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
             watch.on_second(run)
         check_time()
 
-    document = as_document(scenario) | {"duration_s": max(expect.by_s, BEFORE_S)}
+    document = as_document(scenario) | {"duration_s": max(expect.by_s, BEFORE_S), "warmup_s": 0}
     seen = play(
         document, guarded=expect.what == "locality", on_second=look, check_time=check_time, as_shown=True
     )

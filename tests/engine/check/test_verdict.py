@@ -131,3 +131,9 @@ def test_the_time_limit_also_applies_while_messages_are_counted():
 
     # The budget takes a second run, in which at least the rules for the publication and its copy are checked.
     assert checks("budget") > checks("no-error") + 2
+
+
+def test_a_verdict_ignores_a_warmup_that_ends_after_the_expectation():
+    scenario = expecting("no-error", 2, {"name": "flooding"})
+    warming_up = scenario.model_copy(update={"warmup_s": 5.0, "duration_s": 10.0})
+    assert verdict(warming_up) == verdict(scenario)

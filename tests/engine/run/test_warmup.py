@@ -1,6 +1,7 @@
 """Tests the warm-up against counts from the trace of the same scenario without a warm-up."""
 
 import json
+import re
 from collections import Counter
 from functools import cache
 from statistics import fmean
@@ -8,6 +9,7 @@ from statistics import fmean
 import pytest
 
 from backend.http.run_report import Report
+from backend.real.testbed import comparison
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.core.trace import DELIVER, DROP, REASONS, SEND
@@ -194,3 +196,9 @@ def test_static_routes_count_the_same_publications_as_a_simulation():
     static, row = play_routes(load_scenario(document)), play_one(document, {}, "interpreted")
     assert static["publications"] == 2
     assert all(static[name] == row[name] for name in ("expected", "delivered", "transmissions"))
+
+
+def test_the_table_of_a_testbed_leaves_out_the_warmup_in_every_row():
+    report = run_report(play(WARM, END_S))
+    first_s = min(t for p in traced()[0].publications[2:] for t, _ in p.delivered.values())
+    assert re.search(rf"first delivery +{first_s:.1f} s", "\n".join(comparison(report, report)))
