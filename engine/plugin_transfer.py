@@ -4,19 +4,20 @@ A plug-in file is sent as source code. A protocol that Python code has registere
 For a protocol in ordinary Python, only the class is sent, and the other process rebuilds the layers from it.
 """
 
+import ast
 import base64
 import io
 import linecache
 import pickle
 import sys
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from enum import Enum
 from functools import _lru_cache_wrapper, cached_property, lru_cache
 from importlib import import_module
 from inspect import ismemberdescriptor
-from types import FunctionType
+from types import CodeType, FunctionType
 from typing import Any, get_type_hints
 
 from engine import registry
@@ -28,10 +29,12 @@ from engine.plugins import load, loops
 from engine.plugins.parts import own_classes, own_functions
 
 
-def packed(spec: ProtocolSpec, pickler: str) -> dict[str, Any]:
+def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> dict[str, Any]:
     """Return the plug-in as JSON data for `unpack`. Raises ScenarioError.
 
     pickler: the name of a copy of the module cloudpickle that both processes have.
+    for_storage: the data is kept with results. It then has only the protocol's part of a script, whose other lines may hold
+    passwords, and unpacking it in this process leaves the original classes alone.
     """
     origin = spec.origin
     assert origin is not None
@@ -39,14 +42,38 @@ def packed(spec: ProtocolSpec, pickler: str) -> dict[str, Any]:
     if origin.text:
         is_answer = any(loops.FOR_CALLER in f.__globals__ for f in own_functions(spec))
         return about | {"path": origin.path, "text": origin.text, "is_answer": is_answer}
-    paths = {f.__code__.co_filename for f in own_functions(spec)}
+    codes = [f.__code__ for f in own_functions(spec)]
+    paths = sorted({code.co_filename for code in codes})
     sources = {path: text for path in paths if (text := "".join(linecache.getlines(path)))}
-    data = _pickled(spec, import_module(pickler))
+    data = _pickled(spec, import_module(pickler), codes if for_storage else None)
+    if for_storage:
+        sources = {
+            path: _statements_at(text, {code.co_firstlineno for code in codes if code.co_filename == path})
+            for path, text in sources.items()
+        }
     return about | {"pickle": base64.b64encode(data).decode(), "sources": sources}
 
 
-def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
-    """Pickle the protocol together with its own functions and classes. Raises ScenarioError."""
+def _statements_at(text: str, numbers: Collection[int]) -> str:
+    """Blank all lines of a source, except the classes and the top-level statements that contain one of these lines."""
+    try:
+        statements = ast.parse(text).body
+    except SyntaxError:
+        return text
+    kept = set[int]()
+    for statement in statements:
+        first = min(x.lineno for x in (statement, *getattr(statement, "decorator_list", ())))
+        lines = range(first, (statement.end_lineno or first) + 1)
+        if isinstance(statement, ast.ClassDef) or any(number in lines for number in numbers):
+            kept.update(lines)
+    return "\n".join(line if k in kept else "" for k, line in enumerate(text.split("\n"), 1))
+
+
+def _pickled(spec: ProtocolSpec, cloudpickle: Any, stored: list[CodeType] | None) -> bytes:
+    """Pickle the protocol together with its own functions and classes. Raises ScenarioError.
+
+    If the pickle is for storage, `stored` collects the code of the pickled functions.
+    """
     if spec.objects is not None:  # annotations in quotes need their module, which is not sent
         _evaluate_annotations(spec.objects)
     else:
@@ -59,7 +86,7 @@ def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
     for module in modules:
         cloudpickle.register_pickle_by_value(module)
     try:
-        return _dumps(spec, cloudpickle)
+        return _dumps(spec, cloudpickle, stored)
     except (pickle.PicklingError, TypeError) as error:
         allowed = "rules that use only functions, numbers and declared state; or a plug-in file"
         raise ScenarioError(
@@ -70,7 +97,7 @@ def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
             cloudpickle.unregister_pickle_by_value(module)
 
 
-def _dumps(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
+def _dumps(spec: ProtocolSpec, cloudpickle: Any, stored: list[CodeType] | None) -> bytes:
     """Serialise the protocol. Its loop counter refers to a stack frame, so the other process gets a new counter."""
     counters = {
         id(f.__globals__[loops.COUNTER]) for f in own_functions(spec) if loops.COUNTER in f.__globals__
@@ -88,11 +115,24 @@ def _dumps(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
             return _cached, (value.__wrapped__, value.cache_parameters())
         if isinstance(value, cached_property):  # it has a lock before Python 3.12
             return cached_property, (value.func,), {"attrname": value.attrname}
-        return cloudpickle.CloudPickler.reducer_override(pickler, value)
+        reduced = cloudpickle.CloudPickler.reducer_override(pickler, value)
+        if stored is None or reduced is NotImplemented:
+            return reduced
+        if isinstance(value, FunctionType):
+            stored.append(value.__code__)
+        return _untracked(reduced)
 
     data, pickler = io.BytesIO(), type("Pickler", (cloudpickle.CloudPickler,), {"reducer_override": reduce})
     pickler(data).dump(replace(spec) if spec.objects is None else (spec.objects.cls, _members(spec.objects)))
     return data.getvalue()
+
+
+def _untracked(reduced: tuple[Any, ...]) -> tuple[Any, ...]:
+    """Remove cloudpickle's id from a reduced class. With the id, unpickling would overwrite the original class."""
+    make, arguments, *rest = reduced
+    if make.__name__ not in ("_make_skeleton_class", "_make_skeleton_enum"):
+        return reduced
+    return make, (*arguments[:-2], None, arguments[-1]), *rest
 
 
 def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
