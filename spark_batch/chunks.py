@@ -45,10 +45,11 @@ def to_table(sweep: Sweep, rows: Iterable[Mapping[str, Any]]) -> pa.Table:
     return pa.Table.from_pydict(columns, schema=schema.with_metadata({FAILED: str(failed)}))
 
 
-def play_runs(sweep: Sweep, first: int, end: int) -> pa.Table:
-    """Simulate the runs `first` to `end` - 1, and return their rows."""
-    player = Player(sweep)
-    return to_table(sweep, (player.row(run) for run in range(first, end)))
+def play_runs(sweep: Sweep, first: int, end: int, earlier: bytes = b"") -> pa.Table:
+    """Return the rows of the runs `first` to `end` - 1. Simulate the runs that the Parquet file `earlier` lacks."""
+    rows = pq.ParquetFile(pa.BufferReader(earlier)).read(use_threads=False).to_pylist() if earlier else []
+    known, player = {row["run"]: row for row in rows}, Player(sweep)
+    return to_table(sweep, (known.get(run) or player.row(run) for run in range(first, end)))
 
 
 def to_parquet(table: pa.Table, origin: str = "") -> bytes:

@@ -17,10 +17,12 @@ from math import inf
 from typing import TypeVar
 
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, Sweep
+from engine.sweeps import Folder, Sweep, _extension, _sources
 from engine.sweeps.damage import DamagedFile
+from engine.sweeps.folder import _SOURCES
 from engine.sweeps.rows import disk_bytes
 from spark_batch import repair, shipping, tasks
+from spark_batch._earlier_rows import EarlierRows
 from spark_batch.calibration import calibrate, plan_for
 from spark_batch.errors import Cancelled as Cancelled
 from spark_batch.errors import reason as reason
@@ -97,6 +99,8 @@ class Job:
         self.folder.begin()
         found = repair.survey(self.folder, self._stop_if_cancelled)
         if repair.is_complete(self.folder, sweep, found):
+            with suppress(OSError, ScenarioError):  # a complete sweep may be read-only
+                self._store_plugins(sweep, ownership)
             failed = sum(chunk.failed for chunk in found.values() if chunk is not None)
             self._report(Progress(sweep.runs, failed, sweep.runs))
             self._on_summary()
@@ -105,27 +109,37 @@ class Job:
         self.folder.remove("_done")
         plan = repair.restore_plan(self.folder, sweep, found)
         check_disk(sweep, self.folder)
+        earlier = EarlierRows(self.folder, sweep, self._stop_if_cancelled)
         check_workers(self.session, self.tag, self._report_step, self._cancelled.is_set)
         run_s = inf
         if plan is None:
-            run_s = self._in_thread(lambda: calibrate(sweep, self._report_step, self._cancelled.is_set).mean)
+            timed = _last_repetition(sweep) if earlier else sweep
+            run_s = self._in_thread(lambda: calibrate(timed, self._report_step, self._cancelled.is_set).mean)
             plan = plan_for(sweep, run_s, self.session.slots)
             ownership.check()
             self.folder.write_plan(plan)
+        self._store_plugins(sweep, ownership)
         ownership.check()
         counter = ChunkCounter(self.folder, plan, found=repair.remove_unusable(self.folder, plan, found))
         summaries = Summaries(self.session, sweep, self.folder, plan, self.tag)
         if counter.done < sweep.runs:
             program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
-            with Waves(self.session, sweep, plan, self.tag, program, origin) as waves:
+            with Waves(self.session, sweep, plan, self.tag, program, origin, earlier) as waves:
                 self._play_missing(waves, summaries, counter, ownership, run_s)
         self._report(counter.progress("summarising"))
         ownership.check()
         summaries.write_final(counter.done, counter.failed)
         self._on_summary()
         ownership.check()
+        _extension.remove_earlier(self.folder)
         self.folder.finish()
         self._report(counter.progress())
+
+    def _store_plugins(self, sweep: Sweep, ownership: Ownership) -> None:
+        """Write the source of the sweep's plug-ins into the folder, unless it is there already."""
+        if sweep.plugins and _sources.parse(_sources.read(self.folder), sweep).keys() != sweep.plugins.keys():
+            ownership.check()
+            self.folder.write(_SOURCES, _sources.pack(sweep))
 
     def _play_missing(
         self, waves: Waves, summaries: Summaries, counter: ChunkCounter, ownership: Ownership, run_s: float
@@ -228,6 +242,12 @@ class _PartialSummaries:
     def __exit__(self, *_: object) -> None:
         self._stopped.set()
         self._thread.join()
+
+
+def _last_repetition(sweep: Sweep) -> Sweep:
+    """Return a sweep of only the last seed, whose runs an extension has yet to simulate."""
+    last_seed = sweep.seed(sweep.runs - 1)
+    return replace(sweep, plain=sweep.plain | {"first_seed": last_seed, "repetitions": 1})
 
 
 def check_disk(sweep: Sweep, folder: Folder) -> None:

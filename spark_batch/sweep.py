@@ -12,11 +12,13 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
+from engine.sweeps._extension import extends, sweep_to_claim
 from engine.sweeps.folder import other_engine
 from engine.sweeps.problems import Problems
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import repair
 from spark_batch import session as sessions
+from spark_batch._earlier_rows import extend_folder
 from spark_batch.calibration import calibrate
 from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job, check_disk, reason
@@ -32,7 +34,10 @@ def add_options(parser: ArgumentParser) -> None:
     """Add the options of `ringcast sweep` to the parser."""
     parser.add_argument("file", metavar="FILE", help="a sweep document, or - for standard input")
     parser.add_argument(
-        "--out", metavar="DIR", help="folder for the results, new or empty: a path, or s3://BUCKET/PATH"
+        "--out",
+        metavar="DIR",
+        help="folder for the results, as a path or s3://BUCKET/PATH: new, empty, or with the same sweep "
+        "and fewer repetitions, which is then extended",
     )
     parser.add_argument("--resume", action="store_true", help="continue the sweep in DIR")
     parser.add_argument(
@@ -55,22 +60,18 @@ def run(args: Namespace) -> int:
     if not args.out:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
     folder = open_folder(args.out)
-    with claimed(folder, sweep):
+    with claimed(folder, sweep_to_claim(folder, sweep)):
         return _play(sweep, folder, args)
 
 
-def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:  # noqa: C901
-    """Start Spark, run or resume the sweep in the claimed folder, print the outcome, and return the exit code."""
+def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
+    """Start Spark, run, resume or extend the sweep in the claimed folder, print the outcome, and return the exit code."""
     if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder, sweep):
         advice = "To run it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
         _print_outcome(sweep, folder)
         return 0
-    folder.check_engine()
-    if folder.begun and not args.resume:
-        allowed = "another folder, or --resume to continue it"
-        raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
-    check_disk(sweep, folder)
+    is_extension = _check_start(sweep, folder, resume=args.resume)
     settings, bar = sessions.conf(args), ProgressBar(sweep.name, logs=True)
     bar.begin(sweep.runs)
 
@@ -91,6 +92,8 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:  # noqa: C901
     try:
         if is_new and session.local and sweep.metrics:
             rehearsal = _prepare(lambda: rehearse(session, sweep))
+        if is_extension:
+            extend_folder(folder, sweep)
         job.play()
     except KeyboardInterrupt:
         bar.close()
@@ -111,6 +114,20 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:  # noqa: C901
     bar.close()
     _print_outcome(sweep, folder)
     return 0
+
+
+def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> bool:
+    """Raise ScenarioError unless the sweep may run in the folder. Return whether it extends the folder's sweep."""
+    folder.check_engine()
+    is_extension = extends(sweep, stored := folder.sweep())
+    if folder.begun and not resume and not is_extension:
+        allowed = "another folder, --resume to continue it, or more repetitions to extend it"
+        raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
+    check_disk(sweep, folder)
+    if is_extension:
+        change = f"from {stored.repetitions:,} to {sweep.repetitions:,} repetitions"
+        sys.stderr.write(f"extending the sweep {change}; finished runs are kept\n")
+    return is_extension
 
 
 def _prepare(work: Callable[[], object]) -> threading.Thread:

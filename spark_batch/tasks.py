@@ -27,9 +27,7 @@ def ship(document: str) -> Program:
     return program_for(document)
 
 
-def rows_task(
-    document: str, program: Program | None, origin: str = ""
-) -> Callable[[Sequence[tuple[int, int, int]]], Task]:
+def rows_task(document: str, program: Program | None, origin: str = "") -> Callable[..., Task]:
     """Return a factory for tasks that simulate chunks of a sweep, each chunk given as (number, first run, end).
 
     A task takes indices into its chunks, and yields a row of ROWS_SCHEMA for each chunk. `program` is None if the workers
@@ -37,8 +35,8 @@ def rows_task(
     """
     plugins = pack(document)
 
-    def task(chunks: Sequence[tuple[int, int, int]]) -> Task:
-        """Return the task that simulates these chunks."""
+    def task(chunks: Sequence[tuple[int, int, int]], earlier: Sequence[bytes] = ()) -> Task:
+        """Return the task that simulates these chunks. `earlier` has the rows that are known already, for each chunk."""
 
         def run(batches: Iterator[Any]) -> Iterator[Any]:
             """Simulate each chunk whose index is in the batches, and yield its number and its Parquet file."""
@@ -54,7 +52,8 @@ def rows_task(
             for batch in batches:
                 for index in batch.column(0).to_pylist():
                     number, first, end = chunks[index]
-                    table = play_runs(load_code(parse_sweep(document)), first, end)
+                    sweep = load_code(parse_sweep(document))
+                    table = play_runs(sweep, first, end, earlier[index] if earlier else b"")
                     yield pa.RecordBatch.from_pydict(
                         {"chunk": [number], "parquet": [to_parquet(table, origin)]}
                     )

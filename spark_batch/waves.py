@@ -16,6 +16,7 @@ from typing import Self
 from engine.sweeps import Plan, Sweep
 from engine.sweeps.rows import run_bytes
 from spark_batch import tasks
+from spark_batch._earlier_rows import EarlierRows
 from spark_batch.broadcast import broadcast
 from spark_batch.session import Session
 from spark_batch.shipping import Program
@@ -45,12 +46,20 @@ class Waves:
     """Simulates chunks of one sweep on Spark. `program` is None if the workers have Ringcast installed.
 
     Inside a `with` block, the program, the document and the plug-ins go to the workers once instead of with each wave.
+    `earlier` has the runs that an extended sweep need not simulate.
     """
 
     def __init__(
-        self, session: Session, sweep: Sweep, plan: Plan, tag: str, program: Program | None, origin: str = ""
+        self,
+        session: Session,
+        sweep: Sweep,
+        plan: Plan,
+        tag: str,
+        program: Program | None,
+        origin: str = "",
+        earlier: EarlierRows | None = None,
     ) -> None:
-        self._session, self._plan, self._tag = session, plan, tag
+        self._session, self._plan, self._tag, self._earlier = session, plan, tag, earlier
         self._chunk_bytes = plan.size * run_bytes(sweep)
         self._task = tasks.rows_task(json.dumps(sweep.plain), program, origin)
         self._sent = ExitStack()
@@ -115,6 +124,10 @@ class Waves:
     def _play_wave(self, wave: list[int], store: Store) -> None:
         """Simulate the chunks of one wave as a Spark job, and pass each resulting Parquet file to `store`."""
         chunks = [(number, *self._plan.chunk(number)) for number in wave]
-        collect = partial(self._session.collect, self._task(chunks), len(chunks), tasks.ROWS_SCHEMA)
+        if self._earlier:
+            task = self._task(chunks, [self._earlier.between(first, end) for _, first, end in chunks])
+        else:
+            task = self._task(chunks)
+        collect = partial(self._session.collect, task, len(chunks), tasks.ROWS_SCHEMA)
         for number, data in self._session.run_tagged(self._tag, collect):
             store(number, bytes(data))

@@ -14,7 +14,7 @@ from backend.jobs.old_summaries import current_summary, is_abandoned
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, Sweep
+from engine.sweeps import Folder, Sweep, _extension
 from engine.sweeps.damage import DamagedFile, checksum
 from engine.sweeps.folder import FORMAT
 
@@ -32,6 +32,23 @@ def make(root: Path, id: str, sweep: Sweep) -> None:
         Folder(root / id).claim(sweep)
     except ScenarioError as error:
         raise OSError(f"{root / id}: {error.problem}") from None
+
+
+def _first_extended(root: Path, ids: list[str], sweep: Sweep) -> str | None:
+    """Return the first of these ids whose sweep differs from `sweep` only by having fewer repetitions."""
+    for id in ids:
+        with suppress(OSError, ScenarioError):
+            if _extension.extends(sweep, sweep_of(root, id)):
+                return id
+    return None
+
+
+def _copy_rows(root: Path, source: str, target: str) -> None:
+    """Give a sweep the finished runs of the sweep that it extends. Runs that cannot be copied are simulated again."""
+    try:
+        _extension.copy_rows(Folder(root / source), Folder(root / target))
+    except (OSError, ScenarioError) as error:
+        log.warning("sweep %s cannot reuse all runs of sweep %s: %s", target, source, error)
 
 
 def id_with_engine(document_id: str) -> str:

@@ -192,13 +192,16 @@ class Jobs:
     async def submit(self, sweep: Sweep, mb: float, owner: str) -> tuple[SweepJob, bool]:
         """Queue a sweep, unless the server has a job for it with this engine version. Return the job and whether it is new.
 
+        If the sweep only has more repetitions than another sweep, it gets a copy of that sweep's finished runs. The other
+        sweep stays as it is, because it may belong to another visitor, and links to it must keep working.
         Raises Refusal if the sweep would exceed a limit.
         """
         id = self._id_of(sweep)
         if id in self.all:
             return self.all[id], False
         self._check_counts()
-        await self._check_disk(mb)
+        extended = await self._extended_by(sweep)
+        await self._check_disk(mb + (extended.mb if extended else 0))
         if id in self.all:  # somebody submitted the same sweep meanwhile
             return self.all[id], False
         self._check_counts()
@@ -209,6 +212,8 @@ class Jobs:
         except (OSError, sqlite3.Error) as error:
             self.all.pop(id, None)
             raise Refusal(503, "disk", str(self.root), "room on the disk", str(error), retry_s=60) from None
+        if extended:
+            await self._in_thread(self._readers, folders._copy_rows, self.root, extended.id, id)
         if job.deleted:  # while its folder was being made
             await self._remove(id)
             raise unknown_sweep(id)
@@ -217,6 +222,17 @@ class Jobs:
         if job.entry.state == "queued":
             self.scheduler.set_state(job, "queued")
         return job, True
+
+    async def _extended_by(self, sweep: Sweep) -> Entry | None:
+        """Return the entry with the most finished runs among this engine version's sweeps that `sweep` extends."""
+        similar = {
+            id: job.entry
+            for id, job in self.all.items()
+            if not job.outdated and (job.entry.name, job.entry.points) == (sweep.name, sweep.points)
+        }
+        ids = sorted(similar, key=lambda id: -similar[id].done)
+        found = await self._in_thread(self._readers, folders._first_extended, self.root, ids, sweep)
+        return similar[found] if found else None
 
     def _id_of(self, sweep: Sweep) -> str:
         """Return the id of this engine version's job for the sweep, else an unused id. Other versions keep their ids."""

@@ -153,9 +153,11 @@ class _Buffer(io.RawIOBase):
         return data
 
 
-def as_parquet(paths: Sequence[Path], columns: dict[str, RowType], document: bytes) -> Iterator[bytes]:
-    """Stream the rows of these chunks as one Parquet file, with the sweep document in its metadata as `sweep`."""
-    schema = _schema(columns).with_metadata({"sweep": document})
+def as_parquet(
+    paths: Sequence[Path], columns: dict[str, RowType], document: bytes, plugins: bytes = b""
+) -> Iterator[bytes]:
+    """Stream the rows of these chunks as one Parquet file, with the metadata `sweep` (the document) and `plugins`."""
+    schema = _schema(columns).with_metadata({"sweep": document} | ({"plugins": plugins} if plugins else {}))
     buffer = _Buffer()
     with pq.ParquetWriter(buffer, schema) as writer:
         for table in _row_groups(paths, schema):

@@ -18,7 +18,7 @@ from engine.documents.wording import one_of
 from engine.plugins.load import REPLACEABLE
 from engine.scenario.migrations import document_of_row
 from engine.scenario.scenario import dump
-from engine.sweeps import Folder, Plan
+from engine.sweeps import Folder, Plan, _sources
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.metrics import CAVEATS
@@ -200,7 +200,7 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
     paths = [folder.chunk(number) for number in numbers]
     if form == "csv":
         return parquet.as_csv(paths, row_columns(sweep), folder.format_warning())
-    return parquet.as_parquet(paths, row_columns(sweep), dump(sweep.plain))
+    return parquet.as_parquet(paths, row_columns(sweep), dump(sweep.plain), _sources.read(folder))
 
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:

@@ -10,8 +10,8 @@ import pyarrow.parquet as pq
 
 from backend.jobs.parquet import opened
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, Sweep, load_sweep
-from engine.sweeps.damage import REPAIR, DamagedFile
+from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
+from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import Problems, format_warning
 
@@ -34,6 +34,13 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     return sweep, table
 
 
+def _read_sources(folder: Folder) -> bytes:
+    """Return the stored source of the plug-ins of a folder or an exported file that `read_rows` has accepted."""
+    if folder.local and folder.path.is_file():
+        return bytes(pq.read_schema(folder.path).metadata.get(b"plugins", b""))
+    return _sources.read(folder)
+
+
 def _has_values(table: pa.Table, column: str) -> bool:
     return column in table.column_names and table[column].null_count < table.num_rows
 
@@ -50,10 +57,9 @@ def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
         exists = folder.path.exists() if folder.local else folder.files.entries()
         problem = "this folder has no sweep.json" if exists else "no such file or folder"
         raise ScenarioError("path", name, ALLOWED, problem)
-    done = folder.done  # before the listing, because a writer may be at work
-    if not (numbers := list(folder.chunks())):
-        raise ScenarioError("path", name, "a sweep with results", "no run has been simulated")
-    sweep, table = folder.sweep(), _read_chunks(folder, numbers)
+    while (found := _read_unless_changed(folder)) is None:
+        pass
+    sweep, table, done = found
     runs, firsts = np.unique(table["run"].to_numpy(), return_index=True)
     firsts = firsts[(runs >= 0) & (runs < sweep.runs)]
     surplus, missing = table.num_rows - len(firsts), sweep.runs - len(firsts)
@@ -69,16 +75,64 @@ def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
     return sweep, table.take(firsts)
 
 
-def _read_chunks(folder: Folder, numbers: list[int]) -> pa.Table:
-    """Read these chunks into one table. Raises: ScenarioError, or DamagedFile for a damaged or mismatched chunk."""
+def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
+    """Return the sweep, its stored rows, and whether it is marked as complete. Raises: ScenarioError
+
+    Return None if an extension of the sweep has moved rows meanwhile, so that the folder must be read again.
+    """
+    sweep, done = folder.sweep(), folder.done  # before the listing, because a writer may be at work
+    earlier, numbers = _extension.earlier_files(folder), list(folder.chunks())
+
+    def has_changed() -> bool:
+        return (
+            not set(numbers) <= set(folder.chunks())
+            or _extension.earlier_files(folder) != earlier
+            or Folder(folder.files).sweep().plain != sweep.plain
+        )
+
+    try:
+        table = _read_tables(folder, sweep, numbers)
+    except ScenarioError:
+        if has_changed():
+            return None
+        raise
+    return None if table.num_rows < sweep.runs and has_changed() else (sweep, table, done)
+
+
+def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
+    """Read these chunks, and the earlier rows that they lack, into one table. Raises: ScenarioError, DamagedFile"""
     tables = {}
     try:
         for name, data in zip(map(chunk_name, numbers), folder.read_chunks(numbers), strict=True):
             with opened(folder, name, data) as source:
                 tables[name] = pq.ParquetFile(source).read().replace_schema_metadata()
+        earlier = _read_earlier(folder, sweep) if sum(map(len, tables.values())) < sweep.runs else {}
     except OSError as error:
         problem = f"{error.filename}: {error.strerror}"
         raise ScenarioError("path", str(folder), "files that can be read", problem) from None
+    if not tables and not earlier:
+        raise ScenarioError("path", str(folder), "a sweep with results", "no run has been simulated")
+    table, in_chunks = _joined(folder, tables | earlier), sum(map(len, tables.values()))
+    if not earlier:
+        return table
+    _, firsts = np.unique(table["run"].to_numpy(), return_index=True)
+    return table.take(np.union1d(np.arange(in_chunks), firsts))
+
+
+def _read_earlier(folder: Folder, sweep: Sweep) -> dict[str, pa.Table]:
+    """Return the earlier rows of an unfinished extension by file, with their run numbers in `sweep`."""
+    tables = {}
+    for name, data in _extension.read_earlier(folder, sweep):
+        if not matches_checksum(data):
+            raise DamagedFile(str(folder), name, "its checksum does not match")
+        table = pq.ParquetFile(pa.BufferReader(data)).read().replace_schema_metadata()
+        runs = table["point"].to_numpy() * sweep.repetitions + table["seed"].to_numpy() - sweep.first_seed
+        tables[name] = table.set_column(0, table.field("run"), pa.array(runs))
+    return tables
+
+
+def _joined(folder: Folder, tables: dict[str, pa.Table]) -> pa.Table:
+    """Concatenate the tables of the folder's files. Raises: DamagedFile for a file with other columns than the rest."""
     [(usual, _)] = Counter(table.schema for table in tables.values()).most_common(1)
     for name, table in tables.items():
         if table.schema != usual or "run" not in table.column_names:

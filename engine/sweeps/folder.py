@@ -3,7 +3,9 @@
     sweep.json                              the sweep document, canonical
     versions.json                           the format of the folder, and the engine version that simulates its runs
     plan.json                               how its runs are divided into chunks
+    plugins.json                            the source of its plug-ins, if it has any (`engine.sweeps._sources`)
     rows/chunk=000042/part.parquet          the rows of a chunk, always complete
+    earlier-rows/                           finished runs, while the sweep is extended (`engine.sweeps._extension`)
     summary.json, summary.parquet/          statistics by point
     _done                                   exists when all chunks and their summary are complete; it holds the
                                             checksums of the summary files and the origin, or is empty
@@ -24,7 +26,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from itertools import islice
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, NoReturn
 
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
@@ -47,6 +49,8 @@ MIN_FOR_QUANTILES = 5
 """Quantiles of fewer values mean little."""
 VERSIONS = "versions.json"
 UNRECORDED_ENGINE = "2.0.1 or older"
+_SOURCES, _EARLIER = "plugins.json", "earlier-rows"
+_RESULTS = ("plan.json", _SOURCES, "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done")
 
 
 class Versions(NamedTuple):
@@ -112,13 +116,7 @@ class Folder:
             if current_id is None and any(not name.startswith(".") for name in self.files.entries()):
                 raise ScenarioError("out", str(self), "an empty or a new folder", "the folder is not empty")
             if current_id not in (None, sweep_id(sweep)):
-                if {**self.sweep().plain, "plugins": None} == {**sweep.plain, "plugins": None}:
-                    self.sweep().check_plugins()
-                if any(map(self.is_foreign, self.read_chunks(islice(self.chunks(), 1)))):
-                    self.check_document()
-                raise ScenarioError(
-                    "out", str(self), "another folder, or this sweep", "it holds another sweep"
-                )
+                self._refuse(sweep)
             self._check_nothing_is_in_the_way()
             if current_id is None:
                 self.write("sweep.json", dump(sweep.plain) + b"\n")
@@ -127,6 +125,19 @@ class Folder:
         except OSError as error:
             allowed = "a folder that can be written"
             raise ScenarioError("out", str(self), allowed, error.strerror or str(error)) from None
+
+    def _refuse(self, sweep: Sweep) -> NoReturn:
+        """Raise a ScenarioError that says how the folder's sweep differs from `sweep`."""
+        stored = self.sweep()
+        fields = stored.plain.keys() | sweep.plain.keys()
+        changed = {name for name in fields if stored.plain.get(name) != sweep.plain.get(name)}
+        if changed <= {"plugins", "repetitions"}:
+            stored.check_plugins()
+        if any(map(self.is_foreign, self.read_chunks(islice(self.chunks(), 1)))):
+            self.check_document()
+        problem = f"it holds another sweep, which differs in {', '.join(sorted(changed))}"
+        allowed = f"another folder, or the same sweep with repetitions of {stored.repetitions:,} or more"
+        raise ScenarioError("out", str(self), allowed, problem)
 
     def _restore_document(self, sweep: Sweep) -> None:
         """Write a lost sweep.json again. Raises: ScenarioError unless the chunks are from this sweep."""
@@ -172,7 +183,8 @@ class Folder:
             )
             allowed = (
                 "the original sweep.json (undo the edit, or move the file elsewhere and run the original sweep again); "
-                "a new folder for a changed sweep; if the chunks were copied from another sweep, delete them"
+                "to add seeds, raise repetitions in a copy of that file; a new folder for other changes; "
+                "if the chunks were copied from another sweep, delete them"
             )
             raise ScenarioError("out", f"{self}/sweep.json", allowed, problem)
 
@@ -187,7 +199,7 @@ class Folder:
                 return
         if self.exists(VERSIONS) and self.begun:  # our plan is damaged or lost
             return
-        for name in ("plan.json", "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done"):
+        for name in _RESULTS:
             if self.exists(name):
                 raise ScenarioError("out", str(self), "an empty or a new folder", f"its {name} is in the way")
 
@@ -235,7 +247,7 @@ class Folder:
         """The engine version of the results, or the running version if there are no results yet. Raises: ScenarioError"""
         recorded = self.versions().engine
         has_results = self.exists("summary.json") or next(self.chunks(), None) is not None
-        return recorded if has_results else ENGINE_VERSION
+        return recorded if has_results or any(self.names(_EARLIER)) else ENGINE_VERSION
 
     def format_warning(self) -> str | None:
         """Return a warning if the results use outdated metric definitions, and None otherwise. Raises: ScenarioError"""

@@ -48,7 +48,7 @@ def test_the_sweep_command_writes_its_results_and_refuses_a_used_output_folder(f
     again = ringcast(*words)
     assert again.returncode == 2
     assert "--resume" in again.stderr
-    changed = ringcast("sweep", "-", "--out", out, "--resume", text=json.dumps(sweep(repetitions=3).plain))
+    changed = ringcast("sweep", "-", "--out", out, "--resume", text=json.dumps(sweep(repetitions=1).plain))
     assert changed.returncode == 2
     assert "it holds another sweep" in changed.stderr
 

@@ -94,7 +94,10 @@ async def values(
 async def create(
     server: Server, request: Request, response: Response, document: SweepDocument, visitor: Visitor = None
 ) -> Job:
-    """Queue a sweep. The same document gives the same sweep, which is run only once per engine version."""
+    """Queue a sweep. The same document gives the same sweep, which is run only once per engine version.
+
+    A document that only raises `repetitions` gives a new sweep, which reuses the finished runs of the earlier sweep.
+    """
     sweep = await load_within_limits(document, server.settings)
     owner = ensure_id(visitor, request, response)
     job, new = await server.jobs.submit(sweep, estimates.megabytes(sweep), owner)

@@ -310,7 +310,10 @@ export class Result {
     if (!this.ended) this.connect()
   }
 
-  /** Starts the same sweep anew, by default with the same seeds, and opens it with the same chart. */
+  /**
+   * Starts the same sweep anew, by default with the same seeds, and opens it with the same chart.
+   * With more seeds, the server reuses the finished runs.
+   */
   startAgain(seeds?: number): Promise<void> {
     return this.attempt(async () => {
       const { document, firstView } = this

@@ -149,7 +149,9 @@
     {/if}
     {#if !active}<button
         class="outline"
-        title="Repeat with {count(result.moreSeeds)} seeds, as a new sweep"
+        title={job.outdated
+          ? `Repeat with ${count(result.moreSeeds)} seeds, as a new sweep`
+          : `Extend to ${count(result.moreSeeds)} seeds. Only the missing runs are simulated.`}
         onclick={() => void result.startAgain(result.moreSeeds)}
       >
         Add seeds

@@ -1,0 +1,107 @@
+"""Stores the source of a sweep's plug-ins beside its results, and loads that source if the user asks for it.
+
+plugins.json in a result folder, and the key `plugins` in the metadata of an exported file, hold a JSON list with an entry
+of `engine.plugin_transfer` for each plug-in. Only `loaded` executes anything of it.
+"""
+
+import json
+import linecache
+import sys
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import PurePath
+from typing import Any
+
+from engine import plugin_transfer, registry
+from engine.core.errors import ScenarioError
+from engine.sweeps.document import Sweep
+from engine.sweeps.folder import _SOURCES, Folder
+
+_PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
+
+
+def pack(sweep: Sweep) -> bytes:
+    """Return the content of plugins.json. The sweep's plug-ins must be registered. Raises: ScenarioError"""
+    entries = []
+    for name in sweep.plugins:
+        entry = plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle", for_storage=True)
+        if "path" in entry:
+            entry["path"] = PurePath(entry["path"]).name
+        entries.append(entry | {"python": _PYTHON})
+    return json.dumps(entries, indent=1).encode()
+
+
+def read(folder: Folder) -> bytes:
+    """Return the content of the folder's plugins.json, or nothing if there is no such file."""
+    with suppress(FileNotFoundError):
+        return folder.read(_SOURCES)
+    return b""
+
+
+def parse(data: bytes, sweep: Sweep) -> dict[str, dict[str, Any]]:
+    """Return the entries in `data` by protocol name, without those that are damaged or belong to another sweep."""
+    try:
+        entries = json.loads(data)
+    except (ValueError, RecursionError):
+        return {}
+    if not isinstance(entries, list):
+        return {}
+    return {x["name"]: x for x in filter(_is_entry, entries) if sweep.plugins.get(x["name"]) == x["digest"]}
+
+
+def _is_entry(entry: Any) -> bool:
+    """Return whether JSON data has the structure of a stored plug-in."""
+    match entry:
+        case {"name": str(), "digest": str(), "path": str(), "text": str(), "is_answer": bool()}:
+            return True
+        case {"name": str(), "digest": str(), "pickle": str(), "sources": dict(sources), "python": str()}:
+            return "text" not in entry and all(isinstance(text, str) for text in sources.values())
+    return False
+
+
+def text_of(entry: Mapping[str, Any]) -> str:
+    """Return the source of a stored plug-in for a person to read."""
+    if "text" in entry:
+        return str(entry["text"])
+    return "\n".join(text.strip("\n") + "\n" for text in entry["sources"].values())
+
+
+@contextmanager
+def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
+    """Execute a stored plug-in, and register it while the `with` block runs. Raises: ScenarioError
+
+    Afterwards, a protocol of the same name is registered again, and `inspect` finds its source as before.
+    """
+    name, before = entry["name"], registry.protocols().get(entry["name"])
+    if "text" not in entry and entry["python"] != _PYTHON:
+        problem = (
+            f"the plug-in {name} was defined in a script or a notebook, and is stored as Python bytecode"
+        )
+        raise ScenarioError("plugins", f"Python {_PYTHON}", f"Python {entry['python']}", problem)
+    paths = [entry["path"]] if "text" in entry else entry["sources"]
+    lines = {path: linecache.cache.pop(path, None) for path in paths}
+    try:
+        _unpack(entry)
+        yield
+    finally:
+        if before is None:
+            registry.PROTOCOLS.pop(name, None)
+        else:
+            registry.PROTOCOLS[name] = before
+        for path, cached in lines.items():
+            linecache.cache.pop(path, None)
+            if cached is not None:
+                linecache.cache[path] = cached
+
+
+def _unpack(entry: Mapping[str, Any]) -> None:
+    """Register a stored plug-in. Raises: ScenarioError if it fails, or if its hash is not the hash in the sweep."""
+    try:
+        plugin_transfer.unpack(entry)
+    except Exception as error:  # a pickle can raise any error
+        is_other_code = isinstance(error, ScenarioError) and error.path == "protocol"
+        why = "its hash differs from the hash in the sweep" if is_other_code else str(error)
+        allowed = f"an unedited {_SOURCES}, and the same versions of the modules that the plug-in imports"
+        raise ScenarioError(
+            "plugins", entry["name"], allowed, f"the stored plug-in cannot be loaded: {why}"
+        ) from error
