@@ -4,11 +4,21 @@ from __future__ import annotations
 
 import os
 import warnings
+from contextlib import nullcontext, suppress
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from backend.extras import missing
+from backend.jobs.old_summaries import current_summary
 from backend.python.documents import Source, read_sweep_document
+from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
+from engine.registry import protocol
+from engine.scenario.migrations import document_of_row
+from engine.sweeps import Folder, _sources
+from engine.sweeps.folder import UNRECORDED_ENGINE
+from engine.sweeps.metrics import declaration, null_is_unhealed
+from ringcast import _runs
 from ringcast._packages import check_packages
 
 if TYPE_CHECKING:
@@ -28,7 +38,8 @@ def sweep(
 
     document: a dict, a file, or the name of an example. `fields` replace its fields.
     spark: a session, which is left as it was. Default: the one that is running, or a new local one.
-    out: a folder for the results, as a path or as "s3://BUCKET/PATH". A sweep that was begun there is continued.
+    out: a folder for the results, as a path or as "s3://BUCKET/PATH". A sweep that was begun there is continued,
+    and extended if `repetitions` is higher now.
     Default: a temporary folder that lasts as long as this process.
     Warns if runs failed, or if their results come with warnings.
     Raises: ScenarioError, and RuntimeError if Spark fails.
@@ -43,8 +54,8 @@ def sweep(
 def read_sweep(path: str | os.PathLike[str]) -> SweepResults:
     """Read the folder of a sweep, also at "s3://BUCKET/PATH", or a Parquet file that the web UI exported.
 
-    Starts no Spark. Warns if runs failed, if their results come with warnings, or if the sweep has delivery metrics with
-    an old definition. Raises: ScenarioError
+    Starts no Spark, and executes no stored plug-in. Warns if runs failed, if their results come with warnings, or if the
+    sweep has delivery metrics with an old definition. Raises: ScenarioError
     """
     return SweepResults(path)
 
@@ -54,33 +65,135 @@ class SweepResults:
 
     rows: a row for each run, in their order. document: the sweep document.
     axes: a column of `rows` for each axis. metrics: the columns that were measured.
+    plugins: the stored source of each plug-in, by protocol name.
     """
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
         _require_spark("ringcast.read_sweep")
         check_packages("spark_batch")
-        from backend.python.sweep_rows import read_rows
+        from backend.python.sweep_rows import _read_sources, read_rows
         from spark_batch.folders import open_folder
 
-        self._sweep, table = read_rows(open_folder(path, "path"))
+        folder = open_folder(path, "path")
+        self._sweep, table = read_rows(folder)
         self.rows: pd.DataFrame = table.to_pandas()
         self.document: dict[str, Any] = self._sweep.plain
         self.axes: list[str] = [axis.columns[0].path for axis in self._sweep.axes]
         self.metrics: list[str] = [name for name in self._sweep.metrics if name in self.rows]
+        self._stored = _sources.parse(_read_sources(folder), self._sweep) if self._sweep.plugins else {}
+        self.plugins: dict[str, str] = {name: _sources.text_of(x) for name, x in self._stored.items()}
+        self._stored_unhealed = self._read_unhealed(folder)
+
+    def _read_unhealed(self, folder: Folder) -> dict[tuple[int, str], int | None]:
+        """Return the numbers of unhealed runs in the folder's summary, if the rows alone cannot give them.
+
+        A missing healing time can also mean that the protocol has no judge, which only the code of that run could tell.
+        """
+        is_known = not self._sweep.plugins and self._engine == ENGINE_VERSION
+        if is_known or not any(declaration(name).null_is_worst for name in self.metrics):
+            return {}
+        with suppress(OSError, ScenarioError):  # an exported file, or a damaged summary
+            summary = current_summary(folder) or {}
+            if summary.get("runs_done") == len(self.rows):
+                return {
+                    (point["point"], name): statistics.get("unhealed")
+                    for point in summary["points"]
+                    for name, statistics in point["metrics"].items()
+                }
+        return {}
+
+    @property
+    def _engine(self) -> str:
+        """The engine version of all rows, which the earliest versions did not record."""
+        return next(iter(self.rows.get("engine", [])), None) or UNRECORDED_ENGINE
+
+    @cached_property
+    def summary(self) -> pd.DataFrame:
+        """A row for each point and metric, with the mean over its runs and the 95 % confidence interval of that mean.
+
+        The columns are `point`, the axes, `metric`, `n`, `mean`, `sd`, `ci95_low`, `ci95_high`, `min`, `max` and
+        `unhealed`. Runs without a value are left out, so `n` may be below the number of repetitions.
+        """
+        from ringcast import _statistics
+
+        return _statistics.summary(self._sweep, self.rows, self.metrics, self._unhealed)
+
+    def _unhealed(self, point: int, metric: str, gaps: int) -> int | None:
+        """Return how many of the `gaps` runs without a value did not heal, or None if that is unknown."""
+        if not gaps or not declaration(metric).null_is_worst:
+            return 0
+        if (point, metric) in self._stored_unhealed:
+            return self._stored_unhealed[point, metric]
+        name = self._sweep.document(point * self._sweep.repetitions)["protocol"]["name"]
+        try:
+            self._sweep.check_plugins([name])
+            return gaps if null_is_unhealed(metric, protocol(name)) else 0
+        except ScenarioError:
+            return None
+
+    @cached_property
+    def differences(self) -> pd.DataFrame:
+        """The paired differences b − a between the values `a` and `b` of the axis `compare`, seed by seed.
+
+        The columns are `point_a`, `point_b`, the other axes, `a`, `b`, `metric`, `n`, `mean`, `sd`, `ci95_low` and
+        `ci95_high`. Raises: ScenarioError if the sweep compares no axis.
+        """
+        from ringcast import _statistics
+
+        if self._sweep.compared is None:
+            allowed = "a sweep whose field compare names an axis"
+            raise ScenarioError("compare", None, allowed, "this sweep has no paired differences")
+        return _statistics.differences(self._sweep, self.rows, self.metrics)
 
     def scenario(self, run: int) -> dict[str, Any]:
         """The scenario of the run with this number, for `ringcast.run`. Raises: IndexError"""
-        from engine.scenario.migrations import document_of_row
-        from engine.sweeps.folder import UNRECORDED_ENGINE
-
-        # All rows are of one version, which the earliest versions did not record.
-        engine = next(iter(self.rows.get("engine", [])), None) or UNRECORDED_ENGINE
-        document = document_of_row(engine, self._sweep.document(int(run)))
+        document = document_of_row(self._engine, self._sweep.document(int(run)))
+        name = document["protocol"]["name"]
         try:
-            self._sweep.check_plugins([document["protocol"]["name"]])
+            self._sweep.check_plugins([name])
         except ScenarioError as error:
-            warnings.warn(f"{error.problem}, so this scenario may not reproduce its row", stacklevel=2)
+            advice = f". reproduce({run}, trust_plugins=True) uses the stored source" * (name in self._stored)
+            warnings.warn(
+                f"{error.problem}, so this scenario may not reproduce its row{advice}", stacklevel=2
+            )
         return document
+
+    def reproduce(self, run: int, *, trust_plugins: bool = False) -> _runs.Run:
+        """Simulate the run with this number again. Warn if its digest is not the digest in its row.
+
+        trust_plugins: if the run's plug-in is missing or has changed, execute the stored source, which can do anything
+        that your own program can. A registered protocol of the same name stays registered.
+        Raises: IndexError, and ScenarioError if the plug-in is unavailable.
+        """
+        document = document_of_row(self._engine, self._sweep.document(int(run)))
+        stored = self._needed_source(document["protocol"]["name"], trust_plugins=trust_plugins)
+        with nullcontext() if stored is None else _sources.loaded(stored):
+            again = _runs.run(document)
+        for digest in self.rows.loc[self.rows["run"] == run, "digest"].dropna():
+            if digest != again.digest:
+                warnings.warn(
+                    f"Run {run} now has the digest {again.digest}, but its row from engine {self._engine} has {digest}.",
+                    stacklevel=2,
+                )
+        return again
+
+    def _needed_source(self, name: str, *, trust_plugins: bool) -> dict[str, Any] | None:
+        """Return the stored plug-in of this name, or None if the right protocol is registered. Raises: ScenarioError"""
+        try:
+            self._sweep.check_plugins([name])
+        except ScenarioError as error:
+            if name not in self._sweep.plugins:
+                raise
+            if name not in self._stored:
+                problem = f"{error.problem}, and these results have no usable copy of its source"
+                raise ScenarioError(
+                    "plugins", name, "ringcast.register with the file as it was", problem
+                ) from None
+            if not trust_plugins:
+                allowed = f"trust_plugins=True, which executes the stored source; read it first in plugins[{name!r}]"
+                raise ScenarioError("plugins", name, allowed, error.problem) from None
+            return self._stored[name]
+        return None
 
     def __repr__(self) -> str:
         return f"<SweepResults {self._sweep.name!r}: {len(self.rows):,} of {self._sweep.runs:,} runs>"

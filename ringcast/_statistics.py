@@ -1,0 +1,80 @@
+"""Computes the statistics of a sweep's rows with pandas, for `SweepResults`.
+
+They equal the statistics in the summary files of a result folder. They come from the rows because an exported file has no
+summary, the summary of an unfinished sweep lags behind, and summary.json covers only the first points of a large sweep.
+"""
+
+from collections.abc import Callable, Sequence
+from itertools import combinations
+
+import pandas as pd
+
+from engine.sweeps import Sweep
+from engine.sweeps.student_t import half_width
+
+INTERVAL = ["n", "mean", "sd", "ci95_low", "ci95_high"]
+
+
+def summary(
+    sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str], unhealed: Callable[[int, str, int], int | None]
+) -> pd.DataFrame:
+    """Return a row for each point and metric.
+
+    `unhealed` takes a point, a metric and the number of its successful runs without a value, and returns how many of these
+    runs did not heal.
+    """
+    values = rows[list(metrics)].astype("float64")
+    table = _spread(values, rows["point"])
+    successful = rows["error"].isna().groupby(rows["point"]).sum()
+    gaps = table["point"].map(successful) - table["n"]
+    counts = map(unhealed, table["point"], table["metric"], gaps)
+    table["unhealed"] = pd.array(list(counts), dtype="Int64")
+    table = table.join(_axes(sweep, rows), on="point")
+    return table[["point", *sweep.types, "metric", *INTERVAL, "min", "max", "unhealed"]]
+
+
+def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.DataFrame:
+    """Return a row for each metric and each two points that differ only on the compared axis. The sweep must have one."""
+    assert sweep.compared is not None
+    stride, size = sweep.compared
+    digit = rows["point"] // stride % size
+    values = rows[list(metrics)].astype("float64").set_index([rows["point"] - digit * stride, rows["seed"]])
+    by_value = [values[(digit == k).to_numpy()] for k in range(size)]
+    tables = []
+    for a, b in list(combinations(range(size), 2)) or [(0, 0)]:  # a single value still needs the columns
+        apart = by_value[b] - by_value[a]
+        table = _spread(apart, apart.index.get_level_values("point"))
+        table = table.assign(point_a=table["point"] + a * stride, point_b=table["point"] + b * stride)
+        tables.append(table[(table["n"] > 0) & (a != b)])
+    table = pd.concat(tables).sort_values(["point_a", "point_b"], kind="stable", ignore_index=True)
+    axes = _axes(sweep, rows)
+    varied = next(axis for axis in sweep.axes if any(c.path == sweep.compare for c in axis.columns))
+    others = [path for path in sweep.types if all(c.path != path for c in varied.columns)]
+    table = table.join(axes[others], on="point_a")
+    table = table.assign(
+        a=table["point_a"].map(axes[sweep.compare]), b=table["point_b"].map(axes[sweep.compare])
+    )
+    return table[["point_a", "point_b", *others, "a", "b", "metric", *INTERVAL]]
+
+
+def _axes(sweep: Sweep, rows: pd.DataFrame) -> pd.DataFrame:
+    """Return the values of the axes, indexed by point."""
+    return rows.drop_duplicates("point").set_index("point")[list(sweep.types)]
+
+
+def _spread(values: pd.DataFrame, points: pd.Series | pd.Index) -> pd.DataFrame:
+    """Return the statistics of each column of `values` at each point, ordered by point and then by column."""
+    groups = values.groupby(points)
+    statistics = {
+        "n": groups.count(),
+        "mean": groups.mean(),
+        "sd": groups.std(),
+        "min": groups.min(),
+        "max": groups.max(),
+    }
+    index = pd.MultiIndex.from_product([statistics["n"].index, values.columns], names=["point", "metric"])
+    table = pd.DataFrame(
+        {name: frame.to_numpy().ravel() for name, frame in statistics.items()}, index
+    ).reset_index()
+    half = table["n"].map({n: half_width(n, 1.0) for n in table["n"].unique()}) * table["sd"]
+    return table.assign(ci95_low=table["mean"] - half, ci95_high=table["mean"] + half)

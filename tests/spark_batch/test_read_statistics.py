@@ -1,0 +1,65 @@
+"""Tests that `read_sweep` gives the statistics that Spark has written into the folder, also for an exported file."""
+
+import pandas as pd
+import pytest
+
+import ringcast
+from backend.jobs import results
+from engine.sweeps import Folder, _extension, load_sweep
+from tests.released.test_old_sweeps import FOLDERS, name_of
+from tests.spark_batch.test_extension import DOCUMENT
+
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::UserWarning")]
+INTERVAL = ["n", "mean", "ci95_low", "ci95_high"]
+
+
+def assert_same(found, stored, columns):
+    expected = pd.DataFrame(stored, columns=columns).astype(found[columns].dtypes.to_dict())
+    pd.testing.assert_frame_equal(found[columns], expected, atol=1e-6)
+
+
+def assert_statistics(found, summary, columns):
+    points = [
+        {"point": point["point"], **point["values"], "metric": name, **statistics}
+        for point in summary["points"]
+        for name, statistics in point["metrics"].items()
+    ]
+    assert_same(
+        found.summary, points, ["point", *found.axes, "metric", *INTERVAL, "sd", "min", "max", *columns]
+    )
+    if "compare" in found.document:
+        assert_same(found.differences, summary["differences"], ["point_a", "point_b", "metric", *INTERVAL])
+
+
+def test_intervals_and_differences_equal_those_in_the_summary_files(session, tmp_path):
+    document = DOCUMENT | {
+        "axes": [
+            {"path": "protocol.name", "values": ["flooding", "single-tree", "psvr"]},
+            {"path": "workload.subscribers", "values": [1, 2]},
+            {"path": "duration_s", "values": [0.01, 8]},
+        ],
+        "compare": "protocol.name",
+        "repetitions": 3,
+        "metrics": ["messages", "delivery_ratio", "stabilised_s.tree"],
+    }
+    ringcast.sweep(document, spark=session.spark, out=tmp_path / "out")
+    summary = Folder(tmp_path / "out").read_summary()
+    (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))
+    _extension.extend(Folder(tmp_path / "out"), load_sweep(document | {"repetitions": 4}), lambda: None)
+    for name in ("out", "rows.parquet"):
+        found = ringcast.read_sweep(tmp_path / name)
+        assert_statistics(found, summary, ["unhealed"])
+    assert found.summary["unhealed"].sum() > 0
+    pair = found.differences.query("point_a == 3 and point_b == 11 and metric == 'messages'").iloc[0]
+    assert list(pair[["workload.subscribers", "duration_s", "a", "b"]]) == [2, 8, "flooding", "psvr"]
+    messages = found.rows["messages"]
+    assert pair["mean"] == pytest.approx(sum(messages[33 + k] - messages[9 + k] for k in range(3)) / 3)
+
+
+@pytest.mark.parametrize("path", [path for path in FOLDERS if Folder(path).done], ids=name_of)
+def test_folders_of_released_versions_give_their_stored_statistics(path):
+    found = ringcast.read_sweep(path)
+    assert_statistics(found, Folder(path).read_summary(), ["unhealed"] * (Folder(path).versions().format > 1))
+    if "compare" not in found.document:
+        with pytest.raises(ringcast.ScenarioError, match="no paired differences"):
+            _ = found.differences
