@@ -216,6 +216,16 @@ test.describe('a sweep', () => {
     await expect(state).toHaveText('Complete. No run failed.')
     await expect(page.getByTestId('finding')).toHaveText('Every subscriber is reached, in every run')
     await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+
+    // The server reuses finished runs only if nothing but the repetitions differs.
+    const stored = async (): Promise<object> => {
+      const id = new URL(page.url()).pathname.split('/').pop()
+      return (await (await page.request.get(`/api/sweeps/${id}/document`)).json()) as object
+    }
+    const before = await stored()
+    await page.getByRole('button', { name: 'Add seeds' }).click()
+    await expect(page.getByTestId('sweep-done')).toHaveText('24 of 24 runs', { timeout: 200_000 })
+    expect(await stored()).toEqual({ ...before, repetitions: 12 })
   })
 
   test('is cancelled while it runs, keeps what is done, and goes on from there @slow', async ({ page }) => {

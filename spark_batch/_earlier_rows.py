@@ -12,16 +12,9 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
 from engine.sweeps import Folder, Sweep
-from engine.sweeps._extension import extend, read_earlier
+from engine.sweeps._extension import read_earlier
 from engine.sweeps.damage import matches_checksum
 from spark_batch.chunks import arrow_schema, to_parquet
-from spark_batch.ownership import owned
-
-
-def extend_folder(folder: Folder, sweep: Sweep) -> None:
-    """Prepare a claimed folder for a job of `sweep`, which extends the folder's sweep. Raises: ScenarioError"""
-    with owned(folder, "job") as ownership:
-        extend(folder, sweep, ownership.check)
 
 
 def decode_earlier(sweep: Sweep, data: bytes) -> pa.Table | None:

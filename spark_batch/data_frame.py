@@ -22,10 +22,9 @@ from engine.sweeps._extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import Problems
 from spark_batch import launch
-from spark_batch._earlier_rows import extend_folder
 from spark_batch.chunks import read_runs
 from spark_batch.folders import claimed, open_folder
-from spark_batch.job import Job, check_disk, reason
+from spark_batch.job import Job, _extend_folder, reason
 from spark_batch.masters import is_local
 from spark_batch.progress_bar import ProgressBar
 from spark_batch.session import DEFAULT_MASTER, Session, borrow, check_version, connect
@@ -42,16 +41,13 @@ _started: list[Session] = []
 def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
     """Run the sweep into the folder `out`, and return its rows in the order of the runs. See `ringcast.sweep`."""
     folder = _folder(out)
-    stored = sweep_to_claim(folder, sweep)
-    with claimed(folder, stored):
+    with claimed(folder, sweep_to_claim(folder, sweep)):
         folder.check_engine()
         bar = ProgressBar(sweep.name)
         try:
             bar.begin(sweep.runs)
             session = _session(spark)
-            if stored is not sweep:
-                check_disk(sweep, folder)
-                extend_folder(folder, sweep)
+            _extend_folder(folder, sweep)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
             bar.close()

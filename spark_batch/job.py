@@ -244,6 +244,17 @@ class _PartialSummaries:
         self._thread.join()
 
 
+def _extend_folder(folder: Folder, sweep: Sweep) -> None:
+    """Prepare a claimed folder for a job of `sweep`, if `sweep` extends the folder's sweep. Raises: ScenarioError
+
+    Call this only after Spark has started, so that a failed start leaves a complete sweep complete.
+    """
+    if _extension.extends(sweep, folder.sweep()):
+        check_disk(sweep, folder)
+        with owned(folder, "job") as ownership:
+            _extension.extend(folder, sweep, ownership.check)
+
+
 def _last_repetition(sweep: Sweep) -> Sweep:
     """Return a sweep of only the last seed, whose runs an extension has yet to simulate."""
     last_seed = sweep.seed(sweep.runs - 1)

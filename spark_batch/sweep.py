@@ -18,10 +18,9 @@ from engine.sweeps.problems import Problems
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import repair
 from spark_batch import session as sessions
-from spark_batch._earlier_rows import extend_folder
 from spark_batch.calibration import calibrate
 from spark_batch.folders import claimed, open_folder
-from spark_batch.job import Job, check_disk, reason
+from spark_batch.job import Job, _extend_folder, check_disk, reason
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar, duration
 from spark_batch.summary import rehearse
@@ -71,7 +70,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
         _print_outcome(sweep, folder)
         return 0
-    is_extension = _check_start(sweep, folder, resume=args.resume)
+    _check_start(sweep, folder, resume=args.resume)
     settings, bar = sessions.conf(args), ProgressBar(sweep.name, logs=True)
     bar.begin(sweep.runs)
 
@@ -92,8 +91,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     try:
         if is_new and session.local and sweep.metrics:
             rehearsal = _prepare(lambda: rehearse(session, sweep))
-        if is_extension:
-            extend_folder(folder, sweep)
+        _extend_folder(folder, sweep)
         job.play()
     except KeyboardInterrupt:
         bar.close()
@@ -116,8 +114,8 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     return 0
 
 
-def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> bool:
-    """Raise ScenarioError unless the sweep may run in the folder. Return whether it extends the folder's sweep."""
+def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> None:
+    """Raise ScenarioError unless the sweep may run in the folder. Announce an extension."""
     folder.check_engine()
     is_extension = extends(sweep, stored := folder.sweep())
     if folder.begun and not resume and not is_extension:
@@ -127,7 +125,6 @@ def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> bool:
     if is_extension:
         change = f"from {stored.repetitions:,} to {sweep.repetitions:,} repetitions"
         sys.stderr.write(f"extending the sweep {change}; finished runs are kept\n")
-    return is_extension
 
 
 def _prepare(work: Callable[[], object]) -> threading.Thread:
