@@ -93,10 +93,13 @@ def _replayed(run: Run, starts: Sequence[float], ends: Sequence[float]) -> Itera
 def _restarted(run: Run) -> Run:
     """Return the run at time 0, with its own protocol even if that name now belongs to another protocol."""
     name = run.protocol.name
-    registered, PROTOCOLS[name] = PROTOCOLS.get(name, run.protocol), run.protocol
+    registered, PROTOCOLS[name] = PROTOCOLS.get(name), run.protocol
     try:
         return Run(
             run.scenario, trace="none", engine=run.engine, drawn=needs_layout(run.scenario), judged=False
         )
     finally:
-        PROTOCOLS[name] = registered
+        if registered is None:
+            del PROTOCOLS[name]
+        else:
+            PROTOCOLS[name] = registered

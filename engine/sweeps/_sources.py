@@ -78,8 +78,9 @@ def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
             f"the plug-in {name} was defined in a script or a notebook, and is stored as Python bytecode"
         )
         raise ScenarioError("plugins", f"Python {_PYTHON}", f"Python {entry['python']}", problem)
-    paths = [entry["path"]] if "text" in entry else entry["sources"]
-    lines = {path: linecache.cache.pop(path, None) for path in paths}
+    if "text" in entry:  # a path that no real file has, so that `inspect` keeps finding the stored text
+        entry = {**entry, "path": f"stored-{entry['digest']}/{entry['path']}"}
+    lines = {path: linecache.cache.pop(path, None) for path in entry.get("sources", ())}
     try:
         _unpack(entry)
         yield

@@ -59,7 +59,8 @@ def test_a_row_is_reproduced_from_the_stored_source_only_on_request(is_export, t
     assert registry.protocol("my-flood") is edited
     assert delivered(ringcast.run(GRID)) == 0
     registry.remove("my-flood")
-    assert delivered(found.reproduce(0, trust_plugins=True)) == 1
+    series = found.reproduce(0, trust_plugins=True).over_time(1, ["messages", "delivered"])
+    assert series[["messages", "delivered"]].sum().tolist() == [found.rows["messages"][0], 1]
     assert "my-flood" not in ringcast.protocols()
 
 
