@@ -4,7 +4,7 @@ import ast
 import base64
 import io
 import json
-import os
+import linecache
 import tempfile
 from contextlib import chdir, redirect_stdout
 from pathlib import Path
@@ -13,23 +13,16 @@ from typing import Any
 import matplotlib
 import matplotlib.pyplot as plt
 import pandas as pd
-import pytest
 
 NOTEBOOK = Path(__file__).parents[1] / "docs/notebooks/a-sweep.ipynb"
 FORMS = {"text/plain": "__repr__", "text/html": "_repr_html_", "image/svg+xml": "_repr_svg_"}
-
-
-def play_notebook(results: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    """Run the notebook, and return its variables. `results` is a sweep's folder, or a file exported from the web UI."""
-    monkeypatch.setenv("SWEEP_RESULTS", str(results))
-    return executed()[1]
 
 
 def executed() -> tuple[dict[str, Any], dict[str, Any]]:
     """Run all code cells, and return the notebook with its new outputs, and its variables."""
     matplotlib.use("agg")
     plt.close("all")
-    notebook, scope = json.loads(NOTEBOOK.read_text("utf-8")), dict[str, Any]()
+    notebook, scope = json.loads(NOTEBOOK.read_text("utf-8")), {"__name__": "__main__"}
     cells = [cell for cell in notebook["cells"] if cell["cell_type"] == "code"]
     with pd.option_context("display.width", 120, "display.max_columns", 20):  # whatever the terminal
         for count, cell in enumerate(cells, 1):
@@ -39,11 +32,13 @@ def executed() -> tuple[dict[str, Any], dict[str, Any]]:
 
 def _outputs(cell: dict[str, Any], count: int, scope: dict[str, Any]) -> list[dict[str, Any]]:
     """Run a cell, and return its outputs in Jupyter's format: printed text, the value of the last line, and figures."""
-    code = ast.parse("".join(cell["source"]))
+    source, path = "".join(cell["source"]) + "\n", f"<{cell['id']}>"
+    linecache.cache[path] = (len(source), None, source.splitlines(keepends=True), path)  # as IPython does
+    code = ast.parse(source)
     last = code.body.pop().value if isinstance(code.body[-1], ast.Expr) else None
     with redirect_stdout(io.StringIO()) as printed:
-        exec(compile(code, cell["id"], "exec"), scope)
-        value = last and eval(compile(ast.Expression(last), cell["id"], "eval"), scope)  # noqa: S307
+        exec(compile(code, path, "exec"), scope)
+        value = last and eval(compile(ast.Expression(last), path, "eval"), scope)  # noqa: S307
     outputs: list[dict[str, Any]] = []
     if text := printed.getvalue():
         outputs.append({"output_type": "stream", "name": "stdout", "text": text.splitlines(keepends=True)})
@@ -62,6 +57,5 @@ def _outputs(cell: dict[str, Any], count: int, scope: dict[str, Any]) -> list[di
 
 
 if __name__ == "__main__":
-    os.environ.pop("SWEEP_RESULTS", None)
     with tempfile.TemporaryDirectory() as folder, chdir(folder):
         NOTEBOOK.write_text(json.dumps(executed()[0], indent=1, ensure_ascii=False) + "\n", "utf-8")

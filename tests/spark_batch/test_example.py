@@ -1,4 +1,4 @@
-"""Tests the example sweep and the notebook that reads its results."""
+"""Tests the example sweep and the example notebook."""
 
 import json
 from pathlib import Path
@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 
 from engine.sweeps import load_sweep
+from ringcast import read_sweep
 from spark_batch.job import Job
 from spark_batch.session import Session
-from tests.notebook import NOTEBOOK, executed, play_notebook
+from tests.notebook import NOTEBOOK, executed
 from tests.spark_batch.support import folder, rows
 
 pytestmark = pytest.mark.slow
@@ -17,19 +18,17 @@ pytestmark = pytest.mark.slow
 ROOT = Path(__file__).parents[2]
 
 
-def test_the_notebook_plots_the_results_of_the_example_sweep(
-    session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_example_sweep_compares_two_protocols_without_errors(session: Session, tmp_path: Path) -> None:
     document = json.loads((ROOT / "examples/sweeps/density.json").read_text())
     of = load_sweep(document | {"repetitions": 2})
     out = folder(tmp_path / "results", of)
     Job(session, out, "example").play()
     assert {row["error"] for row in rows(out)} == {None}
-    scope = play_notebook(out.path, monkeypatch)
-    assert scope["plot"].get_legend_handles_labels()[1] == ["PSVR", "single tree"]
-    assert len(scope["pairs"]) == 4 * 3 * 2
+    pairs = read_sweep(out.path).differences.query("metric == 'delivery_ratio'")
+    assert pairs[["a", "b", "n"]].to_numpy().tolist() == [["PSVR", "single tree", 2]] * 4 * 3
 
 
+@pytest.mark.usefixtures("own_registry")
 def test_the_notebooks_stored_outputs_match_a_fresh_execution(
     session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -40,5 +39,4 @@ def test_the_notebooks_stored_outputs_match_a_fresh_execution(
         return [output.get("text") or output["data"]["text/plain"] for output in outputs]
 
     monkeypatch.chdir(tmp_path)
-    monkeypatch.delenv("SWEEP_RESULTS", raising=False)
     assert texts(executed()[0]) == texts(json.loads(NOTEBOOK.read_text("utf-8")))

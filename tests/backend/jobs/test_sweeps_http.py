@@ -21,10 +21,10 @@ from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, load_sweep
+from ringcast import read_sweep
 from tests.backend.decode import Frame
 from tests.backend.http.test_http import _conforms, refused
 from tests.backend.support import Serving, kind, scenario, serving, settings_for, wait_for
-from tests.notebook import play_notebook
 
 SCRIPT = Path(__file__).parents[1] / "sweep_worker.py"
 SWEEP: dict[str, Any] = {
@@ -218,15 +218,13 @@ def test_exports_hold_every_run(finished: tuple[Serving, str]) -> None:
 
 
 @pytest.mark.slow
-def test_the_notebook_opens_the_parquet_export_of_a_sweep(
-    finished: tuple[Serving, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_python_opens_the_parquet_export_of_a_sweep(finished: tuple[Serving, str], tmp_path: Path) -> None:
     exported = tmp_path / "losses-rows.parquet"
     exported.write_bytes(get(finished, "/rows.parquet").content)
     with pytest.warns(UserWarning, match="9 of 18 runs failed"):
-        found = play_notebook(exported, monkeypatch)
-    assert found["metric"] == "messages"
-    assert found["summary"]["count"].to_dict() == {
+        found = read_sweep(exported)
+    messages = found.summary[found.summary["metric"] == "messages"]
+    assert messages.set_index(["topology", "radio.loss"])["n"].to_dict() == {
         ("five", 0.0): 3,
         ("five", 0.1): 3,
         ("five", 0.2): 3,
@@ -234,7 +232,7 @@ def test_the_notebook_opens_the_parquet_export_of_a_sweep(
         ("four", 0.1): 0,
         ("four", 0.2): 0,
     }
-    assert found["document"] == load_sweep(SWEEP).document(0)
+    assert found.scenario(0) == load_sweep(SWEEP).document(0)
 
 
 def test_the_csv_summary_is_read_from_parquet_if_summary_json_is_truncated(tmp_path: Path) -> None:

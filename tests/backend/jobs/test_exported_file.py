@@ -1,4 +1,4 @@
-"""Tests that the notebook opens every kind of sweep from the web UI: with no, numeric, named or zipped axes."""
+"""Tests that `read_sweep` opens every kind of sweep from the web UI: with no, numeric, named or zipped axes."""
 
 from pathlib import Path
 from typing import Any
@@ -12,7 +12,7 @@ from engine.run.batch import play_one
 from engine.scenario.scenario import dump
 from engine.sweeps import load_sweep
 from engine.sweeps.rows import Rows, row_columns
-from tests.notebook import play_notebook
+from ringcast import read_sweep
 
 BASE = {
     "version": 1,
@@ -34,23 +34,20 @@ SIZES = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("axes", "more", "x", "lines"),
+    ("axes", "more", "pairs"),
     [
-        ([], {}, None, ["delivery_ratio"]),
-        ([LOSS], {}, "radio.loss", ["delivery_ratio"]),
-        ([PROTOCOLS], {"compare": "protocol"}, "protocol", ["delivery_ratio"]),
-        ([PROTOCOLS, LOSS], {"compare": "protocol"}, "radio.loss", ["F", "T"]),
-        ([SIZES, LOSS, PROTOCOLS], {"compare": "radio.loss"}, "topology.n", ["0.0", "0.3"]),
-        ([LOSS], {"metrics": ["events"]}, "radio.loss", ["events"]),
+        ([], {}, 0),
+        ([LOSS], {}, 0),
+        ([PROTOCOLS], {"compare": "protocol"}, 1),
+        ([PROTOCOLS, LOSS], {"compare": "protocol"}, 2),
+        ([SIZES, LOSS, PROTOCOLS], {"compare": "radio.loss"}, 4),
+        ([SIZES, LOSS], {"compare": "topology.mean_degree"}, 2),
+        ([LOSS | {"values": [0]}], {"compare": "radio.loss"}, 0),
+        ([LOSS], {"metrics": ["events"]}, 0),
     ],
 )
-def test_the_notebook_plots_an_exported_sweep_with_any_kind_of_axes(
-    axes: list[Any],
-    more: dict[str, Any],
-    x: str | None,
-    lines: list[str],
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
+def test_an_exported_sweep_with_any_kind_of_axes_gives_statistics_and_runs(
+    axes: list[Any], more: dict[str, Any], pairs: int, tmp_path: Path
 ) -> None:
     sweep = load_sweep({"version": 1, "base": BASE, "axes": axes, "repetitions": 2, **more})
     of = Rows(sweep).of
@@ -58,8 +55,12 @@ def test_the_notebook_plots_an_exported_sweep_with_any_kind_of_axes(
     chunk, exported = tmp_path / "chunk.parquet", tmp_path / "rows.parquet"
     pq.write_table(pa.Table.from_pylist(rows), chunk)
     exported.write_bytes(b"".join(as_parquet([chunk], row_columns(sweep), dump(sweep.plain))))
-    found = play_notebook(exported, monkeypatch)
-    assert found["x"] == x
-    assert found["again"].digest == rows[found["row"]["run"]]["digest"]
-    assert found["plot"].get_legend_handles_labels()[1] == lines
-    assert found["summary"]["count"].sum() == (sweep.runs if len(axes) < 3 else sweep.runs / 2)
+    found, metric = read_sweep(exported), sweep.metrics[0]
+    assert found.reproduce(1).digest == rows[1]["digest"]
+    means = [(a[metric] + b[metric]) / 2 for a, b in zip(rows[::2], rows[1::2], strict=True)]
+    assert found.summary[found.summary["metric"] == metric]["mean"].tolist() == pytest.approx(means)
+    if "compare" in more:
+        differences = found.differences[found.differences["metric"] == metric]
+        assert len(differences) == pairs
+        for pair in differences.itertuples():
+            assert pair.mean == pytest.approx(means[pair.point_b] - means[pair.point_a])
