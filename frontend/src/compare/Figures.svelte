@@ -1,4 +1,4 @@
-<!-- The figures of the compared runs, asked for again while they play. -->
+<!-- Fetches the metrics of the compared runs every two seconds, and shows them in a table. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { run } from '../run/run.svelte'
@@ -9,14 +9,15 @@
 
   const EVERY_MS = 2000
 
-  /** The latest answer, and how often the session had jumped when it was asked for. */
+  /** The latest metrics, and the session's count of jumps in time when they were requested. */
   let answer = $state.raw<{ runs: Record<string, Figures>; jumps: number | undefined } | null>(null)
-  /** The moment that they are asked for, until another one is shown. */
+  /** Identifies the moment of the latest request, so that the same moment is not requested twice. */
   let asked = ''
   let asking = false
   const ids = $derived(comparison.runs.map(({ session }) => session))
   const jumps = $derived(run.state?.jumps)
 
+  /** Fetches the metrics, unless a request is under way or this moment has been fetched already. */
   async function ask(): Promise<void> {
     const [moment, before] = [[run.state?.t, run.state?.events, jumps, ...ids].join(), jumps]
     if (moment === asked || asking) return

@@ -1,4 +1,6 @@
-<!-- What the compared runs cost and achieve, the best value of each row in bold, and the way to a sweep that tests it. -->
+<!--
+  Shows the metrics of the compared runs with the best value of each row in bold, and offers to repeat them in a sweep.
+-->
 <script lang="ts">
   import { capitalise, secondsText } from '../util/format'
   import { run } from '../run/run.svelte'
@@ -23,6 +25,7 @@
     rows.some(({ cells }) => cells.some(({ state, value }) => state === 'pending' && value !== null)),
   )
 
+  /** Opens the sweep form, filled in to repeat the compared runs with other seeds. */
   async function ask(): Promise<void> {
     if (!run.scenario) return
     const question = questionOf(runs, run.scenario, await api.protocols())

@@ -1,4 +1,4 @@
-<!-- Above the map of a compared run: what it is, and large, how many transmissions the publication took. -->
+<!-- Shows the title of a compared run above its map, with the number of transmissions that the publication took. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import { capitalise, count } from '../util/format'
@@ -14,12 +14,12 @@
   let { of }: { of: Run } = $props()
 
   const title = $derived(comparison.titleOf(of))
-  /** The publication that is shown in all of them. */
+  /** The number of the publication that all compared runs show. */
   const number = $derived(run.shownPublication ?? run.publications.at(-1)?.number)
   const publication = $derived(of.publications.find((p) => p.number === number))
   const sent = $derived(Object.values(of.state?.counts ?? {}).reduce((sum, messages) => sum + messages, 0))
   const behind = $derived(comparison.behind.includes(of))
-  /** All runs show the same figure. One that lacks the publication has none. */
+  /** The transmissions of that publication, or of all messages if there is none yet. Undefined if this run cannot tell. */
   const figure = $derived(
     number === undefined ? sent : publication && isTraced(publication) ? publication.messages : undefined,
   )
@@ -43,6 +43,7 @@
     ui.why = number ?? null
   }
 
+  /** Removes this run from the comparison. */
   function remove(): void {
     void session.compare(session.compared.filter(({ id }) => id !== of.session).map(({ variant }) => variant))
   }

@@ -1,3 +1,5 @@
+/** Tests the search for the first difference between compared runs. */
+
 import { describe, expect, test } from 'vitest'
 import { firstDifference, sameSoFar } from './difference'
 import { isBehind } from '../state/behind'
@@ -13,12 +15,12 @@ function observed(title: string, wrong: number[], reached: number[] = []): Obser
 }
 
 describe('the first difference', () => {
-  test('is none while the networks grow, however long each takes', () => {
+  test('ignores the start-up, however long it takes in each run', () => {
     expect(firstDifference([observed('A', [9, 9, 9, 0, 0]), observed('B', [1, 0, 0, 0, 0])])).toBeNull()
     expect(firstDifference([observed('A', [9, 9, 9, 9]), observed('B', [1, 0, 0, 0])])).toBeNull()
   })
 
-  test('is none while links are being measured', () => {
+  test('is not reported while links are being measured', () => {
     const runs = [{ ...observed('A', [0, 0, 0]), measuring: true }, observed('B', [0, 5, 0])]
     expect(firstDifference(runs)).toBeNull()
     expect(sameSoFar(runs)).toBe('The links are still being measured with A.')
@@ -32,7 +34,7 @@ describe('the first difference', () => {
     )
   })
 
-  test('is where one has healed from a fault', () => {
+  test('is the first time at which only one run has healed from a fault', () => {
     const runs = [observed('A', [9, 0, 0, 5, 5, 5, 0]), observed('B', [9, 0, 0, 2, 0, 0, 0])]
     expect(firstDifference(runs)).toEqual({
       t: 4,
@@ -49,12 +51,12 @@ describe('the first difference', () => {
     })
   })
 
-  test('is not beyond the time that all have reached', () => {
+  test('is not reported beyond the time that all runs have reached', () => {
     const runs = [observed('A', [9, 0, 0, 5]), observed('B', [9, 0])]
     expect([firstDifference(runs)?.t, firstDifference(runs, 1)]).toEqual([3, null])
   })
 
-  test('says nothing of a run whose layers nobody judges', () => {
+  test('ignores the correctness of a run whose layers have no judge', () => {
     const b = observed('B', [0, 0, 0, 0])
     const runs = [observed('A', [9, 0, 0, 5]), { ...b, curves: { ...b.curves, wrong: [] } }]
     expect([firstDifference(runs), sameSoFar(runs)]).toEqual([null, 'There is nothing to compare yet.'])
@@ -80,7 +82,7 @@ describe('the first difference', () => {
     )
   })
 
-  test('waits for a run that catches up', () => {
+  test('waits for a run that is behind the main run', () => {
     const main = { t: 60, replaying: null, playing: false, speed: 100, hurrying: null }
     const tracks = [null, { ...main, replaying: 60 }, { ...main, t: 57 }, main]
     expect(tracks.map((track) => isBehind(track, main))).toEqual([true, true, true, false])
@@ -88,7 +90,7 @@ describe('the first difference', () => {
     expect(isBehind({ ...main, t: 40 }, { ...main, playing: true, speed: 1, hurrying: 25 })).toBe(false)
   })
 
-  test('or a publication that not the same number got', () => {
+  test('is the first publication that reached different numbers of subscribers', () => {
     const runs = [observed('A', [0, 0, 0], [14, 12]), observed('B', [0, 0, 0], [14, 14, 3])]
     expect(firstDifference(runs)?.t).toBe(6)
     expect(firstDifference(runs)?.text).toBe(

@@ -1,4 +1,4 @@
-/** Where compared runs first differ in what a user sees: who got a publication, and whether everything is correct. */
+/** Finds where compared runs first differ, either in how many subscribers got a publication or in correctness. */
 import { andList, momentText, plural } from '../util/format'
 import type { Cause } from '../run/measures/stopwatch'
 import type { Curves } from '../run/model'
@@ -6,7 +6,7 @@ import type { Curves } from '../run/model'
 export interface Observed {
   title: string
   curves: Pick<Curves, 'size' | 't' | 'wrong'>
-  /** Those that everybody got, or nobody waits for any more. */
+  /** The times of all publications, and the counts of those that have no pending delivery. */
   publications: { t: readonly number[]; expected: readonly number[]; reached: readonly number[] }
   /** The commands that change anything, in the order of time. */
   causes?: readonly Pick<Cause, 't' | 'spreads'>[]
@@ -14,7 +14,7 @@ export interface Observed {
   spreading?: boolean
   /** Whether its headline says that the links are being measured. A node without links is correct by itself. */
   measuring?: boolean
-  /** Whether its headline calls it wrong now, so that what began to spread is not expected to arrive. */
+  /** Whether its headline reports wrong values now, so that a spreading subscription is not expected to arrive. */
   stuck?: boolean
 }
 
@@ -24,8 +24,8 @@ export interface Difference {
 }
 
 /**
- * null: the runs do not differ up to `until`, the time that all have reached. While a network grows for the first time,
- * it is not compared.
+ * Returns the earliest difference up to `until`, the time that all runs have reached, or null if there is none.
+ * Correctness is not compared during the start-up.
  */
 export function firstDifference(runs: readonly Observed[], until = Infinity): Difference | null {
   const comparable = runs.some((run) => run.measuring) ? [] : judged(runs)
@@ -33,7 +33,7 @@ export function firstDifference(runs: readonly Observed[], until = Infinity): Di
   return found.filter(({ t }) => t <= until).toSorted((a, b) => a.t - b.t)[0] ?? null
 }
 
-/** What to say while there is no difference: it names only what has been compared. */
+/** Returns the text to show while there is no difference. It names only what has been compared. */
 export function sameSoFar(runs: readonly Observed[]): string {
   const measuring = runs.flatMap((run) => (run.measuring ? [run.title] : []))
   if (measuring.length) return `The links are still being measured with ${andList(measuring)}.`
@@ -54,9 +54,10 @@ export function sameSoFar(runs: readonly Observed[]): string {
   return what.length ? `They agree ${what.join(', and ')}.` : 'There is nothing to compare yet.'
 }
 
-/** A run without judged layers is neither correct nor wrong. */
+/** Returns the runs that have a layer with a judge. Other runs are neither correct nor wrong. */
 const judged = (runs: readonly Observed[]): Observed[] => runs.filter(({ curves }) => curves.wrong.length)
 
+/** Returns the first publication that reached different numbers of subscribers in these runs, or null. */
 function inDeliveries(runs: readonly Observed[]): Difference | null {
   const known = Math.min(...runs.map(({ publications }) => publications.reached.length))
   for (let i = 0; i < known; i++) {
@@ -79,8 +80,9 @@ const PROMPT_S = 1
 type Phase = { t: number; is: 'correct' | 'spreading' | 'wrong' }
 
 /**
- * The run from the first time that everything was correct. Values are merely spreading if nothing but subscriptions has
- * changed since they were correct, and if they have become correct again or are still expected to.
+ * Divides the run into correct, spreading and wrong phases, from the first time that all layers were correct. Values are
+ * merely spreading if only subscriptions have changed since they were correct, and if they have become correct again or
+ * are still expected to.
  */
 function phases({ curves, causes = [], stuck }: Observed): Phase[] {
   const out: Phase[] = []
@@ -106,17 +108,21 @@ function phases({ curves, causes = [], stuck }: Observed): Phase[] {
   return out
 }
 
-/** The times at which a run turned correct or wrong. A subscription that is spreading is no fault of a protocol. */
+/** Returns the times at which a run turned correct or wrong. A spreading subscription counts as correct. */
 const changes = (run: Observed): { t: number; correct: boolean }[] =>
   phases(run).map(({ t, is }) => ({ t, correct: is !== 'wrong' }))
 
-/** Runs are sampled at different times, so the same fault can show a little later in one run than in another. */
+/**
+ * Returns whether the run turns wrong at its first sample after `t`, and soon. Runs are sampled at different times, so
+ * the same fault can show a little later in one run than in another.
+ */
 function turnsWrongNext({ curves }: Observed, changed: ReturnType<typeof changes>, t: number): boolean {
   const next = changed.find((change) => change.t > t && !change.correct)
   if (!next || next.t - t >= PROMPT_S) return false
   return !curves.t.subarray(0, curves.size).some((sample) => sample > t && sample < next.t)
 }
 
+/** Returns the first time after the start-up at which some runs are correct and others are not, or null. */
 function inCorrectness(runs: readonly Observed[]): Difference | null {
   const all = runs.map(changes)
   const grown = Math.max(...all.map(([first]) => first?.t ?? Infinity))

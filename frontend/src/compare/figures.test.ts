@@ -1,3 +1,5 @@
+/** Tests the table of metrics of compared runs, its conclusions, and the sweep that repeats the runs. */
+
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
 import { findingOf, inWords, notesOf, rowsOf, totalsOf, worthFrom } from './figures'
@@ -81,7 +83,7 @@ const row = (runs: ComparedFigures[], key: string): string[] =>
     .find((r) => r.key === key)
     ?.cells.map(({ text, best, biased }) => `${text}${best ? ' best' : ''}${biased ? ' biased' : ''}`) ?? []
 
-describe('the table', () => {
+describe('the comparison table', () => {
   test('marks the best value of each row, and none where all are equal', () => {
     const runs = [psvr, flooding]
     expect(row(runs, 'publication')).toEqual(['38 best', '209'])
@@ -95,7 +97,7 @@ describe('the table', () => {
     expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14 best'])
   })
 
-  test('names each fault, and has no row for what was not published', () => {
+  test('names each fault, and omits the delivery row of a healing without publications', () => {
     const labels = rowsOf([psvr, flooding], (id) => id.toUpperCase()).map(({ label }) => label)
     expect(labels.slice(-3)).toEqual([
       'Healed after A fails',
@@ -104,19 +106,19 @@ describe('the table', () => {
     ])
   })
 
-  test('a run that misses many subscribers cannot win by that', () => {
+  test('does not mark a low cost as best if the run misses many subscribers', () => {
     const lazy = { title: 'Lazy', figures: { ...FIGURES, delivered: 70, messages_per_publication: 5 } }
     expect(row([psvr, flooding, lazy], 'publication')).toEqual(['38 best', '209', '5 biased'])
     expect(findingOf([psvr, lazy])).toBe('PSVR reaches the most subscribers.')
   })
 
-  test('does not wait for a run that does not promise to heal', () => {
+  test('marks the fastest healing even if another run does not promise to heal', () => {
     const healings = FIGURES.healings.map((h) => ({ ...h, healed: false, promised: false, final: false }))
     const plain = { title: 'Plain', figures: { ...FIGURES, healings } }
     expect(row([psvr, flooding, plain], 'healed 80')).toEqual(['27 s', '3.5 s best', 'not promised'])
   })
 
-  test('what has not healed is not the best, however short it has lasted', () => {
+  test('never marks an unfinished healing as the fastest', () => {
     const healings = FIGURES.healings.map((healing) => ({
       ...healing,
       healed: false,
@@ -131,8 +133,8 @@ describe('the table', () => {
   })
 })
 
-describe('in words', () => {
-  test('who saves how much', () => {
+describe('the conclusion below the table', () => {
+  test('says which run saves transmissions, and how many', () => {
     expect(findingOf([flooding, psvr])).toBe(
       'Both reach every connected subscriber. PSVR sends a fifth as much per publication.',
     )
@@ -140,7 +142,7 @@ describe('in words', () => {
     expect(findingOf([psvr])).toBe('')
   })
 
-  test('who sends the fewest bytes, in all and at the busiest node', () => {
+  test('says which run sends the fewest bytes, in total and at the busiest node', () => {
     const against = (change: object): string =>
       totalsOf([{ title: 'PSVR', figures: { ...FIGURES, ...change } }, flooding])
     const fewest = 'Including control overhead, Flooding has sent the fewest bytes'
@@ -151,7 +153,7 @@ describe('in words', () => {
       expect(against({ bytes: 1, ...change })).toBe('')
   })
 
-  test('a tie is no win', () => {
+  test('names all runs that tie for the best delivery ratio', () => {
     const reaching = (title: string, delivered: number) => ({
       title,
       figures: { ...FIGURES, expected: 4, delivered },
@@ -161,7 +163,7 @@ describe('in words', () => {
     expect(row(runs, 'reached')).toEqual(['75 % best', '75 % best', '50 %'])
   })
 
-  test('nothing follows from a figure that is too good, pending, or of another moment', () => {
+  test('ignores metrics that are biased, pending, or from another moment', () => {
     const changed = (change: object): ComparedFigures[] => [
       { title: 'PSVR', figures: { ...FIGURES, ...change } },
       flooding,
@@ -182,7 +184,7 @@ describe('in words', () => {
     expect(notesOf(changed({ t: 50 }))).toEqual(['PSVR has stopped at 0:50, and is not compared.'])
   })
 
-  test('of random figures, every verdict rests on final ones and is true of them', () => {
+  test('uses only final metrics and agrees with them, for random metrics', () => {
     let state = 1
     const pick = <T>(...values: T[]): T =>
       values[(state = (state * 48_271) % 2_147_483_647) % values.length] as T
@@ -222,7 +224,7 @@ describe('in words', () => {
     expect(said.size).toBe(3)
   })
 
-  test('from when on the upkeep pays', () => {
+  test('gives the publication rate above which the control overhead pays off', () => {
     const worth = worthFrom([psvr, flooding])
     expect(worth?.rate).toBeCloseTo((1801 - 209) / (209 - 38))
     expect(worth && inWords(worth).join('')).toBe(
@@ -235,7 +237,7 @@ describe('in words', () => {
   })
 })
 
-describe('is it always so?', () => {
+describe('the sweep of the button "Is it always so?"', () => {
   const protocols = [
     {
       name: 'psvr',
@@ -260,7 +262,7 @@ describe('is it always so?', () => {
     duration_s: 600,
   }
 
-  test('plays both protocols up to now, with the faults that both know', () => {
+  test('runs both protocols up to the current time, with the faults that both support', () => {
     const { base, axes, compare } = questionOf([psvr, flooding], scenario, protocols)
     expect(axes).toEqual([
       {

@@ -1,4 +1,4 @@
-/** The table that compares runs: its rows, which value is the best, and what follows from them in words. */
+/** Builds the table of metrics that compares runs, marks the best values, and states the conclusions in words. */
 import { minBy } from '../util/lists'
 import { andList, capitalise, count, durationText, momentText, percentOf, plural } from '../util/format'
 import { eventTitle } from '../run/commands'
@@ -12,7 +12,7 @@ export interface ComparedFigures {
   figures: Figures
 }
 
-/** Only final figures are marked as the best, or lead to a sentence. */
+/** Only final values are marked as the best, or lead to a conclusion. */
 export type FigureState = 'pending' | 'final' | 'not comparable'
 
 export interface Cell {
@@ -32,7 +32,7 @@ export interface Row {
   cells: Cell[]
 }
 
-/** A run that reaches fewer subscribers saves messages and time, and cannot be the best at that. */
+/** A run with a lower delivery ratio saves messages and time by missing subscribers, so its costs cannot be the best. */
 const ENOUGH = 0.9
 
 interface Measured {
@@ -44,9 +44,9 @@ interface Measured {
   value: (figures: Figures) => number | null
   /** By default, a plain number. */
   text?: (value: number, figures: Figures) => string
-  /** Less for those who reach fewer subscribers, and final only when the publications are. */
+  /** The value is lower if fewer subscribers are reached, and is final only when the publications are. */
   ofReached?: boolean
-  /** If it is not always final. */
+  /** Returns the state of the value. Without this function, the value is always final. */
   state?: (figures: Figures) => FigureState
 }
 
@@ -57,8 +57,8 @@ const reached = ({ delivered, expected }: Pick<Figures, 'delivered' | 'expected'
   expected ? delivered / expected : null
 
 /**
- * What a run keeps for its subscribers may still change the costs and delays of its publications.
- * So may a majority of pending publications, because early losses finish first.
+ * Returns whether the costs and delays of a run's publications are final. They may still change while the run keeps
+ * publications for later delivery, or while most publications are pending, because early losses finish first.
  */
 const ofPublications = ({ kept, pending, publications }: Figures): FigureState =>
   kept || 2 * pending > publications ? 'pending' : 'final'
@@ -149,10 +149,11 @@ const MEASURED: readonly Measured[] = [
   },
 ]
 
-/** A run that has stopped is at an earlier moment than the others. */
+/** Returns whether this run has stopped, which shows in a time earlier than that of another run. */
 const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): boolean =>
   runs.some(({ figures }) => figures.t > t)
 
+/** Builds the row of one metric, with a cell for each run, and marks the best cells. */
 function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const { key, label, help, better, ofReached } = measured
   const stateOf = ofReached ? ofPublications : measured.state
@@ -169,21 +170,24 @@ function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const sign = better === 'more' ? -1 : 1
   const top = minBy(final, ({ value }) => sign * Number(value))
   const decided = Number.isFinite(top?.value) && cells.every(({ state }) => state !== 'pending')
-  // Values that look the same are a tie, and nobody wins a tie of all.
+  // Values with the same text are a tie. If all runs tie, no cell is marked.
   const winners = final.filter(({ text }) => text === top?.text)
   if (decided && winners.length < final.length) for (const cell of winners) cell.best = true
   return { key, label, help, cells }
 }
 
-/** What followed power-on (t = 0) or the fault at time t. */
+/** Returns the healing that followed the start (t = 0) or the fault at time t. */
 const after = (t: number, figures: Figures): HealingFigures | undefined =>
   figures.healings.find((healing) => healing.t === t)
 
-/** Infinity: not yet, or not before the next fault. */
+/** Returns the seconds until the run healed; Infinity if it has not, or not before the next fault; null if unknown. */
 const timeToHeal = (healing: HealingFigures | undefined): number | null =>
   healing?.healed === true ? healing.seconds : healing?.healed === false ? Infinity : null
 
-/** A run that is not correct has lost for good once it has taken longer than the `shortest` time of another. */
+/**
+ * Returns whether a time to heal can be compared. An unfinished healing is final once it has taken longer than the
+ * `shortest` time of another run.
+ */
 function healingState(healing: HealingFigures | undefined, shortest: number): FigureState {
   if (!healing || healing.healed === null || healing.promised === false) return 'not comparable'
   if (healing.healed) return healing.final ? 'final' : 'pending'
@@ -191,6 +195,7 @@ function healingState(healing: HealingFigures | undefined, shortest: number): Fi
   return healing.final ? 'not comparable' : 'pending'
 }
 
+/** Builds the rows for the fault at time `t`: the time to heal, and the deliveries in the meantime. */
 function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: string) => string): Row[] {
   const found = runs.map(({ figures }) => after(t, figures))
   const cause = found.find(Boolean)?.cause as ScenarioEvent | null | undefined
@@ -227,7 +232,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
       runs,
     ),
   ]
-  // Nothing was published meanwhile.
+  // The second row is left out if nothing was published during the healing.
   return rows.filter(({ key, cells }) => key.startsWith('healed') || cells.some(({ text }) => text !== '–'))
 }
 
@@ -254,7 +259,7 @@ function ownRows(runs: readonly ComparedFigures[]): Row[] {
   })
 }
 
-/** All rows: first what holds for the whole run, then each fault, the latest first. */
+/** Returns all rows: first the metrics of the whole run, then those of each fault, the latest first. */
 export function rowsOf(runs: readonly ComparedFigures[], name: (id: string) => string = (id) => id): Row[] {
   const times = new Set(runs.flatMap(({ figures }) => figures.healings.map(({ t }) => t)))
   return [
@@ -283,7 +288,7 @@ interface Valued {
   best: boolean
 }
 
-/** The figures of a row, by run; null unless all are final. Every sentence gets its figures here. */
+/** Returns the values of a row by run, or null unless all are final. Every conclusion gets its values here. */
 function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | null {
   const measured = MEASURED.find((row) => row.key === key)
   const cells = measured ? rowOf(measured, runs).cells : []
@@ -291,13 +296,18 @@ function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | nul
   return cells.map(({ value, best }, i) => ({ title: runs[i]?.title ?? '', value: Number(value), best }))
 }
 
-/** Under traffic, a few deliveries are always in transit. The sentence does not wait for them, or it would flicker. */
+/**
+ * Counts a few deliveries in transit as arrived. Under traffic there are always some, and the conclusion would flicker.
+ */
 function withoutFewInTransit({ figures: f, ...run }: ComparedFigures): ComparedFigures {
   const areFew = !f.kept && f.awaited <= (1 - ENOUGH) * f.expected
   return { ...run, figures: areFew ? { ...f, delivered: f.delivered + f.awaited, awaited: 0 } : f }
 }
 
-/** "Both reach every connected subscriber. PSVR sends a fifth as much per publication." Empty: nothing to say yet. */
+/**
+ * Returns the main conclusion, such as "Both reach every connected subscriber. PSVR sends a fifth as much per
+ * publication." It is empty while the metrics are not final.
+ */
 export function findingOf(runs: readonly ComparedFigures[]): string {
   const shares = finalRow('reached', runs.map(withoutFewInTransit))
   if (!shares) return ''
@@ -314,6 +324,7 @@ export function findingOf(runs: readonly ComparedFigures[]): string {
   return `${all} reach ${whom}.${savingOf(runs)}`
 }
 
+/** Returns a sentence about the run that needs at most about half the transmissions of the next best, or ''. */
 function savingOf(runs: readonly ComparedFigures[]): string {
   const [least, next] = finalRow('publication', runs)?.toSorted((a, b) => a.value - b.value) ?? []
   const times = least?.value && next ? Math.floor(next.value / least.value + 0.25) : 0
@@ -322,7 +333,7 @@ function savingOf(runs: readonly ComparedFigures[]): string {
   return ` ${least?.title} sends ${part} as much${runs.length > 2 ? ' as the next' : ''} per publication.`
 }
 
-/** Who sends the fewest bytes, upkeep included, in all and at the busiest node. Empty: the figures do not tell. */
+/** Says which run sends the fewest bytes, including control overhead, in total and at the busiest node; '' if unclear. */
 export function totalsOf(runs: readonly ComparedFigures[]): string {
   const [total, busiest] = ['bytes', 'busiest'].map((key) => {
     const best = finalRow(key, runs)?.filter((cell) => cell.best) ?? []
@@ -336,8 +347,8 @@ export function totalsOf(runs: readonly ComparedFigures[]): string {
 }
 
 /**
- * Of two runs, one may save messages with every publication and pay for that every second. From how many publications a
- * second on that is worth it; null: always or never, or the figures do not tell.
+ * Returns the publications per second above which one of two runs saves more messages than its control overhead costs.
+ * Returns null if the run always or never saves messages, or if the metrics are not final.
  */
 export function worthFrom(runs: readonly ComparedFigures[]): { title: string; rate: number } | null {
   const [a, b, third] = finalRow('publication', runs) ?? []
@@ -349,7 +360,7 @@ export function worthFrom(runs: readonly ComparedFigures[]): { title: string; ra
   return Math.abs(saved) >= 1 && rate > 0 ? { title: (saved > 0 ? a : b).title, rate } : null
 }
 
-/** What the figures leave out, and why. */
+/** Returns notes about what the metrics leave out, and why. */
 export function notesOf(runs: readonly ComparedFigures[]): string[] {
   const stopped = runs.filter(({ figures }) => hasStopped(figures, runs))
   const others = runs.filter((run) => !stopped.includes(run))
@@ -370,6 +381,7 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
   ]
 }
 
+/** Words the result of `worthFrom` as two strings: the beginning of the sentence, and the rate. */
 export const inWords = ({ title, rate }: { title: string; rate: number }): [string, string] => [
   `Counted in messages, ${title} is worth its control overhead above about `,
   rate < 1

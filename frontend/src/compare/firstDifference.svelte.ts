@@ -19,7 +19,7 @@ export interface Comparing {
   text: string
 }
 
-/** null: there is only one run. Called while a component is set up. */
+/** Returns a getter for how the runs differ, which gives null for a single run. Call it while a component is set up. */
 export function watchDifference(): () => Comparing | null {
   /** Curves and deliveries are not reactive: look again after this many seconds of the run, and whenever it jumps. */
   const moment = $derived(Math.floor(run.present / EVERY_S))

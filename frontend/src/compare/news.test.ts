@@ -1,3 +1,5 @@
+/** Tests the short status in the header of a compared run. */
+
 import { expect, it } from 'vitest'
 import type { Headline } from '../run/measures/headline'
 import type { Deliveries } from '../run/measures/outcome'
@@ -12,7 +14,7 @@ const toA: Deliveries = {
   kept: [],
 }
 
-it('names a miss whatever the headline and the room', () => {
+it('reports a missed delivery, whatever the headline and the available space', () => {
   for (const headline of [null, correct, healing])
     for (const roomy of [false, true]) {
       expect(newsOf(headline, toA, roomy)).toBe('reached 1 of 2')
@@ -20,7 +22,7 @@ it('names a miss whatever the headline and the room', () => {
     }
 })
 
-it('otherwise gives the headline, unless the run is calm', () => {
+it('gives the headline if nothing was missed, unless the run has no problem', () => {
   const travelling = { ...toA, on_its_way: ['b'] }
   expect(newsOf(correct, travelling, false)).toBe('')
   expect(newsOf(healing, travelling, false)).toBe('Healing')

@@ -1,12 +1,12 @@
-/** What the head of a compared run says beside its cost, so that a run that fails does not just look cheap. */
+/** Words the status in the header of a compared run, so that a run that fails does not just look cheap. */
 import type { Headline, Topic } from '../run/measures/headline'
 import { outcomeOf, reachedText, type Deliveries } from '../run/measures/outcome'
 
 const CALM: readonly Topic[] = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying']
 
 /**
- * A miss of the publication shown, or else the headline (with its detail if `roomy`); empty: all is well.
- * `sameParts`: all runs have equally many partitions, although the other runs may have more urgent news.
+ * Returns a miss of the publication shown, or else the headline (with its detail if `roomy`), or '' if all is well.
+ * `sameParts` says that all runs have equally many partitions, although the other runs may have more urgent news.
  */
 export function newsOf(
   headline: Headline | null,

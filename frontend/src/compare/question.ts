@@ -1,4 +1,4 @@
-/** "Is it always so?": the sweep that plays the compared runs with many seeds. */
+/** Builds the sweep of the button "Is it always so?", which repeats the compared runs with many seeds. */
 import { fits } from '../run/commands'
 import type { Scenario } from '../run/scenario'
 import { isSameValue } from '../sweep/compositeAxes'
@@ -7,7 +7,7 @@ import type { Param, Protocol } from '../wire/messages.gen'
 import type { ComparedFigures } from './figures'
 
 const SEEDS = 30
-/** As in the table. */
+/** The metrics that the comparison table shows. */
 const METRICS = [
   'delivery_ratio',
   'transmissions_per_delivery',
@@ -22,8 +22,8 @@ const METRICS = [
 ]
 
 /**
- * The sweep: the same network, traffic and faults up to the present moment, and an axis along what differs. It has no
- * events that one of the protocols does not know.
+ * Returns a sweep with the same network, traffic and faults up to the present moment, and an axis for what differs
+ * between the runs. Events that one of the protocols does not support are left out.
  */
 export function questionOf(
   runs: readonly ComparedFigures[],
@@ -51,7 +51,7 @@ export function questionOf(
   }
 }
 
-/** One axis: the parameter that differs, else whole protocols, radios, or both together. */
+/** Returns at most one axis: the parameter that differs, or else whole protocols, radios, or both together. */
 function axesOf(runs: readonly ComparedFigures[], protocols: readonly Protocol[]): Axis[] {
   const labels = runs.map(({ title }) => title)
   const along = (path: 'protocol' | 'radio'): PlainAxis => ({
@@ -73,7 +73,7 @@ interface Choice {
   params?: Record<string, Value>
 }
 
-/** The axis of the only parameter that differs; null: others do, too, or whole protocols. */
+/** Returns the axis of the only parameter that differs, or null if several parameters or the protocols differ. */
 function parameterAxis(runs: readonly ComparedFigures[], protocols: readonly Protocol[]): PlainAxis | null {
   const choices = runs.map(({ figures }) => figures.protocol as unknown as Choice)
   const protocol = protocols.find(({ name }) => name === choices[0]?.name)

@@ -1,4 +1,4 @@
-<!-- What a node knows, with a row for each layer. A click on a value tells which rule has set it. -->
+<!-- Shows a node's variables, with a row for each layer. A click on a value tells which rule has set it. -->
 <script lang="ts">
   import { peersOf, staleNeighbours } from '../cards/words'
   import { FLAG } from '../run/model'
@@ -21,6 +21,7 @@
     namesOf(peersOf(v, shown).flatMap(({ node, accepted }) => (accepted ? [node] : [])))),
   )
 
+  /** Returns the symbol and text that say whether a layer of this node is correct, or null if nothing is to be shown. */
   function verdictOf({ name, wrong }: LayerFacts): { glyph: Glyph; text: string } | null {
     const k = judged.indexOf(name)
     if (!up || k < 0 || (shown.hunting && !wrong)) return null

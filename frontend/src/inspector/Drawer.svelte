@@ -1,4 +1,7 @@
-<!-- The drawer: everything about the selection, the messages in flight, the events, the totals and a comparison's metrics. -->
+<!--
+  Shows the drawer, with tabs for the selection, the messages in flight, the events, the totals and a comparison's
+  metrics.
+-->
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -41,6 +44,7 @@
     list.querySelector<HTMLElement>(`#drawer-${tab}`)?.focus({ preventScroll: true })
   })
 
+  /** Moves to the next or previous tab when an arrow key is pressed. */
   function press(e: KeyboardEvent): void {
     const step = STEPS[e.key]
     if (!step) return

@@ -1,4 +1,4 @@
-<!-- What happened, newest first, by node and by kind. -->
+<!-- Shows the event log, newest first, with filters by node and by kind of event. -->
 <script lang="ts">
   import { folded, groupOf, symbolOf, textOf } from '../run/measures/eventLog'
   import type { Entry, Group } from '../run/measures/eventLog'
@@ -28,12 +28,15 @@
   const SPOKEN: ReadonlySet<LogLine['kind']> = new Set(['send', 'receive'])
 
   let mine = $state(true)
-  /** Single messages are too many to see of a whole network, unless asked for. */
+  /** The groups that the user has hidden in the log of a node and of the whole network; null means the defaults. */
   let chosen = $state.raw<{ node: readonly Group[] | null; all: readonly Group[] | null }>({
     node: null,
     all: null,
   })
-  /** A message that nobody asked for by publishing never ends. */
+  /**
+   * The hidden groups. By default the whole network's log hides single messages, which are too many. It also hides
+   * publication messages if the user cannot publish, because they then never end.
+   */
   const hiddenOf = $derived<{ node: readonly Group[]; all: readonly Group[] }>({
     node: chosen.node ?? ['structure'],
     all: chosen.all ?? [
@@ -56,12 +59,14 @@
   })
   let opened = $state<string | null>(null)
 
+  /** Returns the text of an entry that folds several lines, such as "16 nodes: subscribe, news". */
   function textOfMany({ lines, line }: Entry): string {
     if (line.kind !== 'command') return textOf(line, shown)
     const { do: name, channel } = line.event
     return `${plural(lines.length, 'node')}: ${COMMANDS[name].title.toLowerCase()}${channel ? `, ${channel}` : ''}`
   }
 
+  /** Merges a node's own log with its lines from the common log, by time and without duplicates. */
   function merged(own: readonly LogLine[], all: readonly LogLine[], node: number): LogLine[] {
     const recent = all.filter((line) => line.node === node)
     const known = new Set(recent.map((line) => JSON.stringify(line)))
@@ -75,7 +80,7 @@
     chosen = onlyNode ? { ...chosen, node: next } : { ...chosen, all: next }
   }
 
-  /** Something happened before this page came to look. */
+  /** Whether events happened before this browser joined the session. */
   const earlier = $derived(
     !shown.log.length && shown.scenario?.events?.some((event) => (event.t ?? 0) < (shown.state?.t ?? 0)),
   )

@@ -1,4 +1,4 @@
-<!-- The drawer's page about a link. -->
+<!-- Shows the state of the selected link, and the actions on it, in the drawer. -->
 <script lang="ts">
   import { linkKind } from '../canvas/tree'
   import { inOneLine, linkWords } from '../cards/words'
@@ -33,6 +33,7 @@
   /** Share of frames that get through, there and back; null: not known. */
   const quality = $derived([0, 1].map((way) => (shown.world.quality?.[2 * k + way] ?? 0) || null))
   const percent = (q: number | null | undefined): string => (q ? `${Math.round(q * 100)} %` : '–')
+  /** Describes one direction of the link, given its two bits of LINK. */
   const way = (works: number, accepted: number): string =>
     !(byte & works) ? 'failed' : byte & accepted ? 'works' : 'works, but is not used'
 </script>

@@ -1,4 +1,4 @@
-<!-- What was published and sent, in figures. -->
+<!-- Shows the latest publications and the totals of sent and lost messages. -->
 <script lang="ts">
   import { count, plural } from '../util/format'
   import { comparison } from '../state/comparison.svelte'
@@ -20,6 +20,7 @@
   )
   const latest = $derived(shown.publications.slice(-5).toReversed())
 
+  /** Returns the mean hop count as ", 2.5 hops to each", or '' if a route is unknown. */
   function hops(delivered: Record<string, { hops: number | null }>): string {
     const all = Object.values(delivered).map((d) => d.hops)
     if (!all.length || !all.every((h) => h !== null)) return ''

@@ -1,4 +1,4 @@
-<!-- The drawer's page about a node. -->
+<!-- Shows the state of the selected node, and the actions on it, in the drawer. -->
 <script lang="ts">
   import { nodeHeadline } from '../cards/words'
   import { act, actionsOn, alive } from '../commands/actions'

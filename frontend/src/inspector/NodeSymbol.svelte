@@ -1,4 +1,4 @@
-<!-- A node as the pictures draw it, with its name inside if that is short. -->
+<!-- Shows a node as the pictures draw it, with its name inside if the name is short. -->
 <script lang="ts">
   import { FLAG } from '../run/model'
   import { drawnRoots } from '../run/roots'

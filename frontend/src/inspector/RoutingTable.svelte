@@ -1,4 +1,4 @@
-<!-- A node's routing table as the protocol declares it. -->
+<!-- Shows a node's routing table with the columns that the protocol declares. -->
 <script lang="ts">
   import type { Table } from '../wire/messages.gen'
   import { run } from '../run/run.svelte'
@@ -10,12 +10,12 @@
   /** The entry whose origin is shown. */
   let asked = $state<number | null>(null)
 
-  /** "4.0 s ago, stale" is drawn as an age too. */
+  /** Returns the seconds in a cell such as "4.0 s ago, stale", or null if the cell is not an age. */
   const seconds = (cell: string): number | null => {
     const found = /^(\d+(?:\.\d+)?) s(?: ago)?(?:, stale)?$/.exec(cell)
     return found ? Number(found[1]) : null
   }
-  /** "206 (R9)": a position and its node. */
+  /** Splits a cell such as "206 (R9)" into the ring position and its node. */
   const split = (cell: string): [string, string] => {
     const found = /^(\S+) \((.+)\)$/.exec(cell)
     return found ? [found[1] ?? cell, found[2] ?? ''] : [cell, '']

@@ -1,4 +1,4 @@
-<!-- The top of the drawer's page about a node or link: its symbol, what it does, and the actions on it. -->
+<!-- Shows the symbol, the description and the actions of a node or link at the top of the drawer. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import type { Hit } from '../canvas/types'

@@ -1,11 +1,13 @@
-/** What the build wrote into a page that brings its server along (frontend/bundle/page.ts, backend/static_page.py). */
+/**
+ * Reads the data that the build embeds in a web UI with its own server (frontend/bundle/page.ts, backend/static_page.py).
+ */
 import type { ServerFiles } from './messages'
 
 export interface Bundle {
   /** The address of worker.ts, built. */
   worker: string
   files: ServerFiles
-  /** Answers by path that never change, for the time before the server is there. */
+  /** Constant API responses by path, which are available before the server has started. */
   answers: Record<string, unknown>
   /** Where this page is published; empty if nobody said it. */
   address: string
@@ -13,11 +15,11 @@ export interface Bundle {
   run: string
   /** The address of the documentation; empty: there is none. */
   docs: string
-  /** Those of the programs in the page. */
+  /** The licences of the bundled programs. */
   licences: string
 }
 
-/** `base`: the address of the page. */
+/** Parses the embedded data, and resolves its URLs against `base`, the address of the document. */
 export function readBundle(page: Document, base = page.baseURI): Bundle {
   const bundle = JSON.parse(page.getElementById('ringcast-server')?.textContent ?? '') as Bundle
   const absolute = (url: string): string => (url.startsWith('data:') ? url : new URL(url, base).href)

@@ -1,4 +1,4 @@
-/** How far the server inside the page has come; a server across the network is always ready. */
+/** Holds the start-up progress of the server inside the browser. A server across the network is always ready. */
 export type Start =
   { state: 'loading'; share: number } | { state: 'starting' | 'ready' } | { state: 'failed'; reason: string }
 

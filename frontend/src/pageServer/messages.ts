@@ -1,4 +1,4 @@
-/** What the page and the worker with its server tell each other. */
+/** Declares the messages between the web UI and the worker that runs its server. */
 
 /** A file of the server: where it is, and its size there in bytes. */
 export interface ServerFile {
@@ -8,7 +8,7 @@ export interface ServerFile {
 export type ServerFiles = Record<'pyodide.asm.wasm' | 'python_stdlib.zip' | 'server.zst', ServerFile>
 
 export type ToWorker =
-  /** `workbench`: it takes edited code. Only the sandbox asks for that. */
+  /** With `workbench`, the server accepts edited code. Only the sandbox asks for that. */
   | { what: 'start'; files: ServerFiles; workbench?: boolean }
   | {
       what: 'request'

@@ -1,3 +1,5 @@
+/** Tests the client of the server inside the browser, with a fake worker. */
+
 import { describe, expect, it } from 'vitest'
 import type { Bundle } from './bundle'
 import type { Start } from './engine.svelte'
@@ -43,8 +45,8 @@ const response = (id: number, status: number, data: string): FromWorker => ({
   headers: { 'content-type': 'application/json' },
 })
 
-describe('the server in the page', () => {
-  it('answers requests by their number', async () => {
+describe('the server inside the browser', () => {
+  it('matches responses to requests by id, in any order', async () => {
     const { server, worker } = begin()
     const first = server.request('/api/a', {})
     const second = server.request('/api/b', { method: 'POST', body: 'é', headers: { 'X-Y': 'z' } })
@@ -56,7 +58,7 @@ describe('the server in the page', () => {
     expect((await second).status).toBe(422)
   })
 
-  it('knows some answers before it has started', async () => {
+  it('gives constant responses before it has started', async () => {
     const { server, worker } = begin()
     expect(await (await server.request('/api/networks', {})).json()).toEqual(['leipzig'])
     expect(worker.sent.map(({ what }) => what)).toEqual(['start'])
@@ -78,7 +80,7 @@ describe('the server in the page', () => {
     expect(heard).toEqual(['welcome', 'closed'])
   })
 
-  it('tells how far it has come', () => {
+  it('reports the progress of its start-up', () => {
     const { worker, starts } = begin()
     worker.say({ what: 'loaded', bytes: 75 })
     worker.say({ what: 'loaded', bytes: 75 })
@@ -91,7 +93,7 @@ describe('the server in the page', () => {
     ])
   })
 
-  it('refuses everything once it has failed', async () => {
+  it('rejects pending and new requests once it has failed', async () => {
     const { server, worker, starts } = begin()
     const waiting = server.request('/api/a', {})
     await expect.poll(() => worker.sent.length).toBe(2)

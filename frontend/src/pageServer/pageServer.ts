@@ -1,4 +1,4 @@
-/** The server inside the page, asked like one across the network: `request` for `fetch`, `open` for `new WebSocket`. */
+/** Talks to the server inside the browser like to a remote one: `request` replaces `fetch`, and `open` `new WebSocket`. */
 import type { Bundle } from './bundle'
 import type { Start } from './engine.svelte'
 import type { FromWorker, Reply, ToWorker } from './messages'
@@ -12,6 +12,7 @@ export type SocketLike = Pick<
 /** Sees what a socket gets before the socket does, and returns the data to pass on; null: nothing happens. */
 export type SocketFilter = (kind: 'open' | 'message' | 'close', data: Reply['data']) => Reply['data'] | null
 
+/** Starts the worker with the server, and forwards requests and socket messages to it. */
 export class PageServer {
   private readonly worker: Worker
   private readonly requests = new Map<
@@ -76,6 +77,7 @@ export class PageServer {
     this.onStart(share < 1 ? { state: 'loading', share } : { state: 'starting' })
   }
 
+  /** Passes a reply of the worker to the request or socket with its id. */
   private deliver({ id, kind, data, status, headers }: Reply): void {
     if (kind === 'response') {
       const bodiless = status === 204 || status === 304

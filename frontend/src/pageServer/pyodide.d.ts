@@ -1,4 +1,4 @@
-/** The parts of Pyodide that are in use. Its own types do not cover `pyodide.asm.mjs`. */
+/** Declares the parts of Pyodide that are in use. Its own types do not cover `pyodide.asm.mjs`. */
 declare module 'pyodide' {
   export const version: string
 

@@ -1,8 +1,8 @@
 /**
- * The server inside the page: Pyodide (Python for browsers) runs the application of backend/http in this worker.
+ * Runs the server inside the browser: Pyodide (Python for browsers) runs the application of backend/http in this worker.
  *
- * backend/inside.py answers the messages. Its files are packed, and unpacked here, since not every
- * host does that on the way.
+ * backend/inside.py answers the messages. Its files are compressed, and are decompressed here, because not every host
+ * does that during the transfer.
  */
 import { loadPyodide, version } from 'pyodide'
 import createPyodideModule from 'pyodide/pyodide.asm.mjs'
@@ -31,6 +31,7 @@ const download = self.fetch.bind(self)
 const post = (message: FromWorker, moved: Transferable[] = []): void =>
   (self as unknown as Worker).postMessage(message, moved)
 
+/** Posts a reply of the Python server to the web UI. */
 function reply(
   id: number,
   kind: Reply['kind'],
@@ -48,11 +49,12 @@ function reply(
 async function load({ url }: ServerFile): Promise<Response> {
   const response = embedded(url) ?? (await download(url))
   if (!response.ok) throw new Error(`${url.slice(0, 200)} cannot be loaded (error ${response.status})`)
-  // The original goes on: browsers keep what they compile of a WebAssembly only if it comes as it was sent.
+  // Return the original, because browsers cache compiled WebAssembly only for an unmodified response.
   void count(response.clone())
   return response
 }
 
+/** Reads a response to its end, and reports the size of each chunk as progress. */
 async function count(response: Response): Promise<void> {
   const reader = response.body?.getReader()
   if (!reader) return
@@ -64,6 +66,7 @@ async function count(response: Response): Promise<void> {
   }
 }
 
+/** Downloads a gzip file, and returns its decompressed content with this content type. */
 async function unpack(file: ServerFile, type: string): Promise<Response> {
   const { body } = await load(file)
   return new Response(body?.pipeThrough(new DecompressionStream('gzip')) ?? null, {

@@ -1,3 +1,5 @@
+/** Tests the history of clients' brokers and expected publications. */
+
 import { expect, it } from 'vitest'
 import type { Publication } from '../wire/messages.gen'
 import { Attachments } from './attachments'
@@ -33,7 +35,7 @@ const publication = (number: number, t: number, delivered: Publication['delivere
   done: false,
 })
 
-it('says when a client was with which broker', () => {
+it('records when a client was attached to which broker', () => {
   const history = new Attachments()
   for (const [t, broker] of [[1, 0], [2, 0], [3, -1], [5, -1], [6, 1]] as const) history.follow(at(t, broker)) // prettier-ignore
   expect(history.clients()).toEqual([2])
@@ -51,7 +53,7 @@ it('says when a client was with which broker', () => {
   expect(history.staysOf(2)).toEqual([stays[0], { from: 3, to: 4, broker: -1 }])
 })
 
-it('says what a subscriber has yet to get, and what it got', () => {
+it('records which publications a subscriber has received, missed or still expects', () => {
   const history = new Attachments()
   history.note(publication(1, 3), indexOf)
   expect([0, 1, 2].map((v) => history.expectedBy(v).length)).toEqual([0, 1, 1])

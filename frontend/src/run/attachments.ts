@@ -1,4 +1,4 @@
-/** With which broker each client has been, and which publications it has yet to get. */
+/** Records to which broker each client has been attached, and which publications it still expects. */
 import type { Attached, Publication } from '../wire/messages.gen'
 import type { State } from './model'
 
@@ -20,23 +20,23 @@ export interface Expected {
 
 interface Published {
   t: number
-  /** Who wanted it, and when they got it. */
+  /** The time of delivery by the index of each subscriber; null means not delivered. */
   wanted: Map<number, number | null>
-  /** Who of them may still get it. */
+  /** The subscribers that may still receive it. */
   pending: Set<number>
 }
 
 const MOST_PUBLICATIONS = 1000
-/** Of each node. */
+/** The most stays that are kept for each node. */
 const MOST_STAYS = 1000
-/** Nobody knows who was where in a longer time without states, s. */
+/** If two states are more seconds apart than this, the attachments in between are unknown. */
 const GAP = 10
 
 export class Attachments {
   private stays: Stay[][] = []
   private readonly published = new Map<number, Published>()
 
-  /** Takes notice of a new state; one of the past is known already. */
+  /** Records each node's broker in a new state. A state from the past is ignored. */
   follow({ t, broker }: State): void {
     broker.forEach((now, v) => {
       const stays = (this.stays[v] ??= [])
@@ -50,7 +50,7 @@ export class Attachments {
     })
   }
 
-  /** A publication is new, or has got further. */
+  /** Records a new publication, or the progress of a known publication. */
   note(p: Publication, indexOf: (id: string) => number): void {
     const { number, t, expected, out_of_reach, delivered } = p
     const wanted = [...expected, ...out_of_reach, ...Object.keys(delivered)]
@@ -96,6 +96,7 @@ export class Attachments {
     return this.stays[v] ?? []
   }
 
+  /** Returns the publications that were meant for node `v`, with the state of each delivery. */
   expectedBy(v: number): Expected[] {
     return [...this.published.values()].flatMap(({ t, wanted, pending }) => {
       const delivered = wanted.get(v)

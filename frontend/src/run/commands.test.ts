@@ -1,3 +1,5 @@
+/** Tests the wording of commands, their fit to a protocol, and their timeline marks. */
+
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
 import { COMMANDS, effectOf, fits, marks, sentenceOf, eventTitle } from './commands'
@@ -46,25 +48,25 @@ describe('a command', () => {
       'the hello timer of A was set',
       'the hello timer of A is set to fire in 0 s',
     ],
-  ])('%o is a sentence', (event, past, present) => {
+  ])('%o is worded in the past and the present tense', (event, past, present) => {
     const said = sentenceOf(event, name)
     expect(`${said.subject} ${said.past}`).toBe(past)
     expect(eventTitle(event, name)).toBe(present)
   })
 
-  it('names only fields that it has', () => {
+  it('uses only its own fields in its wording', () => {
     for (const { subject, present, past, fields } of Object.values(COMMANDS))
       for (const [, field = ''] of `${subject} ${present} ${past}`.matchAll(/\{(\w+)\}/g))
         expect(fields).toContain(field)
   })
 
-  it('that ends all losses is a repair', () => {
+  it('counts as a repair if it sets the loss to zero', () => {
     expect(effectOf({ do: 'set-loss', loss: 0 })).toBe('repair')
     expect(effectOf({ do: 'set-loss', loss: 0.1 })).toBe('fault')
   })
 })
 
-describe('an event fits a protocol', () => {
+describe('checking whether a protocol supports an event', () => {
   const protocol = {
     corruptible: true,
     services: ['publish'],
@@ -86,9 +88,9 @@ describe('an event fits a protocol', () => {
     [{ do: 'inject', message: 'PUB' }, false],
     [{ do: 'set-timer', timer: 'tell' }, true],
     [{ do: 'set-timer', timer: 'clean' }, false],
-  ])('%j: %s', (event, is) => expect(fits(event, protocol)).toBe(is))
+  ])('for %j returns %s', (event, is) => expect(fits(event, protocol)).toBe(is))
 
-  it('unless it corrupts a protocol that cannot be corrupted', () => {
+  it('rejects corruptions if the protocol cannot be corrupted', () => {
     const storms = [0, 0.1].map((rate) => ({ do: 'storm', corruptions_per_s: rate }) as const)
     const events = [...storms, { do: 'corrupt', layer: '*' } as const]
     expect(events.map((event) => fits(event, { ...protocol, corruptible: false }))).toEqual([
@@ -99,8 +101,8 @@ describe('an event fits a protocol', () => {
   })
 })
 
-describe('marks', () => {
-  it('join what happens to many at the same moment', () => {
+describe('timeline marks', () => {
+  it('merge commands of the same kind at the same time', () => {
     const events: ScenarioEvent[] = [
       { t: 0, do: 'subscribe', node: 'a', channel: 'c' },
       { t: 0, do: 'subscribe', node: 'b', channel: 'c' },
@@ -117,7 +119,7 @@ describe('marks', () => {
     ])
   })
 
-  it('of what lasts have an end', () => {
+  it('have a label, and an end if the command has a duration', () => {
     const events: ScenarioEvent[] = [
       { do: 'storm', t: 5, duration_s: 20, seed: 7 },
       { do: 'loss-burst', t: 30, duration_s: 4, loss: 0.5, nodes: ['a', 'b'] },

@@ -1,4 +1,4 @@
-/** Commands as the page shows them: everything follows from their declarations in engine/commands. */
+/** Words commands for the web UI, from their declarations in engine/commands. */
 import type { Glyph } from './symbols'
 import { nameList, ordinal } from '../util/format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
@@ -10,7 +10,7 @@ import { inWords } from './topics'
 export interface Declaration {
   /** On buttons and in menus. */
   title: string
-  /** A sentence: "A – B" "fails" or "failed", "links fail" after a number. See `fill`. */
+  /** The templates of a sentence: "A – B", "fails", "failed", and "links fail" after a number. See `fill`. */
   subject: string
   present: string
   past: string
@@ -49,7 +49,7 @@ function nodesInWords(nodes: NodeChoice | NodesByRole, name: Name): string {
   return `a group of ${typeof nodes === 'number' ? nodes : percent(nodes.share)}`
 }
 
-/** A field's value as a sentence has it; null: none, or all there are. */
+/** Returns a field's value in words, or null if it is absent or needs no mention, such as all layers. */
 export function valueOf(event: ScenarioEvent, field: string, name: Name): string | null {
   const value = event[field as keyof ScenarioEvent]
   if (value === undefined || value === null) return null
@@ -82,7 +82,7 @@ export function valueOf(event: ScenarioEvent, field: string, name: Name): string
   }
 }
 
-/** A template with the event's values for {field}; a part in [brackets] goes where one has none. */
+/** Replaces each {field} of a template by the event's value. A part in [brackets] is dropped if a value is missing. */
 function fill(template: string, event: ScenarioEvent, name: Name): string {
   const value = (field: string): string | null => valueOf(event, field, name)
   return template
@@ -98,7 +98,7 @@ export interface Sentence {
   past: string
 }
 
-/** What an event does, as a sentence in two tenses. */
+/** Returns what an event does, as a subject and a predicate in two tenses. */
 export function sentenceOf(event: ScenarioEvent, name: Name): Sentence {
   const { subject, present, past } = COMMANDS[event.do]
   return {
@@ -108,17 +108,17 @@ export function sentenceOf(event: ScenarioEvent, name: Name): Sentence {
   }
 }
 
-/** "A – B fails" */
+/** Describes an event in the present tense, such as "A – B fails". */
 export function eventTitle(event: ScenarioEvent, name: Name): string {
   const { subject, present } = sentenceOf(event, name)
   return `${subject} ${present}`
 }
 
-/** To lose nothing any more is a repair. */
+/** Returns the declared effect of an event. Setting the loss to zero counts as a repair. */
 export const effectOf = (event: ScenarioEvent): Effect =>
   event.loss === 0 ? 'repair' : COMMANDS[event.do].effect
 
-/** Whether an event means anything to this protocol: a service it offers, a layer, message and timer it has. */
+/** Returns whether the protocol has the service, layer, variable, message and timer that an event needs. */
 export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {
   if (!protocol) return true
   const { layer, field, message, timer } = event
@@ -134,7 +134,7 @@ export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {
   )
 }
 
-/** The marks of the time line, one for each moment and command: sixteen subscriptions at once are one. */
+/** Returns the timeline's marks for these events. Commands of one kind at the same time share a mark. */
 export function marks(
   events: readonly ScenarioEvent[],
   name: Name,

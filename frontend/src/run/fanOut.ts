@@ -1,11 +1,12 @@
-/** Draws nodes at one spot beside each other, on a small circle around it. */
+/** Spreads nodes that share a position on a small circle, so that each is visible. */
 import type { Places } from './model'
 
 /** Nodes closer than this share of the picture are at one spot. */
 const SPOT = 1 / 2000
-/** Between neighbours on the circle, as a share of the typical distance between nodes. */
+/** The gap between neighbours on the circle, as a share of the typical distance between nodes. */
 const GAP = 0.3
 
+/** Returns drawing coordinates in which nodes at the same position lie on a circle around it. */
 export function fanOut(given: { x: readonly number[]; y: readonly number[] }): Places {
   const [x, y] = [Float32Array.from(given.x), Float32Array.from(given.y)]
   const [left, width] = extent(x)
@@ -31,7 +32,7 @@ export function fanOut(given: { x: readonly number[]; y: readonly number[] }): P
   return { x, y }
 }
 
-/** The least value, and how far the largest is from it. */
+/** Returns the minimum of the values, and the distance from there to the maximum. */
 function extent(values: Float32Array): [number, number] {
   let [least, most] = [values[0] ?? 0, values[0] ?? 0]
   for (const value of values) {

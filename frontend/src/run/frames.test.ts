@@ -1,3 +1,5 @@
+/** Tests the decoding of binary state frames, and how they update the model. */
+
 import { describe, expect, it } from 'vitest'
 import { FrameError, MOST_SAMPLES, addSample, apply, decode } from './frames'
 import type { Model } from './frames'
@@ -65,7 +67,7 @@ function frame(head: Head, ...sections: Uint8Array[]): ArrayBuffer {
   return out.buffer
 }
 
-/** Three nodes in a line, frame 0 seen. */
+/** Returns a model of three nodes in a line that has received frame 0. */
 function model(): Model {
   return {
     world: worldOf(
@@ -100,7 +102,7 @@ const full = (head: Head = {}): ArrayBuffer =>
 const load = (m: Model, buffer: ArrayBuffer): void => apply(decode(buffer), m)
 
 describe('a full frame', () => {
-  it('replaces everything, whatever its number', () => {
+  it('replaces the whole state, whatever its frame number', () => {
     const m = model()
     load(m, full({ number: 40, t: 2.5 }))
     expect(m.frame).toBe(40)
@@ -112,7 +114,7 @@ describe('a full frame', () => {
     expect([...m.state.pos]).toEqual([0, 1, 3, 2])
   })
 
-  it('must be complete', () => {
+  it('is refused if a column is missing', () => {
     const m = model()
     const partial = frame({ kind: 1 }, section(1, 0, 3, [['i32', [1, 1, 1]]]))
     expect(() => load(m, partial)).toThrow(FrameError)
@@ -120,8 +122,8 @@ describe('a full frame', () => {
   })
 })
 
-describe('a delta', () => {
-  it('changes what it names and nothing else', () => {
+describe('a delta frame', () => {
+  it('changes only the nodes, links and ring positions that it lists', () => {
     const m = model()
     load(m, full())
     const before = m.state.version
@@ -151,7 +153,7 @@ describe('a delta', () => {
     expect(m.state.version).toBe(before + 1)
   })
 
-  it('tells where nodes are that move by themselves', () => {
+  it('updates the coordinates of mobile nodes, which later frames keep', () => {
     const m = model()
     load(m, full())
     expect(m.state.places).toBeNull()
@@ -165,7 +167,7 @@ describe('a delta', () => {
     expect([...(m.state.places?.y ?? [])]).toEqual([4, 5, 6.5])
   })
 
-  it('must follow the frame before', () => {
+  it('is refused unless it follows the previous frame of the same network', () => {
     const m = model()
     expect(() => load(m, frame({ number: 2 }))).toThrow('cannot follow')
     expect(() => load(m, frame({ number: 1, epoch: 1 }))).toThrow('another network')
@@ -173,7 +175,7 @@ describe('a delta', () => {
     expect(m.frame).toBe(1)
   })
 
-  it('brings messages, their loss, curves and deliveries', () => {
+  it('adds messages, losses, samples and deliveries to the model', () => {
     const m = model()
     const sends = section(7, 0, 2, [
       ['f64', [1, 1.5]],
@@ -243,7 +245,7 @@ describe('malformed bytes', () => {
     ['positions out of order', frame({}, section(6, 0, 2, [['u32', [0, 1]], ['u32', [0, 2, 1]], ['i32', [1, 2]]]))],
     ['positions that do not add up', frame({}, section(5, 0, 1, [['u32', [0, 0, 0, 0]], ['i32', [1]]]))],
   ] // prettier-ignore
-  it.each(cases)('%s', (_, buffer) => {
+  it.each(cases)('the decoder refuses a frame that is or has: %s', (_, buffer) => {
     expect(() => decode(buffer)).toThrow(FrameError)
   })
 
@@ -260,8 +262,8 @@ describe('malformed bytes', () => {
   })
 })
 
-describe('curves', () => {
-  it('keep two points of a flat line', () => {
+describe('the curves of wrong variables', () => {
+  it('keep only the first and last of equal samples', () => {
     const curves = createCurves(['tree'])
     for (let i = 0; i < 50; i++) addSample(curves, i, [0])
     addSample(curves, 50, [4])
@@ -299,7 +301,7 @@ describe('rescheduled messages', () => {
     ['u8', [2, 2, 2]],
   ])
 
-  it('change the flight that was meant, and no other', () => {
+  it('change only the duration of the matching message in flight', () => {
     const m = model()
     const delayFirstAndDropSecond = section(12, 0, 2, [
       ['f64', [1.3, 1.4, 5, 1.25]],

@@ -51,6 +51,7 @@ class Reader {
     public at: number,
   ) {}
 
+  /** Advances past `count` items of `size` bytes, and returns their offset. Throws FrameError at the end of the frame. */
   private take(count: number, size: number): number {
     const start = this.at
     if (count * size > this.buffer.byteLength - start)
@@ -76,12 +77,14 @@ class Reader {
   }
 }
 
+/** Returns the values, or throws FrameError if one is not below `limit`. */
 function below(values: Uint32Array, limit: number, what: string): Uint32Array {
   for (const value of values)
     if (value >= limit) throw new FrameError(`${what} ${value} is not below ${limit}`)
   return values
 }
 
+/** Returns the offsets, or throws FrameError unless they start at 0 and never decrease. */
 function rising(start: Uint32Array): Uint32Array {
   if (start[0] !== 0) throw new FrameError('positions do not start at 0')
   for (let i = 1; i < start.length; i++)
@@ -89,6 +92,7 @@ function rising(start: Uint32Array): Uint32Array {
   return start
 }
 
+/** Throws FrameError if a value is not finite. */
 function finite(values: Float64Array | Float32Array): void {
   for (const value of values)
     if (!Number.isFinite(value)) throw new FrameError('a time or place is not a number')
@@ -133,6 +137,7 @@ export function decode(buffer: ArrayBuffer): Frame {
   return frame
 }
 
+/** Reads one section with `k` entries into `frame`. */
 function section(frame: Frame, tag: number, id: number, k: number, read: Reader): void {
   const { n, m } = frame
   const expectCount = (count: number, expected: number): void => {
@@ -222,6 +227,7 @@ export interface Model {
   frame: number
 }
 
+/** Writes either all entries or the changed entries into a column. */
 function write(target: Int32Array | Uint8Array, changes: Changes<Int32Array | Uint8Array>): void {
   const { index, value } = changes
   if (!index) target.set(value)
@@ -268,6 +274,7 @@ export function apply(frame: Frame, model: Model): void {
   state.version++
 }
 
+/** Throws FrameError unless the frame has every node column and the links in full. */
 function requireAll(frame: Frame, model: Model): void {
   const complete = (changes: Changes<unknown> | null | undefined): boolean => changes?.index === null
   if (!model.columns.every((_, id) => complete(frame.columns.get(id))))
@@ -275,6 +282,7 @@ function requireAll(frame: Frame, model: Model): void {
   if (!complete(frame.links)) throw new FrameError('a full frame lacks the links')
 }
 
+/** Replaces the ring positions of all nodes, or of the nodes that `p.index` lists. */
 function applyPositions(state: State, n: number, p: NonNullable<Frame['positions']>): void {
   if (!p.index) {
     state.posStart = p.start.slice()
@@ -302,7 +310,7 @@ function applyPositions(state: State, n: number, p: NonNullable<Frame['positions
   state.pos = pos
 }
 
-/** `passedOn`: messages may go to any node, and others pass them on. */
+/** Adds sent messages to the flights. With `passedOn`, a message may be for any node, and other nodes forward it. */
 function applySends(flights: Flights, s: Sends, passedOn: boolean): void {
   for (let i = 0; i < s.start.length; i++) {
     const [from, to, goal] = [s.from[i] ?? 0, s.to[i] ?? 0, s.toPos[i] ?? -1]
@@ -340,7 +348,7 @@ export const MOST_SAMPLES = 16_384
  * Keeps `since` (since when each layer has been legitimate without a break).
  */
 export function addSample(curves: Curves, t: number, wrong: ArrayLike<number>): void {
-  // After an undo, the same time is played again.
+  // After an undo, the same time is simulated again.
   while (curves.size && (curves.t[curves.size - 1] ?? 0) > t) curves.size--
   const { size } = curves
   for (let layer = 0; layer < curves.layers.length; layer++)

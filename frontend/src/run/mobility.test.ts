@@ -1,3 +1,5 @@
+/** Tests the reading of a scenario's mobility. */
+
 import { expect, it } from 'vitest'
 import { movesUntil, stopsOrStarts, suggestField } from './mobility'
 import type { Scenario, ScenarioEvent } from './scenario'
@@ -10,7 +12,7 @@ const scenario = (kind: string, events: ScenarioEvent[] = []): Scenario => ({
   events,
 })
 
-it('offers to stop those who walk, and to let those walk who stand', () => {
+it('the offered command is halt while nodes move, and go while they are halted', () => {
   const events: ScenarioEvent[] = [
     { t: 30, do: 'go' },
     { t: 10, do: 'halt' },
@@ -19,7 +21,7 @@ it('offers to stop those who walk, and to let those walk who stand', () => {
   expect([at(5), at(10), at(29), at(30)]).toEqual(['halt', 'go', 'go', 'halt'])
 })
 
-it('knows when everybody has arrived', () => {
+it('movement ends with the last point of a trace, and never for random waypoints', () => {
   const paths = { a: [[0, 1, 1]], b: [[5, 1, 1], [31.5, 2, 2]] } // prettier-ignore
   const recorded = { ...scenario('trace'), mobility: { kind: 'trace', paths } }
   expect([recorded, scenario('waypoint'), scenario('static'), null].map(movesUntil)).toEqual([
@@ -30,13 +32,13 @@ it('knows when everybody has arrived', () => {
   ])
 })
 
-it('suggests a field that holds the network, and a speed for it', () => {
+it('the suggested field holds the network, and has a matching speed', () => {
   const row = { x: Float32Array.of(20, 301.5), y: Float32Array.of(0, 0) }
   expect(suggestField(row)).toEqual({ width_m: 302, height_m: 151, speed_m_per_s: 5 })
   expect(suggestField(null)).toEqual({ width_m: 100, height_m: 100, speed_m_per_s: 2 })
 })
 
-it('offers nothing where nobody moves', () => {
+it('neither halt nor go is offered for static nodes', () => {
   expect(stopsOrStarts(scenario('static'), 5)).toBeNull()
   expect(stopsOrStarts(null, 5)).toBeNull()
 })

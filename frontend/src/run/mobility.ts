@@ -1,4 +1,4 @@
-/** What a scenario says about nodes that move by themselves. */
+/** Reads the mobility model of a scenario, and suggests settings for it. */
 import type { Scenario } from './scenario'
 
 export type Mobility = { kind: string } & Record<string, unknown>
@@ -23,7 +23,7 @@ export interface Field {
 
 export type Positions = Record<'x' | 'y', Iterable<number>>
 
-/** A field that holds the network, null: some new one, and a speed that crosses it in about a minute. */
+/** Suggests a field that holds the network (100 m square without one), and a speed that crosses it in about a minute. */
 export function suggestField(world: Positions | null): Field {
   const [width, height] = world ? [Math.max(1, ...world.x), Math.max(1, ...world.y)] : [100, 100]
   const longer = Math.max(width, height)
@@ -34,7 +34,7 @@ export function suggestField(world: Positions | null): Field {
   }
 }
 
-/** When the last node has arrived that moves from the start; Infinity: never. 0: nobody moves. */
+/** Returns when the last mobile node arrives; Infinity if the nodes never stop, and 0 if all are static. */
 export function movesUntil(scenario: Moving | null): number {
   const { kind, paths } = mobilityOf(scenario)
   if (kind === 'static') return 0
@@ -42,7 +42,9 @@ export function movesUntil(scenario: Moving | null): number {
   return Math.max(0, ...Object.values(paths as Paths).map((path) => path.at(-1)?.[0] ?? 0))
 }
 
-/** The command that stops everybody, or lets them walk on; null: nobody moves. */
+/**
+ * Returns the command to offer at time `t`: 'halt' while nodes move, 'go' while they are halted, null if all are static.
+ */
 export function stopsOrStarts(scenario: Scenario | null, t: number): 'halt' | 'go' | null {
   if (mobilityOf(scenario).kind === 'static') return null
   const latest = (scenario?.events ?? [])

@@ -1,8 +1,8 @@
 /**
- * The state of a run in columns of numbers. The socket fills them, the pictures read them.
+ * Holds the state of a run in columns of numbers, which the socket fills and the pictures read.
  *
- * Plain data only, so that the socket and the pictures do not depend on each other. Nodes and links
- * are indices into the latest `World`; times are virtual seconds.
+ * The model is plain data only, so that the socket and the pictures do not depend on each other. Nodes and links are
+ * indices into the latest `World`; times are virtual seconds.
  */
 
 import type { Glyph } from './symbols'
@@ -36,7 +36,7 @@ export interface World {
 /** The number of nodes that have not been removed. */
 export const nodeCount = ({ n, removed }: Pick<World, 'n' | 'removed'>): number => n - (removed?.size ?? 0)
 
-/** The node columns that the page reads, as `columnOf` calls them. */
+/** The node columns that the web UI reads, as `columnOf` names them. */
 export const COLUMNS = [
   'flags',
   'parent',
@@ -56,7 +56,7 @@ export const COLUMNS = [
 ] as const
 type Column = (typeof COLUMNS)[number]
 
-/** The column that frames call `ring_length`, say; undefined: a protocol's own, which no view asks for. */
+/** Returns the column for a name in frames, such as `ring_length`; undefined for a protocol's own, which no view reads. */
 export function columnOf(name: string): Column | undefined {
   const key = name.replace(/_./g, (x) => x.charAt(1).toUpperCase())
   return COLUMNS.find((column) => column === key)
@@ -73,16 +73,16 @@ export interface State extends Record<Column, Int32Array> {
   /** Ring positions, or contacts, of node v: pos[posStart[v]] … pos[posStart[v + 1] - 1]. */
   posStart: Uint32Array
   pos: Int32Array
-  /** Where the nodes are, if they move by themselves. */
+  /** The coordinates of the nodes, if they are mobile. */
   places: Places | null
   healing: Healing
 }
 
 /** How the nodes heal since the latest fault; see `healing.ts`. */
 export interface Healing {
-  /** FLAG.wrong bits of the layers that give a node its place: those up to the tree, else the lowest. */
+  /** The FLAG.wrong bits of the structural layers: those up to the tree, or else the lowest layer. */
   place: number
-  /** The bits of what spreads as a wave: the numbers of the ring, else all layers above. */
+  /** The bits of the layers that heal as a wave: the ring positions, or else all layers above the structural layers. */
   learned: number
   /** Time of the fault, or of the start. */
   since: number
@@ -113,7 +113,7 @@ export interface Flights {
   kind: Uint8Array
   lost: Uint8Array
   losses: Losses
-  /** Who sent the messages that others pass on, by message and where it is. */
+  /** The original sender of each forwarded message, by the message and its current node. */
   origins: Map<string, number>
   /** The longest flight that a command has caused, virtual s. */
   longestDelayed: number
@@ -193,7 +193,7 @@ export const isAway = ({ state }: { state: State }, link: number): boolean =>
 
 type NodeOrLink = { node: number } | { link: number }
 
-/** A node, or both ends of a link. */
+/** Returns the index of a node, or the indices of both ends of a link. */
 export const nodesAt = ({ from, to }: World, at: NodeOrLink): number[] =>
   'node' in at ? [at.node] : [from[at.link] ?? -1, to[at.link] ?? -1]
 
@@ -300,7 +300,7 @@ export function pushFlight(
 /** Up to so many messages on their way are remembered. */
 const MOST_ORIGINS = 5000
 
-/** The node that first sent a message for `goal`, which is now on its way from one node to the next. */
+/** Returns the original sender of a forwarded message, and remembers that sender for the next hop towards `goal`. */
 export function originOf(
   { origins }: Pick<Flights, 'origins'>,
   hop: { from: number; to: number; goal: number; publication: number; kind: number },
@@ -321,7 +321,7 @@ export function flightSlot(f: Pick<Flights, 'head' | 'size' | 'capacity'>, i: nu
 /** In place of `fromPos`: the entry is no message, but a further publication in the message of the entry before it. */
 export const IN_BATCH = -2
 
-/** Copies the fate of the i-th entry to the further publications of its batch. */
+/** Copies the duration and the loss flag of the i-th entry to the further publications of its batch. */
 function shareFate(f: Flights, i: number): void {
   const k = flightSlot(f, i)
   for (let next; ++i < f.size && f.fromPos[(next = flightSlot(f, i))] === IN_BATCH;) {

@@ -1,10 +1,12 @@
+/** Tests the conversion of the server's network message, and the state after a change of the network. */
+
 import { describe, expect, it } from 'vitest'
 import { createState } from './model'
 import type { World } from './model'
 import { carryOver, emptyWorld, sameLink, toWorld } from './network'
 
-describe('a world', () => {
-  it('has its links in two columns', () => {
+describe('a converted network', () => {
+  it('has the ends of its links in two columns', () => {
     const world = toWorld({
       type: 'world',
       epoch: 3,
@@ -28,7 +30,7 @@ describe('a world', () => {
   })
 })
 
-it('finds a link among others by its ends', () => {
+it('a link is found in another network by its two ends', () => {
   const links = (...ends: number[]): World => ({
     ...emptyWorld,
     from: Uint32Array.from(ends.filter((_, k) => k % 2 === 0)),
@@ -38,14 +40,14 @@ it('finds a link among others by its ends', () => {
   expect([0, 1].map((link) => sameLink(link, here, there))).toEqual([-1, 0])
 })
 
-describe('the state of a world that changes', () => {
+describe('the state after a change of the network', () => {
   const before = createState(2, 1)
   before.depth.set([0, 1])
   before.link.set([15])
   before.posStart.set([0, 1, 3])
   before.pos = Int32Array.of(0, 1, 2)
 
-  it('keeps what was known when a node joins', () => {
+  it('keeps the values of existing nodes when a node joins', () => {
     const state = carryOver(before, 3, 2)
     expect([...state.depth]).toEqual([0, 1, 0])
     expect([...state.link]).toEqual([15, 3])
@@ -53,7 +55,7 @@ describe('the state of a world that changes', () => {
     expect([...state.pos]).toEqual([0, 1, 2])
   })
 
-  it('forgets what is gone', () => {
+  it('drops the values of nodes that are gone', () => {
     const state = carryOver(before, 1, 0)
     expect([...state.depth]).toEqual([0])
     expect([...state.posStart]).toEqual([0, 1])

@@ -33,7 +33,7 @@ export function toWorld(message: WorldMessage): World {
     m,
     ids: message.ids,
     names: message.names,
-    // Nodes that walk pass each other.
+    // Mobile nodes pass each other, so they are not spread apart.
     ...(message.corners.length
       ? { x: Float32Array.from(message.x), y: Float32Array.from(message.y) }
       : fanOut(message)),
@@ -48,15 +48,13 @@ export function toWorld(message: WorldMessage): World {
   }
 }
 
-/** The link between the same nodes in another world; -1: there is none. */
+/** Returns the index of the link between the same nodes in another network, or -1. */
 export function sameLink(link: number, { from, to }: World, other: World): number {
   const [a, b] = [from[link], to[link]]
   return other.from.findIndex((v, k) => (v === a && other.to[k] === b) || (v === b && other.to[k] === a))
 }
 
-/**
- * The state for a changed network, until the next full frame. Nodes keep their indices; new nodes come last.
- */
+/** Returns the state for a changed network, until the next full frame. Nodes keep their indices; new nodes come last. */
 export function carryOver(before: State, n: number, m: number): State {
   const state = createState(n, m)
   const kept = Math.min(n, before.flags.length)

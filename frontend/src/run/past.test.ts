@@ -1,3 +1,5 @@
+/** Tests jumping and seeking in the past of a run. */
+
 import { describe, expect, it } from 'vitest'
 import { addSample } from './frames'
 import { createCurves } from './model'
@@ -18,7 +20,7 @@ describe('neighbour', () => {
 describe('timesOf', () => {
   const publications = { t: [5, 6, 7], missed: [0, 1, 0] }
 
-  it('tells the publications that somebody missed from all', () => {
+  it('lists either the missed publications or all publications', () => {
     expect(timesOf('miss', [], publications)).toEqual([6])
     expect(timesOf('publication', [], publications)).toEqual([5, 6, 7])
   })
@@ -71,7 +73,7 @@ describe('Seeking', () => {
     expect(asked).toEqual([45, 25])
   })
 
-  it('asks for one moment at a time, then for the latest', () => {
+  it('has one request under way at a time, and then sends only the latest', () => {
     const asked: (number | null)[] = []
     const seeking = new Seeking((t) => asked.push(t) > 0, shown)
     for (const t of [1, 2, 3]) seeking.to(t)
@@ -83,7 +85,7 @@ describe('Seeking', () => {
     expect(asked).toEqual([1, 3, null])
   })
 
-  it('does not wait for what could not be sent', () => {
+  it('does not wait for the answer to a request that could not be sent', () => {
     let connected = false
     const asked: (number | null)[] = []
     const seeking = new Seeking((t) => connected && asked.push(t) > 0, shown)

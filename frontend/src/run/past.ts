@@ -1,17 +1,17 @@
-/** Moments of a run to go to, and what was wrong there. */
+/** Finds the moments of a run that the user can jump to, and sends the requests to seek them. */
 import type { Curves, Mark } from './model'
 
 /** What the user can jump to. */
 export type Target = 'fault' | 'publication' | 'miss'
 
-/** The previous (`way` -1) or next (1) of the ascending times, seen from t; null: there is none. */
+/** Returns the previous (`way` -1) or next (1) of the ascending times, seen from `t`, or null. */
 export function neighbour(times: readonly number[], t: number, way: -1 | 1): number | null {
   // A moment shown is a little after the event that it is about, never before.
   const found = way > 0 ? times.find((time) => time > t + 1e-6) : times.findLast((time) => time < t - 1e-6)
   return found ?? null
 }
 
-/** When something of this kind happened, ascending. */
+/** Returns the ascending times of all faults, publications or missed publications. */
 export function timesOf(
   target: Target,
   marks: readonly Mark[],
@@ -22,7 +22,7 @@ export function timesOf(
   return target === 'publication' ? t : t.filter((_, i) => missed[i])
 }
 
-/** Since when a layer had been right at time t, as far as the samples tell; null: it was not. */
+/** Returns since when a layer had been correct at time `t`, as far as the samples tell, or null if it was wrong. */
 export function rightSince(curves: Curves, layer: number, t: number): number | null {
   let since: number | null = null
   for (let i = 0; i < curves.size && (curves.t[i] ?? 0) <= t; i++)
@@ -31,8 +31,8 @@ export function rightSince(curves: Curves, layer: number, t: number): number | n
 }
 
 /**
- * Asks for one moment after another while the user drags: the next when the last one is shown, and always the latest.
- * null: the present.
+ * Sends one seek request at a time while the user drags. When the server has answered, only the latest waiting request is
+ * sent. A time of null means the present.
  */
 export class Seeking {
   /** What the server was asked for, and how often it had jumped by then; null: no answer is due. */
@@ -45,6 +45,7 @@ export class Seeking {
     private readonly shown: () => { present: number; jumps: number },
   ) {}
 
+  /** Seeks time `t`, or queues it if a request is under way. */
   to(t: number | null): void {
     if (this.asked) this.next = t
     else if (this.send(t)) {
@@ -62,8 +63,8 @@ export class Seeking {
   }
 
   /**
-   * The server shows a moment, after so many `jumps`; without them: it has refused to. A state that was sent
-   * before a jump into the past is no answer to it.
+   * Handles the server's answer, and sends the queued request. `jumps` is the server's count of jumps, or undefined if it
+   * has refused. A state that was sent before a jump into the past is not an answer.
    */
   arrived(jumps?: number): void {
     if (jumps !== undefined && jumps === this.asked?.jumps) return
@@ -72,7 +73,7 @@ export class Seeking {
     if (next !== undefined) this.to(next)
   }
 
-  /** A new connection answers nothing that the old one was asked. */
+  /** Drops the pending requests, because a new connection does not answer them. */
   forget(): void {
     this.asked = null
     this.next = undefined

@@ -1,3 +1,5 @@
+/** Tests the matching of the server's answers to commands. */
+
 import { expect, it } from 'vitest'
 import { PendingCommands } from './pendingCommands'
 
@@ -14,6 +16,6 @@ it('every command gets its own answer', async () => {
   expect((await first).ok).toBe(false)
 })
 
-it('what cannot be sent is refused at once', async () => {
+it('a command that cannot be sent is refused at once', async () => {
   expect((await new PendingCommands().ask(() => false)).ok).toBe(false)
 })

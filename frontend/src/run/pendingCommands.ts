@@ -1,4 +1,4 @@
-/** Commands that the server has not answered yet. */
+/** Matches the server's answers to the commands that wait for them. */
 import type { Problem } from '../wire/messages.gen'
 
 export type Outcome = { ok: true; index: number } | { ok: false; problem: Problem }
@@ -21,7 +21,7 @@ export class PendingCommands {
     return new Promise((resolve) => this.waiting.set(ref, resolve))
   }
 
-  /** False: no command with this reference is waiting. */
+  /** Resolves the command with this reference. Returns false if no such command is waiting. */
   answer(ref: number | null, outcome: Outcome): boolean {
     const resolve = ref === null ? undefined : this.waiting.get(ref)
     if (!resolve || ref === null) return false

@@ -1,6 +1,6 @@
 /**
- * What the presenter sees: the part of the map, the pictures, the selection and the step of a lesson. Watchers follow the
- * first three until they move their own map.
+ * Shares the presenter's view with the audience: the part of the map, the pictures, the selection and the step of a
+ * lesson. Viewers follow the first three until they move their own map.
  */
 import type { Box } from '../util/box'
 import type { ClientMessage, Looked } from '../wire/messages.gen'
@@ -8,7 +8,7 @@ import type { ClientMessage, Looked } from '../wire/messages.gen'
 type View = Omit<Looked, 'type'>
 
 const USUAL: View = { box: null, pane: null, selected: [], lesson: null }
-/** Between two messages to the watchers. */
+/** The least time between two updates to the audience. */
 const PAUSE_MS = 200
 /** How long a watcher keeps the step when the presenter leads to a new run, which knows of no lesson at first. */
 const LEAD_MS = 2000
@@ -30,7 +30,7 @@ export class PresenterMap {
     private readonly isPresenter: () => boolean,
   ) {}
 
-  /** The presenter's map shows this now; null: all of the network. */
+  /** Reports the box that the presenter's map shows; null means the whole network. */
   show(box: Box | null): void {
     this.report({ box: box && [box.left, box.top, box.right, box.bottom] })
   }
@@ -53,12 +53,14 @@ export class PresenterMap {
     return this.seen.box && { left, top, right, bottom }
   })
 
+  /** Sets whether this viewer follows the presenter's map, and tells the server. */
   follow(follows: boolean): void {
     if (follows === this.follows) return
     this.follows = follows
     this.send({ type: 'follow', value: follows })
   }
 
+  /** Takes a new view of the presenter. A new run's first view without a lesson is delayed by LEAD_MS. */
   receive(view: View): void {
     clearTimeout(this.leading)
     if (this.isFirst && this.seen.lesson && !view.lesson)
@@ -67,7 +69,7 @@ export class PresenterMap {
     this.isFirst = false
   }
 
-  /** The connection is there. `again`: to the same session, which does not know any more whether this watcher follows. */
+  /** Synchronises after connecting. `again` means the same session, which has forgotten whether this viewer follows. */
   connected(again: boolean): void {
     // The session may remember another view from before a reload, or have forgotten it.
     this.sent = ''

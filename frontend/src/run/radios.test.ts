@@ -1,3 +1,5 @@
+/** Tests the names of radios, and the adaptation of protocol timers to a radio. */
+
 import { describe, expect, it } from 'vitest'
 import { companions, edited, longestLink, powerFor, radioLabel, radioModels, radioName } from './radios'
 import { radioOf } from './scenario'
@@ -38,8 +40,8 @@ const model = (kind: string) => models.find(({ name }) => name === kind)
 const asked = (now: Record<string, unknown>, from: string, to: string) =>
   companions(protocol, now, model(from), model(to)).map((c) => [c.param.name, c.from, c.to])
 
-describe('what goes with a radio', () => {
-  it('slows every timer down on one channel, within its range, gives up neighbours late, and leaves the thresholds to the engine', () => {
+describe('adapting protocol parameters to a radio', () => {
+  it('lengthens periods and timeouts within their ranges, and leaves quality thresholds alone', () => {
     expect(asked({}, 'ideal', 'log-distance')).toEqual([
       ['hello_s', 1, 4],
       ['hello_timeout_s', 3, 20],
@@ -51,7 +53,7 @@ describe('what goes with a radio', () => {
     expect(asked({}, 'log-distance', 'ideal')).toEqual([])
   })
 
-  it('leaves alone what suits already, and takes it back for an ideal radio', () => {
+  it('keeps timers that suit the radio, and shortens them again for an ideal radio', () => {
     const slow = { hello_s: 4, hello_timeout_s: 20, quality_in: 0.7, quality_out: 0.4 }
     expect(asked(slow, 'log-distance', 'log-distance')).toEqual([])
     expect(asked(slow, 'log-distance', 'ideal')).toEqual([
@@ -62,7 +64,7 @@ describe('what goes with a radio', () => {
 })
 
 describe('a radio', () => {
-  it('is called as the preset it is', () => {
+  it('is named after the preset that it matches', () => {
     expect(radioName({ kind: 'ideal', order: 'slow-links', delay_s: 0.02 }, models)).toBe('Unfair scheduler')
     expect(radioName({ kind: 'log-distance' }, models)).toBe('Simple CSMA')
     expect(radioName({ kind: 'log-distance', mac: 'ieee802.15.4', backoffs: 4 }, models)).toBe(
@@ -80,23 +82,23 @@ describe('a radio', () => {
     expect(radioLabel({ ...radio, tx_dbm: 7, backoffs: 1 }, models)).toBe('Log-distance')
   })
 
-  it('is ideal where a document has none', () => {
+  it('is ideal if the scenario names none', () => {
     expect(radioOf(null)).toEqual({ kind: 'ideal' })
   })
 })
 
-describe('another MAC', () => {
+describe('changing the MAC in the radio form', () => {
   const simple = { tx_dbm: -5, jitter_s: 0.5, backoffs: 7, mac: 'simple' }
   const standard = { tx_dbm: -5, backoffs: 4, mac: 'ieee802.15.4' }
   const edit = (before: Record<string, unknown>, change: Record<string, unknown>) =>
     edited(model('log-distance'), before, { ...before, ...change })
 
-  it('drops what it fixes, and brings its defaults', () => {
+  it('drops the settings that the new MAC fixes, and applies its defaults', () => {
     expect(edit(simple, { mac: 'ieee802.15.4' })).toEqual(standard)
     expect(edit(standard, { mac: 'simple' })).toEqual({ ...simple, jitter_s: 0.01 })
   })
 
-  it('keeps what was typed, also an empty field', () => {
+  it('keeps values that the user typed, including an empty field', () => {
     expect(edit({ ...simple, backoffs: 2 }, { mac: 'ieee802.15.4' })).toEqual({ ...standard, backoffs: 2 })
     expect(edit(standard, { backoffs: null })).toEqual({ ...standard, backoffs: null })
   })

@@ -1,4 +1,4 @@
-/** Radios as the scenario's schema describes them, and what a protocol should change along with its radio. */
+/** Reads the radio models from the scenario's schema, and adapts a protocol's timers to a radio. */
 import { capitalise } from '../util/format'
 import { fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
@@ -18,7 +18,7 @@ export const presetsOf = (models: readonly Variant[]): RadioPreset[] =>
     presets.map((preset) => ({ ...preset, radio: { kind: name, ...preset.settings } })),
   )
 
-/** The preset that a radio is, whether or not its settings name the defaults. */
+/** Returns the preset that a radio matches, whether or not its settings spell out the defaults. */
 export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset | undefined {
   const model = models.find(({ name }) => name === radio.kind)
   const all = (some: Radio): string => JSON.stringify(valuesOf(fieldsWith(model, some), some))
@@ -27,7 +27,7 @@ export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset 
   )
 }
 
-/** The name a radio goes by: of its preset, or of its model. */
+/** Returns the title of the radio's preset, or else of its model. */
 export const radioName = (radio: Radio, models: readonly Variant[]): string =>
   presetOf(radio, models)?.title ??
   models.find(({ name }) => name === radio.kind)?.title ??
@@ -107,6 +107,7 @@ export function companions(
   })
 }
 
+/** Returns a timer's value `is`, rescaled from one radio to another, or null if the parameter is not a time. */
 function suitable(param: Param, is: unknown, from: ProtocolHints, to: ProtocolHints): number | null {
   if (param.kind !== 'float' || param.unit !== 's') return null
   const factor = param.role === 'timeout' ? 'timeout_factor' : 'period_factor'

@@ -1,7 +1,9 @@
+/** Tests the clock that animates the pictures. */
+
 import { describe, expect, it } from 'vitest'
 import { ReplayClock } from './replay'
 
-/** Plays `seconds` of wall time at 60 Hz, with server frames every `gap` s (jittered), and returns the drawn times. */
+/** Simulates `seconds` of real time at 60 Hz, with server frames every `gap` s (jittered), and returns the drawn times. */
 function play(clock: ReplayClock, speed: number, seconds: number, gap = 0.05, jitter = 0.02): number[] {
   const drawn: number[] = []
   let due = gap
@@ -54,7 +56,7 @@ describe('the clock of the pictures', () => {
     expect(clock.now).toBe(6)
   })
 
-  it('with reduced motion it does not glide', () => {
+  it('jumps to the end of a step if reduced motion is preferred', () => {
     const clock = new ReplayClock(true)
     clock.jump(5, 0)
     clock.reach(6, 0.1)
@@ -69,7 +71,7 @@ describe('the clock of the pictures', () => {
     expect(clock.tick(0.11)).toBe(20)
   })
 
-  it('does not race after a tab was asleep', () => {
+  it('jumps to the server’s time after the tab was asleep', () => {
     const clock = new ReplayClock()
     clock.jump(0, 0)
     clock.run(true, 1)

@@ -1,9 +1,9 @@
 /**
- * The clock the pictures run on.
+ * Provides the virtual time at which the pictures are drawn.
  *
- * About twenty frames arrive a second, at uneven intervals. Messages drawn at those times would stutter. So the
- * clock runs behind the server by about one interval, and corrects itself gradually. It never runs ahead of the
- * latest frame. The state of nodes is not delayed.
+ * About twenty frames arrive a second, at uneven intervals. Messages drawn at those times would stutter. So the clock
+ * runs behind the server by about one interval, and corrects itself gradually. It never runs ahead of the latest frame.
+ * The state of nodes is not delayed.
  */
 export class ReplayClock {
   /** Virtual seconds shown now. */
@@ -39,7 +39,7 @@ export class ReplayClock {
     this.speed = speed
   }
 
-  /** A frame arrived: the server has played up to t. `wall` in seconds. */
+  /** Records that a frame for virtual time `t` arrived at the real time `wall`, in seconds. */
   reach(t: number, wall: number): void {
     if (t < this.now - 1e-9) return this.jump(t, wall)
     const elapsed = wall - this.latestWall

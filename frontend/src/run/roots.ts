@@ -1,8 +1,10 @@
+/** Decides which nodes are drawn as roots. */
+
 import { FLAG, type State, type World } from './model'
 
 /**
- * The nodes that are drawn as roots everywhere. While several nodes of a part claim to be its root, only the designated
- * root counts.
+ * Returns the nodes to draw as roots. While several nodes of a partition claim to be its root, only the designated root
+ * counts.
  */
 export function drawnRoots({ world, state: { flags, part } }: { world: World; state: State }): Set<number> {
   const claims = new Map<number, number>()

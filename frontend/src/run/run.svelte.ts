@@ -1,9 +1,9 @@
 /**
- * One track of a session: its connection, its model, and what is selected in it. What exists once for all tracks is in
+ * Holds one track of a session: its connection, its model and its selection. The state that all tracks share is in
  * `session.svelte.ts`.
  *
- * `model` holds typed arrays for the pictures. Frames write into them about twenty times a second; they are not
- * reactive. The `$state` fields are small, and are for the panels.
+ * `model` holds typed arrays for the pictures. Frames write into them about twenty times a second; they are not reactive.
+ * The `$state` fields are small, and are for the panels.
  */
 import { untrack } from 'svelte'
 import { inWords, parseTopic, topicsOf, type Topic } from './topics'
@@ -96,7 +96,7 @@ export class Run {
   state = $state.raw<RunState | null>(null)
   publications = $state.raw<Publication[]>([])
   inspect = $state.raw<Inspect | null>(null)
-  /** The latest numbers, if some are wanted. */
+  /** The latest bytes, air time and energy, if `want` has asked for them. */
   radioUse = $state.raw<RadioUse | null>(null)
   selection = $state.raw<Selection>(null)
   hovered = $state.raw<Selection>(null)
@@ -118,13 +118,13 @@ export class Run {
       ? this.verdict.node
       : null,
   )
-  /** It plays edited code, in the sandbox. */
+  /** Whether the run executes edited code, in the sandbox. */
   readonly edited = $derived(isEdited(this.session))
   /** The session shows a moment of the past. */
   readonly looksBack = $derived(this.state !== null && this.state.present !== null)
-  /** A new run plays faster than `state.speed` through its start-up. */
+  /** Whether a new run is going faster than `state.speed` through its start-up. */
   readonly hurrying = $derived(Boolean(this.state?.hurrying))
-  /** How far the run is. */
+  /** The latest simulated time, even while a past moment is shown. */
   readonly present = $derived(this.state?.present ?? this.state?.t ?? 0)
   readonly summary = $derived(this.measures.summary)
   readonly delivery = $derived(this.measures.delivery)
@@ -190,11 +190,14 @@ export class Run {
     this.verdict = undefined
   }
 
-  /** It has a socket, live or not. */
+  /** Whether the run has a socket, live or not. */
   get connected(): boolean {
     return this.socket !== null
   }
 
+  /**
+   * Registers callbacks for changes of the model, and calls them for the current state. Returns a function to unregister.
+   */
   addViewer(viewer: Viewer): () => void {
     this.viewers.add(viewer)
     // An effect that adds a viewer must not run again for what is read here: it would replace a picture while it is dragged.
@@ -213,6 +216,7 @@ export class Run {
   retry(): void {
     this.socket?.retryNow()
   }
+  /** Asks the server to stream these message types. */
   show(messages: string[]): void {
     this.shownMessages = messages
     this.send({ type: 'show', messages, losses: this.lossesShown, ...this.wanted })
@@ -223,6 +227,7 @@ export class Run {
     if (!this.counts) this.radioUse = null
     untrack(() => this.show(this.shownMessages))
   }
+  /** Whether bytes, air time and energy are wanted. */
   private get counts(): boolean {
     return Boolean(this.wanted.tint || this.wanted.totals)
   }
@@ -240,7 +245,7 @@ export class Run {
     this.send({ type: 'select', node: id, channel: this.channel })
   }
 
-  /** A link can also be away because its nodes are out of range. That link still exists. */
+  /** Returns whether a node or link was removed. A link whose nodes are merely out of range still exists. */
   private isRemoved(target: Selection): boolean {
     if (!target) return false
     const { world, state } = this.model
@@ -300,13 +305,14 @@ export class Run {
     return planned?.content ? { content: planned.content } : parseTopic(words)
   }
 
-  /** false: there is no connection. */
+  /** Sends a message to the server. Returns false if there is no connection. */
   send(message: ClientMessage): boolean {
     return this.socket?.send(message) ?? false
   }
 
   // ── What the server says ──────────────────────────────────────────────────────────────────────
 
+  /** Replaces the whole state by the server's welcome message. `again` means a reconnection to the same session. */
   private welcome(message: Welcome, again: boolean): void {
     this.session = message.session
     this.scenario = asScenario(message.scenario)
@@ -422,7 +428,7 @@ export class Run {
     }
   }
 
-  /** Another moment is shown; what it looks like follows. */
+  /** Clears messages and publications after a jump in time. The server then sends those of the new moment. */
   private jumped({ t }: RunState): void {
     this.model.state.t = t
     this.model.state.healing.since = NaN // who has learned what before is not known
@@ -455,6 +461,7 @@ export class Run {
     }
   }
 
+  /** Applies a binary frame to the model, and notifies the viewers of its deliveries. */
   private frame(frame: Frame): void {
     const { deliveries } = frame
     // In the past, the curves have the samples already.
@@ -472,6 +479,7 @@ export class Run {
   }
 }
 
+/** Returns whether two events have the same command, time, node and channel. */
 function same(a: ScenarioEvent, b: ScenarioEvent): boolean {
   return a.do === b.do && a.t === b.t && a.node === b.node && a.channel === b.channel
 }

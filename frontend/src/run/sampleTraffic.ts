@@ -1,4 +1,4 @@
-/** The traffic that a new network gets, so that there is something to see without any action. */
+/** Adds sample traffic to a new network, so that there is something to see without any action. */
 import { TRAFFIC_S, type NodeChoice, type Scenario } from './scenario'
 
 export const PUBLISH_EVERY_S = 5

@@ -1,3 +1,5 @@
+/** Tests the removal of default parameters from a scenario. */
+
 import { expect, it } from 'vitest'
 import { withoutDefaults } from './scenario'
 

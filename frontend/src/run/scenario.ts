@@ -1,4 +1,4 @@
-/** The parts of a scenario document that the page reads. The server validates it. */
+/** Declares the parts of a scenario document that the web UI reads. The server validates the document. */
 import type { COMMANDS } from '../wire/commands.gen'
 
 export type CommandName = keyof typeof COMMANDS
@@ -52,7 +52,7 @@ export interface Topology {
   [option: string]: unknown
 }
 
-/** What a compared run has instead. */
+/** The protocol or radio in which a compared run differs from the main run. */
 export interface Variant {
   protocol?: { name: string; params?: Record<string, unknown> }
   radio?: Record<string, unknown>

@@ -1,6 +1,6 @@
 /**
- * What exists once for all tracks: the clock, the role, the branches and the hall. It travels on the connection of the
- * first track, `run`.
+ * Holds the state that all tracks share: the clock, the role, the branches and the audience. It travels on the connection
+ * of the first track, `run`.
  */
 import { Seeking, neighbour, timesOf, type Target } from './past'
 import type {
@@ -27,7 +27,7 @@ import { ReplayClock } from './replay'
 import { run, type TrackAddress } from './run.svelte'
 import type { ScenarioEvent, Variant } from './scenario'
 
-/** What stands beside a lane of the time line. */
+/** The label beside a lane of the timeline. */
 export type Lane = Omit<Summary['layers'][number], 'sign'> & { sign: Glyph; meaning?: string }
 
 const now = (): number => performance.now() / 1000
@@ -56,7 +56,7 @@ class Session {
   /** What the link of this run is about, until the user has dismissed it. */
   moment = $state.raw<SharedMoment | null>(null)
   branches = $state.raw<Branches>({ type: 'branches', id: 0, name: '', others: [] })
-  /** The runs that the server plays beside this one. */
+  /** The runs that the server simulates beside the main run. */
   compared = $state.raw<ComparedInfo[]>([])
   /** Lanes of the time line for all of them, instead of the layers of this run. */
   lanes = $state.raw<{ curves: Curves; labels: () => Lane[] } | null>(null)
@@ -92,7 +92,7 @@ class Session {
   /** Called with the link that was asked for. */
   onLinked: (fragment: string) => void = () => undefined
 
-  /** The poll is answered on the map. */
+  /** Whether the poll is answered by a click on the map. */
   get asksForPlace(): boolean {
     return this.poll !== null && this.poll.asked.about !== 'option'
   }
@@ -140,12 +140,12 @@ class Session {
     else if (this.runsStep) this.runsStep()
     else this.play()
   }
-  /** Lets time pass by this action, with the code that the user sees. */
+  /** Loads the code that the editor shows, if the run executes other code, and then calls `action`. */
   withShownCode(action: () => void): void {
     if (this.otherCode) void this.otherCode.load().then((isLoaded) => isLoaded && action())
     else action()
   }
-  /** Plays until this happens: see docs/wire.md. `name`: of the layer, or the id of the node; `t`: the virtual time. */
+  /** Runs until this happens: see docs/wire.md. `name` is a layer's name or a node's id, and `t` the virtual time. */
   playUntil(what: Until['what'], name = '', t = 0): void {
     run.send({ type: 'until', what, name, t })
   }
@@ -178,7 +178,7 @@ class Session {
     run.send({ type: 'speed', value })
   }
 
-  /** Lights up a place for everybody; null: none. */
+  /** Shows a spotlight at these coordinates to all viewers; null removes it. */
   point(at: { x: number; y: number } | null): void {
     this.spotlight = at
     if (this.owner) run.send({ type: 'point', x: at?.x ?? null, y: at?.y ?? null })
@@ -196,12 +196,12 @@ class Session {
     return outcome
   }
 
-  /** Leads to another branch of the run: see docs/wire.md. */
+  /** Undoes, redoes or forks, which leads to another branch of the run: see docs/wire.md. */
   go(type: 'undo' | 'redo' | 'fork'): Promise<Outcome> {
     return this.ask((ref) => ({ type, ref }))
   }
 
-  /** Plays these runs beside this one, and no others. */
+  /** Replaces the compared runs by these variants. */
   compare(runs: Variant[]): Promise<Outcome> {
     return this.ask((ref) => ({ type: 'compare', ref, runs: runs.map((variant) => ({ ...variant })) }))
   }
@@ -216,6 +216,7 @@ class Session {
     run.send({ type: 'delete', branch })
   }
 
+  /** Sends a message with a new reference number, and resolves with the server's answer. */
   private ask(message: (ref: number) => ClientMessage): Promise<Outcome> {
     return this.pending.ask((ref) => run.send(message(ref)))
   }

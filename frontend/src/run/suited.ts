@@ -34,7 +34,7 @@ export const startingParams = (
   models: readonly Variant[],
 ): Params => withCompanions({}, companions(protocol, {}, undefined, modelOf(scenario, models)))
 
-/** The scenario after a change of any parts, with parameters that suit its radio. */
+/** Applies a change to a scenario, and adapts the protocol's parameters to the resulting radio. */
 export function suited(before: Scenario, change: Partial<Scenario>, catalogue: Catalogue): Scenario {
   const next = { ...before, ...change }
   const { name, params = {} } = next.protocol
@@ -47,7 +47,7 @@ export function suited(before: Scenario, change: Partial<Scenario>, catalogue: C
   return { ...next, protocol: { name, params: adapted } }
 }
 
-/** The same scenario on the radio that loses what the routers of a map measured. */
+/** Returns the scenario on the radio with measured link losses, with parameters that suit it. */
 export function onMeasuredRadio(scenario: Scenario, catalogue: Catalogue): Scenario {
   const radio = presetsOf(catalogue.models).find((preset) => preset.radio.kind === 'measured')?.radio
   return suited(scenario, { radio }, catalogue)

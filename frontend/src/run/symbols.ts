@@ -1,4 +1,4 @@
-/** The names of the symbols for nodes, messages and events. `canvas/glyphs.ts` has their shapes. */
+/** Names the symbols for nodes, messages and events. `canvas/glyphs.ts` has their shapes. */
 export type Glyph =
   | 'forwards'
   | 'subscriber'

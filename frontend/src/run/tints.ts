@@ -1,4 +1,4 @@
-/** What the map can be tinted by, and the one scale of all maps. */
+/** Declares the metrics by which nodes can be tinted, and the scale that all maps share. */
 import { quantityText } from '../util/units'
 import type { Show } from '../wire/messages.gen'
 
@@ -10,10 +10,10 @@ export const TINTS: Readonly<Record<Tint, { label: string; title: string; unit: 
   energy_j: { label: 'Energy', title: 'Energy to send and receive', unit: 'J' },
 }
 
-/** The end of the scale, which begins at 0: the most of any node in any track. */
+/** Returns the top of the scale, which begins at 0: the largest value of any node in any track. */
 export const topOf = (tracks: readonly (readonly number[])[]): number =>
   tracks.reduce((top, values) => values.reduce((most, value) => Math.max(most, value), top), 0)
 
-/** "Bytes sent: 0 to 12.3 kB" */
+/** Returns the caption of the scale, such as "Bytes sent: 0 to 12.3 kB". */
 export const scaleText = (tint: Tint, top: number): string =>
   `${TINTS[tint].title}: 0 to ${quantityText(top, TINTS[tint].unit)}`

@@ -1,10 +1,10 @@
-/** What subscriptions and publications are about: a channel, or attributes where the protocol knows them. */
+/** Parses and words topics. A topic is a channel, or a set of attributes for a content-based protocol. */
 import type { ScenarioEvent } from './scenario'
 
 type Values = NonNullable<ScenarioEvent['content']>[string]
 export type Topic = Pick<ScenarioEvent, 'channel' | 'content'>
 
-/** A topic in the words of the server: "room 3, temp 20 – 30"; of a channel just its name. */
+/** Words a topic as the server does: "room 3, temp 20 – 30", or just the name of a channel. */
 export function inWords({ channel, content = {} }: Topic): string {
   const all = Object.entries(content)
   const only = all.length === 1 && all[0]?.[0] === 'channel' ? String(all[0][1]) : undefined
@@ -25,7 +25,7 @@ export function parseTopic(text: string): Topic {
   return { content }
 }
 
-/** Topics to choose from: those in use and those of the document, for contents what is subscribed to first. */
+/** Lists the topics in use and those of the scenario's events. With `byContent`, subscribed topics come first. */
 export function topicsOf(
   channels: readonly string[],
   events: readonly ScenarioEvent[],

@@ -1,7 +1,9 @@
+/** Builds networks for tests. */
+
 import type { World } from './model'
 import { emptyWorld } from './network'
 
-/** A network for tests. Its nodes stand at the origin, unless `rest` has `x` and `y`. */
+/** Returns a network whose nodes lie at the origin, unless `rest` has `x` and `y`. */
 export function worldOf(
   ids: string[],
   links: readonly (readonly [number, number])[],

@@ -1,3 +1,5 @@
+/** Tests the delivery ratio of the last minute. */
+
 import { describe, expect, it } from 'vitest'
 import { DeliveryRatio, awaitedText } from './deliveryRatio'
 
@@ -17,8 +19,8 @@ const publication = (
   delivered: Object.fromEntries(got.map((id) => [id, { t, hops: 1 }])),
 })
 
-describe('the share reached', () => {
-  it('is that of the publications of the last minute', () => {
+describe('the delivery ratio', () => {
+  it('covers the publications of the last minute', () => {
     const r = new DeliveryRatio()
     r.note(publication(1, 10, ['a', 'b'], ['a', 'b']))
     r.note(publication(2, 40, ['a', 'b'], []))
@@ -30,7 +32,7 @@ describe('the share reached', () => {
     expect(r.over([9, 41, 100]).map((s) => s?.reached ?? null)).toEqual([null, 2, null])
   })
 
-  it('counts what is on its way as not reached yet, and says how much that is', () => {
+  it('counts deliveries in transit as not yet arrived, and reports their number', () => {
     const r = new DeliveryRatio()
     r.note(publication(1, 10, ['a', 'b'], ['a'], ['b']))
     expect(r.at(60)).toMatchObject({ expected: 2, reached: 1, onItsWay: 1 })
@@ -41,7 +43,7 @@ describe('the share reached', () => {
     expect(r.at(12)).toMatchObject({ expected: 2, reached: 2 })
   })
 
-  it('expects what is kept, but does not call it a miss', () => {
+  it('counts a kept publication as expected, but not as missed', () => {
     const r = new DeliveryRatio()
     r.note(publication(1, 10, ['a', 'b'], ['a']))
     r.note(publication(2, 11, ['a', 'b'], ['a'], [], ['b']))
@@ -51,7 +53,7 @@ describe('the share reached', () => {
     expect(r.settled(20).reached).toEqual([1])
   })
 
-  it('does not count publications that nobody waits for', () => {
+  it('ignores publications without an expected subscriber', () => {
     const r = new DeliveryRatio()
     r.note(publication(1, 10, [], ['z']))
     expect(r.at(20)).toBeNull()
@@ -64,7 +66,7 @@ describe('the share reached', () => {
     expect([r.numberAt(10), r.numberAt(40.5), r.numberAt(41)]).toEqual([7, 8, null])
   })
 
-  it('says why there is no share', () => {
+  it('gives the reason why no ratio is available', () => {
     const r = new DeliveryRatio()
     expect(r.why(9)).toBe('no publication')
     r.note(publication(1, 10, [], []))
@@ -76,7 +78,7 @@ describe('the share reached', () => {
     expect(r.why(81)).toBe('none in 60 s')
   })
 
-  it('goes on from what the server tells, gaps and all', () => {
+  it('continues from the server’s history, even if publication numbers are skipped', () => {
     const r = new DeliveryRatio()
     r.restart({ first: 7, t: [1, 2], expected: [1, 1], reached: [1, 0], on_its_way: [0, 1], kept: [0, 0] })
     r.note(publication(6, 0.5, ['a'], []))
@@ -86,7 +88,7 @@ describe('the share reached', () => {
     expect(r.at(40)).toEqual({ publications: 3, expected: 3, reached: 3, onItsWay: 0, kept: 0 })
   })
 
-  it('keeps the latest in bounded room', () => {
+  it('keeps at most 4,000 publications, and drops the oldest', () => {
     const r = new DeliveryRatio()
     for (let i = 1; i <= 9000; i++) r.note(publication(i, i, ['a'], ['a']))
     expect(r.size).toBeLessThanOrEqual(4000)
@@ -94,7 +96,7 @@ describe('the share reached', () => {
   })
 })
 
-describe('a moment of the past', () => {
+describe('the delivery ratio at a past moment', () => {
   const both = ['a', 'b']
   /** The messages of a run, with the times at which they are sent. */
   const messages = [
@@ -114,12 +116,12 @@ describe('a moment of the past', () => {
   }
   const shown = (r: DeliveryRatio, t: number) => [r.at(t) ?? r.why(t), r.missedAt(t)]
 
-  it('shows what was shown live', () => {
+  it('equals the ratio that was shown live at that moment', () => {
     for (let t = 0; t < 90; t += 0.5)
       expect(shown(liveAt(90).asOf(t, liveAt(t)), t)).toEqual(shown(liveAt(t), t))
   })
 
-  it('takes publications that are older than the latest from the present', () => {
+  it('uses the present results for publications older than those sent for that moment', () => {
     const then = liveAt(90).asOf(22, liveAt(22, 2))
     expect(shown(then, 22)).toEqual([{ publications: 3, expected: 6, reached: 3, onItsWay: 2, kept: 1 }, 0])
   })

@@ -1,8 +1,8 @@
 /**
- * The delivery ratio of the last minute, at any time of the run.
+ * Computes the delivery ratio of the last minute, at any time of the run.
  *
  * Every publication counts at the time it was published, whatever becomes of it. The ratio can therefore still rise while
- * deliveries are on their way or kept, and whatever shows the ratio also says so.
+ * deliveries are in transit or kept, and whatever shows the ratio also says so.
  */
 import { count } from '../../util/format'
 import type { Publication, Reached } from '../../wire/messages.gen'
@@ -21,12 +21,12 @@ export interface DeliveryCounts {
   kept: number
 }
 
-/** The share as a figure, like a time on the stopwatch. */
+/** Returns the delivery ratio in per cent, as a value and a unit. */
 export function deliveredShare(counts: DeliveryCounts): { value: string; unit: string } {
   return { value: String(Math.round((100 * counts.reached) / counts.expected)), unit: '%' }
 }
 
-/** What may still raise the ratio, as in ", 3 on the way, 1 kept". */
+/** Words the deliveries that may still raise the ratio, as in ", 3 on the way, 1 kept". */
 export const awaitedText = ({ onItsWay, kept }: DeliveryCounts): string =>
   (onItsWay ? `, ${count(onItsWay)} on the way` : '') + (kept ? `, ${count(kept)} kept` : '')
 
@@ -54,6 +54,7 @@ export class DeliveryRatio {
     })
   }
 
+  /** Adds a publication, or updates its delivery counts. */
   note(p: Pick<Publication, 'number' | 't'> & Deliveries): void {
     if (!this.t.length) this.first = p.number
     const at = p.number - this.first
@@ -68,7 +69,7 @@ export class DeliveryRatio {
   }
 
   /**
-   * The publications as they stood at an earlier `time`, without later results. `latest` has the latest publications of
+   * Returns the ratio as it stood at an earlier `time`, without later results. `latest` has the latest publications of
    * that moment. Older publications keep the results that are known now.
    */
   asOf(time: number, latest: DeliveryRatio): DeliveryRatio {
@@ -85,14 +86,14 @@ export class DeliveryRatio {
     this.first += dropped
   }
 
-  /** All times of publishing, with the counts of those until `now` that come before the first one still pending. */
+  /** Returns the times of all publications, and the counts of those up to `now` that precede the first pending one. */
   settled(now: number): { t: number[]; expected: number[]; reached: number[] } {
     const open = this.outcomes.findIndex((o, i) => o.onItsWay + o.kept > 0 || (this.t[i] ?? 0) > now)
     const final = open < 0 ? this.outcomes : this.outcomes.slice(0, open)
     return { t: this.t, expected: final.map((o) => o.expected), reached: final.map((o) => o.arrived) }
   }
 
-  /** All times of publishing, and how many have missed each publication. */
+  /** Returns the times of all publications, and how many subscribers missed each. */
   misses(): { t: number[]; missed: number[] } {
     return { t: this.t, missed: this.outcomes.map((o) => o.missed) }
   }
@@ -109,7 +110,7 @@ export class DeliveryRatio {
     return found < 0 ? null : this.first + found
   }
 
-  /** The share at each of the ascending `times`, as known now; null: no delivery of the minute before is final. */
+  /** Returns the counts for the minute before each of the ascending `times`; null where no delivery is final. */
   over(times: ArrayLike<number>): (DeliveryCounts | null)[] {
     const { t, outcomes } = this
     const sum: DeliveryCounts = { publications: 0, expected: 0, reached: 0, onItsWay: 0, kept: 0 }

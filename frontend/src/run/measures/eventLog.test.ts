@@ -1,3 +1,5 @@
+/** Tests the lines of the event log and their grouping. */
+
 import { describe, expect, it } from 'vitest'
 import { DROP_REASONS } from '../../wire/messages.gen'
 import type { ScenarioEvent } from '../scenario'
@@ -21,7 +23,7 @@ const sent = (t: number): LogLine => ({
   fields: { from_pos: 3 },
 })
 
-it('keeps what was done, however many messages follow', () => {
+it('the log keeps a command, however many messages follow', () => {
   let log = withLines([], [command(0)])
   for (let t = 1; t < 3000; t += 10)
     log = withLines(
@@ -33,7 +35,7 @@ it('keeps what was done, however many messages follow', () => {
   expect(log.at(-1)?.t).toBe(3000)
 })
 
-describe('a line', () => {
+describe('a log line', () => {
   const world = { ids: ['a', 'b'], names: ['Ada', 'Ben'] }
   const names = { name: (id: string) => id.toUpperCase(), world, events: [], protocol: null }
   const at = { t: 1, node: 1 }
@@ -48,7 +50,7 @@ describe('a line', () => {
     [{ ...at, kind: 'delivery', publication: 'p1' }, 'Ben gets p1', 'delivered'],
     [{ ...at, kind: 'layer', layer: 'tree', wrong: 2, seconds: null }, 'tree: some variables wrong', 'bad'],
     [{ ...at, kind: 'layer', layer: 'tree', wrong: 0, seconds: 1.25 }, 'tree: all correct after 1.3 s', 'ok'],
-  ])('%j', (line, text, symbol) => {
+  ])('has the expected text and symbol: %j', (line, text, symbol) => {
     expect(textOf(line, names)).toBe(text)
     expect(symbolOf(line, null)).toBe(symbol)
   })
@@ -64,7 +66,7 @@ describe('a line', () => {
     ['dead-link', [{ ...removal, link: ['a', 'c'] }], 'sent over a failed link'],
     ['dead-link', [{ ...removal, t: 0.7, do: 'add-link' }, removal], 'sent over a failed link'],
     ['loss', [removal], 'lost by chance'],
-  ])('tells a removal from a failure: %s after %j', (reason, events, text) => {
+  ])('distinguishes a removal from a failure: %s after %j', (reason, events, text) => {
     const line: LogLine = {
       ...at,
       kind: 'loss',
@@ -76,13 +78,13 @@ describe('a line', () => {
   })
 })
 
-it('has the notes of a document, but no line of its own for what was published', () => {
+it('the command lines include a scenario’s notes, but not its publish commands', () => {
   const note = { t: 2, do: 'note' as const, text: 'nothing happens' }
   const lines = commandLines([{ t: 1, do: 'publish', node: 'a' }, note], 5, { indexOf: () => -1 })
   expect(lines.map(({ event }) => event)).toEqual([note])
 })
 
-it('folds a publication with its deliveries, and subscriptions in a row', () => {
+it('the log groups a publication with its deliveries, and consecutive subscriptions', () => {
   const subscribe = (t: number): LogLine => ({
     kind: 'command',
     t,

@@ -1,4 +1,4 @@
-/** What the lines of the event log say, and how they are grouped. */
+/** Words and groups the lines of the event log. */
 import type { Glyph } from '../symbols'
 import { plural } from '../../util/format'
 import { sortBy } from '../../util/lists'
@@ -9,7 +9,7 @@ import { lossReasons } from './losses'
 import { reachedText, sendsText, soFar } from './outcome'
 import type { CommandLine, LogLine } from './logLines'
 
-/** It arrived, but the node has no use for it. */
+/** Returns whether the message arrived, but was filtered out by its receiver. */
 const isIgnored = (line: LossLine): boolean => lossReasons[line.reason]?.reason === 'filtered'
 
 /** What lines call nodes and layers. */
@@ -20,7 +20,9 @@ export interface Names {
   readonly protocol: Protocol | null
 }
 
-/** The engine has the same reason for a node or link that has failed and for one that was removed. */
+/**
+ * Words the reason of a loss. The engine gives the same reason for failed and removed nodes or links, so events decide.
+ */
 function reasonOf({ t, sender, node, reason }: LossLine, { world, events }: Names): string {
   const { reason: name, text = '' } = lossReasons[reason] ?? {}
   const [from, to] = [world.ids[sender], world.ids[node]]
@@ -36,6 +38,7 @@ function reasonOf({ t, sender, node, reason }: LossLine, { world, events }: Name
   return latest && latest.do !== 'add-link' ? text.replace('failed', 'removed') : text
 }
 
+/** Returns the text of a log line. */
 export function textOf(line: LogLine, names: Names): string {
   const node = (v: number): string => names.world.names[v] ?? ''
   switch (line.kind) {
@@ -113,7 +116,7 @@ const isLike = (a: LogLine | undefined, b: CommandLine): boolean =>
   b.event.channel !== undefined &&
   a.event.channel === b.event.channel
 
-/** "p5 reached 12 of 14", "38 transmissions". */
+/** Returns a publication's summary and cost, such as "p5 reached 12 of 14" and "38 transmissions". */
 function outcome(p: Publication): Pick<Entry, 'text' | 'cost'> {
   return {
     text: `${p.id} ${p.expected.length ? `reached ${reachedText(p)}` : 'had nobody to reach'}`,

@@ -1,3 +1,5 @@
+/** Tests the choice and wording of a run's headline. */
+
 import { expect, it } from 'vitest'
 import type { Outlook, Publication, RunState } from '../../wire/messages.gen'
 import { DeliveryRatio } from './deliveryRatio'
@@ -71,7 +73,7 @@ function* everyCombination(): Generator<[Facts, boolean]> {
   }
 }
 
-it('is green exactly when nothing else is to be said, and names the most urgent matter', () => {
+it('the headline is "All correct" only without any problem, and otherwise names the most urgent', () => {
   const [topics, broken] = [new Set<string>(), new Set<string>()]
   for (const [f, isTroubled] of everyCombination()) {
     const { topic, word, detail, glyph } = headlineOf(f)
@@ -103,7 +105,7 @@ it.each([
   [[1, 1, 1], '3 Isolated nodes'],
   [[5, 1], '1 Isolated node'],
   [[3, 2, 1], '3 Partitions'],
-])('counts the partitions of %j nodes', (sizes, text) => {
+])('the headline counts the partitions of sizes %j', (sizes, text) => {
   const { figure, word, detail } = headlineOf(
     quietFacts(summaryOf(reading('legitimate', fault), sizes), promised),
   )
@@ -137,12 +139,17 @@ it.each([
   [0, 61, 'Disturbed'],
   [50, 110, 'Starting'],
   [50, 111, 'Disturbed'],
-])('heads a lossy start whose links are measured until %d s, at %d s, "%s"', (measured_at, t, word) => {
-  const state = { outlook: { ...promised, state: 'lossy' }, measured_at } as RunState
-  const measures = { shownRatio: new DeliveryRatio(), delivery: 'no publication' }
-  const summary = summaryOf(reading('growing'), [6], { t })
-  expect(headlineOf(factsOf(summary, { state, scenario: null, publications: [], measures })).word).toBe(word)
-})
+])(
+  'a lossy start-up whose links are measured until %d s has at %d s the headline "%s"',
+  (measured_at, t, word) => {
+    const state = { outlook: { ...promised, state: 'lossy' }, measured_at } as RunState
+    const measures = { shownRatio: new DeliveryRatio(), delivery: 'no publication' }
+    const summary = summaryOf(reading('growing'), [6], { t })
+    expect(headlineOf(factsOf(summary, { state, scenario: null, publications: [], measures })).word).toBe(
+      word,
+    )
+  },
+)
 
 it('says when errors appeared without a command, and blames only a radio that loses messages', () => {
   const summary = summaryOf({ ...reading('legitimate'), start: 50 }, [6])
@@ -152,7 +159,7 @@ it('says when errors appeared without a command, and blames only a radio that lo
   expect(said('promised')).toBe('All correct: after errors appeared at 00:50')
 })
 
-it('says that the count of a start is about the tree', () => {
+it('the headline of a start-up counts the nodes in the tree', () => {
   const layers = [{ name: 'tree', title: 'Tree', sign: 'bad' as const, wrong: 6, since: null }]
   const summary = summaryOf(reading('growing'), [6], { joined: 0, layers })
   expect(headlineOf(quietFacts(summary, promised)).detail).toBe('0 of 6 nodes in the tree')
@@ -164,10 +171,13 @@ it.each([
   ['lossy', 90, 0, 'Disturbed'],
   ['lossy', 90, 3, 'Deliveries missed'],
   ['promised', 90, 3, 'Starting'],
-] as const)('heads a %s start of %d s with %d misses "%s"', (state, startingFor, missed, word) => {
-  const quiet = quietFacts(summaryOf(reading('growing'), [6]), { ...promised, state })
-  expect(headlineOf({ ...quiet, startingFor, missed }).word).toBe(word)
-})
+] as const)(
+  'a %s start-up of %d s with %d misses has the headline "%s"',
+  (state, startingFor, missed, word) => {
+    const quiet = quietFacts(summaryOf(reading('growing'), [6]), { ...promised, state })
+    expect(headlineOf({ ...quiet, startingFor, missed }).word).toBe(word)
+  },
+)
 
 const publication = (number: number, t: number, more: Partial<Publication> = {}): Publication =>
   ({
@@ -190,18 +200,18 @@ function wordAt(t: number, publications: Publication[]): string {
   return headlineOf(factsOf({ ...calm, t }, { state: null, scenario: null, publications, measures })).word
 }
 
-it('keeps a miss for as long as the Delivery lane or the sentence about the last message shows it', () => {
+it('the headline reports a miss for a minute, and for as long as it is the latest publication', () => {
   const [lost, later] = [publication(1, 10, { delivered: {} }), publication(2, 20)]
   expect([69.9, 70].map((t) => wordAt(t, [lost, later]))).toEqual(['Delivery missed', 'All correct'])
   expect(wordAt(500, [lost])).toBe('Delivery missed')
 })
 
-it('tells a message storm from a flood', () => {
+it('the headline distinguishes a message storm from ordinary flooding', () => {
   const sent = (messages: number): string => wordAt(11, [publication(1, 10, { messages, final: false })])
   expect([sent(2 * calm.links), sent(5000)]).toEqual(['All correct', 'Message storm'])
 })
 
-it('does not mistake a fault for the subscription before it', () => {
+it('the headline says "Healing" for a fault that closely follows a subscription', () => {
   for (const isWrongBetween of [false, true]) {
     const watch = new Stopwatch()
     watch.sample(1, false)

@@ -1,6 +1,6 @@
 /**
- * The headline: the state of a run that matters most now, in a word. The story line, the timeline and the heads of compared
- * runs all build on it, so they cannot contradict each other.
+ * Chooses the headline, which names the most important state of a run in a word or two. The story line, the timeline and
+ * the headers of compared runs all build on it, so they cannot contradict each other.
  */
 import { clock, count, durationText, plural } from '../../util/format'
 import type { Outlook, Publication, RunState, Verdict } from '../../wire/messages.gen'
@@ -164,6 +164,7 @@ const RULES = {
 
 export type Topic = keyof typeof RULES | 'correct'
 
+/** Returns the headline of the first rule that applies, or "All correct". */
 export function headlineOf(facts: Facts): Headline {
   for (const [topic, rule] of Object.entries(RULES) as [Topic, Rule][]) {
     const statement = rule(facts)
@@ -183,12 +184,12 @@ const isUnjudged = ({ summary }: Facts): boolean => summary.stopwatch.phase === 
 export const isWrong = (f: Facts): boolean =>
   !isUnjudged(f) && (f.summary.stopwatch.phase !== 'legitimate' || f.summary.wrong > 0)
 
-/** On a radio that loses messages, the state may never become correct, so the start explains little. */
+/** Returns whether the run is starting up on a lossy radio, where the state may never become correct. */
 const startsWithLoss = ({ summary, outlook }: Facts): boolean =>
   summary.stopwatch.phase === 'growing' && outlook?.state === 'lossy'
 const LONGEST_LOSSY_START_S = 60
 
-/** Only a promise makes it "Healing" or "Updating". */
+/** Returns the word for a run with wrong variables. It is "Healing" only if the protocol promises to heal. */
 export function wordWhileWrong(f: Facts, topic?: Topic): string {
   if (topic === 'spreading') return 'Updating'
   const { stopwatch, lost, checked } = f.summary
@@ -210,12 +211,16 @@ const WITHOUT_RATIO: Record<string, string> = {
   'no subscribers': 'recent publications had no subscriber in reach',
 }
 
-/** A student's code may keep a publication in its variables, so the engine waits a while after the last message. */
+/**
+ * Explains why there is no delivery ratio. A student's code may keep a publication in its variables, so the engine waits
+ * a while after the last message.
+ */
 const whyNoRatio = (delivery: string, exercising: boolean): string =>
   exercising && delivery === 'on its way'
     ? 'a publication has not reached every subscriber'
     : (WITHOUT_RATIO[delivery] ?? 'nothing was published in the last minute')
 
+/** Returns a headline with the delivery ratio, or with the reason why there is none. */
 const shareOfDeliveries = (word: string, { delivery, exercising }: Facts): Statement =>
   typeof delivery === 'string'
     ? plain(word, whyNoRatio(delivery, exercising), 'unchecked')
@@ -226,6 +231,7 @@ const shareOfDeliveries = (word: string, { delivery, exercising }: Facts): State
         figure: deliveredShare(delivery),
       }
 
+/** Words what started the stopwatch, such as "a failed" or "the start". */
 function firstCause({ summary, outlook, hunting }: Facts): string {
   const { cause, start } = summary.stopwatch
   if (cause) return `${cause.subject} ${cause.past}`
@@ -234,7 +240,7 @@ function firstCause({ summary, outlook, hunting }: Facts): string {
   return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(start, 0)}`
 }
 
-/** Everything that the stopwatch's time covers. */
+/** Words what started the stopwatch, and counts the changes that followed. */
 function causeOf(f: Facts): string {
   const { more } = f.summary.stopwatch
   return `${firstCause(f)}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
@@ -242,11 +248,13 @@ function causeOf(f: Facts): string {
 
 const since = (f: Facts): string => `since ${causeOf(f)}`
 
-/** Keeps the partitions on the screen while missed deliveries make the headline. They would give a hidden fault away. */
+/**
+ * Returns a clause about the partitions for a headline of missed deliveries; '' if they would give a hidden fault away.
+ */
 const split = ({ summary: { parts }, hunting }: Facts): string =>
   parts.length > 1 && !hunting ? `; the network has ${count(parts.length)} partitions` : ''
 
-/** Keeps the time to heal in the headline while that has another number. */
+/** Returns a clause with the time to heal, for a headline whose main number is something else; '' if there is none. */
 function settled(f: Facts): string {
   const { cause, start, stop } = f.summary.stopwatch
   return cause && stop !== null && stop > start && !f.summary.judgedUpTo
@@ -254,7 +262,7 @@ function settled(f: Facts): string {
     : ''
 }
 
-/** How far a network that starts has got. */
+/** Describes the progress of the start-up, such as "4 of 6 nodes in the tree". */
 function progress({ layers, joined, alive, parts }: Summary): string {
   const layer = layers.findLast(({ wrong }) => wrong > 0)
   const hasTree = layers.some(({ name }) => name === 'tree')
@@ -280,7 +288,7 @@ interface Observed {
   measures: { shownRatio: DeliveryRatio; delivery: DeliveryCounts | string }
 }
 
-/** Collects the facts from their sources. */
+/** Collects the facts that the headline is chosen from. */
 export function factsOf(summary: Summary, observed: Observed): Facts {
   const { state, edited, scenario, verdict, publications, measures } = observed
   const latest = publications.at(-1)

@@ -1,4 +1,4 @@
-/** For tests: the facts of a run in which nothing has been published and nothing else is going on. */
+/** Returns, for tests, the facts of a run in which nothing has been published and nothing else is going on. */
 import type { Outlook } from '../../wire/messages.gen'
 import type { Facts } from './headline'
 import type { Summary } from './summary'

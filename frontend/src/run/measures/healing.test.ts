@@ -1,10 +1,12 @@
+/** Tests the division of layers and the tracking of nodes during a healing. */
+
 import { describe, expect, it } from 'vitest'
 import { divideLayers, followHealing } from './healing'
 import { FLAG, createState } from '../model'
 
 const bits = (...layers: number[]): number => layers.reduce((all, layer) => all | FLAG.wrong(layer), 0)
 
-describe('the layers that give a node its place', () => {
+describe('dividing layers into structural layers and learned layers', () => {
   it.each([
     [
       ['neighbourhood', 'tree', 'ring', 'pubsub'],
@@ -15,7 +17,7 @@ describe('the layers that give a node its place', () => {
     [['neighbourhood', 'tree', 'filters'], { tree: { parent: 'tree.parent' } }, [0, 1], [2]],
     [['overlay', 'mft'], { tree: { root: 'overlay.leader' } }, [0], [1]],
     [['zones', 'paths'], { zones: { peer: 'zones.is_peer' } }, [0], [1]],
-  ])('%j', (layers, overlays, place, learned) => {
+  ])('divides %j', (layers, overlays, place, learned) => {
     const found = divideLayers(layers, { overlays })
     expect(found.place).toBe(bits(...place))
     const judged = bits(...layers.keys())
@@ -23,7 +25,7 @@ describe('the layers that give a node its place', () => {
   })
 })
 
-it('notes when a node has learned its number, and forgets it with the next fault', () => {
+it('the time at which a node’s learned layer became correct is recorded until the next fault', () => {
   const state = createState(2, 0)
   const number = FLAG.wrong(2)
   Object.assign(state.healing, { place: FLAG.wrong(0), learned: number })

@@ -1,14 +1,14 @@
 /**
- * Who is healing since the latest fault.
+ * Tracks which nodes are still healing since the latest fault.
  *
- * A node whose neighbourhood or tree is wrong has lost its place. Most others only have something to learn from their
- * neighbours, such as a new number on the ring: that is harmless at first, and spreads as a wave.
+ * A node whose neighbourhood or tree is wrong has a wrong view of the network. Most others only have something to learn
+ * from their neighbours, such as a new ring position. That is harmless at first, and spreads as a wave.
  */
 import type { Protocol } from '../../wire/messages.gen'
 import { FLAG } from '../model'
 import type { Healing, State } from '../model'
 
-/** Divides the judged `layers` of a protocol. */
+/** Divides the judged `layers` of a protocol into two bit masks: see `place` and `learned` of `Healing`. */
 export function divideLayers(
   layers: readonly string[],
   protocol: Pick<Protocol, 'overlays'> | null,
@@ -22,7 +22,7 @@ export function divideLayers(
   return { place, learned: ring > top ? FLAG.wrong(ring) : FLAG.anyWrong & ~place }
 }
 
-/** Notes who has learned something since the last look. `since`: when the stopwatch started. */
+/** Records the time at which each node's learned layers become correct. `since` is when the stopwatch started. */
 export function followHealing({ healing, flags, t }: State, since: number): void {
   const { learned, learnedAt } = healing
   if (since !== healing.since) {

@@ -1,3 +1,5 @@
+/** Tests the rebuilding of the stopwatch, and the preview of events. */
+
 import { expect, it } from 'vitest'
 import { addSample } from '../frames'
 import { FLAG, createCurves, createState } from '../model'
@@ -6,7 +8,7 @@ import type { ScenarioEvent } from '../scenario'
 
 const names = { name: (id: string) => id, indexOf: () => 0 }
 
-it('finds the same reading again in the curves', () => {
+it('the stopwatch is rebuilt from the curves and the events', () => {
   const curves = createCurves(['tree', 'ring'])
   for (let t = 0; t < 10; t += 0.1) addSample(curves, t, t < 4 ? [1, 3] : t > 6 && t < 7.95 ? [0, 2] : [0, 0])
   const events: ScenarioEvent[] = [
@@ -19,7 +21,7 @@ it('finds the same reading again in the curves', () => {
   expect(reading.stop).toBeCloseTo(8)
 })
 
-it('shows a failure before the frame that brings it', () => {
+it('a node’s failure is shown before the frame with that state arrives', () => {
   const state = createState(2, 0)
   const { version } = state
   const where = { indexOf: (id: string) => ['a', 'b'].indexOf(id) }

@@ -14,6 +14,7 @@ export interface Names {
 
 const SPREADS: Record<string, Cause['spreads']> = { subscribe: 'Subscription', unsubscribe: 'Unsubscription' }
 
+/** Converts an event into a `Cause` for the stopwatch. */
 export function causeOf(event: ScenarioEvent, names: Names): Cause {
   const { subject, past } = sentenceOf(event, (id) => names.name(id))
   const t = event.t ?? 0
@@ -27,7 +28,7 @@ export function causeOf(event: ScenarioEvent, names: Names): Cause {
 
 const byTime = (a: ScenarioEvent, b: ScenarioEvent): number => (a.t ?? 0) - (b.t ?? 0)
 
-/** Replays the run up to `until`, after a jump in time. */
+/** Rebuilds the stopwatch from the samples and events up to `until`, after a jump in time. */
 export function replayStopwatch(
   curves: Curves,
   events: readonly ScenarioEvent[],

@@ -1,4 +1,4 @@
-/** The lines of the event log as data. eventLog.ts has their words, which are loaded with the drawer. */
+/** Collects the lines of the event log as data. Their wording is in eventLog.ts, which is loaded with the drawer. */
 import type { Line } from '../../wire/messages.gen'
 import type { ScenarioEvent } from '../scenario'
 
@@ -12,12 +12,12 @@ export interface CommandLine {
 
 export type LogLine = Line | CommandLine
 
-/** Single messages are many, and must not push out what was done and what came of it. */
+/** The most lines kept of each kind. Single messages have their own limit, so that they do not push out other lines. */
 const MOST = { news: 400, messages: 300 }
 const MESSAGES: ReadonlySet<LogLine['kind']> = new Set(['send', 'receive', 'loss'])
 const isMessage = (line: LogLine): boolean => MESSAGES.has(line.kind)
 
-/** The commands of a document that took effect by `until`, as lines. What was published has a line of its own. */
+/** Returns log lines for the commands up to `until`. Publications are left out, because they have lines of their own. */
 export function commandLines(
   events: readonly ScenarioEvent[],
   until: number,
@@ -33,7 +33,7 @@ export function commandLines(
     }))
 }
 
-/** The log with these lines added, by time. */
+/** Returns the log with these lines appended in the order of time, without the oldest lines beyond the limits. */
 export function withLines(log: readonly LogLine[], fresh: readonly LogLine[]): LogLine[] {
   const all = [...log, ...fresh.toSorted((a, b) => a.t - b.t)]
   const kept = new Set([

@@ -1,4 +1,4 @@
-/** Why messages were lost, as the page says it: "208 sent to a failed node". */
+/** Words the reasons for which messages are lost, as in "208 sent to a failed node". */
 import { LOSSES } from '../symbols'
 import type { Loss } from '../symbols'
 import { DROP_REASONS } from '../../wire/messages.gen'

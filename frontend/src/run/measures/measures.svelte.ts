@@ -1,4 +1,4 @@
-/** What the panels show about one run: summary, stopwatch, marks, delivery ratio and log. Updated ten times a second. */
+/** Keeps a run's summary, stopwatch, marks, delivery ratio and log for the panels, and updates them ten times a second. */
 import { commandLines, withLines, type LogLine } from './logLines'
 import { rightSince } from '../past'
 import { movesUntil } from '../mobility'
@@ -65,7 +65,9 @@ export class Measures {
     return looksBack ? this.deliveryRatio.asOf(model.state.t, this.publishedThen) : this.deliveryRatio
   }
 
-  /** Another moment is shown. `publications` are its latest publications, as far as they have arrived. */
+  /**
+   * Resets the past publications after a jump in time. `publications` are the latest of the new moment, as far as known.
+   */
   jump(publications: readonly Publication[] = []): void {
     this.publishedThen = new DeliveryRatio()
     for (const publication of publications) this.publishedThen.note(publication)
@@ -117,7 +119,7 @@ export class Measures {
     this.marksStale = this.summaryStale = true
   }
 
-  /** This frame was applied to the model. */
+  /** Updates the stopwatch and the healing from a frame that has been applied to the model. */
   addFrame({ samples, full }: Frame): void {
     // The state before a full frame was a placeholder, or that of another moment.
     if (full) this.partsSince = []
@@ -132,12 +134,14 @@ export class Measures {
     this.summaryStale = true
   }
 
+  /** Updates the summary if it is stale, at most ten times a second. `wall` is real time in seconds. */
   tick(wall: number): void {
     if (!this.summaryStale || wall * 1000 - this.lastSummary < SUMMARY_MS) return
     this.lastSummary = wall * 1000
     this.summarise()
   }
 
+  /** Recomputes the summary, the delivery ratio, the marks and the log. */
   summarise(): void {
     const { model, protocol, looksBack } = this.run
     const { t } = model.state

@@ -1,4 +1,4 @@
-/** What has become of a publication, in counts and in short words. The server tells the states; nothing here guesses. */
+/** Counts and words the deliveries of a publication, from the states that the server reports. */
 import { plural } from '../../util/format'
 import type { Publication } from '../../wire/messages.gen'
 
@@ -13,6 +13,7 @@ export interface Outcome {
 
 export type Deliveries = Pick<Publication, 'expected' | 'delivered' | 'on_its_way' | 'kept'>
 
+/** Counts the expected subscribers of a publication by the state of their delivery. */
 export function outcomeOf(p: Deliveries): Outcome {
   const due = new Set(p.expected)
   const among = (ids: readonly string[]): number => ids.filter((id) => due.has(id)).length
@@ -20,10 +21,10 @@ export function outcomeOf(p: Deliveries): Outcome {
   return { expected: due.size, arrived, onItsWay, kept, missed: due.size - arrived - onItsWay - kept }
 }
 
-/** Marks a figure that may still grow. */
+/** Appends "so far" to a number that may still grow. */
 export const soFar = (text: string, final: boolean): string => (final ? text : `${text} so far`)
 
-/** "12 of 14", or "12 of 14 so far". */
+/** Words how many subscribers were reached: "12 of 14", or "12 of 14 so far". */
 export function reachedText(p: Deliveries): string {
   const { arrived, expected, missed } = outcomeOf(p)
   return soFar(`${arrived} of ${expected}`, arrived + missed === expected)
@@ -33,6 +34,6 @@ export function reachedText(p: Deliveries): string {
 export const isTraced = (p: Publication): boolean =>
   Object.values(p.delivered).every(({ hops }) => hops !== null)
 
-/** "38 transmissions", or "38 transmissions so far". */
+/** Words the cost of a publication: "38 transmissions", or "38 transmissions so far". */
 export const sendsText = (p: Publication): string =>
   isTraced(p) ? soFar(plural(p.messages, 'transmission'), p.final) : 'an unknown number of transmissions'

@@ -1,3 +1,5 @@
+/** Tests the stopwatch that measures start-up and healing. */
+
 import { describe, expect, it } from 'vitest'
 import type { Effect } from '../model'
 import { causeOf } from './history'
@@ -6,7 +8,7 @@ import { countsFrom, Stopwatch, withExactStop } from './stopwatch'
 const fault = (t: number, subject = 'a', effect: Effect = 'fault') => ({ t, subject, past: 'failed', effect })
 
 describe('the stopwatch', () => {
-  it('counts from the start until all is well', () => {
+  it('measures the start-up from time 0 until nothing is wrong', () => {
     const watch = new Stopwatch()
     watch.cause(fault(0, 'a', 'change'))
     watch.sample(0.1, true)
@@ -59,7 +61,7 @@ describe('the stopwatch', () => {
     expect(watch.read()).toMatchObject({ phase: 'legitimate', start: 81.2, stop: 84.6 })
   })
 
-  it('runs on when one fault ripples through the layers one after the other', () => {
+  it('continues from the same start if errors return soon after it has stopped', () => {
     const watch = new Stopwatch()
     watch.sample(5, false)
     watch.cause(fault(10))
@@ -79,7 +81,7 @@ describe('the stopwatch', () => {
     expect(watch.read()).toMatchObject({ start: 10, cause: { subject: 'a' }, more: 2 })
   })
 
-  it('does not blame what did no harm', () => {
+  it('does not blame a command that caused no errors', () => {
     const watch = new Stopwatch()
     watch.sample(5, false)
     watch.cause(fault(10, 'harmless', 'change'))
@@ -89,7 +91,7 @@ describe('the stopwatch', () => {
     expect(watch.read()).toMatchObject({ start: 20, cause: { subject: 'b' } })
   })
 
-  it('blames what lasts while it lasts, and a while after', () => {
+  it('blames a loss burst for errors during it and shortly after it', () => {
     const burst = { ...fault(20, 'the network', 'fault'), end: 30 }
     for (const [t, start] of [
       [23.2, 20],
@@ -110,7 +112,7 @@ describe('the stopwatch', () => {
     }
   })
 
-  it('blames what has just happened before what goes on', () => {
+  it('blames a recent fault rather than a permanent loss', () => {
     const watch = new Stopwatch()
     watch.sample(19, false)
     watch.cause({ ...fault(20, 'the network', 'fault'), end: Infinity })
@@ -120,7 +122,7 @@ describe('the stopwatch', () => {
     expect(watch.read()).toMatchObject({ start: 60, cause: { subject: 'b' } })
   })
 
-  it('never grows again: what turns wrong later without a known cause heals from then', () => {
+  it('treats later errors without a known cause as a new healing, not as the start-up', () => {
     const watch = new Stopwatch()
     watch.sample(9, false)
     watch.sample(9.5, true)
@@ -142,7 +144,7 @@ describe('the stopwatch', () => {
     expect(watch.read()).toMatchObject({ cause: { subject: 'b' }, more: 0 })
   })
 
-  it('a fault while growing is what it then heals from; a subscription is not', () => {
+  it('ends the start-up phase at a fault, but not at a subscription', () => {
     const watch = new Stopwatch()
     watch.sample(1, true)
     watch.cause(fault(2, 's', 'change'))
@@ -151,7 +153,7 @@ describe('the stopwatch', () => {
     expect(watch.read()).toMatchObject({ phase: 'healing', start: 3, cause: { subject: 'x' } })
   })
 
-  it('measures nothing while nodes move, and how long it takes once they stand', () => {
+  it('measures nothing while nodes move, and measures the healing once they halt', () => {
     const watch = new Stopwatch(Infinity)
     watch.cause(fault(3))
     watch.sample(5, false)
@@ -165,7 +167,7 @@ describe('the stopwatch', () => {
     expect(watch.read()).toMatchObject({ phase: 'unjudged', stop: null })
   })
 
-  it('waits until everybody has arrived, later if they were stopped on the way', () => {
+  it('waits until all mobile nodes have arrived, including the time that they were halted', () => {
     const watch = new Stopwatch(50)
     watch.cause({ ...fault(10, 'everybody', 'change'), moves: false })
     watch.sample(12, false)
@@ -179,7 +181,7 @@ describe('the stopwatch', () => {
     expect(watch.read().more).toBe(1)
   })
 
-  it('says nothing of protocols that nobody judges', () => {
+  it('measures nothing for a protocol without judges', () => {
     const watch = new Stopwatch(0, false)
     watch.cause({ ...fault(10, 'everybody', 'change'), moves: false })
     watch.sample(11, false)
@@ -194,7 +196,10 @@ it.each([
   [5, [1, 2], 15.5],
   [12, [0, 0], 15.5],
   [20, [1, 2], 15.5],
-])('a coarse stop takes the exact time of the same fault only (fault at %s s, %j)', (t, seconds, stop) => {
-  const reading = { phase: 'legitimate', cause: fault(10), more: 0, start: 10, stop: 15.5 } as const
-  expect(withExactStop(reading, { t, caused_by: {}, seconds, rounds: [] }).stop).toBe(stop)
-})
+])(
+  'a coarse stop time is replaced by the server’s only for the same fault (at %s s, %j)',
+  (t, seconds, stop) => {
+    const reading = { phase: 'legitimate', cause: fault(10), more: 0, start: 10, stop: 15.5 } as const
+    expect(withExactStop(reading, { t, caused_by: {}, seconds, rounds: [] }).stop).toBe(stop)
+  },
+)

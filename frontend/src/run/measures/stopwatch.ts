@@ -1,11 +1,11 @@
 /**
- * Measures how long starting or healing takes.
+ * Measures how long the start-up or a healing takes.
  *
- * Gets commands and samples in the order of time. It starts with a command that causes something wrong, and stops
- * when nothing is wrong. If something turns wrong again soon after, it continues from the same start: a fault may
- * reach the layers one after the other.
+ * The stopwatch gets commands and samples in the order of time. It starts with a command that causes wrong variables, and
+ * stops when nothing is wrong. If something turns wrong again soon after, it continues from the same start, because a
+ * fault may reach the layers one after the other.
  *
- * While nodes move, what is right changes all the time: then it measures nothing, until everybody stands still.
+ * While nodes move, the ground truth changes all the time, so nothing is measured until all nodes have stopped.
  */
 import type { Recovery } from '../../wire/messages.gen'
 import type { Effect } from '../model'
@@ -17,7 +17,7 @@ export interface Cause {
   subject: string
   past: string
   effect: Effect
-  /** Everybody who moves walks on (true), or stops (false). */
+  /** The mobile nodes move again (true), or stop (false). */
   moves?: boolean | undefined
   /** What spreads through the network after this command, which is then no damage. */
   spreads?: 'Subscription' | 'Unsubscription' | undefined
@@ -46,7 +46,7 @@ const PROMPT_S = 1
 export const countsFrom = (reading: Reading | undefined, t = NaN): boolean =>
   reading !== undefined && Math.abs(reading.start - t) < 0.05
 
-/** The history of a long run has few samples and so stops the stopwatch late. The server knows the exact time. */
+/** Replaces the stop time by the server's exact time. The history of a long run has few samples, so it stops late. */
 export function withExactStop(reading: Reading, recovery: Recovery | undefined): Reading {
   if (!recovery || reading.stop === null || recovery.seconds.includes(null)) return reading
   const stop = recovery.t + Math.max(...recovery.seconds.map(Number))
@@ -59,7 +59,7 @@ export class Stopwatch {
   /** Commands since it stopped, which may yet cause errors. */
   private recentCauses: Cause[] = []
 
-  /** Since when everybody stands who would move on; null: nobody was stopped. */
+  /** When the mobile nodes were halted; null if they are not halted. */
   private stoppedAt: number | null = null
 
   /**
@@ -108,11 +108,15 @@ export class Stopwatch {
       this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }
   }
 
+  /** Starts measuring a healing when the mobile nodes have stopped. */
   private stop(cause: Cause): void {
     this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }
     this.stoppedAt = cause.t
   }
 
+  /**
+   * Suspends measuring when the mobile nodes move again, and postpones their arrival by the time that they were halted.
+   */
   private walkOn(cause: Cause): void {
     this.reading = { phase: 'unjudged', cause, more: 0, start: cause.t, stop: null }
     this.movesUntil += cause.t - (this.stoppedAt ?? cause.t)
@@ -120,7 +124,7 @@ export class Stopwatch {
     this.recentCauses = []
   }
 
-  /** Whether anything was wrong at t. */
+  /** Adds a sample, which says whether any variable was wrong at time `t`. */
   sample(t: number, wrong: boolean): void {
     if (this.reading.phase === 'unjudged') {
       if (!this.judged || t < this.movesUntil) return

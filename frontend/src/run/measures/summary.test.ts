@@ -1,3 +1,5 @@
+/** Tests the summary of a run's model. */
+
 import { describe, expect, it } from 'vitest'
 import type { Model } from '../frames'
 import { FLAG, createCurves, createFlights, createState, pushSample } from '../model'
@@ -26,7 +28,7 @@ function model(): Model {
 }
 
 describe('a summary', () => {
-  it('counts nodes, and what is wrong in every part', () => {
+  it('counts the nodes, and the wrong nodes of each partition', () => {
     const since: (number | null)[] = []
     const s = summarise(model(), [{ name: 'tree', title: 'Tree' }], since, new Stopwatch().read())
     expect(s).toMatchObject({ alive: 3, joined: 3, subscribers: 1, wrong: 1 })
@@ -47,7 +49,7 @@ describe('a summary', () => {
     expect(summarise(m, [], [], new Stopwatch().read()).checked).toBe(false)
   })
 
-  it('remembers since when a part is well, and forgets parts that are gone', () => {
+  it('remembers since when a partition is correct, and forgets partitions that are gone', () => {
     const m = model()
     const since: (number | null)[] = []
     const stopwatch = new Stopwatch().read()
@@ -65,7 +67,7 @@ describe('a summary', () => {
   it.each([
     [[0, 0, 0, 1], 83.2],
     [[0, 0, 1, 1], null],
-  ])('gives a late joiner the time at which a part of %j became correct, or no time', (part, time) => {
+  ])('gives a late viewer the time since which partitions %j are correct, if it is known', (part, time) => {
     const [m, since] = [model(), []]
     m.curves.since = [75.5, 83.2]
     m.state = createState(4, 0) // the history arrives before the first frame

@@ -7,7 +7,7 @@ import type { Reading } from './stopwatch'
 export interface Part {
   size: number
   wrong: number
-  /** Since when nothing in this part is wrong; null: something is, or the time is not known. */
+  /** Since when nothing in this partition is wrong; null if something is, or if the time is not known. */
   since: number | null
 }
 
@@ -21,7 +21,7 @@ export interface LayerState {
 export interface Summary {
   t: number
   alive: number
-  /** Living nodes that agree on the root with most of their part. */
+  /** The number of working nodes that agree on the root with most of their partition. */
   joined: number
   subscribers: number
   /** Living nodes that are attached to a router or need a broker. */
@@ -43,14 +43,14 @@ export interface Summary {
   } & LayerState)[]
   /** Where the top layer has no judge: the title of the highest that has one. */
   judgedUpTo?: string | undefined
-  /** Connected parts, largest first. */
+  /** The partitions, largest first. */
   parts: Part[]
   stopwatch: Reading
 }
 
 /**
- * Summarises the model. Updates `since`: for each part, when it was seen to become correct; null: it is wrong; NaN: it was
- * already correct when it was first seen. `layers`: if not as of the latest sample.
+ * Summarises the model. Updates `since`, which holds for each partition when it was seen to become correct; null if it is
+ * wrong; NaN if it was already correct when first seen. `layers` defaults to the latest sample.
  */
 export function summarise(
   { state, curves, world }: Model,
@@ -80,10 +80,10 @@ export function summarise(
     under.set(root, (under.get(root) ?? 0) + 1)
     part.wrong += is
   }
-  // With another number of parts, their indices mean other parts.
+  // With another number of partitions, their indices mean other partitions.
   if (since.length !== parts.length) since.length = 0
   const allSince = layers.length ? Math.max(...layers.map((layer) => layer.since ?? Infinity)) : Infinity
-  // The layers tell when the last part became correct, but not which part that was.
+  // The layers tell when the last partition became correct, but not which partition that was.
   const known = allSince <= state.t && parts.filter(({ size }) => size > 1).length < 2
   for (let p = 0; p < parts.length; p++) {
     const part = (parts[p] ??= { size: 0, wrong: 0, since: null })
@@ -135,10 +135,10 @@ export function summarise(
 const latest = ({ layers, wrong, since, size }: Curves): LayerState[] =>
   layers.map((_, layer) => ({ wrong: wrong[layer]?.[size - 1] ?? 0, since: since[layer] ?? null }))
 
-/** Failed nodes have no part; where the protocol has no such column, all are in the first. */
+/** Returns a node's partition index. Failed nodes, and protocols without that column, get the first partition. */
 const partOf = (part: number | undefined): number => Math.max(0, part ?? 0)
 
-/** How many nodes of a part agree on its root: the designated one if it is there, else the most common. */
+/** Counts the nodes of a partition that agree on its root: the designated root if present, else the most common. */
 function agreeing(under: ReadonlyMap<number, number>, dedicated: number): number {
   const most = under.get(dedicated) ?? Math.max(0, ...under.values())
   return most > 1 || under.size === 1 ? most : 0
