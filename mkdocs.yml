@@ -41,7 +41,8 @@ nav:
       - traces.md
       - traffic.md
       - faults.md
-      - HTTP API and settings: api.md
+      - settings.md
+      - api.md
       - WebSocket API: wire.md
       - compatibility.md
   - Extend:
@@ -79,6 +80,15 @@ extra:
     README.md#the-systems: systems/README.md#the-protocols-by-family
     api.md#code: api.md#the-server-never-accepts-code
     api.md#requests: api.md#endpoints
+    api.md#folders-urls-and-access: settings.md
+    api.md#performance: settings.md
+    api.md#request-limits: settings.md
+    api.md#retention: settings.md
+    api.md#session-limits: settings.md
+    api.md#settings: settings.md
+    api.md#sweep-limits: settings.md
+    api.md#http-api-and-settings: api.md#http-api
+    api.md#where-a-value-came-from: api.md#sessions-and-their-results
     architecture.md#from-a-scenario-to-an-event: architecture.md#the-main-classes-of-the-engine
     architecture.md#the-way-of-a-click: architecture.md#from-a-click-to-the-screen
     architecture.md#the-way-of-a-sweep: architecture.md#from-a-sweep-document-to-a-chart
@@ -138,6 +148,7 @@ extra:
     trust.md#how-far-to-trust-it: trust.md#how-far-to-trust-the-results
     wire.md#messages-of-the-browser: wire.md#messages-from-the-client
     wire.md#messages-of-the-server: wire.md#messages-from-the-server
+    wire.md#other-messages: wire.md#messages-from-the-server
     wire.md#runs-that-are-compared: wire.md#compared-runs
     write-a-lesson.md#before-you-are-done: write-a-lesson.md#from-a-file-to-the-web-ui
     write-a-lesson.md#final-figures: write-a-lesson.md#final-results

@@ -56,20 +56,25 @@ class Settings(BaseModel):
     data: Path = Field(default_factory=default_data, description="folder of the database")
     dist: Path = Field(
         default_factory=lambda: built("page", ROOT / "frontend" / "dist"),
-        description="folder of the built web UI",
+        description="the folder of the built web UI; in a clone, the default is `frontend/dist`",
     )
     page_file: Path = Field(
         default_factory=lambda: built("ringcast.html", ROOT / "build" / "ringcast.html"),
-        description="path of the standalone HTML file",
+        description="the path of the standalone HTML file; in a clone, the default is `build/ringcast.html`",
     )
-    lessons: Path | None = Field(None, description="folder of additional lessons and exercises")
+    lessons: Path | None = Field(None, description="a folder with additional lessons and exercises")
     hosts: str = Field(
         "",
-        description="additional host names of the server, comma-separated, besides its IP "
-        "addresses and this machine's name",
+        description="additional host names that the server answers to, separated by commas, such as "
+        "`ringcast.example.org`. It always answers to its IP addresses and, if other machines can "
+        "reach it, to this machine's name",
     )
     root_path: str = Field("", description="the path that the server is reached at, such as /ringcast")
-    origins: str = Field("", description="additional origins whose pages may use the server, comma-separated")
+    origins: str = Field(
+        "",
+        description="additional origins whose web pages may use the server, separated by commas, such as "
+        "`https://example.org`",
+    )
     proxies: str = Field(
         "127.0.0.1,::1",
         description="addresses and networks of the proxies whose X-Forwarded headers are "
@@ -79,7 +84,8 @@ class Settings(BaseModel):
 
     compile_ahead: bool = Field(
         False,
-        description="whether protocols are compiled, and the first example is prepared, in the background",
+        description="whether protocols are compiled, and the first example is prepared, in the background; "
+        "`./run` sets it",
     )
     processes: bool = Field(
         False, description="whether each session runs in its own process; `ringcast serve` sets it"
@@ -87,21 +93,36 @@ class Settings(BaseModel):
     session_mb: float = Field(
         2_000.0, ge=200, description="megabytes of memory that the process of a session may use"
     )
-    step_s: float = Field(20.0, gt=0, description="seconds that one step of a session may take")
+    step_s: float = Field(
+        20.0, gt=0, description="the time limit for one simulation step of a session, in seconds"
+    )
     answer_s: float = Field(
-        90.0, gt=0, description="seconds that the process of a session may need for an answer"
+        90.0, gt=0, description="the time limit for a response from a session process, in seconds"
     )
-    max_nodes: int = Field(20_000, ge=1, description="nodes in a network")
+    max_nodes: int = Field(20_000, ge=1, description="the maximum number of nodes in a network")
     max_nodes_pairwise: int = Field(
-        500, ge=1, description="nodes in a session whose protocol stores state about every other node"
+        500,
+        ge=1,
+        description="the maximum number of nodes for protocols in which each node may keep state about every "
+        "other node, such as `source-trees`, `spine` and `rb`",
     )
-    max_sessions: int = Field(128, ge=1, description="sessions in memory at a time")
-    max_parked: int = Field(2_000, ge=1, description="sessions kept on disk")
-    max_viewers: int = Field(400, ge=1, description="viewers of one session")
-    max_body: int = Field(5_000_000, ge=1_000, description="bytes in a request body")
-    max_message: int = Field(65_536, ge=1_000, description="bytes in a message on the socket")
-    max_events: int = Field(20_000, ge=1, description="events in a live document")
-    max_virtual_s: float = Field(100_000.0, gt=0, description="virtual seconds a session may reach")
+    max_sessions: int = Field(128, ge=1, description="the maximum number of sessions in memory")
+    max_parked: int = Field(
+        2_000,
+        ge=1,
+        description="the maximum number of sessions on disk. Beyond it, the oldest sessions are deleted",
+    )
+    max_viewers: int = Field(400, ge=1, description="the maximum number of viewers of a session")
+    max_body: int = Field(5_000_000, ge=1_000, description="the maximum size of a request body, in bytes")
+    max_message: int = Field(
+        65_536, ge=1_000, description="the maximum size of a WebSocket message from a client, in bytes"
+    )
+    max_events: int = Field(
+        20_000, ge=1, description="the maximum number of events in the scenario of a session"
+    )
+    max_virtual_s: float = Field(
+        100_000.0, gt=0, description="the virtual time, in seconds, at which a session ends"
+    )
     command_rate: float = Field(20.0, gt=0, description="messages per second from one viewer, on average")
     command_burst: int = Field(60, ge=1, description="messages at once from one viewer")
     create_rate: float = Field(
@@ -109,53 +130,88 @@ class Settings(BaseModel):
     )
     create_burst: int = Field(40, ge=1, description="sessions and links at once from one browser")
     address_browsers: int = Field(
-        600, ge=1, description="browsers behind one IP address that each get their own rate limit"
+        600,
+        ge=1,
+        description="how many browsers at an IP address get their own rate limit. The ceiling of the address "
+        "grows with this number",
     )
 
-    hello_s: float = Field(5.0, gt=0, description="seconds a viewer has to say hello")
-    stuck_s: float = Field(
-        20.0, gt=0, description="seconds after which a viewer that does not read is disconnected"
+    hello_s: float = Field(
+        5.0, gt=0, description="the seconds within which a new WebSocket connection must send `hello`"
     )
-    pause_s: float = Field(60.0, gt=0, description="seconds without a viewer until a session pauses")
+    stuck_s: float = Field(
+        20.0,
+        gt=0,
+        description="the seconds after which the server disconnects a viewer that does not read its messages",
+    )
+    pause_s: float = Field(
+        60.0, gt=0, description="the seconds without a viewer after which a session pauses"
+    )
     park_s: float = Field(
-        600.0, gt=0, description="seconds without a viewer until a session is moved to disk"
+        600.0, gt=0, description="the seconds without a viewer after which a session moves to disk"
     )
     stop_s: float = Field(
-        4.0, gt=0, description="seconds for saving all sessions to disk when the server stops"
+        4.0,
+        gt=0,
+        description="the seconds allowed for moving all sessions to disk when the server stops. After that time, "
+        "the server saves only the scenarios of the remaining sessions",
     )
     keep_links_days: float = Field(
-        365.0, gt=0, description="days a short link is kept after it was last opened"
+        365.0, gt=0, description="the days for which a short link is kept after it was last opened"
     )
-    links_mb: float = Field(500.0, ge=0, description="megabytes of all short links")
+    links_mb: float = Field(
+        500.0,
+        ge=0,
+        description="the storage for all short links, in megabytes. When it is full, the web UI offers only long "
+        "links",
+    )
     keep_sessions_days: float = Field(
-        30.0, gt=0, description="days a parked session is kept after its last visit"
+        30.0, gt=0, description="the days for which a session is kept after its last visit"
     )
 
-    frame_s: float = Field(0.05, gt=0, description="seconds between frames")
-    slice_s: float = Field(0.008, gt=0, description="seconds that the engine simulates without a break")
-    undo_nodes: int | None = Field(None, ge=0, description="nodes in all snapshots of a session")
+    frame_s: float = Field(0.05, gt=0, description="the seconds between two state frames on the WebSocket")
+    slice_s: float = Field(
+        0.008, gt=0, description="the seconds for which the engine simulates without yielding to other work"
+    )
+    undo_nodes: int | None = Field(
+        None, ge=0, description="an optional limit on the total number of nodes in all snapshots of a session"
+    )
     snapshots_mb: float = Field(
-        32.0, ge=0, description="megabytes of snapshots for looking back and undo, per session"
+        32.0,
+        ge=0,
+        description="the memory per session, in megabytes, for the snapshots that rewinding and undo use. Without"
+        " a suitable snapshot, the run is replayed from the start",
     )
 
     prepared_mb: float = Field(
-        64.0, ge=0, description="megabytes of shared runs, each replayed once for all who open its link"
+        64.0,
+        ge=0,
+        description="the storage, in megabytes, for snapshots of shared runs, with which a link is replayed only "
+        "once for all its visitors",
     )
 
-    max_sweeps: int = Field(200, ge=0, description="sweeps kept, whatever their state; 0: none may be made")
-    max_sweep_runs: int = Field(10_000_000, ge=1, description="runs in a sweep")
-    max_sweeps_queued: int = Field(20, ge=1, description="sweeps that wait for their turn")
+    max_sweeps: int = Field(
+        200, ge=0, description="the maximum number of stored sweeps, in any state. 0 disables new sweeps"
+    )
+    max_sweep_runs: int = Field(10_000_000, ge=1, description="the maximum number of runs in a sweep")
+    max_sweeps_queued: int = Field(20, ge=1, description="the maximum number of sweeps in the queue")
     sweep_key: str = Field(
         "",
         pattern=r"^([!-~]{16,200})?$",
         repr=False,
         description="the key that sweeps need, 16 to 200 ASCII characters without spaces; empty: they need none",
     )
-    sweeps_at_once: int = Field(3, ge=1, description="sweeps that share the batch process fairly")
-    sweeps_mb: float = Field(20_000.0, gt=0, description="megabytes of all sweeps' results")
-    min_free_mb: float = Field(500.0, ge=0, description="megabytes that sweeps leave free on the disk")
+    sweeps_at_once: int = Field(
+        3, ge=1, description="the number of sweeps that the batch process runs concurrently"
+    )
+    sweeps_mb: float = Field(
+        20_000.0, gt=0, description="the storage for the results of all sweeps, in megabytes"
+    )
+    min_free_mb: float = Field(
+        500.0, ge=0, description="the disk space that sweeps must leave free, in megabytes"
+    )
     sweeps_idle_s: float = Field(
-        600.0, gt=0, description="seconds without a sweep until the batch process is ended"
+        600.0, gt=0, description="the seconds without a sweep after which the batch process ends"
     )
     master: str = Field(
         "", description="where Spark runs sweeps: local[*], spark://host:port, sc://host; empty: local[*]"

@@ -23,10 +23,13 @@ from docs_site import (
     lessons,
     links,
     listings,
+    moved_modules,
     promises,
     redirects,
     reference,
+    settings,
     systems,
+    wire,
 )
 from docs_site.markup import SITE
 
@@ -37,6 +40,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "example": demo.example,
     "lessons": lessons.overview,
     "exercises": lessons.exercises,
+    "moved-modules": moved_modules.reference,
     "promise-bounds": promises.bounds,
     "promise-deadlines": promises.deadlines,
     "promise-meanings": promises.meanings,
@@ -44,9 +48,11 @@ PARTS: dict[str, Callable[..., str]] = {
     "report": reference.report,
     "role": reference.role,
     "scenario": reference.scenario,
+    "settings": settings.reference,
     "sources": systems.sources,
     "systems": systems.overview,
     "weaknesses": promises.weaknesses,
+    "wire": wire.reference,
 }
 COPIES = {
     "assets/icon.svg": "frontend/public/icon.svg",

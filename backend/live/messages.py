@@ -62,7 +62,7 @@ class Seek(Strict):
 
     type: Literal["seek"]
     t: Annotated[float, Field(ge=0)] | None = Field(
-        description="null, or one that is yet to come: the present"
+        description="the time to show; null, or a time in the future, returns to the present"
     )
 
 
@@ -218,9 +218,9 @@ class Show(Strict):
 
     type: Literal["show"]
     messages: Annotated[list[Short], Field(max_length=64, description="names: these in flight, and lost")]
-    losses: bool = Field(False, description="what the radio loses of every message")
+    losses: bool = Field(False, description="also show every message that the radio loses")
     totals: bool = Field(False, description="send `radio-use` messages")
-    tint: Tint | None = Field(None, description="the same, with this number of each node")
+    tint: Tint | None = Field(None, description="also send the value of this metric for each node")
 
 
 class Point(Strict):
@@ -362,18 +362,26 @@ class World(Outgoing):
     """The network, sent again with a new epoch when nodes or links are added or moved."""
 
     type: Literal["world"] = "world"
-    epoch: int
+    epoch: int = Field(
+        description="a number that identifies this `world` message. Each frame names the epoch that it belongs to"
+    )
     ids: list[str]
     names: list[str]
     x: list[float] = Field(description="drawing coordinates")
     y: list[float] = Field(description="the y coordinate, which increases downwards as on a screen")
     z: list[float] | None = Field(
-        description="heights in metres, where links follow from a range; null: links are given"
+        description="the heights in metres if links depend on a radio range, in which case a new node needs no "
+        "`links`; otherwise null"
     )
-    links: list[int] = Field(description="indices: a0, b0, a1, b1, …")
-    removed: list[int] = Field(description="nodes that are gone; they keep their indices")
+    links: list[int] = Field(description="the node indices of the links, as a flat list: a0, b0, a1, b1 …")
+    removed: list[int] = Field(
+        description="the indices of removed nodes. These nodes keep their indices, but are not drawn"
+    )
     root: int = Field(description="index of the dedicated root, -1 for none")
-    channels: list[str] = Field(description="names by channel number")
+    channels: list[str] = Field(
+        description="the channel names, by channel number. For content-based protocols, each entry describes the "
+        "content of publications in words"
+    )
     components: list[int] = Field(
         description="sizes of the connected components of the document's network, largest first"
     )
@@ -381,7 +389,8 @@ class World(Outgoing):
         description="x, y, x, y: two corners of the area that nodes move in; empty: the nodes are static"
     )
     quality: list[float] = Field(
-        description="per link, there and back: the share of frames that get through, 0: not known; empty: of none"
+        description="the share of radio messages that get through, with two numbers for each link: forwards and "
+        "backwards. 0 means unknown. The list is empty if no link has a known quality"
     )
 
 
@@ -448,51 +457,70 @@ class RunState(Outgoing):
     t: float = Field(description="the moment shown")
     present: float | None = Field(
         None,
-        description="how far the run is, while a moment of its past is shown; null: the present is shown",
+        description="the latest simulated time while a past time is shown, or null while the present is shown",
     )
     jumps: int = Field(
         0,
-        description="how often another moment was shown than the one that followed; a new one clears the picture",
+        description="a counter of jumps in time. When it changes, the viewer should clear its picture, and a full"
+        " frame follows",
     )
-    playing: bool
-    speed: float = Field(description="asked for")
+    playing: bool = Field(
+        description="whether virtual time is advancing, or will advance after the current replay"
+    )
+    speed: float = Field(description="the requested speed")
     hurrying: float | None = Field(
         None, description="the speed that applies instead while the run hurries through its start-up"
     )
-    achieved: float = Field(description="measured, virtual seconds a second; 0 while paused")
+    achieved: float = Field(
+        description="the measured speed, in virtual seconds per real second; 0 while paused"
+    )
     digest: str = Field(
         description="16 hexadecimal digits: a hash over every send, receipt, drop and delivery so far"
     )
     events: int = Field(description="engine events so far")
-    viewers: int
+    viewers: int = Field(description="the number of viewers, counted on the track with the most connections")
     followers: int = Field(0, description="watchers whose map follows the owner's")
     counts: dict[str, int] = Field(description="messages sent, by name")
     travel: dict[str, Travel] = Field(
         {}, description="the same messages in three categories; empty: all messages go to neighbours"
     )
     dropped: dict[str, int] = Field(description="messages lost, by reason")
-    ended: bool = Field(description="no more virtual time is left in this session")
+    ended: bool = Field(description="whether the session has reached its limit of virtual time")
     until: Until | None = Field(
         None,
-        description="the breakpoint that the run continues to; while paused, the breakpoint that was reached",
+        description="the `until` request in effect, or null. If `playing` is false, its condition has been met",
     )
     at_breakpoint: bool = Field(default=False, description="the run has paused at a line of `breakpoints`")
-    replaying: float | None = Field(None, description="the server is replaying the document up to this time")
+    replaying: float | None = Field(
+        None, description="the time at which the current replay will end, or null"
+    )
     verified: bool | None = Field(
         None,
-        description="whether the digest at a link's or a sweep run's end was the expected one; null: not compared (yet)",
+        description="whether the run reached the expected digest. It is null if no digest is expected, or if the "
+        "digests have not been compared yet",
     )
     changed: bool = Field(default=False, description="the scenario has commands that the owner gave")
     undoable: int = Field(0, description="how often `undo` is possible, at least")
     redoable: int = Field(0, description="how often `redo` is possible")
     saved: bool = Field(
-        True, description="false: the server cannot write to its disk, so a restart would lose the run"
+        True,
+        description="false if the server cannot write to its disk, in which case a restart would lose the run",
     )
     recovery: Recovery
     repair: Recovery = Field(description="deprecated: the same as `recovery`")
-    outlook: Outlook | None = Field(None, description="null: no layer is judged")
-    flooded: Flooded | None = Field(None, description="null: the latest publication was not")
-    special: list[SpecialNode] = Field([], description="the nodes that a hash has given a role")
+    outlook: Outlook | None = Field(
+        None, description="whether the protocol promises to recover; null if no layer has a judge"
+    )
+    flooded: Flooded | None = Field(
+        None,
+        description="if the protocol fell back on flooding for the latest publication, the number of that "
+        "`publication` and the `reason`; otherwise null",
+    )
+    special: list[SpecialNode] = Field(
+        [],
+        description="the nodes at which subscriptions meet their publications, such as Hash's brokers; empty "
+        "during the hunt for a hidden fault",
+    )
     measuring: bool = Field(
         False, description="nodes are still finding out which links are good enough to use"
     )
@@ -500,7 +528,11 @@ class RunState(Outgoing):
         default=False, description="links are chosen by their measured quality, and not by a handshake alone"
     )
     measured_at: float = Field(0, description="when the first measurement of links ends; 0: there is none")
-    stopped: str = Field("", description="why the run cannot continue from here; empty: it can")
+    stopped: str = Field(
+        "",
+        description="why the run cannot continue from this moment, such as a message storm in a plug-in; "
+        "otherwise empty",
+    )
     hunt: Hunt | None = None
     warnings: list[str] = Field(
         [], description="warnings about unexpected effects of the parameters, the radio and the commands"
@@ -510,12 +542,14 @@ class RunState(Outgoing):
 class Reached(Outgoing):
     """What became of the latest publications, at most 2,000, in the order of their numbers."""
 
-    first: int = Field(description="number of the first one here")
+    first: int = Field(description="the number of the first publication in these lists")
     t: list[float]
-    expected: list[int] = Field(description="how many should get it")
-    reached: list[int] = Field(description="how many of these did")
-    on_its_way: list[int] = Field(description="to how many of these it is on its way")
-    kept: list[int] = Field(description="for how many of these a node keeps it; the rest missed it")
+    expected: list[int] = Field(description="the number of expected subscribers")
+    reached: list[int] = Field(description="how many of these subscribers have received it")
+    on_its_way: list[int] = Field(description="for how many of these subscribers a copy is in flight")
+    kept: list[int] = Field(
+        description="for how many of these subscribers a copy is stored; the others missed it"
+    )
 
 
 class Document(Outgoing):
@@ -542,8 +576,10 @@ class Branch(Outgoing):
     t: float = Field(description="how far it was simulated")
     only_there: Difference
     only_here: Difference
-    expected: int = Field(description="how many should get its latest publication")
-    reached: int = Field(description="how many of these did")
+    expected: int = Field(
+        description="the number of expected subscribers of the branch's latest finished publication"
+    )
+    reached: int = Field(description="how many of these subscribers received it")
 
 
 class Branches(Outgoing):
@@ -562,11 +598,15 @@ class EventMessage(Outgoing):
     """A command took effect: an event of the document, or a command generated by the workload or by an event."""
 
     type: Literal["event"] = "event"
-    index: int | None = Field(description="index in the document's events; null: the workload")
-    event: dict[str, Any]
+    index: int | None = Field(
+        description="the command's index in the scenario's events, or null for a command of the workload"
+    )
+    event: dict[str, Any] = Field(description="the command, including `t`")
     by: By = Field(
-        description="event: generated by the fault storm or loss burst at `index`, and no event "
-        "of the document itself"
+        description="where the command came from: `owner` (given in this session), `scenario` (listed in the "
+        "scenario), `event` (generated by the fault storm or loss burst at `index`) or `workload` "
+        "(generated by the workload, or by the trace of the network). Generated commands are not "
+        "stored in the scenario"
     )
 
 
@@ -587,18 +627,24 @@ class Publication(Outgoing):
     node: str = Field(description="id of the publisher")
     channel: str
     data: Any = None
-    expected: list[str] = Field(description="ids: subscribers alive and reachable when published")
+    expected: list[str] = Field(description="the subscribers that were alive and reachable at that time")
     out_of_reach: list[str] = Field(description="the other subscribers")
-    delivered: dict[str, Delivered] = Field(description="by id")
-    duplicates: int
-    messages: int
+    delivered: dict[str, Delivered] = Field(description="the deliveries so far, by subscriber id")
+    duplicates: int = Field(description="the number of duplicate deliveries")
+    messages: int = Field(
+        description="the number of messages sent, which is incomplete if the route of a delivery is unknown"
+    )
     done: bool = Field(description="whether all expected receivers got it")
-    on_its_way: list[str] = Field(description="ids: subscribers that a copy on its way may still reach")
+    on_its_way: list[str] = Field(
+        description="the ids of the subscribers that a copy in flight may still reach"
+    )
     kept: list[str] = Field(
-        description="ids: subscribers that a node keeps it for. Who is in neither list, nor in `delivered`, missed it"
+        description="the ids of the subscribers for which a node stores a copy. A subscriber that is not here, in"
+        " `on_its_way` or in `delivered` has missed the publication"
     )
     final: bool = Field(
-        description="no copy is left, so deliveries, duplicates and messages stay as they are"
+        description="whether no copy is left. If so, `delivered`, `duplicates` and `messages` will not change "
+        "again"
     )
 
 
@@ -618,7 +664,7 @@ class SendLine(LineOfNode):
         description="index of the receiver, or -1: all neighbours, or those of the overlay `over`"
     )
     over: str
-    fields: dict[str, Any] = Field(description="what it says, as far as that is worth reading")
+    fields: dict[str, Any] = Field(description="the message's fields, by name")
 
 
 class ReceiveLine(LineOfNode):
@@ -635,7 +681,7 @@ class LossLine(LineOfNode):
     kind: Literal["loss"] = "loss"
     message: str
     sender: int
-    reason: int = Field(description="index in the reasons of `engine.core.trace`")
+    reason: int = Field(description="the number of the drop reason, as in state frames")
 
 
 class DeliveryLine(LineOfNode):
@@ -686,7 +732,7 @@ class Attached(Outgoing):
 
     t: list[float]
     node: list[int]
-    broker: list[int] = Field(description="-1: with none")
+    broker: list[int] = Field(description="the index of the broker, or -1 for no broker")
 
 
 class History(Outgoing):
@@ -694,13 +740,15 @@ class History(Outgoing):
 
     type: Literal["history"] = "history"
     t: list[float]
-    wrong: list[list[int]] = Field(description="per layer: wrong variables at each t")
+    wrong: list[list[int]] = Field(
+        description="for each layer, the number of wrong variables at each sample time"
+    )
     since: list[float | None] = Field(
-        description="per layer: legitimate since, without a break; null: it is not"
+        description="for each layer, the time since which it has been legitimate, or null"
     )
     publications: Reached
     attached: Attached
-    log: list[Line] = Field(description="the latest lines of the event log")
+    log: list[Line] = Field(description="the latest 400 lines of the event log")
 
 
 class Log(Outgoing):
@@ -749,13 +797,13 @@ class Table(Outgoing):
 class Usage(Outgoing):
     """The bytes, air time and energy that one node or all nodes have used since the start, as in the run report."""
 
-    bytes: int = Field(description="sent")
+    bytes: int = Field(description="the bytes sent")
     publication_bytes: int
     upkeep_bytes: int
-    air_time_s: float = Field(description="sending")
+    air_time_s: float = Field(description="the time spent sending")
     receiving_s: float
     listening_s: float
-    energy_j: float = Field(description="sending and receiving")
+    energy_j: float = Field(description="the energy for sending and receiving")
     listening_j: float
 
 
@@ -779,7 +827,9 @@ class Inspect(Outgoing):
     t: float
     name: str
     layers: list[LayerFacts]
-    subscriptions: list[str] = Field(description="channels, or attributes in words")
+    subscriptions: list[str] = Field(
+        description="the node's subscriptions: channel names, or content filters in words"
+    )
     table: Table | None
     messages: list[Line] = Field(description="the node's latest log lines, newest last")
     radio_use: Usage
@@ -791,7 +841,8 @@ class Done(Outgoing):
     type: Literal["done"] = "done"
     ref: int
     index: int = Field(
-        description="its index in the document's events; of what leads to another document: from where that differs"
+        description="the command's index in the scenario's events; after `fork`, `undo`, `redo` and `switch`, the"
+        " first index at which the scenario has changed"
     )
 
 
@@ -799,7 +850,10 @@ class ErrorMessage(Outgoing):
     """A request was refused."""
 
     type: Literal["error"] = "error"
-    ref: int | None
+    ref: int | None = Field(
+        description="null if the message had no `ref`, or if the run has paused because a command in its scenario"
+        " cannot be applied"
+    )
     path: str
     value: str
     allowed: str
@@ -888,8 +942,10 @@ class ComparedInfo(Outgoing):
     """A run that is simulated alongside the session's own run."""
 
     id: str = Field(description="can be used instead of a session id to address this run")
-    variant: dict[str, Any] = Field(description="what it has instead: `protocol`, `radio`")
-    problem: str = Field(description="why it cannot go on; empty: it does")
+    variant: dict[str, Any] = Field(
+        description="the `protocol` or `radio` in which it differs from the main run"
+    )
+    problem: str = Field(description="why the run cannot continue; otherwise empty")
 
 
 class Compared(Outgoing):
@@ -903,11 +959,11 @@ class Welcome(Outgoing):
     """Everything a viewer needs to start; replaces whatever it knew."""
 
     type: Literal["welcome"] = "welcome"
-    v: int
-    session: str
+    v: int = Field(description="the protocol version, 1")
+    session: str = Field(description="the session's id")
     role: Literal["owner", "watcher"]
-    engine: str = Field(description="version")
-    scenario: dict[str, Any] = Field(description="the document so far")
+    engine: str = Field(description="the engine version")
+    scenario: dict[str, Any] = Field(description="the scenario, including all commands given so far")
     first_command: int = Field(
         description="the events of `scenario` from this index on are the owner's commands"
     )
@@ -923,17 +979,25 @@ class Welcome(Outgoing):
     run: RunState
     history: History
     branches: Branches
-    publications: list[Publication]
-    expected_digest: str | None = Field(description="what the share link or the sweep's row promised")
+    publications: list[Publication] = Field(
+        description="the latest 200 publications, as `publication` messages"
+    )
+    expected_digest: str | None = Field(
+        description="the digest recorded in the share link or sweep result that the session was created from, or "
+        "null"
+    )
     note: str | None = Field(None, description="what a viewer should know about this session")
     moment: SharedMoment | None = Field(None, description="null: the link, if any, is about the whole run")
     set_back: float | None = Field(
-        None, description="the server was killed during the run, which was recovered at this time"
+        None,
+        description="if the server was killed while the simulation was running, the time at which the run was "
+        "restored; otherwise null",
     )
     compared: list[ComparedInfo] = Field(description="the runs that are compared with this run")
     real_commands: list[str] | None = Field(
         None,
-        description="a testbed of real processes accepts these commands, and no replay; null: a simulation",
+        description="in a testbed, the commands that its processes can carry out; otherwise null. A testbed "
+        "refuses every message that pauses or replays",
     )
 
 

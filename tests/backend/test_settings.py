@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from backend.settings import PREFIX, ROOT, Settings, default_data
+from docs_site.settings import reference
 from engine.core.errors import ScenarioError
 
 
@@ -49,7 +50,8 @@ def test_the_default_data_folder_follows_xdg_data_home_if_that_is_absolute(
 
 
 def test_the_manual_lists_every_setting_with_its_default() -> None:
-    doc = (ROOT / "docs" / "api.md").read_text("utf-8")
+    page = (ROOT / "docs" / "settings.md").read_text("utf-8")
+    doc = page.replace("<!-- generated: settings -->", reference())
     for name, field in Settings.model_fields.items():
         row = next(
             (

@@ -17,6 +17,7 @@ import backend
 from backend import cli
 from backend.research import bench
 from backend.settings import ROOT
+from docs_site import moved_modules
 from engine import ENGINE_VERSION, compat
 from engine.core.declare import Layer, Param
 from engine.registry import PROTOCOLS
@@ -130,7 +131,8 @@ def test_an_old_module_warns_and_is_documented(name):
     refusals = [AssertionError] if name.endswith("windows_loop") and sys.platform != "win32" else []
     with pytest.deprecated_call(match=f"{name} is deprecated"), suppress(*refusals):
         import_module(name)
-    assert f"`{name}`" in (ROOT / "docs" / "compatibility.md").read_text("utf-8")
+    page = (ROOT / "docs" / "compatibility.md").read_text("utf-8")
+    assert f"`{name}`" in page.replace("<!-- generated: moved-modules -->", moved_modules.reference())
 
 
 def test_a_module_that_never_existed_is_not_found():

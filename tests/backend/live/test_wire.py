@@ -8,11 +8,13 @@ from pydantic import BaseModel
 
 from backend.live import binary_frames, messages
 from backend.protocols import Protocol
+from docs_site import wire
 from engine.registry import describe, protocols
 from tools import gen_wire
 
 SERVER = get_args(get_args(messages.ServerMessage)[0])
-DOC = (gen_wire.WIRE.parents[2] / "docs" / "wire.md").read_text("utf-8")
+PAGE = (gen_wire.WIRE.parents[2] / "docs" / "wire.md").read_text("utf-8")
+DOC = re.sub(r"<!-- generated: wire (\w+) -->", lambda marker: wire.reference(marker[1]), PAGE)
 SECTIONS: dict[str, str] = dict(re.findall(r"^##+ (.*)\n((?:(?!#).*\n)*)", DOC, re.MULTILINE))
 
 
@@ -24,10 +26,7 @@ def test_the_generated_typescript_types_are_up_to_date() -> None:
 @pytest.mark.parametrize("model", [*messages.CLIENT, *SERVER], ids=lambda m: m.__name__)
 def test_the_wire_documentation_mentions_every_message_and_field(model: type[BaseModel]) -> None:
     name = get_args(model.model_fields["type"].annotation)[0]
-    text = SECTIONS.get(f"`{name}`")
-    if text is None:  # a row of a table
-        table = SECTIONS["Messages from the client" if model in messages.CLIENT else "Other messages"]
-        text = next((line for line in table.splitlines() if re.match(rf"\|[^|]*`{name}`", line)), None)
+    text = SECTIONS.get(f"`{name}` {{#{name}}}")
     assert text is not None, f"docs/wire.md does not describe {name}"
     for field in model.model_fields:
         if field != "type":
