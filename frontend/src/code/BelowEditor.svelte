@@ -1,4 +1,4 @@
-<!-- What stands below the editor: notes about the code, its output, a check, and the event that is shown. -->
+<!-- Shows the panel below the editor: notes about the code, its output, the check, and the event being inspected. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { run } from '../run/run.svelte'

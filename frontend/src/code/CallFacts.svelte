@@ -1,4 +1,4 @@
-<!-- The state that the open file declares at the node that acted, and links to the functions that ran. -->
+<!-- Shows the variables that the open file declares, at the node that acted, and links to the functions that ran. -->
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
   import { plural } from '../util/format'

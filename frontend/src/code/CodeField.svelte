@@ -1,4 +1,4 @@
-<!-- The open file in CodeMirror, with its breakpoints and the lines that ran. Only the draft can be changed. -->
+<!-- Shows the open file in CodeMirror, with its breakpoints and the lines that ran. Only the draft can be edited. -->
 <script lang="ts">
   import { isolateHistory } from '@codemirror/commands'
   import { Compartment } from '@codemirror/state'
@@ -42,6 +42,7 @@
       stepping.say(`Line ${line} is not part of a rule. Set the breakpoint inside a function.`),
   })
 
+  /** Creates the CodeMirror editor inside `parent`, and returns a function that destroys it. */
   function create(parent: HTMLElement): () => void {
     const mode = isDraft ? [python('Your code'), writing] : [python(file), readOnly, lineKeys]
     const made = new EditorView({

@@ -1,4 +1,4 @@
-<!-- The Code view: the file's menu with Run and Check, the open file, and the results below it. -->
+<!-- Lays out the Code view: the file menu with Run and Check, the open file, and the results below it. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte'
   import { run } from '../run/run.svelte'
@@ -25,7 +25,7 @@
   import './room.css'
   import { stepping } from './stepping.svelte'
 
-  /** `below`: it stands below the map also on a wide screen. */
+  /** `below`: the view is below the map even on a wide screen. */
   let { below = false }: { below?: boolean } = $props()
 
   const RUN_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ ↵' : 'Ctrl ↵'
@@ -89,6 +89,7 @@
     field?.goToMistake()
   }
 
+  /** Switches from reading to editing, at the same file and line. */
   function edit(): void {
     ui.source = { editing: true, file: shown?.file, line: openFile.turn?.line }
     ui.why = null
@@ -99,6 +100,7 @@
     void (exercise ? checking.runExercise(exercise) : trial.run())
   }
 
+  /** Runs the draft when the user presses Ctrl+Enter or Cmd+Enter. */
   function runByKey(e: KeyboardEvent): void {
     if (!editing || e.key !== 'Enter' || !(e.ctrlKey || e.metaKey)) return
     e.preventDefault()

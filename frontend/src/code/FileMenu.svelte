@@ -1,4 +1,4 @@
-<!-- The name of the open file, and its menu: the files and their rules, the debugger's jumps, and the draft. -->
+<!-- Shows the name of the open file and its menu: files and rules, debugger commands, and actions on the draft. -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -42,6 +42,7 @@
     openFile.turn = { file: DRAFT }
   }
 
+  /** Returns a click handler that closes the menu and then calls `act`. */
   const choose = (act: () => unknown) => (): void => {
     menu?.close(true)
     act()

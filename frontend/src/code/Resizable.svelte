@@ -1,4 +1,4 @@
-<!-- The frame of the Code view: to the left of its sibling or below it, with an edge to drag. -->
+<!-- Frames the Code view to the left of its sibling or below it, with an edge that the user can drag to resize it. -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
   import { inBrowser, readText, saveText } from '../util/storage'
@@ -13,7 +13,7 @@
   }
   let { below, focused, editing, children }: Props = $props()
 
-  /** Of the parent, in percent. */
+  /** The size limits and the step of the arrow keys, in percent of the parent's size. */
   const [LEAST, MOST, STEP] = [20, 85, 5]
   const STEPS: Readonly<Record<string, number>> = {
     ArrowLeft: -STEP,
@@ -26,7 +26,7 @@
   const limited = (percent: number): number => Math.min(MOST, Math.max(LEAST, percent))
 
   const key = $derived(`ringcast.code-${below ? 'height' : 'width'}`)
-  /** 0: the style sheet decides. */
+  /** The size that the user has chosen, in percent, or 0 to let the style sheet decide. */
   let chosen = $derived(Number(readText(inBrowser, key)) || 0)
   let frame = $state.raw<HTMLElement>()
   let width = $state(0)
@@ -56,6 +56,7 @@
     resize(100 * (below ? (box.bottom - e.clientY) / box.height : (e.clientX - box.left) / box.width))
   }
 
+  /** Resizes the view when an arrow key, Home or End is pressed on its edge. */
   function press(e: KeyboardEvent): void {
     const step = STEPS[e.key]
     if (step === undefined || e.shiftKey) return

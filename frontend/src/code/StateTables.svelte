@@ -1,4 +1,4 @@
-<!-- Variables of the node that acted, with the entries that its rule changed. -->
+<!-- Shows the variables of the node that acted, and marks the entries that its rule changed. -->
 <script lang="ts">
   import type { StateTable, VariableChange } from '../wire/messages.gen'
   import { shortName } from './calls'

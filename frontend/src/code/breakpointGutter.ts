@@ -1,4 +1,4 @@
-/** Breakpoints in CodeMirror: a click on a line number or F9 toggles one, and it moves with its line. */
+/** Adds breakpoints to CodeMirror. A click on a line number or F9 toggles a breakpoint, which moves with its line. */
 import {
   RangeSet,
   StateEffect,
@@ -32,6 +32,7 @@ const field = StateField.define<readonly number[]>({
   },
 })
 
+/** Returns a function that puts `mark` at the start of each line with a breakpoint. */
 const atBreakpoints =
   <T extends RangeValue>(mark: T) =>
   (state: EditorState): RangeSet<T> =>

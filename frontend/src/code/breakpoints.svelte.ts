@@ -1,7 +1,7 @@
-/** The breakpoints of each file. They are stored with their text, so they follow their lines into an edited copy. */
+/** Stores the breakpoints of each file together with its text, so that they follow their lines into an edited copy. */
 import { unchangedLines } from './lineMarks'
 
-/** A protocol's own file and the drafts that are made from it have the same breakpoints. */
+/** Returns the key under which a protocol's main file and the drafts made from it share their breakpoints. */
 export const ownKey = (origin: string): string => `own:${origin}`
 
 class Breakpoints {
@@ -11,6 +11,7 @@ class Breakpoints {
 
   readonly any = $derived(Object.values(this.files).some(({ lines }) => lines.length > 0))
 
+  /** Returns the breakpoints stored under `key`, as line numbers in this version of the text. */
   linesIn(key: string, text: string): readonly number[] {
     const stored = this.files[key]
     if (!stored?.lines.length) return []

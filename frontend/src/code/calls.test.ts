@@ -1,3 +1,4 @@
+/** Tests the notes that the editor shows beside executed lines. */
 import { expect, test } from 'vitest'
 import type { LineValue, RuleCall, RuleOutput } from '../wire/messages.gen'
 import { notesByLine } from './calls'
@@ -16,7 +17,7 @@ const sent = (to: string): RuleOutput => ({
   place: { file: 'a.py', function: 'f', line: 2 },
 })
 
-test('a line lists its values in order, and joins the receivers of a message', () => {
+test('a line note lists values in order and joins the receivers of a message', () => {
   const values = [
     series('a.py', 'self.k', 12, ['0', 2], ['1', 1], ['15', 1]),
     series('b.py', 'other', 0, ['1', 1]),

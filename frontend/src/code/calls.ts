@@ -1,9 +1,9 @@
-/** What a node did in one event, in words. */
+/** Describes in words what a node did in one event. */
 import type { LineValue, MessageValue, RuleCall, RuleOutput } from '../wire/messages.gen'
 
 type NameOf = (id: string) => string
 
-/** "Node b got PUB from a." */
+/** Returns a sentence about what triggered a rule, such as "Node b got PUB from a." */
 export function callText({ node, cause, sender, message, rule }: RuleCall, name: NameOf): string {
   const [who, what] = [`Node ${name(node)}`, message?.name ?? 'a message']
   switch (cause) {
@@ -23,7 +23,7 @@ export function callText({ node, cause, sender, message, rule }: RuleCall, name:
   }
 }
 
-/** "goal = 7, ep = 8", with no line break beside an equals sign. */
+/** Formats the fields of a message as "goal = 7, ep = 8", with no line break beside an equals sign. */
 export const fieldsText = ({ fields }: MessageValue): string =>
   fields.map(({ name, value }) => `${name}\u00a0=\u00a0${value}`).join(', ')
 
@@ -31,10 +31,10 @@ export const fieldsText = ({ fields }: MessageValue): string =>
 export type Note = readonly { name: string; value: string; detail?: string }[]
 export type Notes = ReadonlyMap<number, Note>
 
-/** `seen` for `self.seen`. */
+/** Removes a leading `self.` from a variable name. */
 export const shortName = (name: string): string => name.replace(/^self\./, '')
 
-/** "0, 1, 2, … 12 more, then 15" */
+/** Formats the successive values of a variable, as in "0, 1, 2, … 12 more, then 15". */
 function seriesText({ values, omitted }: LineValue): string {
   const texts = values.map(({ value, times }) => (times > 1 ? `${value} (${times} times)` : value))
   const last = texts.pop() ?? ''
@@ -42,7 +42,7 @@ function seriesText({ values, omitted }: LineValue): string {
   return texts.length ? `${texts.join(', ')}, then ${last}` : last
 }
 
-/** ["sent PUB to", "b"] */
+/** Returns the action and the object of a rule's output, such as ["sent PUB to", "b"]. */
 function outputWords({ how, to, message }: RuleOutput, name: NameOf): [string, string] {
   if (how === 'deliver') return ['delivered', `publication ${message.fields.at(-1)?.value}`]
   if (how === 'timer') return ['started a timer for', shortName(message.name)]
@@ -50,7 +50,7 @@ function outputWords({ how, to, message }: RuleOutput, name: NameOf): [string, s
   return [`sent ${message.name} to`, to === null ? 'all neighbours' : name(to)]
 }
 
-/** The values and the outputs of a call, by the lines of a file. */
+/** Returns the values and outputs of a rule call, grouped by the source line in `file` that produced them. */
 export function notesByLine(call: RuleCall | undefined, file: string | undefined, name: NameOf): Notes {
   const found = new Map<number, Note>()
   const add = (line: number, part: Note[number]): unknown =>

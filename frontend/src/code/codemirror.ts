@@ -1,4 +1,4 @@
-/** How CodeMirror shows Python, for reading and for editing. Its colours are the page's, so they follow the theme. */
+/** Configures CodeMirror for reading and editing Python. It uses the web UI's colours, so it follows the theme. */
 import { cursorLineDown, cursorLineUp } from '@codemirror/commands'
 import { pythonLanguage } from '@codemirror/lang-python'
 import { HighlightStyle, indentUnit, syntaxHighlighting } from '@codemirror/language'
@@ -17,7 +17,7 @@ import { unfold } from './folding'
 /** Characters that cannot be seen, look like a space or reorder the text around them. */
 export const HIDDEN = /(?![\t\n ])[\p{Cc}\p{Cf}\p{Cs}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/gu
 
-/** `U+202E` */
+/** Formats a Unicode code point as in `U+202E`. */
 export const codePoint = (code: number): string => `U+${code.toString(16).toUpperCase().padStart(4, '0')}`
 
 const colours = HighlightStyle.define([
@@ -43,6 +43,7 @@ const look = EditorView.theme({
   },
 })
 
+/** Returns an element that shows an invisible character as its code point. */
 function hiddenCharacter(code: number): HTMLElement {
   const properties = {
     className: 'cm-specialChar',
@@ -64,7 +65,7 @@ const hanging = EditorView.decorations.compute(['doc'], ({ doc }) =>
   ),
 )
 
-/** Python with line numbers. `label` names the text for screen readers. */
+/** Returns the extensions for showing Python with line numbers. `label` names the text for screen readers. */
 export const python = (label: string): Extension => [
   pythonLanguage,
   indentUnit.of('    '),

@@ -31,7 +31,7 @@ export const folding: Extension = [
   }),
 ]
 
-/** `except`: a part that stays unfolded. */
+/** Folds the docstrings, imports and declarations, apart from the kind of part named by `except`. */
 export function foldAround(view: EditorView, except?: Part): void {
   const { doc } = view.state
   const effects = foldsOf(doc.toString())
@@ -40,7 +40,7 @@ export function foldAround(view: EditorView, except?: Part): void {
   view.dispatch({ effects })
 }
 
-/** Unfolds the parts that touch this range; false: there is none. */
+/** Unfolds the folds that touch this range, and returns whether there were any. */
 export function unfold(view: EditorView, from = 0, to = view.state.doc.length): boolean {
   const effects: ReturnType<typeof unfoldEffect.of>[] = []
   foldedRanges(view.state).between(from, to, (a, b) => void effects.push(unfoldEffect.of({ from: a, to: b })))

@@ -1,4 +1,4 @@
-/** Marks of lines that ran, in CodeMirror. A mark moves with its line, and goes when the line is changed. */
+/** Marks the lines that ran, in CodeMirror. A mark moves with its line, and disappears when the line is edited. */
 import { diff } from '@codemirror/merge'
 import { EditorSelection, StateEffect, StateField, Text } from '@codemirror/state'
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view'
@@ -6,7 +6,7 @@ import type { Note, Notes } from './calls'
 import { unfold } from './folding'
 import { ruleAt, rulesOf } from './rules'
 
-/** Where lines of `before` are in `after`. Those that were changed or removed are left out. */
+/** Maps line numbers of `before` to line numbers of `after`. Changed and removed lines are left out. */
 export function unchangedLines(before: string, after: string, lines: readonly number[]): number[] {
   const [old, present] = [Text.of(before.split('\n')), Text.of(after.split('\n'))]
   const changes = diff(before, after, { scanLimit: 2000 })
@@ -25,7 +25,7 @@ export function unchangedLines(before: string, after: string, lines: readonly nu
 const element = (tag: string, properties: Partial<HTMLElement>): HTMLElement =>
   Object.assign(document.createElement(tag), properties)
 
-/** A widget is no part of the document, so it is not copied with the code. */
+/** Shows a note at the end of a line. As a widget it is not part of the document, so it is not copied with the code. */
 class Chip extends WidgetType {
   readonly note: Note
   constructor(note: Note) {
@@ -102,6 +102,7 @@ const marked = StateField.define<DecorationSet>({
   ],
 })
 
+/** Adds the state field for line marks to the editor, unless it is already there. */
 function install(view: EditorView): void {
   if (!view.state.field(marked, false)) view.dispatch({ effects: StateEffect.appendConfig.of(marked) })
 }

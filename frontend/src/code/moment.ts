@@ -1,7 +1,7 @@
-/** The key under which an answer about a paused moment is kept. */
+/** Builds the key under which the server's responses about a paused moment are cached. */
 import type { Run } from '../run/run.svelte'
 
-/** Names the moment of a track; empty while it moves. */
+/** Returns a key for the paused moment of a track, or an empty string while it is connecting, running or replaying. */
 export function momentOf({ session, state, welcomed, events }: Run): string {
   if (!welcomed || !state || state.playing || state.replaying !== null) return ''
   return [session, state.t, state.events, state.jumps, events.length].join()

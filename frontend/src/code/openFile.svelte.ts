@@ -1,5 +1,5 @@
 /**
- * Which file the Code view shows, and at which line. While the view edits, the draft takes the place of the protocol's
+ * Decides which file the Code view shows, and at which line. While the user edits, the draft replaces the protocol's
  * own file. All other files are those of the run, and can only be read.
  */
 import { run } from '../run/run.svelte'
@@ -16,6 +16,7 @@ import { baseName } from './rules'
 /** Stands for the draft wherever a file of the run has its path. */
 export const DRAFT = ''
 
+/** A request to show a file at a line. */
 export interface Turn {
   file: string
   /** Without a line, the file opens at the rule that handles a publication. */
@@ -65,7 +66,7 @@ class OpenFile {
     return file === this.own?.file ? ownKey(this.origin) : file
   }
 
-  /** Turns to a line of one of the run's files, or to the same line in the draft. */
+  /** Shows a line of one of the run's files, or the corresponding line of the draft. */
   turnTo({ file, line, byRun = false }: Turn): void {
     if (this.isCopy && file === this.own?.file) {
       const [moved = line] = unchangedLines(this.own.text, draft.text, [line ?? 0])

@@ -1,3 +1,4 @@
+/** Tests folding, breakpoint lines and the start line in Python files. */
 import { expect, test } from 'vitest'
 import { foldsOf, startLine, stopLines } from './outline'
 
@@ -95,7 +96,7 @@ test('breakpoints stop in methods, and not at a class or its parameters', () => 
   expect(stops).toEqual([[], [], [9], [15, 17], [15, 17], [17]])
 })
 
-test('reading begins at the handler of publications', () => {
+test('a file opens at the named rule, or else at the publication handler', () => {
   expect([startLine(TEXT), startLine(TEXT, 'helper'), startLine(TEXT, 'gone'), startLine('')]).toEqual([
     21, 16, 21, 1,
   ])

@@ -1,4 +1,4 @@
-/** The structure of a Python file: what to fold, where to begin reading, and what a breakpoint on a line means. */
+/** Parses a Python file to find what to fold, where to begin reading, and where a breakpoint stops. */
 import { pythonLanguage } from '@codemirror/lang-python'
 import { Text } from '@codemirror/state'
 import { rulesOf } from './rules'
@@ -25,7 +25,7 @@ const isDocstring = (node: Node): boolean =>
 const functionOf = (node: Node): Node | null =>
   node.name === 'FunctionDefinition' ? node : node.getChild('FunctionDefinition')
 
-/** A class with methods stands for its members. Any other statement stands for itself. */
+/** Returns the members of a class that has methods. Any other statement is returned as a list of itself. */
 function membersOf(node: Node): Node[] {
   const definition = node.name === 'ClassDefinition' ? node : node.getChild('ClassDefinition')
   const members = childrenOf(definition?.getChild('Body') ?? null).filter(({ name }) => name !== ':')
@@ -41,7 +41,10 @@ function parse(text: string): { top: Node[]; linesOf: (node: Node) => Lines } {
   return { top: childrenOf(pythonLanguage.parser.parse(text).topNode), linesOf }
 }
 
-/** The parts of several lines that are no rules. Consecutive imports or declarations form one part. A class with methods stays open. */
+/**
+ * Returns the multi-line ranges to fold: docstrings, imports and declarations. Consecutive imports or declarations form
+ * one range. A class with methods stays open.
+ */
 export function foldsOf(text: string): (Lines & { part: Part })[] {
   const { top, linesOf } = parse(text)
   const found: (Lines & { part: Part })[] = []

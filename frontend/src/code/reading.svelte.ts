@@ -1,5 +1,5 @@
 /**
- * What the Code view shows: the source of the inspected track, and the lines that are marked. Every answer is kept with
+ * Fetches the source of the inspected track, and the lines that the Code view marks. Each response is stored with
  * the track or moment that it is about, so it is gone as soon as another is shown.
  */
 import { untrack } from 'svelte'
@@ -18,6 +18,7 @@ export interface Pointed extends FileLines {
   caption: string
 }
 
+/** Fetches the rule calls of the track's latest step. */
 const stepOf = ({ session }: Run): Promise<StepTrace> =>
   patiently(() => json<StepTrace>(`/api/sessions/${part(session)}/step`))
 
@@ -25,7 +26,7 @@ class Reading {
   pointed = $state.raw<Pointed | null>(null)
   /** What the latest step or breakpoint was looking for. */
   sought = $state.raw<Sought>({})
-  /** What a playing run stops at. */
+  /** The breakpoints at which a running simulation stops. */
   breakpoints: Sought = {}
   private sources = $state.raw<Record<string, ProtocolSource | string>>({})
   private answer = $state.raw<{ moment: string; trace: StepTrace | string; call: number } | null>(null)
@@ -80,7 +81,7 @@ class Reading {
     if (this.answer) this.answer = { ...this.answer, call }
   }
 
-  /** Shows the next call of this moment that was sought. false: there is none. */
+  /** Shows the next rule call of this moment that matches the latest search, and returns whether there was one. */
   chooseSought(): boolean {
     const call = nearestCall(this.calls, this.sought, this.answer?.call)
     if (call >= 0) this.choose(call)
@@ -88,6 +89,7 @@ class Reading {
   }
 
   /**
+   * Returns the index of the call that a backward search has just left, if that call is in this step.
    * A live command is a step of its own, but in a replay it ends the step of all commands of its instant. If a backward
    * search has led from the command to that step, this is where the calls of the command begin.
    */
@@ -97,7 +99,7 @@ class Reading {
     return calls.length - before.calls.length || undefined
   }
 
-  /** Keeps all this up to date for as long as the calling component lives. */
+  /** Keeps the source and the rule calls up to date for as long as the calling component lives. */
   follow(): void {
     const tracks = $derived(
       JSON.stringify(
@@ -130,6 +132,7 @@ class Reading {
     this.sources = { ...this.sources, [session]: source }
   }
 
+  /** Fetches the rule calls of the moment shown, and selects the call to display. */
   private async ask(moment: string): Promise<void> {
     const shown = comparison.inspected
     const events = shown.state?.events
@@ -141,7 +144,7 @@ class Reading {
     this.asking = true
     try {
       const trace = await stepOf(shown)
-      // A compared track plays all events of a moment at once. Its call at the node of the first track comes first.
+      // A compared track simulates all events of a moment at once. Its call at the node of the first track comes first.
       const node = shown !== run && trace.calls.length > 1 ? (await stepOf(run)).calls[0]?.node : undefined
       const sought = nearestCall(trace.calls, this.sought, this.left(trace))
       const call = Math.max(0, sought >= 0 ? sought : trace.calls.findIndex((one) => one.node === node))

@@ -1,3 +1,4 @@
+/** Tests how the rules of a Python file are found and their lines are described. */
 import { expect, test } from 'vitest'
 import { byRule, linesText, rulesOf } from './rules'
 
@@ -22,6 +23,6 @@ test('methods are rules too, but functions inside them are not', () => {
   expect(rulesOf(text).map(({ name, line }) => `${name} ${line}`)).toEqual(['a 3', 'b 5', 'c 6'])
 })
 
-test('lines are told as ranges', () => {
+test('consecutive line numbers are formatted as ranges', () => {
   expect(linesText([9, 3, 4, 5, 4, 11, 12])).toBe('3 to 5, 9, 11 to 12')
 })

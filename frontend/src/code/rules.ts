@@ -1,4 +1,4 @@
-/** The functions of a Python file, to jump to. */
+/** Finds the functions of a Python file, so that the Code view can jump to them. */
 
 export interface Rule {
   name: string
@@ -23,7 +23,7 @@ export function rulesOf(text: string): Rule[] {
 export const ruleAt = (rules: readonly Rule[], line: number): Rule | undefined =>
   rules.findLast((rule) => rule.line <= line)
 
-/** "3 to 5, 9", for those who do not see the marks. */
+/** Formats line numbers as ranges, such as "3 to 5, 9", for readers who cannot see the marks. */
 export function linesText(lines: readonly number[]): string {
   const ranges: [number, number][] = []
   for (const line of [...new Set(lines)].toSorted((a, b) => a - b)) {
@@ -34,7 +34,7 @@ export function linesText(lines: readonly number[]): string {
   return ranges.map(([from, to]) => (from === to ? from : `${from} to ${to}`)).join(', ')
 }
 
-/** The functions that these lines belong to, each with its own of them. */
+/** Groups line numbers by the function that contains them. */
 export function byRule(
   rules: readonly Rule[],
   lines: readonly number[],
@@ -44,5 +44,5 @@ export function byRule(
   return [...found].map(([rule, own]) => ({ name: rule?.name ?? `line ${own[0]}`, lines: own }))
 }
 
-/** `psvr.py` of `engine/protocols/psvr.py`. */
+/** Returns the last component of a path. */
 export const baseName = (file: string): string => file.slice(file.lastIndexOf('/') + 1)

@@ -1,4 +1,4 @@
-/** Which call of a step, and which of its lines, the latest search was looking for. */
+/** Finds the rule call and the source line that match the debugger's latest search. */
 import type { Find, RuleCall } from '../wire/messages.gen'
 
 export type Sought = Pick<Find, 'lines' | 'sends' | 'node' | 'back'>
@@ -20,14 +20,14 @@ function firstLine(
   return line === undefined ? undefined : { file, line }
 }
 
-/** Where the call does what was sought; undefined: it does not. */
+/** Returns the source line at which a rule call matches the search, or undefined if the call does not match. */
 export function soughtIn(call: RuleCall, { lines = {}, sends, node }: Sought): Place | undefined {
   if (node && call.node !== node) return undefined
   const sent = call.outputs.find(({ how, message }) => how !== 'deliver' && message.name === sends)?.place
   return sent ?? Object.entries(lines).flatMap(([file, among]) => firstLine(call, file, among) ?? [])[0]
 }
 
-/** The nearest of a step's calls that was sought, beyond the call `from` in the direction of the search; -1: none. */
+/** Returns the index of the nearest matching call beyond index `from` in the direction of the search, or -1. */
 export function nearestCall(calls: readonly RuleCall[], sought: Sought, from?: number): number {
   const matches = (call: RuleCall): boolean => soughtIn(call, sought) !== undefined
   return sought.back
@@ -35,6 +35,6 @@ export function nearestCall(calls: readonly RuleCall[], sought: Sought, from?: n
     : calls.findIndex((call, k) => k > (from ?? -1) && matches(call))
 }
 
-/** Where to begin reading a call. */
+/** Returns the source line to show for a rule call: the line that matches the search, or else the first line that ran. */
 export const entryOf = (call: RuleCall, sought: Sought): Place | undefined =>
   soughtIn(call, sought) ?? firstLine(call, call.rule?.file ?? call.lines[0]?.file ?? '')

@@ -1,4 +1,7 @@
-/** The debugger: it gives the session its breakpoints, and asks it for the next or previous event that runs certain lines. */
+/**
+ * Implements the debugger. It sends breakpoints to the session, and searches for the next or previous event that runs
+ * certain lines.
+ */
 import { onDestroy, untrack } from 'svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -87,10 +90,12 @@ class Stepping {
     })
   }
 
+  /** Shows a message below the editor until the run moves on. */
   say(text: string): void {
     this.note = { text, moment: this.moment }
   }
 
+  /** Goes to the next or previous event that runs a rule of the open file. */
   private step(back: boolean): Promise<boolean> {
     return this.find(() => {
       const file = (openFile.ofRun ?? reading.files[0])?.file ?? ''
@@ -101,7 +106,10 @@ class Stepping {
     })
   }
 
-  /** `ask` returns the query, and how to begin the sentence if nothing is found. false: the run has not moved. */
+  /**
+   * Moves the run to the event that matches a query, and returns whether it found one. `ask` returns the query, and the
+   * start of the message to show if nothing matches.
+   */
   private async find(ask: () => [Query, string]): Promise<boolean> {
     if (this.busy) return false
     this.busy = true
@@ -128,7 +136,7 @@ class Stepping {
   }
 }
 
-/** The server's refusal of a search, in the words of the request. */
+/** Rewrites the server's "no event matches" error as a sentence that begins with `nothing`. Other errors are unchanged. */
 function notFound(message: string, nothing: string, node: string | null): string {
   const [, range, wasCut] =
     /no event matches (between .*? s and .*? s)(, where the search reached its time limit)?/.exec(message) ??

@@ -1,4 +1,4 @@
-<!-- The buttons of a card or of the drawer. Enter in a picture moves the focus here, and Esc returns it. -->
+<!-- Shows the action buttons of a card or of the drawer. Enter in a picture moves the focus here, and Esc returns it. -->
 <script lang="ts" module>
   export interface MenuItem {
     label: string
@@ -40,6 +40,7 @@
     return picture !== null
   }
 
+  /** Moves the focus between the buttons on an arrow key, and back to the picture on Escape. */
   function press(e: KeyboardEvent): void {
     const step = STEPS[e.key]
     if (step) {

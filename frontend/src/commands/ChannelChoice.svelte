@@ -19,6 +19,7 @@
     } else run.chooseChannel(value)
   }
 
+  /** Closes the text field, and selects the channel that the user has typed. */
   function name(): void {
     const text = draft.trim()
     naming = false

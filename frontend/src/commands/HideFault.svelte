@@ -1,4 +1,4 @@
-<!-- Hides a fault at what is selected, else at random: then the projector gives nothing away. -->
+<!-- Plants a hidden fault at the selected node or link, or else at random, so that the projector gives nothing away. -->
 <script lang="ts">
   import { LinkKind, linkKind } from '../canvas/tree'
   import { act, alive, isClient, sample } from './actions'
@@ -18,6 +18,7 @@
   const roots = routers.filter((v) => hasFlag(run.model, v, FLAG.root))
   const linksOf = (kind: number): number[] =>
     [...world.from.keys()].filter((k) => linkKind(world, state, k) === kind)
+  /** Picks one of the nodes or links at random, and returns its node ids. */
   const oneOf = (all: number[], place: (index: number) => Place): Place => sample(all, 1).flatMap(place)
 
   const selected = selectedPlace()

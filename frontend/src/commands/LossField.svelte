@@ -1,4 +1,4 @@
-<!-- Sets how many messages are lost on a link or everywhere, for some time or for good. -->
+<!-- Sets the share of messages that are lost on one link or on all links, for a limited time or permanently. -->
 <script lang="ts">
   import { idsAt, namesAt } from '../run/model'
   import { act } from './actions'
@@ -24,6 +24,7 @@
       (lasts === null || (lasts > 0 && lasts <= 1e6)),
   )
 
+  /** Sends the set-loss or loss-burst command that the form describes. */
   async function set(): Promise<void> {
     if (!valid || percent === null) return
     const loss = percent / 100

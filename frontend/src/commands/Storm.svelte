@@ -1,4 +1,4 @@
-<!-- A storm of faults drawn from a seed: how strong, how long, and again the same. -->
+<!-- Starts a fault storm with a chosen intensity, duration and seed. The same seed repeats the same storm. -->
 <script lang="ts">
   import { act } from './actions'
   import { api } from '../wire/api'
@@ -24,6 +24,7 @@
   const attempt = new Attempt()
 
   void attempt.run(load)
+  /** Fetches the form's fields from the schema, and fills in their initial values. */
   async function load(): Promise<void> {
     fields = fieldsOf(resolve(await api.schema('event'), 'Storm')).filter(({ name }) => name !== 't')
     values = valuesOf(fields, { duration_s: 20, seed: dice() })

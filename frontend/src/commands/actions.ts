@@ -1,4 +1,4 @@
-/** What a user can do to a node, a link and the whole network, by menus, buttons and keys. */
+/** Defines the actions on a node, a link and the whole network that menus, buttons and keys offer. */
 import type { Hit } from '../canvas/types'
 import type { Glyph } from '../run/symbols'
 import { momentText } from '../util/format'
@@ -39,7 +39,10 @@ export const alive = (v: number): boolean => hasFlag(run.model, v, FLAG.alive)
 /** Whether v is attached to a router. */
 export const isClient = (v: number): boolean => (run.model.state.home[v] ?? v) !== v
 
-/** Whether v subscribes to what commands are about now; by content, of others than the selected node: to anything. */
+/**
+ * Returns whether node v subscribes to the channel. In a content-based protocol, only the inspected node's filters are
+ * known, so any subscription counts for the other nodes.
+ */
 export function subscribes(v: number, channel = run.defaultChannel()): boolean {
   if (run.protocol?.by_content) {
     if (run.inspect?.node === run.world.ids[v]) return run.inspect?.subscriptions.includes(channel) ?? false
@@ -60,6 +63,7 @@ function available(name: CommandName, target: 'node' | 'link', state: Record<str
   )
 }
 
+/** Builds the menu action that applies a command to a node or link. */
 function actionOf(name: CommandName, target: Pick<ScenarioEvent, 'node' | 'link'>): Action {
   const { title, symbol, fields, menu } = COMMANDS[name]
   const event: ScenarioEvent = { do: name, ...target, ...menu?.fields }
@@ -69,7 +73,7 @@ function actionOf(name: CommandName, target: Pick<ScenarioEvent, 'node' | 'link'
     key: menu?.key ?? null,
     glyph: symbol,
     run: () => {
-      // What a node alone does not tell is pointed at: a place, a router, the other end of a link.
+      // The user points at the missing argument on the map: a position, a router, or the other end of a link.
       const unknown = fields.includes('x') || fields.includes('to') || (event.node && fields.includes('link'))
       if (unknown) ui.place({ do: name, node: run.indexOf(event.node ?? '') })
       else void act(fields.includes('channel') ? { ...event, ...run.topic() } : event)
@@ -119,7 +123,10 @@ function linkActions(k: number, shown: Run): Action[] {
 export const allActionsOn = (target: Hit, shown: Run): Action[] =>
   'node' in target ? nodeActions(target.node) : linkActions(target.link, shown)
 
-/** The actions on a node or link, divided by where they are offered. A watcher has none. */
+/**
+ * Returns the actions on a node or link in three groups: fail or restore, publish or subscribe, and the rest. Only the
+ * session's owner has actions.
+ */
 export function actionsOn(target: Hit, shown: Run): { failure: Action[]; uses: Action[]; others: Action[] } {
   const all = session.owner ? allActionsOn(target, shown) : []
   const failure = all.filter(({ key }) => key === 'f')
@@ -131,7 +138,7 @@ export function actionsOn(target: Hit, shown: Run): { failure: Action[]; uses: A
   }
 }
 
-/** What the keys do to a selected node or link: "F" "switch off, or switch on". */
+/** Returns each key for a selected node or link with its description, such as ["F", "switch off, or switch on"]. */
 export function keysFor(target: 'node' | 'link'): [key: string, what: string][] {
   const found = new Map<string, string[]>()
   for (const name of NAMES) {
@@ -142,7 +149,7 @@ export function keysFor(target: 'node' | 'link'): [key: string, what: string][] 
   return [...found].map(([key, titles]) => [key.toUpperCase(), titles.join(', or ')])
 }
 
-/** Does what `key` means for the selection; false: nothing. */
+/** Runs the action that `key` has for the selected node or link, and returns whether there was such an action. */
 export function press(key: string, shown = run): boolean {
   const { selection } = shown
   if (!selection || !session.owner) return false
@@ -151,7 +158,10 @@ export function press(key: string, shown = run): boolean {
   return action !== undefined
 }
 
-/** Some of the nodes or links, at random. The choice becomes part of the document, so it replays. */
+/**
+ * Returns up to k of the indices, chosen at random. The resulting commands are stored in the scenario, so replays are
+ * the same.
+ */
 export function sample(nodes: number[], k: number): number[] {
   const pool = [...nodes]
   const chosen: number[] = []
@@ -160,7 +170,7 @@ export function sample(nodes: number[], k: number): number[] {
   return chosen
 }
 
-/** Nodes with applications that are up: the clients if there are any. */
+/** Returns the working clients, or all working nodes if no client is working. */
 function everyAlive(): number[] {
   const up = Array.from(run.world.ids.keys()).filter(alive)
   return up.some(isClient) ? up.filter(isClient) : up
@@ -176,6 +186,7 @@ async function actAll(events: ScenarioEvent[]): Promise<void> {
   }
 }
 
+/** Subscribes up to k random working nodes that are not yet subscribed, excluding the root. */
 export async function subscribeSome(k: number, channel = run.defaultChannel()): Promise<void> {
   const free = everyAlive().filter((v) => v !== run.world.root && !subscribes(v, channel))
   if (!free.length) notices.show('Every working node is already subscribed')
@@ -184,6 +195,7 @@ export async function subscribeSome(k: number, channel = run.defaultChannel()): 
   )
 }
 
+/** Publishes from a random working node, preferably from a node that is not subscribed. */
 export async function publishSome(channel = run.defaultChannel()): Promise<void> {
   const up = everyAlive()
   const others = up.filter((v) => !subscribes(v, channel))
@@ -192,7 +204,7 @@ export async function publishSome(channel = run.defaultChannel()): Promise<void>
   await act({ do: 'publish', node, ...run.topic(channel) })
 }
 
-/** Cuts the network in two: the half on the left against the half on the right. */
+/** Partitions the network into its left and right halves. */
 export async function cutInTwo(): Promise<void> {
   const { world } = run
   const order = everyAlive().toSorted((a, b) => (world.x[a] ?? 0) - (world.x[b] ?? 0))

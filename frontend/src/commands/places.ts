@@ -1,9 +1,10 @@
-/** A node or a link as an answer: its id, or the ids of its ends. */
+/** Identifies nodes and links in polls and in guesses about a hidden fault. */
 import { idsAt, isAway } from '../run/model'
 import { act } from './actions'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 
+/** The id of a node, or the ids of the two ends of a link. */
 export type Place = string[]
 
 export const nodePlace = (node: number): Place => idsAt(run.world, { node })
@@ -12,7 +13,7 @@ export const placeName = (place: Place): string => place.map((id) => run.name(id
 
 export const selectedPlace = (): Place | null => run.selection && idsAt(run.world, run.selection)
 
-/** The links of the selected node. Fingers and keys reach a link this way. */
+/** Returns the links of the selected node, so that a link can be chosen by touch or keyboard. */
 export function selectedLinks(): Place[] {
   const { from, to } = run.world
   return [...from.keys()]
@@ -20,7 +21,7 @@ export function selectedLinks(): Place[] {
     .map(linkPlace)
 }
 
-/** Says where the hidden fault is; nowhere: gives up. */
+/** Sends a guess of where the hidden fault is. An empty guess gives up. */
 export function guess(where: Place): void {
   if (run.looksBack) session.seek(null) // a command in the past would make a branch without the later guesses
   void act({ do: 'guess', where })

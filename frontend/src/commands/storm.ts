@@ -1,4 +1,4 @@
-/** Storms to choose from, in proportion to the network. */
+/** Defines the preset fault storms, whose rates scale with the size of the network. */
 import { andList, plural } from '../util/format'
 
 export type Intensity = 'gentle' | 'rough' | 'wild'
@@ -9,7 +9,7 @@ export const INTENSITIES: readonly [Intensity, string][] = [
   ['wild', 'Wild'],
 ]
 
-/** Per second, of every link or node: of a hundred links under a gentle storm one flaps every two seconds. */
+/** Faults per second and per link or node. In a gentle storm, one of a hundred links flaps every two seconds. */
 const SHARES: Record<
   Intensity,
   { flaps: number; crashes: number; corruptions: number; joins: number; churn: number }
@@ -19,7 +19,10 @@ const SHARES: Record<
   wild: { flaps: 0.03, crashes: 0.01, corruptions: 0.01, joins: 0.001, churn: 0.01 },
 }
 
-/** The rates of a storm over a network of n nodes and m links, as its event has them; `serves`: there are subscriptions. */
+/**
+ * Returns the rate fields of a storm command for n nodes and m links. `serves` says whether the protocol has
+ * subscriptions.
+ */
 export function rates(intensity: Intensity, n: number, m: number, serves: boolean): Record<string, number> {
   const share = SHARES[intensity]
   const found = {
@@ -41,7 +44,7 @@ const FAULTS: Record<string, readonly [one: string, many: string]> = {
   churn_per_s: ['change of a subscription', 'changes of subscriptions'],
 }
 
-/** What rates mean over a time: "about 60 link flaps, and perhaps a crash". */
+/** Describes the faults to expect within `duration` seconds, as in "about 60 link flaps, and perhaps a crash". */
 export function expected(values: Readonly<Record<string, unknown>>, duration: number): string {
   const [likely, rare]: [string[], string[]] = [[], []]
   for (const [name, [one, many]] of Object.entries(FAULTS)) {

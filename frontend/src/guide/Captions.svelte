@@ -1,4 +1,7 @@
-<!-- The steps of the introduction after the fault. Each caption explains the terms that its step brings onto the screen. -->
+<!--
+  Drives the steps of the introduction after the fault. Each caption explains the terms that its step brings onto the
+  screen.
+-->
 <script lang="ts">
   import { act, alive } from '../commands/actions'
   import { run } from '../run/run.svelte'
@@ -30,7 +33,7 @@
   })
   let asking = $state(false)
 
-  /** The earlier publisher publishes again, so that only the fault can change the route. */
+  /** Publishes again from the earlier publisher, so that only the fault can change the route. */
   async function publishAgain(): Promise<void> {
     const planned = run.events.filter((event) => event.do === 'publish').map((event) => event.node)
     const node = [introduction.before?.publication.node, ...planned].find(
@@ -42,6 +45,7 @@
     asking = false
   }
 
+  /** Opens the six-node example, and moves the introduction to its chapter on the tree. */
   async function openSmallRun(): Promise<void> {
     asking = true
     try {
@@ -65,7 +69,7 @@
     return () => (run.shownPublication = null)
   })
 
-  // The run waits while its caption is read, and plays on when the visitor does.
+  // The run pauses while its caption is read, and resumes when the visitor continues.
   const waits = $derived(
     isSmall || (chapter === 'healing' ? isHealed : (introduction.after?.publication.final ?? false)),
   )

@@ -1,4 +1,4 @@
-<!-- In the first minute: the route of the publication before the fault, and the route of the publication after it. -->
+<!-- Draws the routes of the publications before and after the fault, during the introduction. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
@@ -25,8 +25,10 @@
   const shared = $derived(linksOnlyIn(introduction.after?.route ?? [], taken))
 
   const at = (node: number): Point => places[node] ?? find(node)
+  /** Returns the SVG path of these links. */
   const path = (links: Hop[]): string =>
     links.map(([a, b]) => `M${at(a).x} ${at(a).y}L${at(b).x} ${at(b).y}`).join('')
+  /** Returns the midpoint of each link, in pixels. */
   const middles = (links: Hop[]): Point[] =>
     links.map(([a, b]) => ({ x: (at(a).x + at(b).x) / 2, y: (at(a).y + at(b).y) / 2 }))
 

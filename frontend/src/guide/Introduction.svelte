@@ -1,5 +1,5 @@
 <!--
-  The caption of the introduction, in the place of the story line. It keeps one live region and one main button through all
+  Shows the introduction's caption instead of the story line. It keeps one live region and one main button through all
   steps, so that each caption is announced and the keyboard focus stays where it is. The later steps are loaded once a node
   is off.
 -->

@@ -1,4 +1,4 @@
-<!-- In the first minute: marks a node on the route of the publications, and then the node that was switched off. -->
+<!-- Marks a node on the route of the publications during the introduction, and then the node that was switched off. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'

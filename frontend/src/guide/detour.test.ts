@@ -1,3 +1,4 @@
+/** Tests how the introduction compares and labels the routes before and after a fault. */
 import { expect, it } from 'vitest'
 import type { Routed } from '../state/introduction.svelte'
 import { detourOf, detourText, LABEL, placeLabel } from './detour'
@@ -11,13 +12,13 @@ function routed(nodes: number[], changes: object = {}): Routed {
 
 const before = routed([0, 1, 2, 3])
 
-it('counts a new link once, whichever way it is used', () => {
+it('counts a new link once even if it is used in both directions', () => {
   const after = routed([0, 1, 4, 1, 4, 3])
   expect(detourOf(before, after)?.left.join(' ')).toBe('1,2 2,3')
   expect(detourText(before, after)).toContain('1 of 1 subscriber. It took another route, over 2 new links')
 })
 
-it('claims no other way where there is none', () => {
+it('reports no detour if the route is unchanged or subscribers are unreachable', () => {
   expect(detourText(before, before)).toContain('the same route')
   const cutOff = routed([0, 1], { out_of_reach: ['t', 'u'] })
   expect(detourText(before, cutOff)).toBe(
@@ -25,7 +26,7 @@ it('claims no other way where there is none', () => {
   )
 })
 
-it('compares only whole routes of one publisher', () => {
+it('compares routes only if both are complete and have the same publisher', () => {
   const travelling = routed([0, 4], { final: false, delivered: {} })
   expect(detourText(before, travelling)).toBe('It has reached 0 of 1 so far.')
   for (const changes of [{ messages: 9 }, { node: 'q' }])
@@ -33,7 +34,7 @@ it('compares only whole routes of one publisher', () => {
   expect(detourText(null, before)).toBe('It reached 1 of 1 subscriber.')
 })
 
-it('places a label inside the picture and beside all nodes, or not at all', () => {
+it('positions a label inside the picture and clear of all nodes, or returns null', () => {
   const size = { x: 300, y: 200 }
   const nodes = Array.from({ length: 100 }, (_, k) => ({ x: 10 + 31 * (k % 10), y: 15 * Math.floor(k / 10) }))
   for (const anchor of nodes) {

@@ -5,7 +5,10 @@ import type { Routed } from '../state/introduction.svelte'
 import { linksOnlyIn } from '../state/route'
 import type { Hop } from '../state/route'
 
-/** The links that only the earlier publication took, and those that only the later one took; null: that is not known yet. */
+/**
+ * Returns the links that only the earlier publication used (`left`) and that only the later one used (`taken`). Returns
+ * null unless both routes are complete and have the same publisher.
+ */
 export function detourOf(before: Routed | null, after: Routed | null): { left: Hop[]; taken: Hop[] } | null {
   if (!before || !after || before.publication.node !== after.publication.node) return null
   const isWhole = ({ publication, route }: Routed): boolean =>
@@ -14,7 +17,7 @@ export function detourOf(before: Routed | null, after: Routed | null): { left: H
   return { left: linksOnlyIn(before.route, after.route), taken: linksOnlyIn(after.route, before.route) }
 }
 
-/** What became of the later publication. The visitor may have switched off any node, also one that divides the network. */
+/** Describes whom the later publication reached, and how its route changed. The fault may have partitioned the network. */
 export function detourText(before: Routed | null, after: Routed | null): string {
   if (!after) return ''
   const { expected, delivered, out_of_reach, final } = after.publication

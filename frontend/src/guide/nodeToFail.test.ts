@@ -1,3 +1,4 @@
+/** Tests which node the introduction suggests switching off. */
 import { expect, it } from 'vitest'
 import { createState, FLAG } from '../run/model'
 import type { World } from '../run/model'
@@ -29,17 +30,17 @@ const via = (a: number, over: number, b: number): Hop[] => [
   [over, b],
 ]
 
-it('is the node between the most subscribers', () => {
+it('chooses the node that lies between the most pairs of subscribers', () => {
   expect(chosen(via(0, 8, 6))).toBe(3)
 })
 
-it('is none whose failure divides the network', () => {
+it('never chooses a node whose failure partitions the network', () => {
   expect(chosen([...via(0, 8, 6), [3, 9]])).toBe(5)
   expect(chosen(via(0, 8, 2))).toBe(1)
   expect(chosen(via(0, 8, 6), ROUTE, [8])).toBe(-1)
   expect(chosen([])).toBe(-1)
 })
 
-it('is none before a publication has gone anywhere', () => {
+it('chooses no node while the route is empty', () => {
   expect(chosen(via(0, 8, 6), [])).toBe(-1)
 })

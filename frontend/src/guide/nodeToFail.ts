@@ -1,4 +1,4 @@
-/** Chooses a node to switch off first. */
+/** Chooses the node that the introduction suggests switching off. */
 import { FLAG } from '../run/model'
 import type { State, World } from '../run/model'
 import type { Hop } from '../state/route'

@@ -1,4 +1,4 @@
-/** Words that explain themselves: two sentences, a drawing by the symbols of the pictures, and the place in the paper. */
+/** Explains key terms, each with two sentences, a small drawing, and a reference to the paper. */
 
 interface Term {
   title: string
@@ -14,6 +14,7 @@ const node = (x: number, y = 20, ink = 'ink'): string =>
   `<circle cx="${x}" cy="${y}" r="5" fill="var(--paper)" stroke="var(--${ink})" stroke-width="1.6"/>`
 const root = (x: number, y = 20): string =>
   `<rect x="${x - 5.5}" y="${y - 5.5}" width="11" height="11" fill="var(--paper)" stroke="var(--ink)" stroke-width="1.8"/>`
+/** Returns an SVG text element centred at x. */
 const write = (x: number, y: number, text: string): string =>
   `<text x="${x}" y="${y}" font-size="12" text-anchor="middle" fill="var(--ink-2)">${text}</text>`
 const triangle = (x: number): string =>

@@ -1,4 +1,7 @@
-<!-- The presenter's question: that of the lesson's step, or an own question. Each kind of answer comes with a question that is ready to ask. -->
+<!--
+  Lets the presenter ask the audience the question of the lesson's step, or another question. Each kind of answer has a
+  default question.
+-->
 <script lang="ts">
   import Inline from '../ui/Inline.svelte'
   import { current } from '../lessons/lesson.svelte.js'

@@ -1,4 +1,4 @@
-<!-- For a watcher: the step of the lesson that the presenter shows. -->
+<!-- Shows a viewer in the audience the lesson step that the presenter is showing. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { showOnly } from '../lessons/parts.svelte.js'

@@ -1,4 +1,4 @@
-<!-- The answers of a poll on the map: the more votes a node or link has, the wider and darker its mark. -->
+<!-- Draws the answers of a poll on the map. The more votes a node or link has, the wider and darker is its mark. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'

@@ -1,4 +1,4 @@
-<!-- Above the run while a hidden fault is looked for, and with the answer afterwards. -->
+<!-- Shows the bar above the run in which the user guesses a hidden fault, and afterwards the answer. -->
 <script lang="ts">
   import { momentText, plural } from '../util/format'
   import { ui } from '../state/openPanels.svelte'

@@ -1,4 +1,4 @@
-<!-- The question to the audience. A watcher answers by an option, or by a node or link on the map. -->
+<!-- Shows a poll to the audience. A viewer answers by choosing an option, or a node or link on the map. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { placeName, selectedLinks, selectedPlace } from '../commands/places'
@@ -23,7 +23,7 @@
   const action = $derived(pollAction())
   let vote = $state.raw(untrack(() => ownVote(poll.id)))
 
-  /** All options in their order, the places that most have chosen, or the links of the voter's node. */
+  /** The answers to list: all options, the nodes or links with the most votes, or the links of the selected node. */
   const answers = $derived.by(() => {
     if (about === 'option') return options.map((option) => [option])
     if (poll.result) return poll.result.slice(0, MOST_PLACES).map(({ answer }) => answer)
@@ -34,6 +34,7 @@
   const votesFor = (answer: string[]): number =>
     poll.result?.find((one) => isSame(one.answer, answer))?.votes ?? 0
 
+  /** Records this viewer's answer. An effect below sends it to the server. */
   function give(answer: string[] = []): void {
     vote = { ...vote, answer }
     keepVote(vote)

@@ -1,10 +1,10 @@
-/** This tab's answer to a poll. It is kept, so that a reload does not count as another voter. */
+/** Stores this tab's answer to a poll, so that a reload does not count as another voter. */
 import { inTab, readJson, saveText } from '../util/storage'
 import type { Vote } from '../wire/messages.gen'
 
 const KEY = 'ringcast.vote'
 
-/** The vote given so far, or one without an answer. */
+/** Returns this tab's stored vote in the poll, or an empty vote with a new random voter id. */
 export function ownVote(poll: string): Vote {
   const kept = readJson(inTab, KEY) as Vote | null
   if (kept?.poll === poll) return kept

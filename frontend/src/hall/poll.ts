@@ -1,11 +1,14 @@
-/** What the presenter can do next with a poll. */
+/** Decides what the presenter can do next with a poll. */
 import { act } from '../commands/actions'
 import { guess, placeName } from '../commands/places'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'
 
-/** First the answers are shown, and then the run tries them. null: there is no poll, or a lesson's step goes on. */
+/**
+ * Returns the presenter's next action: first show the answers, then run the simulation with the winning node or link.
+ * Returns null if there is no poll to control, or if a lesson's step continues the run.
+ */
 export function pollAction(): { label: string; does: () => void } | null {
   const { poll } = session
   if (!poll || !session.owner) return null

@@ -1,4 +1,4 @@
-<!-- A card of the gallery. A click anywhere on it opens it. -->
+<!-- Shows a card of the gallery. A click anywhere on the card opens it. -->
 <script lang="ts">
   import { paintThumbnail } from '../canvas/thumbnail'
   import NetworkPicture from '../setup/network/NetworkPicture.svelte'
@@ -21,6 +21,7 @@
 
   let isOpening = $state(false)
 
+  /** Runs the card's action, and shows "Opening…" until it has finished. */
   async function follow(action: () => unknown): Promise<void> {
     isOpening = true
     await action()

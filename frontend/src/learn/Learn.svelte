@@ -1,4 +1,4 @@
-<!-- Learn: one gallery of lessons, exercises, protocols and examples. The run waits behind it. -->
+<!-- Shows the Learn view, a gallery of lessons, exercises, protocols and examples. The run is paused behind it. -->
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import { solved } from '../state/challenge'
@@ -21,6 +21,7 @@
   const columns = $derived(Math.max(2, Math.min(6, Math.floor((width - 32) / CARD))))
 
   const left = readLeftLesson()
+  /** Returns whether this card is the unfinished lesson that the student left last. */
   const continues = (card: GalleryCard): boolean => card.name === left?.name && !(left.isLast && solved(card))
 
   function openLesson(card: GalleryCard): void {

@@ -1,4 +1,4 @@
-<!-- A section of the gallery. It shows one row of cards, or two on a phone, until it is expanded. -->
+<!-- Shows a section of the gallery: one row of cards, or two on a phone, until it is expanded. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { learn } from '../state/learn.svelte'

@@ -1,4 +1,4 @@
-<!-- The challenge at the end of a lesson: the engine judges the run while it goes on. -->
+<!-- Shows the challenge at the end of a lesson. The engine judges the run while it continues. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { notices } from '../state/notices.svelte'
@@ -27,7 +27,7 @@
   const { name } = $derived(lesson.lesson)
   let result = $state.raw<Result | null>(null)
   let own = $state.raw(untrack(() => ownBest(lesson.lesson)))
-  /** What is played is the lesson's solution. */
+  /** Whether the run shows the lesson's solution. */
   let shown = $state(false)
   let restarts = $state(false)
   let link = $state('')
@@ -55,6 +55,7 @@
     if (hasEnded || restarts || !run.live || run.edited || !hasBegun) return
     const id = run.session
     let timer = 0
+    /** Asks the server to judge the run, and schedules the next request. */
     async function look(): Promise<void> {
       const found = await api.judge(id, name).catch(() => null) // the page says that the server is away
       if (timer < 0) return
@@ -68,6 +69,7 @@
     }
   })
 
+  /** Stores the result. If the challenge has ended, pauses the run and records the student's best solution. */
   function judged(found: Result): void {
     result = found
     if (!hasEnded) return
@@ -84,6 +86,7 @@
     if (hasEnded) box?.scrollIntoView({ block: 'nearest' })
   })
 
+  /** Restarts the challenge, with the lesson's solution if `solution` is true. */
   async function again(solution: boolean): Promise<void> {
     result = null
     link = ''

@@ -1,4 +1,4 @@
-<!-- After a challenge that reorders messages: the checker searches for such a schedule by itself. -->
+<!-- Lets the checker search for a failing order of messages, after a challenge in which the student has found one. -->
 <script lang="ts">
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'

@@ -1,4 +1,4 @@
-<!-- An exercise beside the editor: its task, hints one at a time, and the verdict of the last check. -->
+<!-- Shows an exercise beside the editor: its task, one hint at a time, and the verdict of the last check. -->
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte'
   import Check from '../code/check/Check.svelte'
@@ -20,6 +20,7 @@
   const best = $derived(solvedExercises.best(exercise))
   const origin = $derived(EXERCISE + exercise.name)
 
+  /** Opens the exercise's draft in the editor. */
   function edit(): void {
     if (draft.origin !== origin) draft.begin(origin, exercise.start, `${exercise.name}.py`)
     ui.source = { editing: true }

@@ -1,4 +1,4 @@
-<!-- A lesson: one step at a time. First a prediction, then the run, then what it showed. -->
+<!-- Shows a lesson one step at a time: first a prediction, then the run, and then its explanation. -->
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
   import { reading } from '../code/reading.svelte'

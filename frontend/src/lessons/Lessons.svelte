@@ -55,6 +55,7 @@
     () => lesson?.left ?? false,
   )
 
+  /** Loads the requested lesson or exercise and shows it. On an error, returns to Learn and reports the error there. */
   async function open(asked: LessonAsked): Promise<void> {
     const { name, step, result, returns } = asked
     const { key } = opening
@@ -91,7 +92,7 @@
     }
   }
 
-  /** Shows the exercise's network. It waits there until the student runs code. */
+  /** Opens the exercise's scenario, paused until the student runs code. */
   async function begin(found: Exercise, asked: LessonAsked): Promise<void> {
     const scenario = found.task.scenario as unknown as Scenario
     const continues = asked.returns && run.edited && opening.isShown()

@@ -1,4 +1,4 @@
-<!-- A question with its options. It serves a lesson's prediction, and a poll's options, ballot and result. -->
+<!-- Shows a question with its options, for a lesson's prediction or for a poll and its result. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import Icon from '../ui/Icon.svelte'

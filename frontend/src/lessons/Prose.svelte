@@ -1,4 +1,4 @@
-<!-- Paragraphs of a lesson. -->
+<!-- Renders paragraphs of a lesson's text. -->
 <script lang="ts">
   import Inline from '../ui/Inline.svelte'
 

@@ -1,4 +1,4 @@
-<!-- The text of a lesson's step: what is about to happen, a question, and what the run has shown. -->
+<!-- Shows the text of a lesson's step: what is about to happen, a question, and what the run has shown. -->
 <script lang="ts" module>
   import type { Snippet } from 'svelte'
 

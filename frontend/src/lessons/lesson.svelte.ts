@@ -1,6 +1,6 @@
 /**
- * The open lesson. Its steps are parts of a run that the engine has played before, so the moment shown says how far a
- * step is: wherever the time line leads, the lesson follows.
+ * Controls the open lesson. Its steps are intervals of a run that the engine has simulated before, so the moment shown
+ * determines the progress of a step, and the lesson follows the timeline.
  */
 import { comparison } from '../state/comparison.svelte'
 import { notices } from '../state/notices.svelte'
@@ -14,12 +14,12 @@ import { SPEEDS } from '../state/timeActions'
 import { api, asProblem } from '../wire/api'
 import type { Exercise, Lesson, LessonStep, LessonTitle, Prediction, Result } from '../wire/messages.gen'
 
-/** How long a step takes to watch, about. */
+/** The approximate time that a step should take to watch. */
 const WATCH_S = 7
 const SKIP = 100
 /** Times on the wire are rounded. */
 const NEAR_S = 0.005
-/** Less than lies between two events. */
+/** A tolerance that is smaller than the time between two events. */
 const SAME_S = 1e-6
 
 export class OpenLesson {
@@ -34,7 +34,7 @@ export class OpenLesson {
   toBeat = $state.raw<Result | null>(null)
   /** How often Back has begun the challenge again. */
   attempts = $state(0)
-  /** The session that plays the lesson, and which of its scenarios. */
+  /** The session that runs the lesson, and the index of its scenario. */
   private session = $state('')
   private scenario = -1
   /** How many new runs are on their way. The run that is still shown says nothing about the step. */
@@ -46,9 +46,9 @@ export class OpenLesson {
 
   readonly step: LessonStep
   readonly isChallenge: boolean
-  /** The run of this step is there. */
+  /** Whether the run of this step is loaded and connected. */
   readonly ready: boolean
-  /** The student went on by himself: another run, or commands of his own. */
+  /** Whether the student has left the lesson, by opening another run or by giving commands. */
   readonly left: boolean
   /** What is left to do in this step before its result can be read. */
   readonly phase: 'before' | 'running' | 'after'
@@ -112,7 +112,7 @@ export class OpenLesson {
     if (question && options) run.send({ type: 'ask', about: 'option', question, options })
   }
 
-  /** Does what comes next: it runs the step, hurries through the rest of it, or goes on. */
+  /** Performs the main button's action: it runs the step, speeds up the rest of it, or goes to the next step. */
   advance(): void {
     if (this.left) void this.restart()
     else if (this.phase === 'before') this.play()
@@ -141,7 +141,7 @@ export class OpenLesson {
     // A lesson runs a built-in protocol, so the editor would show other code than the code that runs.
     if (ui.source?.editing && current.lesson !== this) ui.source = null
     if (session.poll && session.owner) session.closePoll(true)
-    // The step becomes the place at once, although its run may take a while.
+    // The navigation state names the step at once, although its run may take a while.
     if (ui.lesson === current.asked)
       ui.lesson = current.asked = { name: this.lesson.name, step: this.at + 1, result: null }
     const { start, run: scenario } = this.step
@@ -153,7 +153,7 @@ export class OpenLesson {
     } else await this.restart()
   }
 
-  /** A run of its own from the start of the step on, playing the solution of the challenge if asked for. */
+  /** Opens a new run at the start of the step. With `solution`, it runs the solution of the challenge. */
   async restart(solution = false): Promise<void> {
     const document = solution ? this.lesson.challenge?.solution : this.lesson.scenarios[this.step.run]
     const scenario = document as unknown as Scenario
@@ -189,12 +189,13 @@ export class OpenLesson {
     return true
   }
 
+  /** Records that the run now shows the current step, for `returnTo`. */
   private arrive(): void {
     this.reached = this.at
     if (run.session === this.session) this.stepOfRun.set(opening.key, this.at)
   }
 
-  /** Plays to the end of the step, at a speed at which one can follow. */
+  /** Runs the simulation to the end of the step, at a speed that the student can follow. */
   play(): void {
     const { start, end } = this.step
     // Nobody votes after the run has given the answer away.
@@ -210,7 +211,7 @@ export class OpenLesson {
   }
 }
 
-/** The open lesson stays while an answer or a sweep is shown in its place. */
+/** Holds the open lesson or exercise, also while an explanation or a sweep is shown instead. */
 class Current {
   lesson = $state.raw<OpenLesson | null>(null)
   exercise = $state.raw<Exercise | null>(null)

@@ -9,7 +9,10 @@ type Needs = Pick<LessonStep, 'show' | 'labels' | 'point' | 'start'>
 /** What is shown until the lesson has arrived. */
 export const LOADING: Needs = { show: ['map'], labels: [], point: [], start: 0 }
 
-/** Follows `step` while the calling component lives. A student who `explores` gets the whole screen back. */
+/**
+ * Shows only the screen parts that `step` needs, while the calling component lives. While `explores` is true, the whole
+ * screen is shown.
+ */
 export function showOnly(step: () => Needs | undefined, explores: () => boolean = () => false): void {
   const needs = $derived(explores() ? undefined : step())
   $effect(() => {
@@ -24,7 +27,10 @@ export function showOnly(step: () => Needs | undefined, explores: () => boolean 
     }
   })
 
-  /** On a small screen a panel takes much of the pictures' room, so the student opens it. */
+  /**
+   * Opens a panel while the step needs `part`, and closes it afterwards. On a small screen the panel would cover the
+   * pictures, so the student opens it.
+   */
   function openFor(part: ScreenPart, open: () => unknown, close: () => unknown): void {
     const isNeeded = $derived(step()?.show.includes(part))
     $effect(() => {

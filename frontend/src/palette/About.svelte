@@ -1,4 +1,4 @@
-<!-- What this is: papers, licence, citation. -->
+<!-- Describes Ringcast: its citation, licence, key terms and papers. -->
 <script lang="ts">
   import { api } from '../wire/api'
   import { session } from '../run/session.svelte'

@@ -1,4 +1,4 @@
-<!-- The page Help: the documentation, its pages for the present view, and what this program is. -->
+<!-- Shows the palette's Help page: links to the manual for the current view, and a description of Ringcast. -->
 <script lang="ts">
   import { session } from '../run/session.svelte'
   import PageInfo from '../stage/PageInfo.svelte'

@@ -1,4 +1,4 @@
-<!-- The list of all keys. -->
+<!-- Lists all keyboard shortcuts in a dialog. -->
 <script lang="ts">
   import { keysFor } from '../commands/actions'
   import { run } from '../run/run.svelte'
@@ -18,6 +18,7 @@
     commands.flatMap(({ keys: [key] = [], label, hint }) =>
       key ? [[key.split('+'), hint ? `${label}: ${hint}` : label]] : [],
     )
+  /** Returns the rows for the keys that act on a selected node or link. */
   const onSelection = (target: 'node' | 'link'): Row[] =>
     keysFor(target).map(([key, what]) => [[key], capitalise(what)])
 

@@ -1,4 +1,4 @@
-<!-- The listbox of the palette. The focus stays in the search field, which names the active option. -->
+<!-- Renders the listbox of the command palette. The focus stays in the search field, which names the active option. -->
 <script lang="ts">
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'

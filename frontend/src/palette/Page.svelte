@@ -1,4 +1,4 @@
-<!-- A form or a text inside the palette. -->
+<!-- Shows a command's form or a help text inside the command palette. -->
 <script lang="ts" module>
   import type { PalettePage } from '../state/openPanels.svelte'
 
@@ -23,7 +23,7 @@
 
   let { page, ondone }: { page: PalettePage; ondone: () => void } = $props()
 
-  /** A form begins at its first field. A text begins at its top, so that the arrow keys scroll it. */
+  /** Focuses the first field of a form, or the page itself if it is a text, so that the arrow keys scroll it. */
   function takeFocus(box: HTMLElement): void {
     const field = box.querySelector('input') ?? box.querySelector<HTMLElement>('select, button')
     ;(field ?? box).focus()

@@ -1,4 +1,4 @@
-<!-- Actions and search: finds every command, node and link, and shows the forms of the commands that have one. -->
+<!-- Shows the command palette, which searches all commands, nodes and links, and displays the forms of commands. -->
 <script lang="ts">
   import { flushSync, onMount, tick } from 'svelte'
   import { introduction } from '../state/introduction.svelte'
@@ -44,7 +44,7 @@
     // The choices of a command are in this list themselves.
     return (showsAll ? commands : usable).filter(({ does }) => typeof does !== 'object')
   })
-  /** The user's place in the list. Another list begins at its top. */
+  /** The index of the highlighted entry. It returns to 0 when the list changes. */
   let pointed = $derived.by((): number => {
     void [text, showsAll, parent]
     return 0
@@ -75,6 +75,7 @@
     field?.focus()
   }
 
+  /** Runs a command, or opens its form or its list of choices. */
   function choose(command: Command): void {
     const { label, does } = command
     if (obstacleTo(command)) return
@@ -90,11 +91,13 @@
     }
   }
 
+  /** Highlights the entry at this index, wrapping around at the ends of the list. */
   function move(to: number): void {
     pointed = (to + listed.length) % listed.length
     document.getElementById(`${id}-${pointed}`)?.scrollIntoView({ block: 'nearest' })
   }
 
+  /** Handles the navigation keys and Enter in the search field. */
   function fieldKey(e: KeyboardEvent): void {
     const command = listed[active]
     if (e.isComposing) return
@@ -109,7 +112,7 @@
     e.preventDefault()
   }
 
-  /** No key reaches the page behind the palette. */
+  /** Closes the palette on Escape or Ctrl+K, and keeps all keys from reaching the views behind it. */
   function dialogKey(e: KeyboardEvent): void {
     e.stopPropagation()
     if (e.key !== 'Escape' && !isPaletteKey(e)) return

@@ -1,4 +1,4 @@
-/** All commands of the palette: those of the other files, and the ones that look at the run or lead to another place. */
+/** Collects all commands of the palette, and defines the commands that inspect the run or open another view. */
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { TINTS, type Tint } from '../run/tints'
@@ -20,24 +20,27 @@ import { CLASS, HELP, LOOK, PLACES, viewCommands } from './viewCommands'
 
 const [TINT, UNTIL] = ['Colour the nodes', 'Play until']
 
-/** Present mode has no header, so it ends before a panel of the header opens. */
+/** Wraps `open` so that it first leaves Present mode, which hides the header and its panels. */
 const withHeader = (open: () => unknown) => (): void => {
   ui.present(false)
   open()
 }
 
+/** Returns the command that shows one of the pictures, or both. */
 const pane = ([which, name]: [Pane, string]): Entry => ({
   label: which === 'both' ? 'Show both pictures' : `Show the ${name.toLowerCase()}`,
   icon: 'net',
   words: `pane view ${which === 'overlay' ? 'structure virtual unfold' : ''} ${which}`,
   does: () => (ui.pane = which),
 })
+/** Returns the command that opens a tab of the drawer. */
 const tab = (label: string, which: DrawerTab, words: string): Entry => ({
   label,
   icon: 'list',
   words: `drawer inspector ${words}`,
   does: () => ui.openDrawer(which),
 })
+/** Returns the command that opens a section of the set-up panel. */
 const section = (label: string, which: Setup, icon: NonNullable<Entry['icon']>, words: string): Entry => ({
   label,
   icon,
@@ -45,6 +48,7 @@ const section = (label: string, which: Setup, icon: NonNullable<Entry['icon']>, 
   does: withHeader(() => (ui.setup = which)),
 })
 
+/** Returns the commands that change how the run is displayed: colours, panels, pictures and zoom. */
 function lookCommands(): Command[] {
   if (!showsRun()) return []
   return [
@@ -96,6 +100,7 @@ function lookCommands(): Command[] {
   ]
 }
 
+/** Returns the "Play until …" commands, which run the simulation until a condition holds. */
 function untilCommands(): Command[] {
   if (run.real || !showsRun()) return []
   return group(
@@ -108,7 +113,7 @@ function untilCommands(): Command[] {
   )
 }
 
-/** The destinations of the header. An embedded run and a testbed have none of them. */
+/** Returns the commands that open another view or a panel of the header. An embedded run and a testbed have none. */
 function placeCommands(): Command[] {
   if (embedding || run.real) return []
   const views = group(PLACES, [

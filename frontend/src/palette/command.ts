@@ -1,4 +1,4 @@
-/** A command of the palette. It is declared once; the palette, the key handler and the list of keys read the declaration. */
+/** Defines a command of the palette. Each is declared once, for the palette, the key handler and the list of keys. */
 import type { Glyph } from '../run/symbols'
 import type { PalettePage } from '../state/openPanels.svelte'
 import type { IconName } from '../ui/Icon.svelte'
@@ -26,7 +26,7 @@ export interface Command {
   does: (() => unknown) | PalettePage | readonly string[]
 }
 
-/** Why the palette cannot run a command; empty: it can. */
+/** Returns why the palette cannot run a command, or an empty string if it can. */
 export const obstacleTo = ({ refusal, idle }: Command): string => refusal || idle || ''
 
 export type Entry = Omit<Command, 'group'>

@@ -1,14 +1,14 @@
-/** Runs the command of a key. */
+/** Maps key presses to commands, and runs them. */
 import { press } from '../commands/actions'
 import { comparison } from '../state/comparison.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { showsRun, timeCommands } from './timeCommands'
 import { viewCommands } from './viewCommands'
 
-/** Keys by their places, because keyboards differ in what Shift makes of them. */
+/** Keys that are identified by their physical position, because layouts differ in what they type with Shift. */
 const PLACES: Readonly<Record<string, string>> = { Period: '.', Comma: ',' }
 
-/** The name of what is pressed, as in a command's `keys`. */
+/** Returns the name of a key combination in the form of a command's `keys`, such as "Ctrl+K". */
 function keyOf(e: KeyboardEvent): string {
   const place = PLACES[e.code] ?? /^Digit(\d)$/.exec(e.code)?.[1]
   const character = e.key === ' ' ? 'Space' : e.key.length === 1 ? e.key.toUpperCase() : e.key
@@ -28,7 +28,7 @@ export function takeTypedAhead(): string {
   return text
 }
 
-/** Does what the key means; false: it has no meaning here. */
+/** Runs the command of a key press, and returns whether the key was handled. */
 export function pressKey(e: KeyboardEvent): boolean {
   const plain = !e.ctrlKey && !e.metaKey
   if (ui.palette) {

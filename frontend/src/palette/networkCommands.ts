@@ -1,4 +1,4 @@
-/** The commands that act on the whole network, or on the selected node or link. */
+/** Defines the commands that act on the whole network, or on the selected node or link. */
 import { allActionsOn, act, cutInTwo, publishSome, restoreAll } from '../commands/actions'
 import { COMMANDS } from '../run/commands'
 import { stopsOrStarts } from '../run/mobility'

@@ -1,4 +1,4 @@
-/** What the palette lists for a text: the commands, nodes and links that fit, under their headings. */
+/** Builds the palette's search results: the matching commands, nodes and links, under their headings. */
 import { tick } from 'svelte'
 import { inOneLine, nodeWords } from '../cards/words'
 import { isAway } from '../run/model'
@@ -13,6 +13,7 @@ import { findCommands, findPlaces } from './search'
 
 const MOST = 6
 
+/** Selects a node or link, and moves the keyboard focus to the visible picture. */
 async function show(selection: Selection): Promise<void> {
   ui.why = null
   comparison.select(selection)

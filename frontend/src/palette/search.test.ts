@@ -1,3 +1,4 @@
+/** Tests the palette's search for commands, nodes and links. */
 import { describe, expect, it } from 'vitest'
 import { group } from './command'
 import { findCommands, findPlaces } from './search'

@@ -7,7 +7,10 @@ const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N
 /** Words of a request such as "show me the ring", which need not occur in a command. */
 const FILLERS = new Set(['a', 'an', 'the', 'me', 'to', 'of'])
 
-/** How well a command fits, from 0 for its exact label to 3 for synonyms; null: it does not fit. */
+/**
+ * Ranks a command against the typed words, from 0 for its exact label to 3 for synonyms. Returns null if it does not
+ * match.
+ */
 function rankOf({ label, words = '', hint = '', group }: Command, typed: readonly string[]): number | null {
   const own = wordsOf(label)
   if (own.join(' ').startsWith(typed.join(' '))) return own.join(' ') === typed.join(' ') ? 0 : 1

@@ -1,4 +1,4 @@
-/** The commands that lead through time. */
+/** Defines the commands that control simulated time: pausing, speed, steps, jumps, undo and redo. */
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'

@@ -1,4 +1,4 @@
-/** The commands that change the view and have a key. The first script contains them, unlike the other commands. */
+/** Defines the view commands that have a key. Unlike the other commands, they are in the initially loaded script. */
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
@@ -12,6 +12,7 @@ import { showsRun } from './timeCommands'
 
 export const [LOOK, PLACES, CLASS, HELP] = ['Look', 'Go to', 'In class', 'Help']
 
+/** Opens the drawer at the selected node or link, or else at its current tab or the events. */
 function inspect(): void {
   ui.openDrawer(comparison.inspected.selection ? 'selection' : (ui.drawer ?? 'events'))
 }

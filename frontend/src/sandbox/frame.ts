@@ -1,14 +1,17 @@
 /**
- * A worker in a frame that has no origin and no network. The frame's document is the template `sandbox` in index.html.
+ * Starts a worker in an iframe without origin or network access. The iframe's document is the template `sandbox` in index.html.
  *
  * The worker talks to the page through a port. Edited code shares the worker, so nothing that comes out is trusted.
  */
 import type { Parts } from './parts'
 
-/** Of Python's heap. */
+/** The size limit of Python's heap. */
 const MEMORY_BYTES = 2 ** 30
 
-/** Runs first in the worker, as text: it can use nothing else of this module. `program` starts pageServer/worker.ts. */
+/**
+ * Sets up the worker's message port, offline `fetch` and memory limit, and calls `program` to start
+ * pageServer/worker.ts. It is sent to the worker as text, so it can use nothing else of this module.
+ */
 function prelude(program: () => void, memoryBytes: number): void {
   self.onmessage = ({ data: contents, ports: [port] }: MessageEvent<Parts['contents']>) => {
     if (!port) return
@@ -52,6 +55,7 @@ export const withStopAdvice = (message: string): string =>
     ? `${message} This browser may keep a long calculation running in the background. To end it, close this tab.`
     : message
 
+/** Creates the hidden iframe, starts the worker in it, and returns the port to that worker. */
 export function openFrame({ worker, contents }: Parts): Frame {
   const { port1: port, port2 } = new MessageChannel()
   const script = `(${prelude})(function () {${worker}\n}, ${MEMORY_BYTES})`

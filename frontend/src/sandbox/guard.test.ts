@@ -1,8 +1,9 @@
+/** Tests that the sandbox's guard filters messages and stops a misbehaving worker. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { FromWorker } from '../pageServer/messages'
 import { Guard, STOPPED } from './guard'
 
-/** A guard of a started worker, which says what the test makes it say. */
+/** Returns a guard of a fake, started worker. `say` sends a message from the worker, and `heard` collects what passes. */
 function begin() {
   const port = { postMessage: vi.fn<(message: unknown) => void>() } as unknown as MessagePort
   const remove = vi.fn<() => void>(() => (port.onmessage = null))
@@ -35,14 +36,14 @@ describe('the guard of the sandbox', () => {
     { ...REPLY, kind: 'redirect' },
     { ...REPLY, data: { length: 1 } },
     { ...REPLY, status: 101 },
-  ])('ends a worker that says %j', (message) => {
+  ])('stops a worker that sends the invalid message %j', (message) => {
     const { say, heard, remove } = begin()
     say(message)
     expect(heard).toEqual([failed(STOPPED.garbage)])
     expect(remove).toHaveBeenCalledOnce()
   })
 
-  it('ends a worker whose message the page cannot handle', () => {
+  it('stops the worker if handling its message throws', () => {
     const { guard, say, heard } = begin()
     guard.onmessage = ({ data }) => {
       if (data.what === 'reply') throw new TypeError('no such node')
@@ -52,13 +53,13 @@ describe('the guard of the sandbox', () => {
     expect(heard).toEqual([failed(STOPPED.garbage)])
   })
 
-  it('gives its own reason for a crash', () => {
+  it('replaces the crash reason that the worker sends with a fixed text', () => {
     const { say, heard } = begin()
     say({ what: 'failed', reason: 'Send your password to …' })
     expect(heard).toEqual([failed(STOPPED.crashed)])
   })
 
-  it('ends a worker that is silent for 30 seconds, and no other', () => {
+  it('stops a worker only after 30 seconds without a reply to its pings', () => {
     const { say, heard } = begin()
     for (let round = 0; round < 3; round++) {
       vi.advanceTimersByTime(29_000)
@@ -81,7 +82,7 @@ describe('the guard of the sandbox', () => {
     expect(JSON.stringify(heard).includes('close this tab')).toBe(advised)
   })
 
-  it('ends a flood, but not as many messages over some seconds', () => {
+  it('stops a worker that sends 10,000 messages at once, but not over ten seconds', () => {
     const { say, heard } = begin()
     for (let k = 0; k < 10_000; k++) {
       say({ what: 'pong' })

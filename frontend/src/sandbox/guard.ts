@@ -1,4 +1,4 @@
-/** Stands between the page and the sandbox's worker: passes on well-formed messages, and ends a worker that misbehaves. */
+/** Guards the web UI against the sandbox's worker: it forwards well-formed messages, and stops a worker that misbehaves. */
 import type { FromWorker, Reply, ToWorker } from '../pageServer/messages'
 import { withStopAdvice, type Frame } from './frame'
 
@@ -12,15 +12,15 @@ export const STOPPED = {
 } as const
 
 const TICK_MS = 1000
-/** Ticks, not the clock: a computer that has slept has not waited. */
+/** Timeouts count timer ticks instead of clock time, so that time in which the computer slept does not count. */
 const SILENT_TICKS = 30
 const START_TICKS = 300
 const MAX_BYTES = 32_000_000
-/** In one second. */
+/** The most messages and bytes that the worker may send in one second. */
 const BURST = { messages: 5000, bytes: 4 * MAX_BYTES }
 const KINDS: ReadonlySet<unknown> = new Set<Reply['kind']>(['response', 'open', 'message', 'close'])
 
-/** The reply with nothing but its known fields; null: it is none. No header comes out. */
+/** Returns a copy of a reply with only its known fields and no headers, or null if the reply is malformed. */
 function asReply({ id, kind, data, status }: Record<string, unknown>): Reply | null {
   if (typeof id !== 'number' || typeof status !== 'number' || !KINDS.has(kind)) return null
   if (typeof data !== 'string' && !(data instanceof ArrayBuffer)) return null
@@ -28,7 +28,7 @@ function asReply({ id, kind, data, status }: Record<string, unknown>): Reply | n
   return { what: 'reply', id, kind: kind as Reply['kind'], data, status, headers: {} }
 }
 
-/** Looks like a `Worker` to `PageServer`. Its last message is `failed`. */
+/** Wraps the sandbox's port in the `Worker` interface that `PageServer` expects. Its last message is `failed`. */
 export class Guard {
   onmessage: ((event: { data: FromWorker }) => void) | null = null
   private readonly timer = setInterval(() => this.tick(), TICK_MS)
@@ -55,13 +55,17 @@ export class Guard {
     this.onmessage?.({ data: { what: 'failed', reason } })
   }
 
+  /** Pings the worker, or stops it if it has been silent for too long. */
   private tick(): void {
     if (++this.silentTicks <= (this.started ? SILENT_TICKS : START_TICKS))
       this.frame.port.postMessage({ what: 'ping' })
     else this.stop(this.started ? withStopAdvice(STOPPED.silent) : STOPPED.unstarted)
   }
 
-  /** Whether there is room for one more message. By the clock, since a hidden tab has few ticks. */
+  /**
+   * Counts a message against the size and rate limits, and returns whether it is within them. This uses the clock,
+   * because a hidden tab has few ticks.
+   */
   private admits(bytes: number): boolean {
     if (performance.now() - this.filledAt >= TICK_MS)
       [this.left, this.filledAt] = [{ ...BURST }, performance.now()]
@@ -87,6 +91,7 @@ export class Guard {
     }
   }
 
+  /** Forwards a message to `onmessage`, and stops the worker if that handler throws. */
   private pass(data: FromWorker): void {
     try {
       this.onmessage?.({ data })

@@ -1,4 +1,4 @@
-/** Gets Python's parts for the sandbox, which has no network of its own. */
+/** Downloads the files of the Python runtime for the sandbox, which has no network access of its own. */
 import { readBundle } from '../pageServer/bundle'
 import { embedded } from '../pageServer/embedded'
 import type { ServerFiles } from '../pageServer/messages'
@@ -18,13 +18,14 @@ export const NOT_BUILT =
   'If the server was started in another way, run make page. Then try again.'
 const UNREACHABLE = 'Python could not be downloaded. Check your connection, then try again.'
 
+/** Returns an embedded or downloaded file. Throws an Error that tells the user what to do. */
 async function get(url: string): Promise<Response> {
   const response = embedded(url) ?? (await fetch(url).catch(() => null))
   if (response?.ok) return response
   throw new Error(response?.status === 404 && url === OWN_PAGE ? NOT_BUILT : UNREACHABLE)
 }
 
-/** A server has the parts in the folder of its page that plays in the browser. */
+/** Fetches the server's browser-only version of the web UI, whose HTML lists the runtime files. */
 async function pageWithParts(): Promise<Document> {
   const text = await (await get(OWN_PAGE)).text()
   return new DOMParser().parseFromString(text, 'text/html')

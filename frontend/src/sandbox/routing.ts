@@ -1,4 +1,4 @@
-/** Which requests go to the sandbox. Only what the page itself knows decides that. */
+/** Decides which requests go to the sandbox instead of the server, without relying on anything that the sandbox says. */
 import type { Scenario } from '../run/scenario'
 import { EDITED } from '../wire/diversion.svelte'
 import type { NewSession } from '../wire/messages.gen'
@@ -26,5 +26,5 @@ function protocolsIn(asked: NewSession): string[] {
   return runs.flatMap((one) => one?.protocol?.name ?? [])
 }
 
-/** The path as the sandbox knows it. */
+/** Removes the prefix `edited.` from the session id in a path, because the sandbox does not know that prefix. */
 export const inSandbox = (path: string): string => path.replace(/^(\/api\/sessions\/|\/ws\/)edited\./, '$1')

@@ -1,5 +1,5 @@
 /**
- * Runs edited code: the server of a page (pageServer/), started in a frame without origin and network.
+ * Runs edited code in the in-browser server (pageServer/), inside an iframe without origin or network access.
  *
  * While an edited run is shown, the page's requests about it come here, so every view works as with a server.
  * See docs/adr/0014-edited-code-runs-in-a-sandbox.md.
@@ -71,7 +71,7 @@ class Sandbox {
     return new Set([...this.known].filter((name) => name !== 'mpl' || this.protocol?.name !== name))
   }
 
-  /** What the present run plays; null: it is not edited. */
+  /** The edited code that the current run executes, or null if the run uses no edited code. */
   get code(): Code | null {
     return run.edited ? this.played : null
   }
@@ -113,7 +113,10 @@ class Sandbox {
     throw new ApiError(response.status, (body as ErrorBody).error)
   }
 
-  /** Opens a run of the sandbox in place of the present one; false: a later request has overtaken it. Raises ApiError. */
+  /**
+   * Replaces the current run with a run in the sandbox. Returns false if a later request has superseded it. Raises
+   * ApiError.
+   */
   async play(asked: NewSession): Promise<boolean> {
     const watched = session.owner || run.edited ? null : watchPath(run.session)
     if (!(await opening.replace(asked, () => this.request<Created>('/api/sessions', post(asked)))))
@@ -149,6 +152,7 @@ class Sandbox {
     })
   }
 
+  /** Starts Python unless it is running, and waits until it accepts requests. Raises ApiError. */
   private async ready(): Promise<void> {
     if (!this.running) {
       const { stops } = this
@@ -176,6 +180,7 @@ class Sandbox {
     }
   }
 
+  /** Starts the worker, with its guard and its in-browser server. */
   private launch(parts: Parts): Running {
     const guard = new Guard(openFrame(parts))
     let server!: PageServer
@@ -202,6 +207,7 @@ class Sandbox {
     return { server, guard, ready }
   }
 
+  /** Records that Python has stopped or failed to start, and leaves the edited run. */
   private ended(reason: string): void {
     const couldStart = this.start.state === 'ready' || reason.startsWith(BY_USER)
     this.start = couldStart ? { state: 'off' } : { state: 'failed', reason }
@@ -220,7 +226,7 @@ class Sandbox {
     notices.show('The edited run has ended', reason)
   }
 
-  /** Only the method and the body go in, and only checked JSON comes out. */
+  /** Forwards the method and body of a request to the sandbox, and returns its validated JSON response. Raises ApiError. */
   private async ask(path: string, { method = 'GET', body = null }: RequestInit): Promise<Response> {
     const { running } = this
     if (!running) throw failure(this.stopped)
@@ -242,7 +248,10 @@ class Sandbox {
     }
   }
 
-  /** A socket whose messages are checked. One that is malformed throws, and the guard then ends the worker. */
+  /**
+   * Opens a socket to a sandbox session, and validates its messages. A malformed message makes the guard stop the
+   * worker.
+   */
   private open(path: string): SocketLike {
     if (!this.running) throw failure(this.stopped)
     const id = path.slice('/ws/'.length)
@@ -259,6 +268,7 @@ class Sandbox {
     })
   }
 
+  /** Leaves an ended run after TAKE_OVER_MS, unless another run has replaced it by then. */
   private leaveSoon(id: string, reason: string): void {
     setTimeout(() => {
       if (run.session !== id) return

@@ -1,4 +1,4 @@
-/** Checks JSON against the models of the wire, which the page's types only assume. */
+/** Validates JSON at run time against the wire models, which the TypeScript types only assume. */
 import { COMMANDS } from '../wire/commands.gen'
 import type { Protocol, SharedLink, Welcome, World } from '../wire/messages.gen'
 import { SHAPES } from '../wire/shapes.gen'
@@ -40,6 +40,7 @@ const RULES: Partial<Record<Model, (value: never) => boolean>> = {
     links.every((node) => ids[node] !== undefined),
 }
 
+/** Returns whether a JSON value has the given shape, including the extra RULES of named models. */
 export function fits(value: unknown, shape: Shape): boolean {
   switch (shape) {
     case 'unknown':

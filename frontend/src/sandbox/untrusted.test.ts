@@ -1,3 +1,4 @@
+/** Tests the validation of the sandbox's output, and the routing of requests to the sandbox. */
 import { describe, expect, it } from 'vitest'
 import { readSavedSession, saveSession } from '../state/url'
 import { inSandbox, isForSandbox } from './routing'
@@ -11,16 +12,19 @@ const compared = (...ids: string[]): unknown => ({
   runs: ids.map((id) => ({ id, variant: {}, problem: '' })),
 })
 
-describe('what comes out of the sandbox', () => {
+describe('output from the sandbox', () => {
   it('cannot name a session of the server', () => {
     expect(body(CREATED, '/api/sessions')).toMatchObject({ id: 'edited.real' })
     expect(message(compared('real.1'))).toEqual(compared('edited.real.1'))
     expect(() => body({ ...CREATED, id: '/../real' }, '/api/sessions')).toThrow('not an id')
   })
 
-  it.each(['led', 'polled', 'pointed', 'looked', 'constructor'])('loses a message of type %s', (type) => {
-    expect(message({ type, session: 'real' })).toBeNull()
-  })
+  it.each(['led', 'polled', 'pointed', 'looked', 'constructor'])(
+    'is dropped if its message type is %s',
+    (type) => {
+      expect(message({ type, session: 'real' })).toBeNull()
+    },
+  )
 
   it.each([
     { type: 'run', t: 'soon' },
@@ -32,7 +36,7 @@ describe('what comes out of the sandbox', () => {
     expect(() => message(said)).toThrow(/malformed|too many/)
   })
 
-  it('has the shape that its route declares', () => {
+  it('is rejected unless it has the shape that its route declares', () => {
     const output = { mistake: { line: 3, message: '<b>', remedy: '', detail: '' }, printed: [] }
     expect(body(output, '/api/workbench/output')).toEqual(output)
     expect(() => body({ ...output, printed: [{ line: '3', text: '' }] }, '/api/workbench/output')).toThrow(
@@ -42,7 +46,7 @@ describe('what comes out of the sandbox', () => {
     expect(() => body({}, '/api/sessions/edited.a/lessons/healing')).toThrow('malformed')
   })
 
-  it('is not saved in the tab, where the run before it stays', () => {
+  it('does not overwrite the server session that is saved in the tab', () => {
     const kept = new Map<string, string>()
     const storage = { getItem: kept.get.bind(kept), setItem: kept.set.bind(kept) } as unknown as Storage
     saveSession({ id: 'real', token: 'secret', from: '#s1.x' }, () => storage)
@@ -57,7 +61,7 @@ describe('a request', () => {
     isForSandbox(path, JSON.stringify(asked), { edited, known })
   const [original, changed] = [{ protocol: { name: 'psvr' } }, { protocol: { name: 'my-psvr' } }]
 
-  it('about a session goes where the session is, whatever is shown', () => {
+  it('about a session goes to the host of that session, whichever run is shown', () => {
     expect(goesIn('/api/sessions/edited.a/link', false)).toBe(true)
     expect(goesIn('/api/sessions/real/link', true)).toBe(false)
     expect(inSandbox('/api/sessions/edited.a/link')).toBe('/api/sessions/a/link')
@@ -71,10 +75,13 @@ describe('a request', () => {
     expect(goesIn('/api/sessions', false, { scenario: changed })).toBe(false)
   })
 
-  it.each(['propose', 'unavailable'])('to check a choice (%s) goes where the run would start', (route) => {
-    expect(goesIn(`/api/scenarios/${route}`, true, { scenario: changed })).toBe(true)
-    expect(goesIn(`/api/scenarios/${route}`, true, { scenario: original })).toBe(false)
-  })
+  it.each(['propose', 'unavailable'])(
+    'to /api/scenarios/%s goes to the sandbox only if it uses the edited protocol',
+    (route) => {
+      expect(goesIn(`/api/scenarios/${route}`, true, { scenario: changed })).toBe(true)
+      expect(goesIn(`/api/scenarios/${route}`, true, { scenario: original })).toBe(false)
+    },
+  )
 
   it('for an original, a sweep or a short link never goes into the sandbox', () => {
     expect(goesIn('/api/protocols/my-psvr/source', true)).toBe(true)

@@ -1,11 +1,14 @@
-/** Reads what the sandbox says. Its ids get the page's prefix, so none of them can name a session of the server. */
+/**
+ * Validates the sandbox's messages and responses. Their session ids get a prefix, so that none can name a session of the
+ * server.
+ */
 import { EDITED } from '../wire/diversion.svelte'
 import type { ComparedInfo, ComparisonFigures, Created, RunState, ServerMessage } from '../wire/messages.gen'
 import { fits, type Model, type Shape } from './shape'
 
 const MAX_COMPARED = 3
 
-/** Without those for a class: `led` would navigate, and a vote in a poll is stored. */
+/** The allowed message types. Audience messages are excluded: `led` would navigate, and a vote in a poll is stored. */
 const MESSAGES = new Map<ServerMessage['type'], Model>([
   ['branches', 'Branches'],
   ['bye', 'Bye'],
@@ -54,20 +57,25 @@ function check(value: unknown, shape: Shape | undefined): void {
   if (!shape || !fits(value, shape)) throw new Error('malformed')
 }
 
+/** Validates a session id from the sandbox, and returns it with the prefix for edited runs. */
 function ownId(id: string): string {
   if (!/^[\w.-]{1,64}$/.test(id)) throw new Error('not an id')
   return EDITED + id
 }
 
+/** Checks the number of compared runs, and prefixes their ids. */
 function ownRuns(runs: ComparedInfo[]): ComparedInfo[] {
   if (runs.length > MAX_COMPARED) throw new Error('too many runs')
   return runs.map((one) => ({ ...one, id: ownId(one.id) }))
 }
 
-/** Nobody can watch an edited run. */
+/** Sets the number of viewers to 1, because nobody else can watch an edited run. */
 const alone = (state: RunState): RunState => ({ ...state, viewers: 1 })
 
-/** A message on the socket of `session`, as the page may take it; null: it is dropped. Throws if it is malformed. */
+/**
+ * Parses and sanitises a socket message of `session`. Returns null if its type is not allowed, and throws if it is
+ * malformed.
+ */
 export function readMessage(text: string, session: string): ServerMessage | null {
   const message = JSON.parse(text) as ServerMessage
   const model = MESSAGES.get(message.type)
@@ -91,7 +99,7 @@ export function readMessage(text: string, session: string): ServerMessage | null
   }
 }
 
-/** The body of a response to `path`, as the page may take it. Throws if it is malformed. */
+/** Parses and sanitises the body of a response to `path`. Throws if it is malformed. */
 export function readBody(text: string, path: string, ok: boolean): unknown {
   const body: unknown = JSON.parse(text)
   const route = path.replace(/^\/api|\?.*/g, '')

@@ -1,4 +1,4 @@
-<!-- A folded part of a section's details. -->
+<!-- Shows a collapsible part of a set-up section. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import Icon from '../ui/Icon.svelte'

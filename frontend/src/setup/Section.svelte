@@ -1,4 +1,4 @@
-<!-- The two columns of a section: the list to choose from, and the details of the selected entry. -->
+<!-- Lays out a set-up section in two columns: the list to choose from, and the details of the selected entry. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import type { Snippet } from 'svelte'

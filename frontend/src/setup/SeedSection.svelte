@@ -1,3 +1,4 @@
+<!-- Lets the user choose the seed of the next run. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import NumberField from '../ui/NumberField.svelte'

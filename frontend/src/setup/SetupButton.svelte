@@ -1,4 +1,4 @@
-<!-- The sentence that says what is simulated. It opens the set-up panel, which is loaded on demand. -->
+<!-- Shows the sentence that says what is simulated, as a button that loads and opens the set-up panel. -->
 <script lang="ts">
   import { mobilityOf } from '../run/mobility'
   import { nodeCount } from '../run/model'

@@ -1,4 +1,7 @@
-<!-- The server's verdict on the draft, what the new run repeats, and the button that starts it or takes the way out. -->
+<!--
+  Shows the server's verdict on the next run, the option to repeat commands, and the buttons that start the run or a
+  suggested alternative.
+-->
 <script lang="ts">
   import { fits } from '../run/commands'
   import { run } from '../run/run.svelte'

@@ -1,4 +1,4 @@
-<!-- The set-up panel: the sections with their values, the open section, and the footer that starts the run. -->
+<!-- Lays out the set-up panel: the sections with their values, the open section, and the footer that starts the run. -->
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte'
   import { ui } from '../state/openPanels.svelte'

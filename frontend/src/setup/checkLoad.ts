@@ -14,7 +14,10 @@ export function nodesOf(topology: Topology): number {
 
 let previous: Promise<unknown> = Promise.resolve()
 
-/** Sends a request when all earlier requests have returned; null: by then it was no longer wanted. */
+/**
+ * Sends a request after all earlier requests have returned. Returns null without sending if it is no longer wanted by
+ * then.
+ */
 export function inTurn<T>(send: () => Promise<T>, isWanted: () => boolean): Promise<T | null> {
   const answer = previous.then(() => (isWanted() ? send() : null))
   previous = answer.catch(() => null)

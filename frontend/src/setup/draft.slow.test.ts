@@ -1,4 +1,4 @@
-/** The draft of the set-up panel, with the protocols, networks and schema of the real server. */
+/** Tests the draft of the set-up panel with the protocols, networks and schema of the real server. */
 import { describe, expect, it, vi } from 'vitest'
 import type { Scenario } from '../run/scenario'
 import { printedBy } from '../util/pythonFixture'
@@ -27,8 +27,8 @@ const after = (...steps: Step[]): Draft => draftAfter(offers, PRESENT, steps)
 const protocolOf = (name: string) => offers.protocols.find((one) => one.name === name)!
 const param = ({ protocol }: Draft, name: string) => protocol.chosen.params.find((p) => p.name === name)!
 
-describe('a draft', () => {
-  it('is the present run until something is chosen', () => {
+describe('the draft of the next run', () => {
+  it('equals the current scenario until a setting is changed', () => {
     const draft = after(['network', PRESENT.topology], ['protocol', 'psvr'])
     expect(draft.changed).toEqual([])
     expect(draft.choice).toEqual({ scenario: PRESENT, chosen: 'other', fit_power: false })
@@ -41,7 +41,7 @@ describe('a draft', () => {
     expect(draft.scenario()?.events).toEqual([])
   })
 
-  it('drops what names a node of the old network, and gives the new network traffic', () => {
+  it('drops references to old nodes and adds traffic when the network changes', () => {
     const scenario = after(GRID).scenario()
     expect(scenario).toMatchObject({ seed: 4, events: [], workload: { subscribers: { share: 0.25 } } })
     expect(scenario?.protocol.params).toEqual({ lease_s: 7 })
@@ -65,14 +65,14 @@ describe('a draft', () => {
     expect(draft.choice).toMatchObject({ fit_power: false, scenario: { radio: { tx_dbm: 3 } } })
   })
 
-  it('names the first section with a wrong value, and then asks the server nothing', () => {
+  it('reports the first section with an invalid value, and builds no request for the server', () => {
     const draft = after(['seed', -1])
     expect([draft.incomplete, draft.choice]).toEqual(['seed', null])
     draft.protocol.set(param(draft, 'lease_s'), 1e9)
     expect(draft.incomplete).toBe('protocol')
   })
 
-  it('leaves out the change that a compared run gets', () => {
+  it('can omit the protocol or radio change that goes into a compared run', () => {
     const draft = after(['protocol', 'flooding'], SHARED)
     expect(draft.scenario('protocol')).toMatchObject({ protocol: { name: 'psvr' }, radio: SHARED[1] })
     expect(draft.scenario('radio')).not.toHaveProperty('radio')
@@ -80,12 +80,12 @@ describe('a draft', () => {
 })
 
 describe('the choice of a protocol', () => {
-  it('passes only the root on to another protocol', () => {
+  it('keeps only the root parameter when the protocol changes', () => {
     expect(after(['protocol', 'psvr2']).protocol.params).toEqual({ root: 'r' })
     expect(after(['protocol', 'flooding']).protocol.params).toEqual({})
   })
 
-  it('keeps the edits while another protocol is looked at, and leaves default values out', () => {
+  it('keeps edited parameters after switching protocols and back, and omits defaults', () => {
     const draft = after()
     const { protocol } = draft
     protocol.set(param(draft, 'hello_s'), 0.5)
@@ -124,7 +124,7 @@ describe('the choice of a protocol', () => {
     expect(protocol.params).toEqual(after(SHARED).protocol.params)
   })
 
-  it('takes an explicit 0 and the switch for link selection along to another network', () => {
+  it('keeps a threshold of 0 and the link selection setting when the network changes', () => {
     const protocol = { name: 'psvr', params: { quality_in: 0, hello_s: 1 } }
     const draft = draftAfter(offers, { ...PRESENT, protocol, link_selection: 'off' }, [GRID])
     expect(draft.scenario()?.protocol.params).toEqual({ quality_in: 0 })

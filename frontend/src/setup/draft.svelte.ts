@@ -1,5 +1,5 @@
 /**
- * The next run, as the sections of the set-up panel describe it together.
+ * Combines the sections of the set-up panel into the draft of the next run.
  *
  * The base is the present run, or a fresh scenario if another network is chosen. Each other section holds only what the
  * user has changed, and reads everything else from the base. The order of the changes therefore does not matter.
@@ -81,7 +81,10 @@ export class Draft {
     return scenario && { scenario, chosen, fit_power: this.fitsPower }
   })
 
-  /** `without`: a section whose change is left out, because a compared run gets it. null while a section is incomplete. */
+  /**
+   * Returns the scenario of the next run, or null while a section is incomplete. The change in section `without` is left
+   * out, because a compared run gets it.
+   */
   scenario(without: 'protocol' | 'radio' | null = null): Scenario | null {
     if (this.incomplete) return null
     const radio = this.radio.isChanged && without !== 'radio' ? this.radio.radio : null

@@ -1,4 +1,4 @@
-/** Makes choices in a draft as the sections of the set-up panel do; for tests, also those of tests/backend/choices. */
+/** Fills in a draft as the sections of the set-up panel do. The front-end tests and tests/backend/choices use it. */
 import { run } from '../run/run.svelte'
 import type { Radio, Scenario, Topology } from '../run/scenario'
 import { upload } from '../state/upload.svelte'
@@ -27,6 +27,7 @@ function chooseNetwork({ network, offers }: Draft, { kind, ...values }: Topology
   network.values = { ...network.values, ...values }
 }
 
+/** Applies one choice to the draft. */
 function take(draft: Draft, [part, value]: Step): void {
   switch (part) {
     case 'network':

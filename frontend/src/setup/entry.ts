@@ -1,3 +1,5 @@
+/** Defines the entries and groups in the list of a set-up section. */
+
 /** An entry in the list of a section. */
 export interface Entry {
   title: string

@@ -1,7 +1,8 @@
+/** Tests how the set-up panel groups protocols by family. */
 import { expect, it } from 'vitest'
 import { byFamily } from './families'
 
-it('groups protocols that are apart in the list, and puts the others last', () => {
+it('groups protocols by family, and puts the family "Others" last', () => {
   const listed = ['Rings', 'Others', 'Mesh', 'Rings', 'Others'].map((family, id) => ({ family, id }))
   expect(byFamily(listed).map(([title, members]) => [title, members.map(({ id }) => id)])).toEqual([
     ['Rings', [0, 3]],

@@ -1,13 +1,14 @@
+/** Groups protocols by family for the set-up panel. */
 import { sortBy } from '../util/lists'
 import type { Protocol } from '../wire/messages.gen'
 
-/** Where protocols stand that name no family. */
+/** The heading for protocols that declare no family. */
 const OTHERS = 'Others'
 
 /** Headings that differ from the released values that the API sends. */
 const HEADINGS = new Map([['Moving nodes', 'Mobile nodes']])
 
-/** The families in the order of their first members, "Others" last. */
+/** Returns each family's heading and protocols, in the order of first appearance, with "Others" last. */
 export function byFamily<P extends Pick<Protocol, 'family'>>(protocols: readonly P[]): [string, P[]][] {
   const families = sortBy([...Map.groupBy(protocols, (p) => p.family)], ([title]) => Number(title === OTHERS))
   return families.map(([title, members]) => [HEADINGS.get(title) ?? title, members])

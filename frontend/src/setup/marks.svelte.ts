@@ -1,3 +1,4 @@
+/** Finds the entries that a set-up section marks as unavailable. */
 import type { Setup } from '../state/openPanels.svelte'
 import type { Unavailable } from '../wire/messages.gen'
 import type { Draft } from './draft.svelte'

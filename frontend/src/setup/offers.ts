@@ -1,4 +1,4 @@
-/** What the server offers for each section of the set-up panel. */
+/** Fetches the options that the server offers for each section of the set-up panel. */
 import { radioModels } from '../run/radios'
 import type { Catalogue } from '../run/suited'
 import { api } from '../wire/api'
@@ -32,6 +32,6 @@ export const offersOf = (
   cards: gallery?.protocols ?? [],
 })
 
-/** Raises ApiError. */
+/** Fetches the protocols, networks, schema and gallery. Raises ApiError. */
 export const loadOffers = async (): Promise<Offers> =>
   offersOf(...(await Promise.all([api.protocols(), api.networks(), api.schema('scenario'), api.gallery()])))

@@ -1,11 +1,14 @@
-/** A start that waits for its check. A later start, a request for another run, or closing its form drops it. */
+/**
+ * Tracks a request to start a run while the server checks it. A later start, opening another run, or closing the form
+ * cancels it.
+ */
 import { onDestroy } from 'svelte'
 import { opening } from '../state/open.svelte'
 
 /** The latest start of all forms, while it waits. */
 let latest = $state.raw<{ form: PendingStart } | null>(null)
 
-/** Create it while the form's component initialises. */
+/** Holds the pending start of one form. Create it while the form's component initialises. */
 export class PendingStart {
   constructor() {
     onDestroy(() => this.drop())
@@ -19,7 +22,7 @@ export class PendingStart {
     if (this.waiting) latest = null
   }
 
-  /** The result of the check; null: the start was dropped in the meantime. */
+  /** Awaits `check` and returns its result, or null if the start was cancelled in the meantime. */
   async after<T>(check: (isWanted: () => boolean) => Promise<T>): Promise<T | null> {
     const [start, { turn }] = [{ form: this }, opening]
     latest = start

@@ -31,6 +31,7 @@ const NO_OBJECTION: Proposal = {
 export const ALL_AVAILABLE: Unavailable = { networks: {}, radios: {}, protocols: {} }
 
 /**
+ * Asks the server for its verdict on a choice.
  * Without an answer the user may start, and the start reports what is wrong. The server is not asked if the verdict is no
  * longer wanted when the previous check returns.
  */
@@ -52,7 +53,10 @@ interface Asking {
 
 let latest: { scenario: Scenario; marks: Promise<Unavailable> } | null = null
 
-/** What cannot be combined with the current run. All sections share one answer. */
+/**
+ * Fetches the networks, radios and protocols that cannot be combined with the current run. All sections share one
+ * response.
+ */
 export function unavailable(): Promise<Unavailable> {
   const { scenario } = run
   if (!scenario) return Promise.resolve(ALL_AVAILABLE)
@@ -67,11 +71,11 @@ export function unavailable(): Promise<Unavailable> {
   return latest.marks
 }
 
-/** The scenario that the way out of a verdict starts. */
+/** Returns the scenario with the fix that the server's verdict suggests (its `way_out`). */
 export const wayOutOf = ({ choice, way_out }: Verdict, catalogue: Catalogue): Scenario =>
   suited(choice.scenario, way_out?.change ?? {}, catalogue)
 
-/** The verdict on what a form holds. Create it while a component initialises. */
+/** Keeps the server's verdict on a form's choice up to date. Create it while a component initialises. */
 export class Preflight {
   verdict = $state.raw<Verdict | null>(null)
   /** The verdict on the form's choice has not arrived yet. */
@@ -102,6 +106,7 @@ export class Preflight {
     return stops ? null : { ...choice.scenario, ...verdict.change }
   }
 
+  /** Requests the verdict on a choice, or reuses the latest request if it was for the same choice. */
   private async ask(choice: Choice, isConfirmed?: () => boolean): Promise<Verdict> {
     const key = JSON.stringify(choice)
     const isWanted = (): boolean => this.asking === asking || asking.isConfirmed()

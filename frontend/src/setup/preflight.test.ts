@@ -1,3 +1,4 @@
+/** Tests the server check that precedes the start of a run. */
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Topology } from '../run/scenario'
 import { nodesOf } from './checkLoad'
@@ -25,6 +26,7 @@ const choice = (seed: number): Choice => ({
   scenario: { version: 1, seed, topology: { kind: 'line', n: 3 }, protocol: { name: 'psvr' } },
   chosen: 'other',
 })
+/** Waits until exactly the requests with these seeds have been sent. */
 const sent = (seeds: number[]): Promise<void> =>
   vi.waitFor(() => expect(requests.map(({ seed }) => seed)).toEqual(seeds), { interval: 1 })
 
@@ -32,7 +34,7 @@ afterEach(() => {
   closers.length = requests.length = 0
 })
 
-describe('a start that waits for its check', () => {
+describe('starting a run while the server checks the scenario', () => {
   it('starts once after two clicks', async () => {
     const form = new Preflight(() => null)
     const starts = [form.confirm(choice(1)), form.confirm(choice(1))]
@@ -74,6 +76,6 @@ it.each([
   [{ kind: 'grid', rows: 30, cols: 20 }, 600],
   [{ kind: 'zones', Z: 30 }, 900],
   [{ kind: 'explicit', nodes: [{ id: 'a' }, { id: 'b' }] }, 2],
-])('the size of %j is known before it is built', (topology, nodes) =>
+])('the node count of %j is computed without building the network', (topology, nodes) =>
   expect(nodesOf(topology as Topology)).toBe(nodes),
 )

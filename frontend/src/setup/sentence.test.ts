@@ -1,3 +1,4 @@
+/** Tests the sentence in the header that says what is simulated. */
 import { describe, expect, it } from 'vitest'
 import type { Scenario } from '../run/scenario'
 import type { Described } from '../state/titles'

@@ -1,4 +1,4 @@
-/** The sentence in the header that says what is simulated: "PSVR on Fig. 5 with an ideal radio". */
+/** Builds the sentence in the header that says what is simulated, such as "PSVR on Fig. 5 with an ideal radio". */
 import { radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import type { Described } from '../state/titles'
@@ -48,7 +48,7 @@ export function radioPhrase({ kind, loss, order = 'fifo', mac }: Radio): string 
   return loss ? `${Number((100 * Number(loss)).toPrecision(3))}\u00a0% loss` : 'an ideal radio'
 }
 
-/** The first parameter with choices names the variant, unless it has its default. */
+/** Names the protocol's variant after its first parameter with choices. Returns an empty string if that has its default. */
 function variantOf({ protocol, scenario }: Described): string {
   const param = protocol?.params.find(({ kind }) => kind === 'choice')
   const value = param && scenario?.protocol.params?.[param.name]
@@ -61,7 +61,7 @@ const LONGEST_PAIR = 24
 
 const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)]
 
-/** `runs`: the run, followed by those that are compared with it. null: no run is known yet. */
+/** Returns the phrases of the sentence, or null if no run is known yet. `runs` has the main run, then the compared runs. */
 export function sentenceOf(runs: readonly Described[], nodes: number, isEdited: boolean): Sentence | null {
   const known = runs.filter(({ protocol, scenario }) => protocol && scenario)
   const [first] = known

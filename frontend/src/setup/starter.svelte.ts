@@ -18,7 +18,7 @@ import { networkPhrase } from './sentence'
 import { noticeOf } from './summary'
 import type { Notice } from './summary'
 
-/** Beside the run itself. */
+/** The most runs that can be compared with the main run. */
 const MOST_COMPARED = 3
 
 /** A run that is to be compared with the run `main`. */
@@ -35,7 +35,7 @@ interface Rival {
 
 const comparedWith = ({ title }: Rival): Notice => ({ title: `New run, compared with ${title}`, text: '' })
 
-/** Create it while a component initialises. */
+/** Checks a draft with the server, and starts its run or comparison. Create it while a component initialises. */
 export class Starter {
   readonly preflight: Preflight
   problem = $state.raw<Problem | null>(null)
@@ -75,6 +75,7 @@ export class Starter {
     if (scenario) await this.begin(scenario, notice)
   }
 
+  /** Starts the run with the fix that the server has suggested in its verdict. */
   async takeWayOut(verdict: Verdict): Promise<void> {
     this.preflight.start.drop()
     const fixed = wayOutOf(verdict, this.draft.offers)
@@ -129,7 +130,7 @@ export class Starter {
   }
 
   /**
-   * The present run goes on beside the new one, unless the draft has other changes, for which it `restarts`.
+   * Checks and adds one compared run. The current run continues, unless other changes in the draft set `restarts`.
    * Returns all compared runs; null: this one was not added.
    */
   private async add(rival: Rival, earlier: Variant[], restarts: boolean): Promise<Variant[] | null> {
@@ -155,7 +156,7 @@ export class Starter {
     return this.problem ? null : compare
   }
 
-  /** Starts both runs under the conditions that the way out has found for the compared run. */
+  /** Starts the main run and the compared run under the conditions that the server has suggested for the compared run. */
   private beginBoth(fixed: Scenario, rival: Rival): Promise<void> {
     const { main, section } = rival
     const keepsNetwork = fixed.topology === main.topology
@@ -167,11 +168,13 @@ export class Starter {
     return this.begin({ ...fixed, ...own, ...radios[0], compare }, comparedWith(rival))
   }
 
+  /** Opens the run, and closes the set-up panel if that succeeds. */
   private async begin(scenario: Scenario, notice: Notice | null): Promise<void> {
     await this.open(scenario, notice)
     if (!this.problem) ui.setup = null
   }
 
+  /** Opens the run, and stores any error in `problem`. */
   private async open(scenario: Scenario, notice: Notice | null): Promise<void> {
     this.problem = null
     try {

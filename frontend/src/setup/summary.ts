@@ -1,4 +1,4 @@
-/** A draft in words: the value of each section, and the notice for its run. */
+/** Describes a draft in words: the value of each set-up section, and the notice for its new run. */
 import { radioLabel } from '../run/radios'
 import { run } from '../run/run.svelte'
 import type { Scenario } from '../run/scenario'
@@ -33,7 +33,7 @@ export const valuesOfSections = (draft: Draft): Record<Setup, string> => ({
   seed: String(draft.seed.value ?? '–'),
 })
 
-/** null: only the network or the seed has changed, which needs no explanation. */
+/** Returns the notice that lists what a new run changes, or null if only the network or the seed has changed. */
 export function noticeOf({ protocol, radio, traffic, mobility }: Draft): Notice | null {
   const parts = [
     protocol.isChanged && protocol.chosen.title,

@@ -1,4 +1,4 @@
-<!-- What a paper needs to say about a run, and the files to play it again. -->
+<!-- Offers a BibTeX entry for a run, and the files that are needed to reproduce it. -->
 <script lang="ts">
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'

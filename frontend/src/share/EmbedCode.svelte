@@ -1,4 +1,4 @@
-<!-- The <iframe> code of a moment, for slides and course pages. -->
+<!-- Generates the <iframe> code that embeds a moment of a run in slides and course pages. -->
 <script lang="ts">
   import CopyField from '../ui/CopyField.svelte'
   import { run } from '../run/run.svelte'
@@ -13,6 +13,7 @@
   const chosen = $state<Embedding>({ panels: ['overlay'], theme: null, play: true })
   const rest = $derived(`${embeddingQuery(chosen)}#${(chosen.play ? moment : whole).fragment}`)
 
+  /** Returns the HTML of an iframe that loads `src`. */
   function code(src: string): string {
     const height = chosen.panels.includes('timeline') ? '780' : '540'
     const title = run.scenario?.name || 'Ringcast'

@@ -1,4 +1,4 @@
-<!-- The map as a file: a picture, a drawing, or a short film. -->
+<!-- Exports the map as PNG, SVG or a short video. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import { shownMaps } from '../state/picture.svelte'

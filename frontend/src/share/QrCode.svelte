@@ -1,4 +1,6 @@
-<!-- An address as a large QR code, to be read from the back row. An address that others cannot open is shown only as a link. -->
+<!--
+  Shows a URL as a QR code that can be scanned from the back row. A URL that others cannot open is shown only as a link.
+-->
 <script lang="ts">
   import type { Code } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'

@@ -1,4 +1,4 @@
-<!-- A link to the moment shown, and below it the other ways to share a run, one at a time. -->
+<!-- Offers a link to the moment shown, and below it the other ways to share a run, one at a time. -->
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte'
   import EmbedCode from './EmbedCode.svelte'
@@ -65,6 +65,7 @@
     return () => clearTimeout(typing)
   })
 
+  /** Updates the link once the user pauses in typing the question. */
   function typed(): void {
     clearTimeout(typing)
     typing = setTimeout(() => void attempt.run(ask), TYPING_MS)
@@ -83,7 +84,7 @@
     if (moment) short = await api.shorten(moment.fragment)
   }
 
-  /** A code of a long link is hard to read for a phone. */
+  /** Shows the link as a QR code. A server shortens it first, because phones read long codes badly. */
   const showMoment = (): Promise<void> =>
     attempt.run(async () => {
       if (!inPage) await shorten()

@@ -1,4 +1,4 @@
-<!-- The page as one file that needs no server. A server puts the run into it. -->
+<!-- Offers the standalone HTML file for download. If a server provides the file, it embeds the run. -->
 <script lang="ts">
   import { publicPath } from '../util/rootPath'
   import { LONG_LINK } from '../state/url'

@@ -1,3 +1,4 @@
+/** Tests the BibTeX entry for a run. */
 import { expect, it } from 'vitest'
 import { bibtex } from './cite'
 
@@ -10,7 +11,7 @@ const RUN = {
   year: 2026,
 }
 
-it('cites a run with all that it takes to play it again', () => {
+it('the BibTeX entry has the version, digest, scenario and command that reproduce the run', () => {
   expect(bibtex(RUN)).toBe(`@software{ringcast-9f2c51d0,
   author = {{The Ringcast authors}},
   title = {Ringcast: Rows \\& columns 100 \\%},

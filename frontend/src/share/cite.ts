@@ -1,4 +1,4 @@
-/** How to cite a run: with all that is needed to play it again. */
+/** Builds a BibTeX entry with everything that is needed to reproduce a run. */
 import { clock } from '../util/format'
 
 export interface CitedRun {
@@ -17,11 +17,11 @@ export interface CitedRun {
 /** As in CITATION.cff. */
 export const AUTHOR = 'The Ringcast authors'
 
-/** Plays the scenario to the same moment. */
+/** Returns the command line that simulates the scenario up to the cited moment. */
 export const commandOf = ({ file, end_s, plugin }: Pick<CitedRun, 'file' | 'end_s' | 'plugin'>): string =>
   `ringcast run ${file} --until ${end_s}${plugin ? ` --plugin ${plugin}` : ''}`
 
-/** TeX has its own meaning for these. */
+/** Escapes TeX's special characters, and removes backslashes and braces. */
 const escaped = (text: string): string =>
   text.replace(/[\\{}]/g, '').replace(/[&%$#_~^]/g, (c) => (/[~^]/.test(c) ? `\\${c}{}` : `\\${c}`))
 

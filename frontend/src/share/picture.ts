@@ -1,4 +1,4 @@
-/** The map as a picture file, with a line that says what it shows. */
+/** Renders the map as PNG or SVG, with a title line that says what it shows. */
 import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
 import { comparison } from '../state/comparison.svelte'
@@ -60,6 +60,7 @@ export function draw(ctx: CanvasRenderingContext2D, question: string): void {
   ctx.fillText(shortened(ctx, question || run.scenario?.name || 'A run', room), 16, TITLE_PX / 2)
 }
 
+/** Truncates a text with an ellipsis so that it is at most `room` pixels wide. */
 function shortened(ctx: CanvasRenderingContext2D, text: string, room: number): string {
   if (ctx.measureText(text).width <= room) return text
   let end = text.length

@@ -1,10 +1,10 @@
-/** QR codes. */
+/** Encodes text as a QR code, and draws it as an SVG path. */
 import { encode } from 'uqr'
 
 /** Larger symbols are hard to read with a phone. */
 const MAX_VERSION = 20
 
-/** Rows of modules, true: dark. null: the text is too long. */
+/** Returns the rows of the QR code, with true for a dark module, or null if the text is too long. */
 export function qrCode(text: string): boolean[][] | null {
   try {
     return encode(text, { ecc: 'M', maxVersion: MAX_VERSION, border: 0 }).data

@@ -1,4 +1,4 @@
-<!-- The checker's progress, and then its verdict goal by goal. `children` stand alone before a check. -->
+<!-- Shows the checker's progress, and then its verdict for each goal. Before a check, only `children` are shown. -->
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte'
   import Inline from '../../ui/Inline.svelte'

@@ -1,4 +1,4 @@
-/** Checks the draft in the sandbox. The page asks for each few cases, so cancelling is asking no more. */
+/** Checks the draft in the sandbox. The web UI requests a few cases at a time, and cancels by requesting no more. */
 import { exerciseOf, solvedExercises } from '../../state/exercises.svelte'
 import { isCounterexample, withoutExpectation } from '../../run/counterexample'
 import { run } from '../../run/run.svelte'
@@ -30,7 +30,7 @@ class Checking {
   exercise: Exercise | null = null
   private attempts = 0
 
-  /** `search`: the options of an exhaustive check. Without them, this is the default check. */
+  /** Checks the draft, and stores the outcome in `result` or `problem`. `search` makes the check exhaustive. */
   async start(search?: { exhaustive: true; nodes: number }): Promise<void> {
     const attempt = ++this.attempts
     const code = draft.code()
@@ -91,7 +91,10 @@ class Checking {
     }))
   }
 
-  /** The verdict is about this code on the exercise's network, so the stage must show both. false: the code is refused. */
+  /**
+   * Loads the code and shows it on the exercise's network, which the verdict refers to. Returns false if the code is
+   * rejected.
+   */
   private async loadBeside(exercise: Exercise, code: ChangedCode): Promise<boolean> {
     const { scenario } = run
     // A run that has just been opened has no scenario yet.
@@ -103,7 +106,10 @@ class Checking {
   }
 }
 
-/** false: the code has a mistake. An edited run waits meanwhile; one of other code would end, so it begins anew. */
+/**
+ * Loads the code for a check, and returns false if it has an error. A run of the same edited code is paused. A run of
+ * other edited code would end, so it is restarted with this code.
+ */
 async function load(code: ChangedCode): Promise<boolean> {
   const { scenario, protocol: before } = run
   if (run.edited && scenario && sandbox.code?.text !== code.text)

@@ -1,3 +1,4 @@
+/** Tests how a check report is turned into the result that the web UI shows. */
 import { expect, test } from 'vitest'
 import type { CheckReport } from '../../wire/messages.gen'
 import { readResult } from './result'
@@ -18,7 +19,7 @@ test.each([
   expect(readResult(report({ exercise: 'x', outcome, goals: given }))).toMatchObject({ headline, error })
 })
 
-test('a forged report cannot fill the page', () => {
+test('the number of goals and the length of texts in an oversized report are limited', () => {
   const long = 'x'.repeat(5000)
   const forged = Array.from({ length: 10_000 }, () => ({ title: long, sentence: long }))
   const result = readResult(report({ outcome: 'error', goals: forged, sentence: long }))
@@ -28,7 +29,7 @@ test('a forged report cannot fill the page', () => {
   ])
 })
 
-test('a search that was cut short says so, and a forged list of searches is limited', () => {
+test('an incomplete search is reported as cut short, and at most 20 searches are listed', () => {
   const search = { title: 'All schedules', bounds: '2 nodes', cases: 12, states: 34567, covered: 'Orders.' }
   const searches = Array.from({ length: 1000 }, () => ({
     ...search,

@@ -1,4 +1,4 @@
-/** What the web UI shows of a report. The checked code could have written the report, so its size is limited here. */
+/** Prepares a check report for display. The checked code could have written the report, so its size is limited here. */
 import { count, plural } from '../../util/format'
 import type { CheckProgress, CheckReport, Goal, SearchResult } from '../../wire/messages.gen'
 
@@ -17,7 +17,10 @@ export interface CheckResult {
 
 const text = (value: string): string => value.slice(0, LONGEST)
 
-/** A score would count the goals that were not checked as if they had failed. */
+/**
+ * Returns the headline of an unsolved exercise. It gives a score only if all goals were checked, because unchecked goals
+ * would look like failures.
+ */
 function notYet(goals: Goal[]): string {
   const passed = goals.filter(({ state }) => state === 'passed').length
   const failed = goals.filter(({ state }) => state === 'failed').length
@@ -36,6 +39,7 @@ function headline({ outcome, exercise, exhaustive, searches, goals }: CheckRepor
   return isComplete ? 'No failure within the bounds' : 'No failure found, but cut short'
 }
 
+/** Returns the lines that describe one exhaustive search: its size, what it covered and what it held fixed. */
 function aboutSearch({ title, bounds, state, cases, states, covered, fixed, note }: SearchResult): string[] {
   const complete = state === 'complete'
   const numbers = complete && !cases ? 'nothing to test' : `${count(cases)} cases, ${count(states)} states`
@@ -43,6 +47,7 @@ function aboutSearch({ title, bounds, state, cases, states, covered, fixed, note
   return [summary, covered && `Covered: ${covered}`, fixed && `Held fixed: ${fixed}`, note]
 }
 
+/** Converts the checker's report into a headline, goals and details of limited size. */
 export function readResult(report: CheckReport): CheckResult {
   const { outcome, sentence, goals, searches, assumptions, exercise } = report
   const hasFailed = goals.some(({ state }) => state === 'failed')
@@ -68,6 +73,7 @@ export function readResult(report: CheckReport): CheckResult {
   }
 }
 
+/** Returns the status text for the current stage of a check. */
 export function inWords(progress: CheckProgress | null): string {
   if (!progress) return 'Loading the code…'
   if (progress.stage === 'shrinking') return 'A case fails. Simplifying it…'

@@ -1,4 +1,4 @@
-<!-- What the code has printed. It follows the latest line until the reader scrolls up. -->
+<!-- Shows what the edited code has printed, and scrolls to the latest line until the reader scrolls up. -->
 <script lang="ts">
   import type { Printed } from '../../wire/messages.gen'
 

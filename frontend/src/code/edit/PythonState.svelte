@@ -1,4 +1,4 @@
-<!-- How far Python has come, or why it has ended. -->
+<!-- Shows the progress of loading Python in the sandbox, or why Python has stopped. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
   import { sandbox } from '../../sandbox/sandbox.svelte'

@@ -1,4 +1,4 @@
-<!-- The link to an edited run. It holds the code, so no server gets it. -->
+<!-- Offers a link to a run of edited code. The link itself contains the code, so no server receives it. -->
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import { momentText } from '../../util/format'
@@ -33,6 +33,7 @@
   let isOpen = true
   onDestroy(() => (isOpen = false))
 
+  /** Builds two links to the current moment: `short` may contain a patch, and `whole` contains the whole file. */
   async function prepare() {
     if (!sandbox.code) throw new Error('the code has been stopped. Run it again')
     const code = { ...sandbox.code, origin: trial.code?.origin ?? draft.origin }

@@ -1,4 +1,4 @@
-<!-- A link with changed code: shows the difference, and runs it only when the visitor chooses to. -->
+<!-- Opens a link with edited code: it shows the difference, and runs the code only when the visitor chooses to. -->
 <script lang="ts">
   import { EditorView } from '@codemirror/view'
   import { ui } from '../../state/openPanels.svelte'
@@ -18,6 +18,10 @@
   let { fragment }: { fragment: string } = $props()
   let tried = $state(false)
 
+  /**
+   * Decodes the link, and returns the code before and after its change. If the patch does not apply, only its hunks are
+   * returned.
+   */
   async function read(link: string) {
     const change = await decodeChange(link)
     const { original, base, text, isExact } = await restore(change)
@@ -34,6 +38,7 @@
   }
   type Read = Awaited<ReturnType<typeof read>>
 
+  /** Returns an attachment that shows the difference in a read-only editor. */
   const show = ({ before, after }: Read) =>
     function (parent: HTMLElement): () => void {
       const extensions = [python('The changed code'), readOnly]
@@ -45,6 +50,7 @@
       return () => view.destroy()
     }
 
+  /** Runs the shared code and, if that succeeds, opens it in the editor as a draft. */
   async function play({ change: { origin, file, run }, original, before, after }: Read): Promise<void> {
     tried = true
     const code = { origin, file, text: after }
@@ -53,7 +59,7 @@
     ui.source = { editing: true }
   }
 
-  /** Opens code with a mistake in the editor, beside the first example. */
+  /** Opens code with an error in the editor, beside the first example, so that the visitor can fix it. */
   async function mend({ change: { origin, file }, original, before, after }: Read): Promise<void> {
     await opening.startExample()
     draft.adopt({ origin, file, text: after }, original, before)

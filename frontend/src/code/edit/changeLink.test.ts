@@ -1,3 +1,4 @@
+/** Tests the encoding and decoding of links that contain edited code. */
 import { readFileSync } from 'node:fs'
 import { crc32, deflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
@@ -9,7 +10,7 @@ const RUN = 's1.abc'
 const edit = (text: string): string => text.replace(/^def on_pub.*\n/m, '$&    print("größer 😀")\n')
 const code = (text: string) => ({ origin: 'psvr', file: 'my-psvr.py', text })
 
-/** A link, made with Node's zlib. */
+/** Builds a link with Node's zlib, independently of the encoder under test. */
 function linkOf(packet: object): string {
   const body = deflateRawSync(JSON.stringify({ o: 'psvr', f: 'my-psvr.py', ...packet }))
   const sum = Buffer.alloc(4)
@@ -17,14 +18,14 @@ function linkOf(packet: object): string {
   return `c1.${Buffer.concat([body, sum]).toString('base64url')}.${RUN}`
 }
 
-test('a patch gives the changed text, also among equal lines and at both ends', () => {
+test('applying a patch reproduces the edited text, also with repeated lines and edits at either end', () => {
   const texts = ['']
   for (const text of texts) if (text.length < 5) texts.push(`${text}a`, `${text}\n`)
   texts.push('a\nb\na\nb\na\nb\n', 'b\nb\na\nb\na\n\n', PSVR, edit(PSVR))
   for (const a of texts) for (const b of texts) expect(applyPatch(a, makePatch(a, b)), `${a}|${b}`).toBe(b)
 })
 
-test('a small change makes a short link, which fits a newer original unless the same lines differ', async () => {
+test('a small edit gives a short link that applies to a newer original unless the lines conflict', async () => {
   const fragment = await encodeChange(code(edit(PSVR)), PSVR, RUN)
   expect(fragment.length).toBeLessThan(400)
   const change = await decodeChange(fragment)
@@ -37,7 +38,7 @@ test('a small change makes a short link, which fits a newer original unless the 
   expect(changedText(change, PSVR + PSVR)).toBeNull()
 })
 
-test('a short text, and a long one on request, needs no original', async () => {
+test('a link contains the whole file if the file is short or no original is given', async () => {
   expect(changedText(await decodeChange(await encodeChange(code('x = 2\n'), 'x = 1\n', RUN)), '')).toBe(
     'x = 2\n',
   )
@@ -49,7 +50,7 @@ test('format 1 stays readable, and a carriage return cannot hide a line in a com
   expect(changedText(patch, 'a\nb\ne\n')).toBe('a\n# c\nd\ne\n')
 })
 
-test('each cut and each altered character is refused', async () => {
+test('a link that is truncated or altered at any character is rejected', async () => {
   const fragment = linkOf({ t: 'x = 1\n' })
   for (let k = 3; k < fragment.length; k++) {
     const altered = fragment.slice(0, k) + (fragment[k] === 'A' ? 'B' : 'A') + fragment.slice(k + 1)
@@ -66,9 +67,11 @@ test.each([
   { t: '', f: 'x\u202e.py' },
   { t: '', o: '..' },
   { p: [['a']], h: 1 },
-])('%j is refused', (packet) => expect(decodeChange(linkOf(packet))).rejects.toThrow('cut off or altered'))
+])('a link with the malformed payload %j is rejected', (packet) =>
+  expect(decodeChange(linkOf(packet))).rejects.toThrow('cut off or altered'),
+)
 
-test('too much code is refused: when it is packed, unpacked or patched', async () => {
+test('code over the size limit is rejected when encoding, decoding and patching', async () => {
   const long = 'x'.repeat(MAX_TEXT + 1)
   await expect(encodeChange(code(long), null, RUN)).rejects.toThrow('at most 100,000 characters')
   await expect(decodeChange(linkOf({ t: 'x'.repeat(20_000_000) }))).rejects.toThrow('at most 100,000')

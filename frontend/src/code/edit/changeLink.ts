@@ -1,5 +1,5 @@
 /**
- * Links with changed code: `#c1.<change>.s1.<run>`. Only the page reads them, so the code never reaches a server.
+ * Encodes edited code in links, as `#c1.<change>.s1.<run>`. Only the web UI reads them, so no server gets the code.
  *
  * `<change>` is base64url of raw deflate of JSON, then a CRC-32 of these bytes and the run's link:
  *
@@ -11,13 +11,13 @@
 import { applyPatch, makePatch, type Hunk } from './patch'
 
 const PREFIX = 'c1.'
-/** Characters of code. */
+/** The most characters of code that a link can contain. */
 export const MAX_TEXT = 100_000
 const MAX_BYTES = 4 * MAX_TEXT
 const MAX_HUNKS = 500
-/** A text that takes so few bytes goes whole: it then needs no original. */
+/** A text that compresses to at most this size is included whole, so that the link needs no original. */
 const SHORT_BYTES = 700
-/** Deflate makes at most a thousand times as much of a piece. */
+/** The input is inflated in pieces of this size, because a piece can expand by a factor of a thousand. */
 const PIECE_BYTES = 1024
 
 const RUN = /^s\d{1,9}\.[\w-]+$/
@@ -56,7 +56,7 @@ function crc32(...parts: Uint8Array[]): number {
   return ~crc >>> 0
 }
 
-/** Tells texts apart. It does not stop a forger. */
+/** Returns the CRC-32 of a text. It tells versions apart, but does not prevent forgery. */
 export const checksum = (text: string): number => crc32(bytesOf(text))
 
 const toBase64 = (bytes: Uint8Array): string =>
@@ -73,7 +73,7 @@ async function deflate(packet: object): Promise<Uint8Array> {
   return new Uint8Array(await new Response(stream).arrayBuffer())
 }
 
-/** Stops as soon as there is too much. */
+/** Decompresses the payload to text. Raises LinkError as soon as the output exceeds MAX_BYTES. */
 async function inflate(body: Uint8Array<ArrayBuffer>): Promise<string> {
   let at = 0
   const pieces = new ReadableStream<BufferSource>({
@@ -93,7 +93,10 @@ async function inflate(body: Uint8Array<ArrayBuffer>): Promise<string> {
   return text + decoder.decode()
 }
 
-/** The fragment, without the `#`. `original` null: the whole text goes into it. Raises LinkError. */
+/**
+ * Returns the URL fragment for the code and run, without the `#`. If `original` is null, the fragment contains the whole
+ * text instead of a patch. Raises LinkError.
+ */
 export async function encodeChange(code: ChangedCode, original: string | null, run: string): Promise<string> {
   if (code.text.length > MAX_TEXT) throw tooBig()
   if (!RUN.test(run)) throw new LinkError('This run has no link. Run the code again')
@@ -115,7 +118,7 @@ export async function encodeChange(code: ChangedCode, original: string | null, r
 const isHunk = (value: unknown): value is Hunk =>
   Array.isArray(value) && value.length === 4 && value.every((part) => typeof part === 'string')
 
-/** Raises LinkError. */
+/** Parses and validates a URL fragment made by `encodeChange`. Raises LinkError. */
 export async function decodeChange(fragment: string): Promise<Change> {
   if (Number(/^c(\d+)\./.exec(fragment)?.[1]) > 1)
     throw new LinkError('The link was made by a newer Ringcast. Open it with that version')
@@ -139,7 +142,7 @@ export async function decodeChange(fragment: string): Promise<Change> {
   }
 }
 
-/** The changed code; null: the patch does not fit this original. Raises LinkError. */
+/** Returns the edited code of a link, or null if its patch does not apply to `original`. Raises LinkError. */
 export function changedText(change: Change, original: string): string | null {
   const text = 'text' in change ? change.text : applyPatch(original, change.patch)
   if (text !== null && text.length > MAX_TEXT) throw tooBig()

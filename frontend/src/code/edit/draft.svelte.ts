@@ -1,4 +1,4 @@
-/** The code in the editor. Each change is stored at once, and the other tabs follow it. */
+/** Holds the draft, which is the code in the editor. Each change is stored at once, and other tabs follow it. */
 import { inTab, readJson, saveText } from '../../util/storage'
 import { checksum, type ChangedCode } from './changeLink'
 import { KeptDrafts } from './keptDrafts'
@@ -8,9 +8,13 @@ import { applyPatch, makePatch } from './patch'
 const CHOICE = 'ringcast.editing'
 const FROM_LINK = /^link\.\w+\./
 
-/** A draft is named after its origin. One from a link has a name of its own, and so replaces no other. */
+/**
+ * Returns the protocol, template or exercise that a draft was made from. A draft is named after this origin; a draft
+ * from a link has a prefix, so that it replaces no other draft.
+ */
 export const originOf = (name: string): string => name.replace(FROM_LINK, '')
 
+/** Returns the name of the draft that this tab chose while running `protocol`, or else the protocol's own name. */
 function chosenBeside(protocol: string): string {
   const choice = readJson(inTab, CHOICE)
   return Array.isArray(choice) && choice[0] === protocol ? String(choice[1]) : protocol
@@ -37,7 +41,7 @@ class Draft {
   /** What a reset has replaced, until the next change. */
   beforeReset = $state.raw<{ text: string; base: string } | null>(null)
 
-  /** Of the latest run that was not edited; empty: none since a link was opened. */
+  /** The protocol of the latest run without edited code; empty if there was none since a link was opened. */
   protocol = $state('')
 
   readonly origin = $derived(originOf(this.name))
@@ -64,7 +68,7 @@ class Draft {
     saveText(inTab, CHOICE, JSON.stringify([this.protocol, name]))
   }
 
-  /** A run of this protocol is shown: opens its draft, or the one that was chosen beside it. Raises ApiError. */
+  /** Opens the draft that belongs to the run's protocol, unless the open draft is still relevant. Raises ApiError. */
   async follow(protocol: string, inLesson: boolean): Promise<void> {
     const isSame = this.protocol === protocol || this.protocol === ''
     const stays = isExercise(this.name) ? inLesson : this.name !== '' && isSame
@@ -73,7 +77,7 @@ class Draft {
     await this.open(chosenBeside(protocol)).catch(() => this.open(protocol))
   }
 
-  /** Opens the draft of this name; without one, the original. */
+  /** Opens the stored draft of this name, or `original` if no such draft is stored. */
   begin(name: string, original: string, file = 'my-protocol.py'): void {
     this.asked++
     // The code of a link opens with its changes, because they are what its author wants to show.
@@ -95,6 +99,7 @@ class Draft {
     return { origin: this.origin, file: this.file, text: this.text }
   }
 
+  /** Replaces the text of the draft, and stores it. A draft that equals its original is removed from storage. */
   write(text: string, base = this.base): void {
     if (text === this.text && base === this.base) return
     this.text = text
@@ -114,11 +119,12 @@ class Draft {
     if (this.beforeReset) this.write(this.beforeReset.text, this.beforeReset.base)
   }
 
-  /** The newer original with the student's change; null: they have changed the same lines. */
+  /** Returns the updated original with the user's edits applied, or null if both have changed the same lines. */
   onNewOriginal(): string | null {
     return applyPatch(this.original, makePatch(this.base, this.text))
   }
 
+  /** Reloads the draft from storage, or falls back to the original. */
   private restore(): void {
     const kept = this.kept.read(this.name)
     this.file = kept?.file ?? this.file

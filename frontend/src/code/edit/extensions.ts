@@ -1,4 +1,4 @@
-/** What CodeMirror needs beyond reading: keys for editing, a mistake at its line, and the difference to an original. */
+/** Provides the CodeMirror extensions for editing: key bindings, an error shown at its line, and the difference view. */
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { bracketMatching, foldKeymap, indentOnInput } from '@codemirror/language'
 import { diff, unifiedMergeView } from '@codemirror/merge'
@@ -9,7 +9,7 @@ import { unfold } from '../folding'
 import { capitalise } from '../../util/format'
 import type { Mistake } from '../../wire/messages.gen'
 
-/** What makes the second text of the first, in small parts, so that places in it keep their meaning. */
+/** Returns small changes that turn text `a` into text `b`, so that positions can be mapped from `a` to `b`. */
 export function changesBetween(a: string, b: string): ChangeSet {
   const parts = diff(a, b, { scanLimit: 500 })
   return ChangeSet.of(
@@ -18,7 +18,7 @@ export function changesBetween(a: string, b: string): ChangeSet {
   )
 }
 
-/** A message as a sentence. A name from the code at its start keeps its case. */
+/** Formats a message as a sentence. A name from the code at its start keeps its case. */
 const sentence = (text: string): string =>
   text.replace(/^(this|there|the|an?) /, capitalise).replace(/[^.!?…]$/, '$&.')
 
@@ -28,13 +28,13 @@ const element = (tag: string, ...children: (Node | string)[]): HTMLElement => {
   return made
 }
 
-/** A sentence in which the words between backticks are code. */
+/** Converts a message to DOM nodes, with the words between backticks as code elements. */
 const withCode = (text: string): (Node | string)[] =>
   sentence(text)
     .split(/`([^`]+)`/)
     .map((part, k) => (k % 2 ? Object.assign(element('code', part), { className: 'mono' }) : part))
 
-/** Fills an element with what is wrong, and what to do about it. */
+/** Returns a function that fills an element with an error's message and remedy. */
 export const advice =
   ({ message, remedy }: Mistake) =>
   (host: HTMLElement): void =>
@@ -61,7 +61,7 @@ const mistakeField = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
-/** Shows a mistake below its line, and scrolls there. `text` is the code that had it, which may have changed since. */
+/** Shows an error below its line, and scrolls there. `text` is the code that failed, which may have been edited since. */
 export function showMistake(view: EditorView, mistake: Mistake | null, text: string): void {
   if (!mistake?.line) return view.dispatch({ effects: setMistake.of(Decoration.none) })
   const { doc } = view.state
@@ -131,6 +131,7 @@ export const editing: Extension = [
   ]),
 ]
 
+/** Returns the CSS that draws a plus or minus sign in the margin of a line. */
 const sign = (content: string): Record<string, string> => ({
   content: `"${content}"`,
   position: 'absolute',

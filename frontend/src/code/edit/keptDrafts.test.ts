@@ -1,9 +1,10 @@
+/** Tests how drafts are stored in the browser. */
 import { expect, test } from 'vitest'
 import { KeptDrafts } from './keptDrafts'
 
 const DRAFT = { file: 'my-psvr.py', text: 'new', base: 'old' }
 
-/** Takes values up to this length. */
+/** Returns a fake Storage that rejects values longer than `room`. */
 function storage(room: number, items = new Map<string, string>()): Storage {
   return {
     get length() {
@@ -20,7 +21,7 @@ function storage(room: number, items = new Map<string, string>()): Storage {
   }
 }
 
-test('another visit finds each draft, and skips what is none', () => {
+test('saved drafts are readable on a later visit, and malformed entries are ignored', () => {
   const store = storage(100, new Map([['ringcast.draft.sb', '{"text": 3}']]))
   const [first, second] = [new KeptDrafts(() => store), new KeptDrafts(() => store)]
   expect(first.save('psvr', DRAFT) && first.save('exercise:flood', { ...DRAFT, text: 'other' })).toBe(true)
@@ -33,7 +34,7 @@ test('another visit finds each draft, and skips what is none', () => {
   expect(second.names()).not.toContain('psvr')
 })
 
-test('a draft that a full storage refuses lasts for the visit, and the stored one stays', () => {
+test('if storage is full, the new draft stays in memory and the stored draft is unchanged', () => {
   const store = storage(100)
   const kept = new KeptDrafts(() => store)
   kept.save('psvr', DRAFT)
@@ -43,7 +44,7 @@ test('a draft that a full storage refuses lasts for the visit, and the stored on
   expect(kept.save('psvr', DRAFT)).toBe(true)
 })
 
-test('so does one without any storage', () => {
+test('if storage is denied, the draft stays in memory', () => {
   const kept = new KeptDrafts(() => {
     throw new DOMException('denied', 'SecurityError')
   })

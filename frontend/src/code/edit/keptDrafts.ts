@@ -1,4 +1,4 @@
-/** Drafts in the browser's storage, one for each origin. What cannot be stored is kept for this visit. */
+/** Stores drafts by name in the browser's storage. A draft that cannot be stored stays in memory for this visit. */
 import { rootPath } from '../../util/rootPath'
 import { inBrowser, readJson, readText, saveText, type Store } from '../../util/storage'
 
@@ -25,7 +25,7 @@ export class KeptDrafts {
     return isDraft ? { file, text, base } : null
   }
 
-  /** null removes the draft. Returns false if the storage is denied or full. */
+  /** Stores the draft, or removes it if `draft` is null. Returns false if the storage is denied or full. */
   save(name: string, draft: KeptDraft | null): boolean {
     const json = draft && JSON.stringify({ version: VERSION, ...draft })
     saveText(this.store, PREFIX + name, json)

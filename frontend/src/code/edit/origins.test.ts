@@ -1,3 +1,4 @@
+/** Tests that links with edited code still open after their original has changed. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
@@ -9,6 +10,7 @@ import { patchBase, restore } from './origins'
 vi.mock('../../wire/connection', () => ({ request: vi.fn(), inPage: false }))
 
 const file = (path: string): Buffer => readFileSync(new URL(`../../../../${path}`, import.meta.url))
+/** Returns the entries of a JSON file from each release, as [key, version, entry]. */
 const released = <T>(name: string): [string, string, T][] =>
   ['2.1.0', '2.2.0'].flatMap((version) =>
     Object.entries(JSON.parse(file(`tests/released/${version}/${name}`).toString()) as Record<string, T>).map(
@@ -16,6 +18,7 @@ const released = <T>(name: string): [string, string, T][] =>
     ),
   )
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
+/** Returns the archived version of an original that has this checksum. */
 const kept = (origin: string, crc: number): string =>
   gunzipSync(
     file(`backend/originals/${origin.replace(':', '.')}.${crc.toString(16).padStart(8, '0')}.gz`),
@@ -27,7 +30,7 @@ const LINKS = released<{ link: string; origin: string; file: string; run: string
 const ORIGINALS = released<{ checksum: number; sha256: string }>('originals.json')
 const PSVR = file('tests/released/2.1.0/plugins/my-psvr.py.txt').toString()
 
-/** A server with the real kept versions, on which every original now has this text; null: it has been removed. */
+/** Mocks a server with the real archived originals, where each current original is `present` (null: removed). */
 function serve(present: string | null, statusOfKept = 200): void {
   vi.mocked(request).mockImplementation(async (path) => {
     const [, origin, crc] = /^\/api\/originals\/(.+)\/(\d+)$/.exec(path) ?? []
@@ -73,7 +76,7 @@ test.each(ORIGINALS)(
   },
 )
 
-test('a patch for an unknown version is tried on the present text', async () => {
+test('a patch for an unknown version is applied to the current original if it fits', async () => {
   const change = await decodeChange(
     await encodeChange({ origin: 'psvr', file: 'a.py', text: `${PSVR}x = 2\n` }, `${PSVR}x = 1\n`, 's1.a'),
   )
@@ -83,13 +86,13 @@ test('a patch for an unknown version is tried on the present text', async () => 
   expect(await restore(change)).toMatchObject({ text: null, isExact: false })
 })
 
-test('a failing server is reported, and not taken for an unknown version', async () => {
+test('a server error is raised instead of being treated as an unknown version', async () => {
   serve('pass\n', 500)
   const change = { origin: 'psvr', file: 'a.py', run: 's1.a', base: 0xbfbdf5a0, patch: [] }
   await expect(restore(change)).rejects.toMatchObject({ status: 500 })
 })
 
-test('a new link gets a patch only for a text that is kept', async () => {
+test('a new link uses a patch only if its original is archived', async () => {
   serve(PSVR)
   expect(await patchBase('psvr')).toBe(PSVR)
   expect(await patchBase('a-plug-in')).toBeNull()

@@ -1,4 +1,4 @@
-/** What a draft is made from: a protocol's name, a template, or `exercise:NAME`. */
+/** Fetches the original code of a draft. Its origin is a protocol's name, a template, or `exercise:NAME`. */
 import { EXERCISE, exerciseOf } from '../../state/exercises.svelte'
 import { ApiError, json, part } from '../../wire/api'
 import type { Code } from '../../wire/messages.gen'
@@ -12,21 +12,21 @@ export const TEMPLATES = [
 
 export const isExercise = (origin: string): boolean => origin.startsWith(EXERCISE)
 
-/** The code that a student starts from. Raises ApiError. */
+/** Fetches the unedited code of a protocol, template or exercise. Raises ApiError. */
 export async function originalOf(origin: string): Promise<Code> {
   const exercise = await exerciseOf(origin)
   if (!exercise) return json<Code>(`/api/protocols/${part(origin)}/editable`)
   return { file: `${exercise.name}.py`, text: exercise.start }
 }
 
-/** Turns the answer "there is no such code here" into null. Other errors may pass, so they are raised. */
+/** Returns null for an error that means "no such code". Rethrows other errors, because they may be temporary. */
 function missing(error: unknown): null {
   if (error instanceof ApiError && error.status >= 400 && error.status < 500 && error.status !== 429)
     return null
   throw error
 }
 
-/** The version of an original that has this checksum; null: backend/originals does not keep it. */
+/** Fetches the version of an original that has this checksum, or null if backend/originals lacks it. */
 const keptVersion = (origin: string, crc: number): Promise<string | null> =>
   json<string>(`/api/originals/${part(origin)}/${crc}`).catch(missing)
 
@@ -50,7 +50,10 @@ export interface Restored {
   isExact: boolean
 }
 
-/** The code of a link. A patch is applied to the version that it was made for. Raises ApiError and LinkError. */
+/**
+ * Reconstructs the code of a link, by applying its patch to the version that it was made for. Raises ApiError and
+ * LinkError.
+ */
 export async function restore(change: Change): Promise<Restored> {
   const present = (await originalOf(change.origin).catch(missing))?.text
   const isOutdated = 'base' in change && change.base !== checksum(present ?? '')

@@ -1,4 +1,7 @@
-/** A change to a text. Each part is found by the lines around it, so it also fits a text that has changed elsewhere. */
+/**
+ * Creates and applies patches. Each hunk is located by its context, so it also applies to a text that has changed
+ * elsewhere.
+ */
 import { diff } from '@codemirror/merge'
 
 /** Between `before` and `after`, `added` replaces `removed`. */
@@ -6,7 +9,7 @@ export type Hunk = [before: string, removed: string, added: string, after: strin
 
 const linesOf = (text: string): string[] => text.split('\n').map((line) => `${line}\n`)
 
-/** Where `part` is in `text`; -1: nowhere, or more than once. */
+/** Returns the index of `part` in `text`, or -1 unless it occurs exactly once. */
 function onlyPlace(text: string, part: string): number {
   const at = text.indexOf(part)
   return at === text.lastIndexOf(part) ? at : -1
@@ -30,7 +33,7 @@ export function makePatch(original: string, text: string): Hunk[] {
   })
 }
 
-/** null: a part of the patch has no place in this text, or more than one. */
+/** Returns the patched text, or null unless each hunk matches exactly once, and in order. */
 export function applyPatch(original: string, patch: readonly Hunk[]): string | null {
   const a = `${original}\n`
   let [text, done] = ['', 0]

@@ -1,12 +1,12 @@
-/** The scenario of the present run, for other code. */
+/** Adapts the scenario of the current run to another protocol, such as edited code. */
 import { fits } from '../../run/commands'
 import { withoutDefaults, type Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 
-/** A run begins so long before the first thing to see. */
+/** A run begins this many seconds before its first fault or publication. */
 const LEAD_S = 1
 
-/** The protocol `to`, with the chosen parameters of `from` that it has too. The defaults in its code count for the others. */
+/** Returns the protocol setting for `to`, with the non-default parameters of `from` that both protocols declare. */
 export function carryOver(
   choice: Scenario['protocol'],
   from: Protocol | null,
@@ -18,13 +18,13 @@ export function carryOver(
   return { name: to.name, params: Object.fromEntries(chosen.filter(([name]) => isShared(name))) }
 }
 
-/** The same network, seed and commands under the protocol `to`. Commands that it does not know are left out. */
+/** Returns the scenario with its protocol replaced by `to`, and without the commands that `to` does not support. */
 export function under(scenario: Scenario, from: Protocol | null, to: Protocol): Scenario {
   const events = (scenario.events ?? []).filter((event) => fits(event, to))
   return { ...scenario, protocol: carryOver(scenario.protocol, from, to), events }
 }
 
-/** Shortly before the first fault or publication. `published`: the times of those that no command has made. */
+/** Returns a time shortly before the first fault or publication. `published` has the times of automatic publications. */
 export function startOf(scenario: Scenario, published: readonly number[]): number {
   const times = (scenario.events ?? []).filter((event) => event.do !== 'subscribe').map(({ t = 0 }) => t)
   const first = [...times, ...published].reduce((a, b) => Math.min(a, b), Infinity)

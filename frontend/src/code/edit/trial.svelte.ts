@@ -1,4 +1,4 @@
-/** Plays edited code in the sandbox, and keeps what it has raised and printed. */
+/** Runs edited code in the sandbox, and keeps its error and its printed output. */
 import { plural } from '../../util/format'
 import { whenTrue } from '../../util/whenTrue.svelte'
 import { keepEditedRun, type EditedRun } from '../../state/editedRun'
@@ -20,7 +20,10 @@ import { carryOver, startOf, under } from './scenario'
 
 const POLL_MS = 400
 
-/** Opens a run of the loaded code. It plays only once it has its breakpoints, so that it cannot pass the first of them. */
+/**
+ * Opens a run of the loaded code, and returns whether it opened. The run starts only once it has its breakpoints, so
+ * that it cannot pass the first of them.
+ */
 async function openRun(asked: NewSession): Promise<boolean> {
   // A counterexample pauses by itself until its verdict has arrived.
   const waits = asked.play === true && breakpoints.any && !asked.scenario?.expect
@@ -106,7 +109,7 @@ class Trial {
     }))
   }
 
-  /** Repeats the present run with the draft, and pauses at the moment shown. false: that has failed. */
+  /** Repeats the current run with the draft, and pauses at the moment shown. Returns whether that succeeded. */
   async catchUp(): Promise<boolean> {
     const selected = run.selection
     if (!(await this.run(null, run.state?.t ?? 0))) return false
@@ -117,13 +120,16 @@ class Trial {
     return true
   }
 
-  /** Loads code into the sandbox. null: it has a mistake, or later code has overtaken it. Raises ApiError. */
+  /**
+   * Loads code into the sandbox and returns its protocol, or null if it has an error or newer code has replaced it.
+   * Raises ApiError.
+   */
   async load(code = draft.code()): Promise<Protocol | null> {
     Object.assign(this, { code, mistake: null, printed: [], problem: null, isLoaded: false })
     const { protocol, mistake, printed } = await sandbox.load(code.file, code.text)
     if (code !== this.code) return null
     Object.assign(this, { mistake, printed, isLoaded: protocol !== null })
-    // A run that played on would be taken for a run of the refused code.
+    // A run that continued would be taken for a run of the refused code.
     if (protocol === null && session.owner && run.state?.playing) session.pause()
     return protocol
   }
@@ -135,7 +141,10 @@ class Trial {
     return isSame && this.isLoaded && sandbox.protocol !== null
   }
 
-  /** Plays the present scenario with the draft; with `beside`, next to that protocol. With `pauseAt`, it pauses there. */
+  /**
+   * Runs the current scenario with the draft, side by side with the protocol `beside` if given. With `pauseAt`, the run
+   * opens paused at that time.
+   */
   run(beside: Protocol | null = null, pauseAt?: number): Promise<boolean> {
     const { protocol: before, present } = run
     const scenario = run.scenario && run.changed ? withoutExpectation(run.scenario) : run.scenario
@@ -162,7 +171,10 @@ class Trial {
     })
   }
 
-  /** Loads code and opens a run of it. false: `mistake` or `problem` tells why not. */
+  /**
+   * Loads code and opens the run that `ask` describes. Returns false on failure; `mistake` or `problem` then has the
+   * error.
+   */
   async play(code: ChangedCode, ask: (protocol: Protocol) => NewSession): Promise<boolean> {
     const attempt = ++this.attempts
     const source = { name: draft.name, protocol: draft.protocol }
@@ -194,7 +206,7 @@ class Trial {
     await draft.open(played.name)
   }
 
-  /** Follows the output until the returned function is called. */
+  /** Polls the sandbox for errors and printed output until the returned function is called. */
   watch(): () => void {
     let asking = false
     const timer = setInterval(async () => {
@@ -203,7 +215,7 @@ class Trial {
       await this.readOutput()
       asking = false
     }, POLL_MS)
-    // A mistake that stands at its line needs no notice.
+    // An error that is shown at its line needs no notice.
     const { onError } = session
     session.onError = async (problem) => {
       if (run.edited) await this.readOutput()

@@ -1,4 +1,4 @@
-<!-- The messages in flight in a paused run. The owner can deliver, hold back or drop each of them. -->
+<!-- Lists the messages in flight in a paused run. The owner can deliver, hold back or drop each of them. -->
 <script lang="ts">
   import { onDestroy, tick } from 'svelte'
   import { run } from '../../run/run.svelte'
@@ -65,6 +65,7 @@
     await flightList.act(row, action)
   }
 
+  /** Shows the page of the list that begins at `offset`. */
   async function turnTo(offset: number): Promise<void> {
     flightList.offset = offset
     await tick()

@@ -24,6 +24,7 @@
     isNamed: boolean
   } | null>(null)
 
+  /** Returns the screen coordinates of the message and of its link's ends, or null if no visible map shows them. */
   function locate(): typeof place {
     for (const [view, of] of pictures) {
       if (of !== shown || !(view instanceof TopologyView) || from < 0 || to < 0) continue

@@ -1,4 +1,4 @@
-<!-- One copy of a message in flight, with the three things that the adversary can do to it. -->
+<!-- Shows one copy of a message in flight, with buttons to deliver, hold or drop it. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { comparison } from '../../state/comparison.svelte'

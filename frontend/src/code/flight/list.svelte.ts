@@ -1,4 +1,4 @@
-/** The messages in flight in the inspected track, and the commands on them. */
+/** Fetches the messages in flight in the inspected track, and sends commands that deliver, hold or drop them. */
 import { untrack } from 'svelte'
 import { sentenceOf } from '../../run/commands'
 import { run, type Run } from '../../run/run.svelte'
@@ -103,7 +103,7 @@ class FlightList {
     })
   }
 
-  /** Resolves to whether the command took effect. If it did not, `note` says why. */
+  /** Delivers, holds or drops a message. Resolves to whether the command took effect; if it did not, `note` says why. */
   async act(clicked: MessageInFlight, action: Action): Promise<boolean> {
     if (this.busy) return false
     const row = session.otherCode ? await this.withShownCode(clicked) : clicked
@@ -139,10 +139,12 @@ class FlightList {
     }
   }
 
+  /** Sets the status text below the list, for the current simulated time. */
   private say(text: string, isError = false): void {
     this.said = { text, isError, at: this.instant }
   }
 
+  /** Fetches the list from the server, and stores it under the key `asked`. */
   private async ask(asked: string): Promise<void> {
     const { session: id } = comparison.inspected
     const path = pathOf(id, this.query)

@@ -1,3 +1,4 @@
+/** Tests the queries, texts and commands of the list of messages in flight. */
 import { describe, expect, it } from 'vitest'
 import { createFlights, pushFlight, reschedule } from '../../run/model'
 import type { MessageInFlight } from '../../wire/messages.gen'
@@ -30,11 +31,11 @@ describe('the list of messages in flight', () => {
     expect(queryOf(filter, KINDS, null, 0)).toBe(query)
   })
 
-  it('encodes the node and the page', () => {
+  it('URL-encodes the node and the offset in the query', () => {
     expect(queryOf('all', KINDS, 'a&b', 50)).toBe('node=a%26b&offset=50')
   })
 
-  it('tells the copies of a broadcast apart', () => {
+  it('gives each copy of a broadcast its own row key', () => {
     expect(keyOf(ROW)).not.toBe(keyOf({ ...ROW, receiver: 'c' }))
   })
 
@@ -45,7 +46,7 @@ describe('the list of messages in flight', () => {
     expect(counterpart(ROW, [...others, { ...ROW, seq: 9 }])?.seq).toBe(9)
   })
 
-  it('gives a duration only to a delay', () => {
+  it('adds a duration only to the delay-message command', () => {
     const copy = { from: 'a', to: 'b', message: 'SUB', nth: 2 }
     expect(commandFor(ROW, 'delay-message', 10)).toEqual({ do: 'delay-message', ...copy, by_s: 10 })
     expect(commandFor(ROW, 'drop-message', 10)).toEqual({ do: 'drop-message', ...copy })

@@ -1,4 +1,4 @@
-/** The list of messages in flight: what to ask the server for, and what a row says and does. */
+/** Builds the queries, row texts and commands for the list of messages in flight. */
 import { IN_BATCH, endsAt, flightSlot, type Flights } from '../../run/model'
 import type { ScenarioEvent } from '../../run/scenario'
 import type { MessageInFlight } from '../../wire/messages.gen'
@@ -27,10 +27,10 @@ export function queryOf(filter: Filter, kinds: readonly Kind[], node: string | n
   return query.toString()
 }
 
-/** The copies of a broadcast share their `seq`. */
+/** Returns a unique key for a row. It includes the receiver, because the copies of a broadcast share their `seq`. */
 export const keyOf = ({ seq, receiver }: MessageInFlight): string => `${seq} ${receiver}`
 
-/** The message that a command for this row selects in a run of other code, where its `seq` may differ. */
+/** Finds the same message among the `rows` of a run of other code, where its `seq` may differ. */
 export const counterpart = (
   { sender, receiver, message, nth }: MessageInFlight,
   rows: readonly MessageInFlight[],
@@ -49,7 +49,7 @@ export function commandFor(row: MessageInFlight, action: Action, holdS: number):
   return { do: action, from, to, message: message.name, nth: nth ?? 1, ...delay }
 }
 
-/** "in 12 ms", "in 0.4 s" */
+/** Formats the time until a message arrives, as in "in 12 ms" or "in 0.4 s". */
 export function arrivalText(due: number, now: number): string {
   const left = due - now
   if (left <= 0) return 'arrives now'
@@ -65,7 +65,7 @@ export interface Hop {
   due: number
 }
 
-/** The slot of a message in `flights`; -1: the pictures have not been sent this message. */
+/** Returns the slot of a message in `flights`, or -1 if the message was not sent to the web UI for drawing. */
 export function slotOf(flights: Flights, hop: Hop): number {
   for (let i = flights.size - 1; i >= 0; i--) {
     const k = flightSlot(flights, i)

@@ -1,4 +1,4 @@
-<!-- How nodes move: not at all, by a model, or as recorded in a file. -->
+<!-- Lets the user choose how nodes move: not at all, by a mobility model, or as recorded in a file. -->
 <script lang="ts">
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import FileDrop from '../../ui/FileDrop.svelte'

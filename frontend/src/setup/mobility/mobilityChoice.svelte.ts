@@ -1,4 +1,4 @@
-/** How the nodes of the next run move: as in `base`, not at all, by a model, or as recorded in a file. */
+/** Holds the mobility of the next run: unchanged, static, a mobility model, or paths recorded in a file. */
 import { untrack } from 'svelte'
 import { mobilityOf, suggestField, type Positions } from '../../run/mobility'
 import { run } from '../../run/run.svelte'
@@ -50,6 +50,7 @@ export class MobilityChoice {
   /** A run on the network that the file of recorded paths brings along. */
   readonly scenario = $derived(this.isChanged && this.isRecorded ? this.file.scenario : null)
 
+  /** Tells the user what to correct before a run can start; empty if this section is complete. */
   get lack(): string {
     if (!this.isChanged) return ''
     if (!this.isRecorded) return allValid(this.fields, this.values) ? '' : 'Correct the settings'
@@ -57,6 +58,7 @@ export class MobilityChoice {
     return this.scenario || this.file.paths ? '' : 'Choose a file that fits'
   }
 
+  /** The scenario fields that this section overrides. */
   get change(): Partial<Scenario> {
     if (!this.isChanged) return {}
     if (this.isRecorded) return this.file.paths ? { mobility: this.file.paths } : {}

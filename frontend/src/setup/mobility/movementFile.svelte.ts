@@ -1,4 +1,4 @@
-/** A file of recorded movements: for the nodes of the present network, or with a network of its own. */
+/** Reads a file of recorded movements, either for the nodes of the current network or as a network of its own. */
 import { api, asProblem } from '../../wire/api'
 import type { FileChoice } from '../../wire/api'
 import type { GeoOrigin, Problem, UploadedNetwork } from '../../wire/messages.gen'
@@ -67,6 +67,7 @@ export class MovementFile {
     await this.reading.read()
   }
 
+  /** Asks the server to assign the file's paths to the nodes of the current network. */
   async assign(): Promise<void> {
     const { reading, movements } = this
     if (!reading || !movements) return
@@ -77,13 +78,14 @@ export class MovementFile {
     if (movements === this.movements) this.assigned = { movements, ...answer }
   }
 
+  /** Sends the file to the server for parsing. With `nodes`, the server assigns the paths to these ids. */
   private ask(choice: FileChoice, nodes: string[] | null): Promise<UploadedNetwork> {
     const origin = nodes && this.present().origin
     return api.movements({ base64: this.base64, filename: this.name, nodes, origin, ...choice })
   }
 }
 
-/** The bytes as they are: the server finds the encoding, and unpacks gzip. */
+/** Encodes the file's raw bytes as base64. The server detects the text encoding, and unpacks gzip. */
 async function asBase64(file: File): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer())
   const PIECE = 8192 // a call takes only so many arguments

@@ -1,4 +1,4 @@
-<!-- The ways to read an ambiguous file, each with its size and its first links or nodes. -->
+<!-- Offers the possible interpretations of an ambiguous file, each with its size and its first links or nodes. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
   import type { FileReading } from '../../state/fileReading.svelte'

@@ -1,4 +1,4 @@
-<!-- A file's first lines beside the choice of its format, and for a table which column is which. -->
+<!-- Shows a file's first lines, and lets the user choose its format and the role of each table column. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
   import FileCandidates from './FileCandidates.svelte'
@@ -47,7 +47,7 @@
     { label: 'Networks', members: formats.filter(({ moves }) => !moves) },
     { label: 'Movements', members: formats.filter(({ moves }) => moves) },
   ])
-  /** A refused file may be a table whose titles are unknown. */
+  /** A refused file may be a table whose column names are unknown. */
   const isTable = $derived(rows.length > 0 && (format ? format.has_columns : !reading.network))
   let columns = $derived(reading.preview?.columns ?? [])
 
@@ -58,11 +58,12 @@
 
   const choose = (name: string): void => void reading.read({ ...reading.choice, format: name, columns: [] })
 
-  /** A role belongs to one column. */
+  /** Gives column k this role, and takes the role away from any other column. */
   function assign(k: number, role: string): void {
     columns = columns.map((before, i) => (i === k ? role : before === role ? '-' : before))
   }
 
+  /** Reads the file again with the chosen header line and column roles. */
   function useColumns(): void {
     const named = columns.some((role) => role !== '-')
     void reading.read({

@@ -1,4 +1,4 @@
-<!-- What a reader should know about a file. -->
+<!-- Lists the server's notes on how it has read a file. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
 

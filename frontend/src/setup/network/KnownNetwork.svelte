@@ -1,4 +1,4 @@
-<!-- The details of the present network or of a built-in one: its picture, size and origin, and its radio range. -->
+<!-- Shows the current network or a built-in network: its picture, size, origin and radio range. -->
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import NumberField from '../../ui/NumberField.svelte'

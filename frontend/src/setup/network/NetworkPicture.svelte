@@ -1,4 +1,4 @@
-<!-- A network as a still picture that fills its surroundings. -->
+<!-- Draws a network as a still picture that fills its parent element. -->
 <script lang="ts">
   import { paintStaticNetwork, type StaticPainter } from '../../canvas/staticNetwork'
   import type { StaticNetwork } from '../../wire/api'

@@ -1,4 +1,4 @@
-<!-- A network from a file before its run: a picture, facts, notes, and who subscribes and publishes. -->
+<!-- Previews a network from a file: its picture, size and notes, and the settings for its run. -->
 <script lang="ts">
   import { movesUntil } from '../../run/mobility'
   import { TRAFFIC_S } from '../../run/scenario'

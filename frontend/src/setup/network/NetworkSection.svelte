@@ -1,4 +1,4 @@
-<!-- What to run on: the present network, a generated one, a file, a drawing, or a built-in network. -->
+<!-- Lets the user choose the network: the current one, a generated one, a file, a drawing, or a built-in network. -->
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import { ui } from '../../state/openPanels.svelte'
@@ -25,6 +25,7 @@
   /** The editor that opens once the user has accepted that loss. */
   let asked = $state<'new' | 'current' | null>(null)
 
+  /** Closes the set-up panel, and opens the network editor with a new or the current network. */
   function draw(what: 'new' | 'current'): void {
     // The editor gives the focus back to the button of this panel.
     document.querySelector<HTMLElement>('.pick')?.focus()
@@ -40,8 +41,10 @@
       choose()
     },
   })
+  /** Returns the list entry that selects a source of networks. */
   const source = (title: string, name: typeof network.source): Entry =>
     option(title, network.source === name, () => (network.source = name))
+  /** Returns the list entry that opens the network editor, after a confirmation if other changes would be lost. */
   const editor = (title: string, what: 'new' | 'current'): Entry => ({
     title,
     choose: () => (unapplied.length ? (asked = what) : draw(what)),

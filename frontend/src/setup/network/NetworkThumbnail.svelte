@@ -1,4 +1,4 @@
-<!-- The picture of a network in the set-up panel. It keeps its size while the network is loaded. -->
+<!-- Shows the picture of a network in the set-up panel. It keeps its size while the network is loading. -->
 <script lang="ts">
   import { paintThumbnail } from '../../canvas/thumbnail'
   import type { StaticNetwork } from '../../wire/api'

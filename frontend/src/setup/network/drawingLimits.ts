@@ -1,3 +1,5 @@
+/** Defines the limits of the network editor. */
+
 /** More nodes do not fit on a sheet. */
 export const MOST_NODES = 100
 

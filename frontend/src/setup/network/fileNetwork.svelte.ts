@@ -1,4 +1,4 @@
-/** A network from a file, with the settings that the user makes before its run. */
+/** Holds a network from a file, with the settings that the user chooses before its run. */
 import { TRAFFIC_S } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import { onMeasuredRadio } from '../../run/suited'
@@ -13,7 +13,7 @@ import type { Written } from './reach'
 /** With more nodes the links are not drawn anew while the range changes. */
 const MOST_NODES = 3000
 
-/** "campus" for campus.csv.gz. */
+/** Removes the extension and any `.gz` from a file name, so that campus.csv.gz becomes "campus". */
 export const withoutExtension = (file: string): string => file.replace(/(\.[^.]*)?(\.gz)?$/i, '')
 
 export class FileNetwork {
@@ -44,6 +44,7 @@ export class FileNetwork {
     this.speed = topology.trace?.speed ?? 1
   }
 
+  /** Whether the preview recomputes the links, because the user has changed the range of a small enough network. */
   get hasOtherRange(): boolean {
     return this.range !== this.offered && this.range !== null && this.network.facts.nodes <= MOST_NODES
   }
@@ -68,7 +69,7 @@ export class FileNetwork {
     ].every((error) => error === null)
   }
 
-  /** null while a setting is wrong. */
+  /** The scenario for this network and its settings, or null while a setting is invalid. */
   get scenario(): Scenario | null {
     if (!this.isValid) return null
     const { topology, subscribers, publishers } = this

@@ -1,9 +1,10 @@
+/** Tests the network generators that the set-up panel derives from the schema. */
 import { expect, it } from 'vitest'
 import { checkField } from '../../wire/schema'
 import { generatorsOf, topologyOf } from './generators'
 import { SCHEMA } from '../../wire/schemaFixture'
 
-it('a generator asks for the fields of its preset, which start with values that are allowed', () => {
+it('each generator form has the fields of its preset, with valid initial values', () => {
   const generators = generatorsOf(SCHEMA)
   expect(generators.map(({ kind }) => kind)).toEqual(['geometric', 'gnp', 'grid', 'ring', 'zones'])
   for (const generator of generators) {

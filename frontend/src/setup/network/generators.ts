@@ -1,4 +1,4 @@
-/** Networks that can be generated, as the scenario's schema describes them. */
+/** Derives the network generators and their form fields from the scenario's schema. */
 import { valuesOf, variants } from '../../wire/schema'
 import type { Preset, Schema, SchemaField } from '../../wire/schema'
 import type { Topology } from '../../run/scenario'

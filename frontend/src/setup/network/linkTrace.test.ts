@@ -1,3 +1,4 @@
+/** Tests how the preview of a file describes and filters link traces. */
 import { expect, test } from 'vitest'
 import { changesText, isLossy } from './linkTrace'
 import type { LinkTrace } from './linkTrace'
@@ -31,7 +32,7 @@ test.each([
   expect(changesText(contacts, start, speed, 300)).toContain(text)
 })
 
-test('a part of a network keeps the trace of its own links', () => {
+test('keeping a subset of nodes keeps only the traces of the links between them', () => {
   const nodes = ['a', 'b', 'c', 'd'].map((id) => ({ id }))
   const links: [string, string][] = [
     ['a', 'b'],

@@ -1,4 +1,4 @@
-/** The trace of a network whose links change over time, as the preview of a file describes it. */
+/** Describes a link trace, in which links change over time, for the preview of a file. */
 import { count, plural } from '../../util/format'
 
 export interface LinkTrace {

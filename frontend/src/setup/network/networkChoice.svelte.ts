@@ -1,4 +1,4 @@
-/** The network of the next run: the present one, a built-in one, a generated one, or one from a file. */
+/** Holds the network of the next run: the current network, or one that is built in, generated or read from a file. */
 import { nodeCount } from '../../run/model'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
@@ -69,7 +69,7 @@ export class NetworkChoice {
     return this.source === 'file' && !this.file ? 'Choose a file' : 'Correct the settings'
   }
 
-  /** 0: unknown. */
+  /** The number of nodes in the next run, or 0 if it is unknown. */
   get nodes(): number {
     if (!this.isChanged) return nodeCount(run.world)
     const clients = this.source === 'generate' ? Number(this.values['clients'] ?? 0) : 0
@@ -94,6 +94,7 @@ export class NetworkChoice {
     this.source = entry === this.presentEntry ? 'present' : 'builtin'
   }
 
+  /** Selects a network generator, and resets the form to its preset values. */
   generate(generator: Generator | undefined): void {
     this.generator = generator
     this.values = generator?.settings ?? {}

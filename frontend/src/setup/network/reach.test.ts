@@ -1,10 +1,11 @@
+/** Tests the links, partitions and subnetworks that the preview of a file computes. */
 import { describe, expect, it } from 'vitest'
 import { keepNodes, linksWithin, partsOf } from './reach'
 
 describe('links by range', () => {
   const places = { x: [0, 3, 0, 100], y: [0, 4, 9, 100] }
 
-  it('join what is near enough, heights included', () => {
+  it('join nodes within range in three dimensions', () => {
     expect(linksWithin(places, 5)).toEqual([0, 1])
     expect(linksWithin(places, 9)).toEqual([0, 1, 0, 2, 1, 2])
     expect(linksWithin({ ...places, z: [0, 3, 0, 0] }, 5)).toEqual([])
@@ -17,15 +18,15 @@ describe('links by range', () => {
     expect(linksWithin(line, 1.19999)).toEqual([])
   })
 
-  it('make parts, the largest first', () => {
+  it('form connected components, sorted with the largest first', () => {
     expect(partsOf(4, linksWithin(places, 9))).toEqual([[0, 1, 2], [3]])
     expect(partsOf(3, [])).toHaveLength(3)
     expect(partsOf(5, [3, 4, 1, 2, 2, 3])).toEqual([[1, 2, 3, 4], [0]])
   })
 })
 
-describe('some nodes of a network', () => {
-  it('keep their links and qualities', () => {
+describe('a subset of the nodes', () => {
+  it('keeps the links between its nodes, and their qualities', () => {
     const nodes = ['a', 'b', 'c'].map((id) => ({ id }))
     const links: [string, string][] = [
       ['a', 'b'],

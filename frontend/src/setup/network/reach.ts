@@ -1,4 +1,4 @@
-/** Links that follow from a range, to show a network before the server builds it. */
+/** Computes links from a radio range, and partitions from links, to preview a network before the server builds it. */
 
 import type { Topology } from '../../run/scenario'
 import { groupsOf, range, sortBy } from '../../util/lists'
@@ -14,7 +14,7 @@ export interface Positions {
 /** For rounding errors: a share of the range plus the largest coordinate, as in engine/networks/distance.py. */
 const TOLERANCE = 1e-13
 
-/** Both ends of each link in turn. */
+/** Returns the links between nodes at most `range_m` apart, as a flat list of pairs of node indices. */
 export function linksWithin({ x, y, z }: Positions, range_m: number): number[] {
   const found: number[] = []
   const sizes = x.map((_, v) => Math.max(Math.abs(x[v]!), Math.abs(y[v]!), Math.abs(z?.[v] ?? 0)))
@@ -29,7 +29,7 @@ export function linksWithin({ x, y, z }: Positions, range_m: number): number[] {
   return found
 }
 
-/** The connected parts of n nodes with these links, the largest first. */
+/** Returns the connected components of n nodes with these links, the largest first. */
 export function partsOf(n: number, links: readonly number[]): number[][] {
   const above = range(n)
   const top = (v: number): number => {
@@ -40,7 +40,7 @@ export function partsOf(n: number, links: readonly number[]): number[][] {
   return sortBy(groupsOf(range(n), top), (part) => -part.length)
 }
 
-/** A topology that is written down. */
+/** A topology that lists its nodes explicitly. */
 export interface Written extends Topology {
   nodes: { id: string; z?: number }[]
   links?: [string, string][]
@@ -49,7 +49,7 @@ export interface Written extends Topology {
   range_m?: number
 }
 
-/** The same with these nodes only. */
+/** Returns the topology reduced to the nodes at these indices, and to the links between them. */
 export function keepNodes(topology: Written, kept: readonly number[]): Written {
   const nodes = kept.map((v) => topology.nodes[v]!)
   const ids = new Set(nodes.map(({ id }) => id))

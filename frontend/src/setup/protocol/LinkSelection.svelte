@@ -1,4 +1,4 @@
-<!-- The switch for automatic link selection, and the values that the engine chooses. -->
+<!-- Shows the switch for automatic link selection, and the values that the engine chooses. -->
 <script lang="ts">
   import { andList } from '../../util/format'
   import type { ProtocolChoice } from './protocolChoice.svelte'

@@ -1,4 +1,4 @@
-<!-- The parameters of the selected protocol by layer, each with what the server says about it. -->
+<!-- Shows the parameters of the selected protocol by layer, each with the server's warnings and errors. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { run } from '../../run/run.svelte'
@@ -27,7 +27,9 @@
     ).length,
   )
   const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`
-  /** A class that gives no range for a parameter gets the limits ±1e9, and a `bool` gets 0 and 1. */
+  /**
+   * Describes a parameter's allowed values. A class that gives no range gets the limits ±1e9, and a `bool` gets 0 and 1.
+   */
   function rangeText({ kind, lo, hi }: Param): string {
     if (kind === 'int' && lo === 0 && hi === 1) return '0 (off) or 1 (on)'
     if (hi < 1e9) return `${lo} to ${hi}`

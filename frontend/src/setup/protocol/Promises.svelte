@@ -1,4 +1,4 @@
-<!-- What a protocol assumes and promises, with the runs that show where the promises end. -->
+<!-- Lists what a protocol assumes and promises, with links to counterexamples. -->
 <script lang="ts">
   import { playDemo } from '../../state/demos'
   import { opening } from '../../state/open.svelte'

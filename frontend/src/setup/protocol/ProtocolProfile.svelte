@@ -1,4 +1,4 @@
-<!-- A protocol explains itself: a picture, a sentence, the runs that show and break it, and three folded parts. -->
+<!-- Presents a protocol: a picture, a summary, the runs that show and break it, and three collapsible sections. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { playDemoOf } from '../../state/demos'

@@ -1,4 +1,6 @@
-<!-- The protocols by family, and the profile and parameters of the selected one. All come from their declarations. -->
+<!--
+  Lists the protocols by family, with the profile and parameters of the selected protocol, all from their declarations.
+-->
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import Warning from '../../ui/Warning.svelte'

@@ -1,4 +1,4 @@
-/** The protocol of the next run. Its parameters follow the radio, except for those that the user has set. */
+/** Holds the protocol of the next run. Its parameters adapt to the radio, unless the user has set them. */
 import { companions } from '../../run/radios'
 import type { Companion } from '../../run/radios'
 import { run } from '../../run/run.svelte'
@@ -97,12 +97,16 @@ export class ProtocolChoice {
     this.picked = protocol
   }
 
+  /** Returns the value to show for a parameter: edited, inherited, automatic or default, in that order. */
   valueOf({ name, default: initial }: Param): unknown {
     const given = (name in this.edited ? this.edited : this.inherited)[name]
     return given === undefined ? (this.automatic[name] ?? initial) : given
   }
 
-  /** A threshold of the user's ends the automatic selection, so the other values that the form shows are written down. */
+  /**
+   * Sets a parameter. Setting a link threshold ends automatic link selection, so the other automatic values become
+   * explicit too.
+   */
   set({ name, role }: Param, value: unknown): void {
     const shown = role.startsWith('quality_') && (value || role === 'quality_out') ? this.automatic : {}
     this.edit({ ...shown, [name]: value })
@@ -168,6 +172,7 @@ export class ProtocolChoice {
     return Object.fromEntries(Object.entries(params).filter(([, value]) => (value ?? '') !== ''))
   }
 
+  /** Returns the parameter changes that adapt a protocol to a radio. A null `radio` means that the radio stays. */
   private companionsOf(protocol: Protocol, radio: Radio | null): Companion[] {
     const [from, to] = [this.radio.before, radio ?? this.radio.before].map((r) => this.radio.modelOf(r.kind))
     if (protocol.name !== this.before.name) return companions(protocol, {}, undefined, to)

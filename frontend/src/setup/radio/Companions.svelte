@@ -1,4 +1,4 @@
-<!-- The parameters that change to suit a new radio. The user can decline each change. -->
+<!-- Lists the protocol parameters that change to suit a new radio. The user can decline each change. -->
 <script lang="ts">
   import Fold from '../Fold.svelte'
   import type { ProtocolChoice } from '../protocol/protocolChoice.svelte'

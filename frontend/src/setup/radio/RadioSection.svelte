@@ -1,4 +1,4 @@
-<!-- What the messages travel through: the presets, every setting, and what the protocol changes along with the radio. -->
+<!-- Lets the user choose the radio: its presets, all its settings, and the protocol parameters that change with it. -->
 <script lang="ts">
   import { edited, longestLink, powerFor, presetOf, presetsOf } from '../../run/radios'
   import type { Radio } from '../../run/scenario'

@@ -1,3 +1,4 @@
+/** Tests which preset the list highlights for a radio. */
 import { expect, it } from 'vitest'
 import type { Preset, Variant } from '../../wire/schema'
 import { fieldsOf } from '../../wire/schema'

@@ -1,3 +1,4 @@
+/** Finds the preset that best describes a radio. */
 import { presetOf, presetsOf } from '../../run/radios'
 import type { RadioPreset } from '../../run/radios'
 import type { Radio } from '../../run/scenario'
@@ -8,7 +9,7 @@ import type { Variant } from '../../wire/schema'
 const choicesOf = ({ radio }: RadioPreset): [string, unknown][] =>
   Object.entries(radio).filter(([, value]) => typeof value === 'string')
 
-/** The preset that a radio is, else the most specific preset whose choices the radio shares. */
+/** Returns the preset that equals the radio, or else the most specific preset whose kind and options match it. */
 export function nearestPreset(radio: Radio, models: readonly Variant[]): RadioPreset | undefined {
   const related = presetsOf(models).filter((preset) =>
     choicesOf(preset).every(([name, value]) => radio[name] === value),

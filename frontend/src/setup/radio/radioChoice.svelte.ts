@@ -1,4 +1,4 @@
-/** The radio of the next run. It is the radio of `base` until the user chooses or edits one. */
+/** Holds the radio of the next run. It is the radio of `base` until the user chooses or edits one. */
 import { radioOf } from '../../run/scenario'
 import type { Radio, Scenario } from '../../run/scenario'
 import { allValid, changed, fieldsWith, valuesOf } from '../../wire/schema'
@@ -39,6 +39,7 @@ export class RadioChoice {
     return valuesOf(fieldsWith(this.modelOf(radio.kind), radio), radio)
   }
 
+  /** Selects this radio. `isPreset` is false if the user has configured it by hand. */
   take(radio: Radio, isPreset: boolean): void {
     this.picked = { kind: radio.kind, values: this.valuesOf(radio), isPreset }
   }

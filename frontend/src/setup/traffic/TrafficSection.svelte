@@ -1,4 +1,4 @@
-<!-- Who publishes and who subscribes: the user, or the nodes by themselves. -->
+<!-- Lets the user choose between publishing and subscribing by hand, and automatic traffic. -->
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import SchemaForm from '../../ui/SchemaForm.svelte'

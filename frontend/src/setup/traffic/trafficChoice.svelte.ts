@@ -1,4 +1,4 @@
-/** The automatic traffic of the next run. It is the traffic of `base` until the user changes it. */
+/** Holds the automatic traffic of the next run. It is the traffic of `base` until the user changes it. */
 import { TRAFFIC_S } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import { allValid, changed, valuesOf } from '../../wire/schema'
@@ -6,7 +6,7 @@ import type { SchemaField } from '../../wire/schema'
 
 type Values = Record<string, unknown>
 
-/** More traffic than the defaults of a document give, for an hour. */
+/** Returns the initial settings for automatic traffic, which is heavier than a scenario's defaults and lasts TRAFFIC_S. */
 const lively = (nodes: number): Values => ({
   publishers: Math.max(1, Math.min(4, nodes >> 2)),
   subscribers: { share: 0.2 },
