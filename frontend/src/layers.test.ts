@@ -1,4 +1,4 @@
-/** The folders of the web UI form layers, which docs/architecture.md describes. */
+/** Tests that the folders of the web UI form the layers that docs/architecture.md describes. */
 import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 

@@ -1,3 +1,4 @@
+/** Applies the colour theme and starts the web UI. */
 import './app.css'
 import { mount } from 'svelte'
 import App from './shell/App.svelte'

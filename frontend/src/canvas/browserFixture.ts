@@ -1,4 +1,7 @@
-/** As much of a browser as the pictures need. Its canvases draw nothing, but reject the arguments that a browser rejects. */
+/**
+ * Fakes the browser features that the pictures need. Its canvases draw nothing, but reject the arguments that a browser
+ * rejects.
+ */
 import { vi } from 'vitest'
 
 type Fields = Record<string | symbol, unknown>
@@ -43,6 +46,7 @@ export class FakeBrowser {
     for (const observer of this.observers) observer([{ contentRect: this.size }])
   }
 
+  /** Returns a fake element that also serves as a canvas. */
   element(): HTMLCanvasElement {
     const { saved } = this
     const dataset = { layer: '' }

@@ -1,3 +1,4 @@
+/** Tests how the camera fits, zooms and animates the view. */
 import { describe, expect, it } from 'vitest'
 import { between, Camera, fitFrame, STRETCH, zoomed } from './camera'
 
@@ -12,8 +13,8 @@ function camera(): Camera {
   return c
 }
 
-describe('fitting', () => {
-  it('puts the box inside the padding, touching it one way', () => {
+describe('fitting the camera to a box', () => {
+  it('keeps the box inside the padding, and fills the tighter axis', () => {
     const c = camera()
     const [left, right] = [c.screenX(box.left), c.screenX(box.right)]
     const [top, bottom] = [c.screenY(box.top), c.screenY(box.bottom)]
@@ -30,7 +31,7 @@ describe('fitting', () => {
     expect(f.y + box.bottom * f.scale * f.ay).toBeLessThan(30)
   })
 
-  it('stretches the looser side, but not beyond the limit', () => {
+  it('stretches the axis that has spare room, up to the limit', () => {
     const f = fitFrame({ left: 0, top: 0, right: 100, bottom: 10 }, 200, 200, {
       top: 0,
       right: 0,
@@ -40,7 +41,7 @@ describe('fitting', () => {
     expect([f.ax, f.ay]).toEqual([1, STRETCH])
   })
 
-  it('survives a box without size', () => {
+  it('gives a finite frame for a box of size zero', () => {
     const f = fitFrame({ left: 3, top: 3, right: 3, bottom: 3 }, 200, 100, pad)
     expect(Number.isFinite(f.x) && Number.isFinite(f.scale)).toBe(true)
   })
@@ -68,7 +69,7 @@ describe('zooming', () => {
     expect(c.scale).toBeCloseTo(c.fitted * 0.6)
   })
 
-  it('world and screen are inverse', () => {
+  it('keeps the conversions between world and screen coordinates inverse', () => {
     const c = camera()
     c.zoomAt(10, 10, 3)
     const w = c.worldAt(123, 456)
@@ -77,8 +78,8 @@ describe('zooming', () => {
   })
 })
 
-describe('gliding', () => {
-  it('starts and ends exactly', () => {
+describe('an animated camera move', () => {
+  it('starts at the first frame and ends at the second frame', () => {
     const a = { scale: 1, x: 0, y: 0 }
     const b = zoomed(a, 100, 50, 4)
     expect(between(a, b, 0)).toEqual(a)
@@ -87,14 +88,14 @@ describe('gliding', () => {
     expect(end.x).toBeCloseTo(b.x)
   })
 
-  it('keeps the fixed point of a zoom fixed on the way', () => {
+  it('keeps the centre of a zoom fixed during the animation', () => {
     const a = { scale: 1, x: 0, y: 0 }
     const m = between(a, zoomed(a, 100, 50, 4), 0.37)
     expect(m.x + 100 * m.scale).toBeCloseTo(100)
     expect(m.y + 50 * m.scale).toBeCloseTo(50)
   })
 
-  it('arrives, says so, and raises the version on the way', () => {
+  it('ends at its target, reports its progress and increments the version', () => {
     const c = camera()
     const version = c.version
     c.glide({ scale: c.scale * 2, x: 5, y: 6 }, 1000, 400)
@@ -107,7 +108,7 @@ describe('gliding', () => {
     expect(c.step(1600)).toBe(false)
   })
 
-  it('is cut short by a pan', () => {
+  it('is cancelled by a pan', () => {
     const c = camera()
     c.glide({ scale: c.scale * 2, x: 5, y: 6 }, 0, 400)
     c.pan(3, 0)
@@ -122,7 +123,7 @@ describe('gliding', () => {
   })
 })
 
-it('adds up zooms that come before the last one has ended', () => {
+it('multiplies the factors of zooms that start before the previous zoom has ended', () => {
   const c = camera()
   for (const now of [0, 10, 20]) c.zoomAt(400, 300, 2, now, 180)
   c.step(200)

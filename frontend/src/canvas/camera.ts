@@ -20,13 +20,13 @@ const MOST_PADDING = 0.4
 const CLOSER = 24
 const FARTHER = 0.6
 
-/** The start and the length of what padding leaves of `size`. In a small pane the padding shrinks. */
+/** Returns the start and the length of what padding leaves of `size`. In a small pane the padding shrinks. */
 function inner(size: number, before: number, after: number): [number, number] {
   const share = Math.min(1, (MOST_PADDING * size) / Math.max(1, before + after))
   return [before * share, Math.max(1, size - (before + after) * share)]
 }
 
-/** The frame that shows `box` inside `width` × `height` less `pad`, and the stretch that fills it. */
+/** Returns the frame that shows `box` inside `width` × `height` minus `pad`, and the stretch factor of each axis. */
 export function fitFrame(
   box: Box,
   width: number,
@@ -52,7 +52,7 @@ export function fitFrame(
   }
 }
 
-/** `frame` scaled by `factor` around the point (px, py). */
+/** Returns `frame` scaled by `factor` around the point (px, py). */
 export function zoomed(frame: Frame, px: number, py: number, factor: number): Frame {
   return { scale: frame.scale * factor, x: px + (frame.x - px) * factor, y: py + (frame.y - py) * factor }
 }
@@ -70,11 +70,12 @@ export function between(a: Frame, b: Frame, u: number): Frame {
   return { scale, x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share }
 }
 
-/** Slow at both ends. */
+/** Eases the progress `u` (0 … 1) of an animation, so that it is slow at both ends. */
 export function ease(u: number): number {
   return u < 0.5 ? 4 * u * u * u : 1 - (2 - 2 * u) ** 3 / 2
 }
 
+/** Holds the zoom and the offset of a picture, and animates changes to them. */
 export class Camera {
   scale = 1
   x = 0
@@ -83,7 +84,7 @@ export class Camera {
   ay = 1
   width = 0
   height = 0
-  /** Rises with every move. */
+  /** Increases with every move. */
   version = 0
   /** The scale at which everything fits; limits are multiples of it. */
   fitted = 1
@@ -101,6 +102,7 @@ export class Camera {
     return { x: (px - this.x) / (this.scale * this.ax), y: (py - this.y) / (this.scale * this.ay) }
   }
 
+  /** Jumps to a frame, within the limits of the zoom. */
   set(to: Frame): void {
     const scale = this.clamp(to.scale)
     if (scale === this.scale && to.x === this.x && to.y === this.y) return
@@ -110,7 +112,7 @@ export class Camera {
     this.version++
   }
 
-  /** Shows all of `box`; glides there when `lasts` (ms) is not 0. */
+  /** Shows all of `box`. The move is animated over `lasts` ms, unless that is 0. */
   fit(box: Box, pad: Padding, now = 0, lasts = 0): void {
     const to = fitFrame(box, this.width, this.height, pad)
     this.fitted = to.scale
@@ -122,7 +124,7 @@ export class Camera {
     this.glide(to, now, lasts)
   }
 
-  /** Frames `box` within the present stretch. */
+  /** Shows `box` as large as possible, without changing the stretch or the limits of the zoom. */
   show(box: Box, pad: Padding, now = 0, lasts = 0): void {
     const seen = {
       left: box.left * this.ax,
@@ -144,13 +146,14 @@ export class Camera {
     this.glide(zoomed(from, px, py, this.clamp(from.scale * factor) / from.scale), now, lasts)
   }
 
+  /** Starts an animated move to a frame that takes `lasts` ms; with 0, jumps there. */
   glide(to: Frame, now: number, lasts: number): void {
     this.flight = null
     if (lasts <= 0) this.set(to)
     else this.flight = { from: { scale: this.scale, x: this.x, y: this.y }, to, start: now, lasts }
   }
 
-  /** Advances a glide; true while there is one. */
+  /** Advances the animated move to `now` ms. Returns false if there is no such move. */
   step(now: number): boolean {
     const f = this.flight
     if (!f) return false
@@ -164,6 +167,7 @@ export class Camera {
     return this.flight !== null
   }
 
+  /** Limits a scale to the allowed range of the zoom. */
   private clamp(scale: number): number {
     return Math.min(this.fitted * CLOSER, Math.max(this.fitted * FARTHER, scale))
   }

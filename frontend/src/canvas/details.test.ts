@@ -1,3 +1,4 @@
+/** Tests the copy of a state from which a lesson has removed details. */
 import { expect, it } from 'vitest'
 import { FLAG, LINK } from '../run/model'
 import { drawnRoots } from '../run/roots'
@@ -6,7 +7,7 @@ import { hasGreen } from './map/wave'
 import { example } from './overlay/ringFixture'
 import { LinkKind, linkKind } from './tree'
 
-it('without the tree, all working links look alike and no node is the root', () => {
+it('without the tree detail, all working links look alike and no node is the root', () => {
   const { world, state } = example(6)
   state.link[0] = 0
   state.link[world.m - 1] = LINK.forth | LINK.back
@@ -16,7 +17,7 @@ it('without the tree, all working links look alike and no node is the root', () 
   expect([plain, state].map((one) => drawnRoots({ world, state: one }).size)).toEqual([0, 1])
 })
 
-it('without control, no node is amber or green, and subscribers stay subscribers', () => {
+it('without the control detail, no node is marked as wrong or healed, and subscribers stay marked', () => {
   const { state } = example(2)
   state.flags[1]! |= FLAG.subscriber | FLAG.wrong(2)
   state.healing.learnedAt[0] = 0

@@ -1,4 +1,4 @@
-/** The details that a lesson's step may leave out of the pictures, and the state as it looks without them. */
+/** Removes from a state the details that a lesson's step leaves out of the pictures. */
 import { FLAG, LINK, type State } from '../run/model'
 
 export interface Details {
@@ -12,7 +12,7 @@ export interface Details {
 
 export const ALL_DETAILS: Details = { tree: true, positions: true, control: true }
 
-/** A copy of a state in which nothing is wrong, or which has no tree. The painters then need no special cases. */
+/** Returns a copy of a state without wrong nodes, or without a tree. The painters then need no special cases. */
 export function reduced(state: State, { tree, control }: Details): State {
   const { flags, parent, link, broker, ringLength, healing } = state
   const hidden = (tree ? 0 : FLAG.root) | (control ? 0 : FLAG.anyWrong)

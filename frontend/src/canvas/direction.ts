@@ -4,7 +4,7 @@ import type { Direction } from './types'
 
 const HEADING: Record<Direction, number> = { right: 0, down: Math.PI / 2, left: Math.PI, up: -Math.PI / 2 }
 
-/** The nearest point in a direction from `at`; -1: none. */
+/** Returns the index of the nearest point in a direction from the point `at`, or -1 if there is none. */
 export function neighbourInDirection(
   x: ArrayLike<number>,
   y: ArrayLike<number>,

@@ -1,4 +1,4 @@
-/** Every state of a failed link, in every picture: what is drawn along the link is dashed, and weaker than a working link. */
+/** Tests that a failed link is dashed and weaker than a working link, in every picture and every state. */
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { createFlights, LINK, pushFlight } from '../run/model'
 import { Camera } from './camera'
@@ -71,7 +71,7 @@ class Recorder extends SvgContext {
     return { width: 7 * text.length } as TextMetrics
   }
 
-  /** The strokes that run through all of these points of a curve. */
+  /** Returns the strokes that run through all of these points of a curve. */
   through(curve: Curve, ...shares: number[]): Stroke[] {
     const spots = shares.map((u) => along(curve, u))
     return this.strokes.filter(({ points }) =>
@@ -133,7 +133,7 @@ const FAILURES: Record<string, (made: Example, link: number) => void> = {
 }
 const NO_FOCUS: Focus = { node: -1, link: -1, hoveredNode: -1, hoveredLink: -1, publisher: -1 }
 
-/** Two publications have crossed the link. */
+/** Returns paths in which two publications have crossed the link. */
 function trailOver({ world, walk }: Example, link: number): Paths {
   const [a, b] = [world.from[link]!, world.to[link]!]
   const step = walk.findIndex((v, p) => v === a && walk[p + 1] === b)

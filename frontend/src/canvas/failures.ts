@@ -1,8 +1,6 @@
 /**
- * How failed and highlighted links look, in every picture.
- *
- * A failed link is a pale dashed line with a sign in its middle. No trail is drawn along it, so that it never looks
- * stronger than a working link.
+ * Finds failed links, and paints failed and highlighted links in every picture. A failed link is a pale dashed line with
+ * a sign in its middle. No trail is drawn along it, so that it never looks stronger than a working link.
  */
 import { FLAG, LINK, type State, type World } from '../run/model'
 import { along, type Curve } from './overlay/curve'
@@ -25,7 +23,7 @@ export interface DrawnLink {
 
 const indices = new WeakMap<World, Map<number, number>>()
 
-/** The link between two nodes; -1: none. */
+/** Returns the index of the link between two nodes, or -1 if there is none. */
 export function linkBetween(world: World, a: number, b: number): number {
   const key = (v: number, w: number): number => Math.min(v, w) * world.n + Math.max(v, w)
   let index = indices.get(world)
@@ -75,7 +73,7 @@ export function intactHops<T extends Pick<Hop, 'from' | 'to' | 'lost'>>(
   return intact
 }
 
-/** `width` is that of the thinnest working link in the same picture. */
+/** Paints failed links as pale dashed lines. `width` is that of the thinnest working link in the same picture. */
 export function paintFailedLines(
   ctx: CanvasRenderingContext2D,
   theme: Theme,
@@ -96,8 +94,8 @@ export function paintFailedLines(
 }
 
 /**
- * A cross on each cut link, or an arrowhead in the direction that still works. The links of a failed node get a cross
- * only while they are highlighted, because the node has its own. `size` is the radius of a sign.
+ * Paints a cross on each cut link, or an arrowhead in the direction that still works. The links of a failed node get a
+ * cross only while they are highlighted, because the node has its own. `size` is the radius of a sign.
  */
 export function paintFailureSigns(
   ctx: CanvasRenderingContext2D,
@@ -126,7 +124,7 @@ export function paintFailureSigns(
   }
 }
 
-/** A pale band along a link that is selected or hovered. `r` is the radius of named nodes; 0: they are symbols. */
+/** Paints a pale band along a link that is selected or hovered. `r` is the radius of named nodes; 0: they are symbols. */
 export function paintBand(
   ctx: CanvasRenderingContext2D,
   scene: { theme: Theme },

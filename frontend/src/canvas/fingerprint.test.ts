@@ -1,9 +1,10 @@
+/** Tests the hash that tells whether a state must be repainted. */
 import { expect, it } from 'vitest'
 import { COLUMNS } from '../run/model'
 import { fingerprint } from './fingerprint'
 import { example } from './overlay/ringFixture'
 
-it('ignores the time, and notices a change of any single number that is drawn', () => {
+it('the fingerprint of a state ignores the time, and changes with any single number that is drawn', () => {
   const { state } = example(6)
   const first = fingerprint(state)
   Object.assign(state, { t: 5, version: 1 })

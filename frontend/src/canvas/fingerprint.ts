@@ -1,9 +1,12 @@
-/** The server sends a state up to twenty times a second, and most of these states change nothing but the time. */
+/**
+ * Hashes a state, so that the pictures can skip repainting. The server sends a state up to twenty times a second, and
+ * most of these states change nothing but the time.
+ */
 import { COLUMNS, type State } from '../run/model'
 
 const known = new WeakMap<State, { version: number; print: number }>()
 
-/** A non-negative hash of what the pictures draw of a state, apart from its time and the places of mobile nodes. */
+/** Returns a non-negative hash of what the pictures draw of a state, except its time and the positions of mobile nodes. */
 export function fingerprint(state: State): number {
   const before = known.get(state)
   if (before?.version === state.version) return before.print

@@ -7,13 +7,13 @@ export interface GestureTarget {
   zoomAt(x: number, y: number, factor: number): void
   click(at: Point, via: Via): void
   doubleClick(at: Point): void
-  /** A drag began: true if it moves something in the picture instead of the camera. */
+  /** Called when a drag begins. Returns true if the drag moves an object in the picture instead of the camera. */
   take?(at: Point, via: Via): boolean
-  /** What was taken is here now. */
+  /** Called with the new position of the dragged object. */
   carry?(at: Point): void
-  /** It was let go; false: the drag was given up. */
+  /** Called when the dragged object is released; `done` is false if the drag was cancelled. */
   drop?(done: boolean): void
-  /** null: the pointer left. */
+  /** Called when the pointer hovers at a point; null: the pointer has left. */
   point(at: Point | null): void
   /** A drag or pinch began or ended. */
   grab?(grabbing: boolean): void
@@ -25,13 +25,13 @@ const SLACK = { mouse: 4, touch: 10 }
 const viaOf = (e: PointerEvent): Via =>
   e.pointerType === 'touch' || e.pointerType === 'pen' ? 'touch' : 'mouse'
 
-/** Where an event has happened, from the corner of an element. */
+/** Returns the position of an event, relative to the top left corner of an element. */
 export function pointIn(host: HTMLElement, e: MouseEvent): Point {
   const box = host.getBoundingClientRect()
   return { x: e.clientX - box.left, y: e.clientY - box.top }
 }
 
-/** Listens on `host` until the returned function is called. */
+/** Reports the gestures on `host` to `target`, until the returned function is called. */
 export function listen(host: HTMLElement, target: GestureTarget): () => void {
   const fingers = new Map<number, Point>()
   let pressed: Point | null = null
@@ -43,6 +43,7 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
   const { signal } = stop
 
   const place = (e: MouseEvent): Point => pointIn(host, e)
+  /** Returns the midpoint of the two fingers of a pinch, and their distance. */
   const spread = (): { centre: Point; apart: number } => {
     const [a, b] = [...fingers.values()] as [Point, Point]
     return { centre: { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }, apart: Math.hypot(a.x - b.x, a.y - b.y) }

@@ -1,3 +1,4 @@
+/** Tests the symbols of nodes, links and messages. */
 import { describe, expect, it } from 'vitest'
 import { glyph, glyphSvg } from './glyphs'
 import { type Glyph } from '../run/symbols'
@@ -34,7 +35,7 @@ const ALL: Glyph[] = [
   'region',
 ]
 
-/** What is left of a symbol when all hues are one: outlines, filled or not, dashed or not. */
+/** Describes a symbol without its colours: its outlines, and whether they are filled or dashed. */
 const withoutHue = (name: Glyph): string =>
   JSON.stringify(
     glyph(name, 4).map((p) => [p.d, p.fill === undefined || p.fill === 'paper' ? 'open' : 'filled', p.dash]),
@@ -49,7 +50,7 @@ describe('symbols', () => {
     expect(new Set((['pub', 'sub', 'structure'] as const).map(withoutHue)).size).toBe(3)
   })
 
-  it.each(ALL)('%s is written as SVG with the page’s tokens', (name) => {
+  it.each(ALL)('%s is written as SVG with the CSS colour variables', (name) => {
     const svg = glyphSvg(name, 14)
     expect(svg).toMatch(/^<svg class="glyph" [^>]*height="14"[^>]*aria-hidden="true"/)
     expect(svg).toContain('var(--')

@@ -1,6 +1,4 @@
-/**
- * The symbols of the pictures and the page, as SVG path data. Each is readable without colour.
- */
+/** Defines the symbols of the pictures and the web UI as SVG path data. Each symbol is readable without colour. */
 import type { Glyph, Loss } from '../run/symbols'
 import { n, shape } from './shapes'
 import type { Token } from './theme'
@@ -14,7 +12,7 @@ export interface Part {
   dash?: readonly number[]
 }
 
-/** Outline of a loss with radius `r`; the message came along +x. */
+/** Returns the outline of the symbol for a lost message, with radius `r`. The message came along +x. */
 export function lossShape(loss: Loss, r: number): string {
   switch (loss) {
     case 'loss':
@@ -30,7 +28,7 @@ export function lossShape(loss: Loss, r: number): string {
   }
 }
 
-/** The parts of a symbol around (0, 0); `r` is the radius of a plain node in the same picture. */
+/** Returns the strokes of a symbol around (0, 0); `r` is the radius of a plain node in the same picture. */
 export function glyph(name: Glyph, r: number): Part[] {
   // Strokes grow with small symbols only, so that large ones do not get coarse.
   const w = Math.min(1.25, 0.62 + r * 0.16) + Math.max(0, r - 5) * 0.09
@@ -257,9 +255,8 @@ export const ICON: Partial<Record<Glyph, number>> = {
 const SINK: Partial<Record<Glyph, number>> = { wrong: 0.8, 'wrong-subscriber': 0.8, bad: 0.4 }
 
 /**
- * A symbol as an inline `<svg>` with a 16 × 16 view box (line samples: 20 × 16), coloured by the page's tokens.
- *
- * Decorative by default: the text beside it says what it is.
+ * Returns a symbol as an inline `<svg>` with a 16 × 16 view box (line samples: 20 × 16), coloured by CSS variables.
+ * Screen readers ignore it, because the text beside it says what it is.
  */
 export function glyphSvg(name: Glyph, size = 16): string {
   const wide = ['tree', 'shortcut', 'step', 'excluded', 'dead', 'oneway', 'quality'].includes(name)
@@ -277,11 +274,12 @@ export function glyphSvg(name: Glyph, size = 16): string {
 
 let hatches = 0
 
-/** The colours that the page has no custom property for. */
+/** The colours that have no CSS variable of their own. */
 const DERIVED: Partial<Record<string, string>> = {
   dot: 'var(--dot, var(--tri))',
   'sub-soft': 'color-mix(in srgb, var(--sub) 16%, var(--paper))',
 }
+/** Returns the CSS value of a named colour. */
 const token = (ink: string): string => DERIVED[ink] ?? `var(--${ink})`
 
 function partSvg(p: Part, hatchId: string): string {

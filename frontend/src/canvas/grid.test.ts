@@ -1,7 +1,8 @@
+/** Tests the spatial index of points and the distance to a segment. */
 import { describe, expect, it } from 'vitest'
 import { distanceToSegment, Grid } from './grid'
 
-/** Points that are spread unevenly and always the same. */
+/** Returns `n` unevenly spread points, which are the same in every call. */
 function points(n: number): { x: Float32Array; y: Float32Array } {
   const x = Float32Array.from({ length: n }, (_, i) => 100 * Math.abs(Math.sin(i * 12.9898)) ** 2)
   const y = Float32Array.from({ length: n }, (_, i) => 40 * Math.abs(Math.cos(i * 78.233)))
@@ -12,7 +13,7 @@ describe('the grid', () => {
   const { x, y } = points(400)
   const grid = new Grid(x, y, 400)
 
-  it('finds the same nearest point as looking at all of them', () => {
+  it('finds the same nearest point as a linear search', () => {
     for (let q = 0; q < 200; q++) {
       const [px, py] = [(q * 7.3) % 110, (q * 3.1) % 45]
       const reach = 1 + (q % 6)
@@ -28,7 +29,7 @@ describe('the grid', () => {
     }
   })
 
-  it('measures reach in a stretched scale', () => {
+  it('scales each axis before it compares a distance with the search radius', () => {
     const g = new Grid([0, 10], [0, 0], 2)
     expect(g.nearest(4, 0, 9, 2, 2)).toBe(0)
     expect(g.nearest(4, 0, 7, 2, 2)).toBe(-1)
@@ -42,7 +43,7 @@ describe('the grid', () => {
     })
   })
 
-  it('copes with no points, one point, and all in one place', () => {
+  it('handles no points, one point, and identical points', () => {
     expect(new Grid([], [], 0).nearest(0, 0, 5)).toBe(-1)
     expect(new Grid([3], [4], 1).nearest(3, 5, 2)).toBe(0)
     expect(new Grid([1, 1, 1], [1, 1, 1], 3).nearest(1, 1, 1)).toBeGreaterThanOrEqual(0)
@@ -50,7 +51,7 @@ describe('the grid', () => {
 })
 
 describe('distance to a segment', () => {
-  it('is to the nearest point of it, ends included', () => {
+  it('is measured to the nearest point of the segment, including its ends', () => {
     expect(distanceToSegment(5, 3, 0, 0, 10, 0)).toBe(3)
     expect(distanceToSegment(-3, 4, 0, 0, 10, 0)).toBe(5)
     expect(distanceToSegment(3, 4, 0, 0, 0, 0)).toBe(5)

@@ -1,4 +1,4 @@
-/** Searches among points. */
+/** Finds the nearest point, and the points in a rectangle. */
 import type { Box } from '../util/box'
 
 /** A spatial index of points on a uniform grid. */
@@ -11,7 +11,7 @@ export class Grid {
   private readonly start: Uint32Array
   private readonly items: Uint32Array
 
-  /** About two points a cell. */
+  /** Builds the index, with about two points in each cell. */
   constructor(
     readonly x: ArrayLike<number>,
     readonly y: ArrayLike<number>,
@@ -49,7 +49,7 @@ export class Grid {
         visit(this.items[k]!)
   }
 
-  /** The point nearest to (px, py) within `reach` (in both axes' own scale kx, ky), or -1. */
+  /** Returns the point nearest to (px, py) within `reach`, or -1. Distances along the axes are scaled by `kx` and `ky`. */
   nearest(px: number, py: number, reach: number, kx = 1, ky = 1): number {
     let best = -1
     let least = reach * reach
@@ -66,7 +66,7 @@ export class Grid {
   }
 }
 
-/** The index below `count` with the least distance under `reach`; -1: none. */
+/** Returns the index below `count` with the least distance, or -1 if no distance is below `reach`. */
 export function nearest(count: number, distance: (i: number) => number, reach = Infinity): number {
   let best = -1
   for (let i = 0; i < count; i++) {

@@ -1,9 +1,7 @@
 /**
- * One canvas of a picture. When the camera moves, a cheap layer is repainted. An expensive one is moved by CSS
- * and repainted after the gesture.
- *
- * Without a graphics card the browser blends every visible canvas in every frame. So there are few, the lowest is
- * opaque, and empty ones are hidden.
+ * Manages one canvas of a picture. When the camera moves, a cheap layer is repainted. An expensive layer is moved by CSS
+ * and repainted after the gesture. Without a graphics card the browser blends every visible canvas in every frame, so
+ * there are few layers, the lowest is opaque, and empty layers are hidden.
  */
 import type { Box } from '../util/box'
 import type { Camera } from './camera'
@@ -119,6 +117,7 @@ export class Layer {
     return false
   }
 
+  /** Scales the canvas by `k` and shifts it with a CSS transform, without repainting it. */
   private place(k: number, dx: number, dy: number): void {
     const still = k === 1 && dx === 0 && dy === 0
     if (still && !this.shifted) return

@@ -1,3 +1,4 @@
+/** Tests how the drawn positions of nodes follow changes of the network. */
 import { describe, expect, it } from 'vitest'
 import type { World } from '../run/model'
 import { Layout } from './layout'
@@ -12,7 +13,7 @@ function world(places: Record<string, [number, number]>): World {
 }
 
 describe('the layout', () => {
-  it('glides nodes that moved, matched by id, and grows new ones in place', () => {
+  it('animates moved nodes, matched by id, and grows new nodes at their positions', () => {
     const l = new Layout()
     l.setWorld(world({ a: [0, 0], b: [10, 0] }), 0, false)
     l.setWorld(world({ b: [20, 0], a: [0, 0], c: [5, 5] }), 1000, true)
@@ -27,7 +28,7 @@ describe('the layout', () => {
     expect(l.step(2100)).toBe(false)
   })
 
-  it('leads nodes that move by themselves straight from frame to frame', () => {
+  it('moves mobile nodes in straight lines between their reported positions', () => {
     const l = new Layout()
     l.setWorld({ ...world({ a: [0, 0], b: [10, 0] }), corners: [0, 0, 40, 20] }, 0, false)
     expect(l.box).toEqual({ left: 0, top: 0, right: 40, bottom: 20 })
@@ -41,14 +42,14 @@ describe('the layout', () => {
     expect([l.x[0], l.y[0], l.moving]).toEqual([4, 6, false])
   })
 
-  it('does not move when nothing has moved', () => {
+  it('starts no animation when no node has moved', () => {
     const l = new Layout()
     l.setWorld(world({ a: [0, 0] }), 0, false)
     l.setWorld(world({ a: [0, 0] }), 0, true)
     expect(l.moving).toBe(false)
   })
 
-  it('has a box with some body for a line, a single node, or none', () => {
+  it('has a box of non-zero size for a line of nodes, a single node or no node', () => {
     for (const w of [world({ a: [0, 0], b: [10, 0] }), world({ a: [3, 3] }), world({})]) {
       const l = new Layout()
       l.setWorld(w, 0, false)

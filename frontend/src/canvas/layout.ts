@@ -1,11 +1,11 @@
-/** The positions of the nodes. Moved nodes glide, new ones grow, and those that move by themselves go straight on. */
+/** Animates the positions of the nodes. Moved nodes glide, new nodes grow, and mobile nodes move in straight lines. */
 import type { Places, World } from '../run/model'
 import { ease } from './camera'
 import { boxOfPoints } from './grid'
 import { type Box } from '../util/box'
 
 const GLIDE = 420
-/** The longest time between two frames that a node takes to get from one place to the next, ms. */
+/** The longest time that a mobile node takes from one reported position to the next, ms. */
 const LONGEST = 1000
 /** In larger networks the distance between the closest nodes is estimated. */
 const MEASURED = 300
@@ -27,6 +27,7 @@ export class Layout {
   private lasts = GLIDE
   private straight = false
 
+  /** Adopts a new network. With `animate`, nodes glide from their old positions and new nodes grow. */
   setWorld(world: World, now: number, animate: boolean): void {
     const before = this.world
     const at = new Map(before?.ids.map((id, i) => [id, i]))
@@ -57,13 +58,14 @@ export class Layout {
     }
   }
 
-  /** Nodes have moved by themselves: they get there in the time that passes between two calls. */
+  /** Moves mobile nodes to their new positions, in as much time as has passed since the previous call. */
   follow(places: Places, now: number, animate: boolean): void {
     this.from = { x: this.x.slice(), y: this.y.slice(), grown: this.grown.slice() }
     this.to = places
     this.begin(now, animate ? Math.min(LONGEST, now - this.start) : 0, true)
   }
 
+  /** Starts an animation of `lasts` ms, which is linear if `straight` and eased otherwise. */
   private begin(now: number, lasts: number, straight: boolean): void {
     this.start = now
     this.lasts = lasts
@@ -89,6 +91,7 @@ export class Layout {
     return this.from !== null
   }
 
+  /** Computes `box`, `spacing` and `closest` for a network. */
   private measure(world: World): void {
     const [left, top, right, bottom] = world.corners ?? []
     const [x, y] =
@@ -117,7 +120,10 @@ export class Layout {
   }
 }
 
-/** In a larger network a few nodes may overlap, because one close pair should not make all nodes small. */
+/**
+ * Returns the distance to the nearest node that nearly all nodes keep. In a larger network a few nodes may overlap,
+ * because one close pair should not make all nodes small.
+ */
 function closestOf({ x, y, n }: World): number {
   const nearest = x.map((_, v) => {
     let least = Infinity

@@ -1,7 +1,4 @@
-/**
- * The picture of the network. The socket updates the columns given to `setState`; `frame` paints what has
- * changed.
- */
+/** Shows the map of the network. The socket updates the columns given to `setState`; `frame` paints what has changed. */
 import type { Places, World } from '../run/model'
 import type { Box } from '../util/box'
 import { neighbourInDirection } from './direction'
@@ -68,7 +65,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     this.view.pad(padding, this.scene !== null)
   }
 
-  /** null: none. */
+  /** Sets the painter that colours each node by a value; null: none. */
   setTint(tint: TintPainter | null): void {
     this.painter.setTint(tint)
   }
@@ -97,7 +94,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     return this.view.box !== null
   }
 
-  /** Shows what somebody else has chosen to see. */
+  /** Shows the area that another user, such as the presenter, has chosen; null: the whole network. */
   show(box: Box | null): void {
     this.view.show(box)
   }
@@ -141,7 +138,9 @@ export class TopologyView extends Picture<TopologyOptions> {
     return this.view.camera.worldAt(x, y)
   }
 
-  /** The first step selects the node in the middle. */
+  /**
+   * Selects the next node in a direction, or the node in the middle if none is selected. Returns false if there is none.
+   */
   protected step(direction: Direction): boolean {
     const { scene, size } = this
     if (!scene) return false
@@ -204,6 +203,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     if (this.moment) this.painter.draw(ctx, this.moment)
   }
 
+  /** Updates the scene from the latest state, and tells the painter what has changed. */
   private absorb(): void {
     const { state, world, paths, painter, view } = this
     // Between a new world and its first full frame the columns still have the old lengths.
@@ -231,6 +231,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     } else painter.note(changes)
   }
 
+  /** Returns the handlers that drag a client to another router and set the cursor while the map is panned. */
   protected override drags(): Partial<GestureTarget> {
     return {
       take: (at, via) => {

@@ -1,8 +1,9 @@
+/** Tests the shapes with which messages in flight are painted. */
 import { describe, expect, it } from 'vitest'
 import { MessageSprites } from './messageSprites'
 import { readTheme } from './theme'
 
-/** A canvas that only notes what is asked of it. */
+/** Returns a canvas context that only records its calls. */
 function recorder(): { ctx: CanvasRenderingContext2D; calls: string[] } {
   const calls: string[] = []
   const target: Record<string, unknown> = { getTransform: () => ({ a: 1 }) }
@@ -19,8 +20,8 @@ function recorder(): { ctx: CanvasRenderingContext2D; calls: string[] } {
 
 const theme = readTheme(null)
 
-describe('message heads', () => {
-  it('few subscriptions are chevrons that point along their way, and no circles as nodes are', () => {
+describe('message sprites', () => {
+  it('show a few subscriptions as chevrons that point in their direction of travel', () => {
     const { ctx, calls } = recorder()
     const messageSprites = new MessageSprites()
     messageSprites.add('subscription', 10, 20, Math.PI / 2, 1)
@@ -30,7 +31,7 @@ describe('message heads', () => {
     expect(calls).toContain('lineTo(10,21.65)')
   })
 
-  it('many are painted without arcs, arrowheads in a single fill', () => {
+  it('use no arcs for many messages, and fill all arrowheads at once', () => {
     const { ctx, calls } = recorder()
     const messageSprites = new MessageSprites()
     for (let i = 0; i < 500; i++) messageSprites.add(i % 2 ? 'subscription' : 'publication', i, i, 0, 1)
@@ -40,7 +41,7 @@ describe('message heads', () => {
     expect(calls.filter((c) => c.startsWith('fillRect('))).toHaveLength(500)
   })
 
-  it('in a crowd are single squares', () => {
+  it('use one square for each subscription when there are very many', () => {
     const { ctx, calls } = recorder()
     const messageSprites = new MessageSprites(200)
     for (let i = 0; i < 300; i++) messageSprites.add('subscription', i, i, 0, 1)
@@ -48,7 +49,7 @@ describe('message heads', () => {
     expect(calls.filter((c) => c.startsWith('fillRect('))).toHaveLength(300)
   })
 
-  it('arrowheads point where they are going', () => {
+  it('point their arrowheads in the direction of travel', () => {
     const { ctx, calls } = recorder()
     const messageSprites = new MessageSprites()
     for (let i = 0; i < 200; i++) messageSprites.add('publication', 100, 100, Math.PI / 2, 1)
@@ -58,7 +59,7 @@ describe('message heads', () => {
     expect(Number(y)).toBeGreaterThan(104)
   })
 
-  it('are forgotten between frames', () => {
+  it('are all removed by clear()', () => {
     const messageSprites = new MessageSprites()
     messageSprites.add('structure', 0, 0, 0, 1)
     messageSprites.burst('publication', 'fading', 0, 0, 0, 0.5)

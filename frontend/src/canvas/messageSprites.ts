@@ -47,8 +47,8 @@ export const pillsBeside = (r: number, { scale }: Theme): Pick<PillRoom, 'font' 
 })
 
 /**
- * The share of a line at which a message is drawn that has made `u` of its hop. Between named nodes of radius `r`, it
- * travels from rim to rim, so that it never covers a name.
+ * Returns the share of a line at which to draw a message that has completed `u` of its hop. Between named nodes of radius
+ * `r`, the message travels from rim to rim, so that it never covers a name.
  */
 export function betweenRims(u: number, length: number, r: number): number {
   const rim = r && Math.min(0.45, (r + sizesBeside(r)[0]) / length)
@@ -81,7 +81,7 @@ export class MessageSprites {
     this.count = this.places.length = 0
   }
 
-  /** `size`: 1 in flight, then smaller as it shrinks into its node. */
+  /** Adds a message to paint. `size` is 1 in flight, and smaller as the message shrinks into its receiver. */
   add(of: Shape, x: number, y: number, angle: number, size: number, slot = -1): void {
     this.sprites[of].push(x, y, angle, size)
     this.places.push(x, y, angle, slot)
@@ -144,7 +144,9 @@ export class MessageSprites {
     this.count++
   }
 
-  /** `arrow`: half length of an arrowhead; `half`: half width of the other messages; px. */
+  /**
+   * Paints all messages and losses. `arrow` is the half length of an arrowhead, `half` the half width of the others, px.
+   */
   paint(ctx: CanvasRenderingContext2D, theme: Theme, arrow: number, half: number): void {
     ctx.lineCap = 'butt'
     trace(ctx, TICK, this.sprites.structure, half)
@@ -169,6 +171,7 @@ export class MessageSprites {
   }
 }
 
+/** Calls `visit` for each group of four numbers in a flat list. */
 function each(
   list: readonly number[],
   visit: (x: number, y: number, angle: number, size: number) => void,
@@ -182,7 +185,7 @@ function trace(ctx: CanvasRenderingContext2D, corners: Corners, list: readonly n
   each(list, (x, y, angle, size) => polyline(ctx, corners, x, y, angle, half * size))
 }
 
-/** Squares on whole device pixels, hollow or filled. */
+/** Paints a square for each message of the list, on whole device pixels, hollow or filled. */
 function squares(
   ctx: CanvasRenderingContext2D,
   theme: Theme,
@@ -204,7 +207,7 @@ function squares(
   if (hollow) fillAll(reach - border, theme.color.paper)
 }
 
-/** A burst that grows and fades. Its shape shows the reason, its colour the kind of message. */
+/** Paints a lost message as a burst that grows and fades. Its shape shows the reason, its colour the kind of message. */
 function paintBurst(ctx: CanvasRenderingContext2D, theme: Theme, burst: Burst, size: number): void {
   const { x, y, angle, u, of, loss } = burst
   ctx.globalAlpha = Math.min(1, 1.6 * (1 - u))

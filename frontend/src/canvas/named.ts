@@ -1,4 +1,4 @@
-/** Nodes that are large enough for their names, and the halos around nodes. The map and the structures share this look. */
+/** Paints nodes that are large enough for their names, and the halos around nodes, on the map and in the structures. */
 import { FLAG, type State } from '../run/model'
 import { glyph } from './glyphs'
 import { paint } from './paint'
@@ -7,7 +7,7 @@ import { shape } from './shapes'
 import type { Theme } from './theme'
 import type { Point } from './types'
 
-/** What the page says about some nodes, besides their state. */
+/** The nodes that the web UI marks, in addition to their state. */
 export interface Marked {
   /** The subscribers that missed a publication. */
   missed: ReadonlySet<number>
@@ -57,7 +57,7 @@ export function traitsOf(flags: number, v: number, standing: Standing, { missed,
   )
 }
 
-/** Whether a node has its place, and is wrong only because an update has not reached it yet. */
+/** Whether a node is wrong only in an upper layer, because an update has not reached it yet. */
 export const waits = ({ flags, healing }: State, v: number): boolean =>
   (flags[v]! & FLAG.anyWrong) !== 0 && !(flags[v]! & healing.place)
 
@@ -95,7 +95,7 @@ export function outline(ctx: CanvasRenderingContext2D, { x, y }: Point, radius: 
   ctx.roundRect(x - radius - wider, y - radius, 2 * (radius + wider), 2 * radius, radius)
 }
 
-/** The hexagon of a special node and the dashed halo of a missed subscriber, which lie below the node. */
+/** Paints the hexagon of a special node and the dashed halo of a missed subscriber, which lie below the node. */
 export function paintHalos(
   ctx: CanvasRenderingContext2D,
   theme: Theme,
@@ -132,6 +132,7 @@ export function paintNamed(
   const is = (trait: keyof typeof TRAIT): boolean => (traits & TRAIT[trait]) !== 0
   const line = 0.8 + r / 20
   const square = is('root') || broker !== undefined
+  /** Begins a path with the node's outline, enlarged by `by` px. */
   const body = (by: number): void => {
     // A node that is still growing can be smaller than the gap inside it.
     const h = Math.max(0, (square ? 0.9 * r : r) + by)

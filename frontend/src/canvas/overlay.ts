@@ -1,4 +1,7 @@
-/** The picture of a structure that a protocol builds. The lower canvas has what is built, the upper one all that moves. */
+/**
+ * Shows a structure that a protocol builds, such as its virtual ring. The lower canvas has the structure, and the upper
+ * canvas has everything that moves. A "seat" is a point at which a node is drawn; a node may have several.
+ */
 import { Attachments } from '../run/attachments'
 import { FLAG, type State, type World } from '../run/model'
 import { zoomed, type Frame } from './camera'
@@ -158,6 +161,7 @@ export class OverlayView extends Picture<OverlayOptions> {
     return figure.linesOf(link, this.hops).map(({ curve }) => curve)
   }
 
+  /** Returns the seat of a node that was picked last, or else its first seat; -1: it has none. */
   private seatOf(node: number): number {
     const own = this.figure?.seatsOf(node) ?? []
     return own.includes(this.seat) ? this.seat : (own[0] ?? -1)
@@ -199,13 +203,14 @@ export class OverlayView extends Picture<OverlayOptions> {
     const drawn = sprites.count
     this.collect(figure)
     const growing = figure.ends !== undefined && !(before > paths.lastArrival)
-    // Without a graphics card, the browser spends more on showing a changed canvas than the page does on painting it.
+    // Without a graphics card, showing a changed canvas takes the browser longer than painting it.
     if (!changed && !growing && !drawn && !sprites.count) return
     this.live.repaint((ctx) => this.drawLive(ctx, figure))
     this.stale.live = false
     this.seen.paths = paths.version
   }
 
+  /** Collects the messages in flight into `sprites`. */
   private collect(figure: Figure): void {
     const { flights, sprites, kinds, paths, moment } = this
     this.collected = figure.scene.state.version
@@ -222,7 +227,7 @@ export class OverlayView extends Picture<OverlayOptions> {
     this.drawLive(ctx, figure)
   }
 
-  /** The `most` largest components, but always with that of the selected node or link. */
+  /** Returns the `most` largest components, always including the component of the selected node or link. */
   private partsToShow({ from, to }: World, state: State, most: number): number[] {
     const { node, link } = this.focus
     const chosen = (link < 0 ? [node] : [from[link]!, to[link]!]).map((v) => state.part[v])
@@ -232,6 +237,7 @@ export class OverlayView extends Picture<OverlayOptions> {
     return shown.length ? shown : [0]
   }
 
+  /** Lays the figure out again if the state, the size or the components to show have changed. */
   private absorb(world: World, state: State, width: number, height: number): void {
     const side = Math.min(width, height)
     if (state.flags.length !== world.n || state.link.length !== world.m || side < SMALLEST) return
@@ -254,6 +260,7 @@ export class OverlayView extends Picture<OverlayOptions> {
     this.stale = { drawing: false, ground: true, live: true }
   }
 
+  /** Returns a new figure of these components, and remembers the other components for the line below it. */
   private layOut(world: World, state: State, parts: readonly number[]): Figure {
     const { width, height } = this.size
     // A low picture has no room for the row of the other components.
@@ -326,7 +333,7 @@ export class OverlayView extends Picture<OverlayOptions> {
   }
 }
 
-/** The following (right, down) or previous seat that is another node's; -1: none. */
+/** Returns the following (right, down) or previous seat that belongs to another node, or -1 if there is none. */
 export function nextSeat(
   seats: readonly (Pick<Seat, 'node'> | undefined)[],
   order: readonly number[],

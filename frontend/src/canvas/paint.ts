@@ -5,12 +5,13 @@ import { hatch, type Canvas2D, type Theme } from './theme'
 const paths = new Map<string, Path2D>()
 const outlines = new WeakMap<Path2D, string>()
 
-/** The path data of a symbol's part, which a Path2D does not tell. */
+/** Returns the SVG path data from which a Path2D was made, which the Path2D itself does not reveal. */
 export const outlineOf = (of: Path2D): string => outlines.get(of) ?? ''
 
-/** Whether a context draws shapes for a file: see svg.ts. Bitmaps are not for it. */
+/** Whether a context writes SVG (see svg.ts), and so cannot draw bitmaps. */
 export const isVector = (ctx: Canvas2D): boolean => 'isVector' in ctx
 
+/** Returns the cached Path2D for SVG path data. */
 function path(d: string): Path2D {
   let p = paths.get(d)
   if (!p) {

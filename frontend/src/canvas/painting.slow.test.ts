@@ -1,4 +1,4 @@
-/** Whole pictures on canvases that throw as a browser's do, at every size and at every moment of their animations. */
+/** Tests that whole pictures paint without errors, at every size and at every moment of their animations. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { Attachments } from '../run/attachments'
 import { FLAG } from '../run/model'
@@ -50,7 +50,7 @@ it('paints a named node of any size with any traits', () => {
   expect(painted).toEqual([''])
 })
 
-it('paints the map while new nodes grow, at any size and whatever the clock says', () => {
+it('paints the map while new nodes grow, at any size and even if the clock runs backwards', () => {
   for (const [width, height] of SIZES) {
     browser.resize(width, height)
     const map = new TopologyView(browser.element())
@@ -88,7 +88,7 @@ it.each(Object.keys(OVERLAYS))('paints the structure %s at any size', async (nam
   expect(painted).toEqual(expect.arrayContaining(['live', '']))
 })
 
-it.each([6, 90])('paints the swap of %i nodes at any size and progress', (n) => {
+it.each([6, 90])('paints the map-to-ring animation of %i nodes at any size and progress', (n) => {
   const [map, ring] = [new TopologyView(browser.element()), new OverlayView(browser.element(), RING)]
   const made = example(n)
   for (const view of [map, ring]) show(view, made)

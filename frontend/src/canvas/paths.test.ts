@@ -1,3 +1,4 @@
+/** Tests how the paths of publications, messages in flight and losses are read from the buffer of messages. */
 import { describe, expect, it } from 'vitest'
 import {
   IN_BATCH,
@@ -27,8 +28,8 @@ function setUp(capacity = 64) {
 const ends = (hops: readonly { from: number; to: number }[]): string =>
   hops.map((h) => `${h.from}${h.to}`).join(' ')
 
-describe('paths', () => {
-  it('follow a message that a command has delayed', () => {
+describe('the paths of publications', () => {
+  it('take the new arrival time of a message that a command has delayed', () => {
     const { f, paths, send, read } = setUp()
     send(1, 3, 4, 1)
     read(1)
@@ -50,7 +51,7 @@ describe('paths', () => {
     expect(paths.publisher).toBe(3)
   })
 
-  it('keep the old one until the next has begun at the time shown', () => {
+  it('show the previous publication until the next has begun at the time shown', () => {
     const { paths, send, read } = setUp()
     send(1, 3, 4, 1)
     send(5, 6, 7, 2)
@@ -74,7 +75,7 @@ describe('paths', () => {
     expect(paths.path).toHaveLength(12)
   })
 
-  it('show a chosen publication whatever comes', () => {
+  it('keep showing a chosen publication when later publications follow', () => {
     const { paths, send, read } = setUp()
     send(1, 3, 4, 1)
     paths.choose(1)
@@ -85,7 +86,7 @@ describe('paths', () => {
     expect(paths.current).toBe(11)
   })
 
-  it('leave out an old publication that was kept and is sent after', () => {
+  it('ignore an old publication that was stored and is sent later', () => {
     const { paths, send, read } = setUp()
     for (let p = 1; p < 12; p++) send(p, 6, 7, p)
     send(20, 3, 4, 2)
@@ -93,7 +94,7 @@ describe('paths', () => {
     expect([paths.current, paths.publisher]).toEqual([11, 6])
   })
 
-  it('give way to a publication that causes no message', () => {
+  it('are cleared by a new publication that causes no message', () => {
     const { paths, send, read } = setUp()
     paths.publish(3, 1, 1)
     send(1, 3, 4, 1)
@@ -118,7 +119,7 @@ describe('paths', () => {
     expect(ends(paths.path)).toBe('01 12 23 34 45')
   })
 
-  it('notice later that a hop was lost', () => {
+  it('mark a hop as lost when the loss is reported after the send', () => {
     const { f, paths, send, read } = setUp()
     const k = send(1, 3, 4, 1)
     read(1.05)
@@ -139,7 +140,7 @@ describe('paths', () => {
     expect(ends(paths.path)).toBe('67')
   })
 
-  it('know who got the current publication', () => {
+  it('list the nodes that received the current publication', () => {
     const { paths, send, read } = setUp()
     send(1, 3, 4, 1)
     send(3, 3, 4, 2)
@@ -160,7 +161,7 @@ describe('messages in flight', () => {
     return out
   }
 
-  it('are those between start and arrival, by virtual time', () => {
+  it('are drawn only between their start and their arrival in virtual time', () => {
     const f = createFlights(8)
     pushFlight(f, 1, 1, 5, 0, 0, 0, -1, SUB)
     expect(seen(f, 0.9)).toEqual([])
@@ -195,7 +196,7 @@ describe('messages in flight', () => {
     expect([...f.flight.subarray(0, 4), ...f.lost.subarray(0, 4)]).toEqual([3, 3, 1, 1, 0, 0, 1, 1])
   })
 
-  it('that belong to no publication rest where they arrived until they leave', () => {
+  it('that are tokens stay visible at their receiver until they are passed on', () => {
     const f = createFlights(8)
     pushFlight(f, 1, 0.01, 5, 6, 0, 0, -1, PUB)
     expect(seen(f, 1.5)).toEqual(['5@1.00*1.0'])
@@ -204,7 +205,7 @@ describe('messages in flight', () => {
     expect(seen(f, 4)).toEqual([])
   })
 
-  it('too short to be seen glow a moment at their end, longer at higher speed', () => {
+  it('with a very short flight stay visible briefly after arrival, longer at a higher speed', () => {
     const f = createFlights(8)
     pushFlight(f, 1, 0.01, 5, 0, 0, 0, -1, SUB)
     expect(seen(f, 1.06)[0]).toMatch(/^5@1.00\*0/)
@@ -212,7 +213,7 @@ describe('messages in flight', () => {
     expect(seen(f, 1.5, 10)[0]).toMatch(/^5@1.00/)
   })
 
-  it('lost ones leave no glow: their burst is another matter', () => {
+  it('that are lost disappear at the end of their flight', () => {
     const f = createFlights(8)
     f.lost[pushFlight(f, 1, 0.5, 5, 0, 0, 0, -1, SUB)] = 1
     expect(seen(f, 1.4)).toHaveLength(1)
@@ -227,7 +228,7 @@ describe('losses', () => {
     return out
   }
 
-  it('are seen for half a second on the wall', () => {
+  it('are visible for half a second of real time', () => {
     const f = createFlights(40)
     pushLoss(f, 1, 0, 3, 0, 4)
     pushLoss(f, 2, 0, 4, 0, 5)

@@ -18,7 +18,7 @@ interface Published {
   node: number
 }
 
-/** The path of a lost message is drawn to this share of its way. */
+/** The path of a lost message is drawn to this share of its hop. */
 export const LOST_AT = 0.8
 
 /** Paths kept: the current one and a few older ones, which are drawn thin. */
@@ -77,10 +77,11 @@ export class Paths {
     this.latest = latest
   }
 
+  /** Appends a hop to the path of a publication, and drops the oldest paths. */
   private add(publication: number, hop: Hop): void {
     let list = this.hops.get(publication)
     if (!list) {
-      // An older one that was kept for somebody is on its way again: nobody publishes it now.
+      // An older publication that was stored for a subscriber is being sent again, and does not count as new.
       if (publication < this.newest) return
       const before = this.hops.get(this.newest) ?? []
       if (before.length > 2 * new Set(before.map(({ to }) => to)).size) this.floods.add(before)
@@ -96,7 +97,7 @@ export class Paths {
     this.version++
   }
 
-  /** Losses and changed times of arrival are reported after the send, so check the latest hops again. */
+  /** Updates the latest hops, because losses and changed arrival times are reported after the send. */
   private noticeChanges(f: Flights): void {
     this.longest = Math.max(this.longest, f.longestDelayed)
     const list = this.hops.get(this.current ?? -1)
@@ -141,16 +142,17 @@ export class Paths {
     return [...this.hops].filter(([p, list]) => p !== now && !this.floods.has(list)).map(([, list]) => list)
   }
 
-  /** Who published the current publication, -1 when unknown. */
+  /** The node that published the current publication; -1: unknown. */
   get publisher(): number {
     return this.path[0]?.from ?? this.published.find(({ number }) => number === this.current)?.node ?? -1
   }
 
-  /** A node has published at time t. From then on the previous path is no longer the current path. */
+  /** Records that a node has published at time t. From then on the previous path is no longer the current path. */
   publish(node: number, number: number, t: number): void {
     this.published = [...this.published, { number, t, node }].slice(-KEPT)
   }
 
+  /** Records that a node has received a publication. */
   deliver(node: number, publication: number): void {
     let set = this.got.get(publication)
     if (!set) {
@@ -165,11 +167,12 @@ export class Paths {
     this.version++
   }
 
-  /** Who got the current publication. */
+  /** The nodes that have received the current publication. */
   get delivered(): ReadonlySet<number> {
     return this.got.get(this.current ?? -1) ?? NOBODY
   }
 
+  /** Discards all paths and deliveries. */
   forget(): void {
     this.hops.clear()
     this.got.clear()
@@ -191,7 +194,7 @@ export type VisitFlight = (slot: number, u: number, strength: number) => void
 export const drawnAt = (u: number, reducedMotion: boolean): number =>
   u > 1 - 1e-6 ? 1 : reducedMotion ? 0.5 : u
 
-/** How much of a hop that has begun is drawn at `now`. */
+/** Returns the share (0 … 1) of a started hop that is drawn at `now`. */
 export function shareOf({ start, end, lost }: Hop, now: number, reducedMotion: boolean): number {
   const u = drawnAt(end > start ? (now - start) / (end - start) : 1, reducedMotion)
   return lost ? Math.min(u, LOST_AT) : u

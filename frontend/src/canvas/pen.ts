@@ -1,4 +1,4 @@
-/** Steps that many painters share: text settings, circles, lines and arrowheads. */
+/** Provides the canvas operations that many painters share: text settings, circles, lines and arrowheads. */
 import { trace, type Curve } from './overlay/curve'
 import type { Canvas2D, Theme } from './theme'
 

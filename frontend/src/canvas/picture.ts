@@ -1,4 +1,4 @@
-/** What the pictures of a network and of an overlay share: the columns they read, and the paths of publications. */
+/** Defines the base class of the map and the structures, which holds their state, selection, keys and publication paths. */
 import { endsAt, type Flights, type MessageKind, type State, type World } from '../run/model'
 import { ALL_DETAILS, reduced, type Details } from './details'
 import { linkBetween } from './failures'
@@ -69,12 +69,12 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     this.stopListening = listen(this.element, gestures)
   }
 
-  /** What a drag does besides panning. */
+  /** Returns the handlers for drags that do something other than panning. */
   protected drags(): Partial<GestureTarget> {
     return {}
   }
 
-  /** Arrow keys select nodes, and pan with the shift key. Enter opens a node's card. false: the key has no meaning here. */
+  /** Handles a key, or returns false. Arrow keys select nodes, and pan with the shift key. Enter opens a node's card. */
   private key({ key, shiftKey }: KeyboardEvent): boolean {
     const [arrow, zoom, { node }] = [ARROWS[key], ZOOMS[key], this.focus]
     const at = key === 'Enter' && node >= 0 && this.screenOf(node)
@@ -87,7 +87,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     return true
   }
 
-  /** Larger (> 1) or smaller around the middle of the picture. */
+  /** Zooms in (factor > 1) or out around the middle of the picture. */
   zoomBy(factor: number): void {
     this.zoomAt(this.size.width / 2, this.size.height / 2, factor, true)
   }
@@ -99,6 +99,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   protected abstract step(direction: Direction): boolean
   /** Reads the colours again after a change of the theme. */
   abstract setTheme(): void
+  /** Returns the node or link at a point, or null. */
   abstract pick(x: number, y: number, via?: Via): Hit | null
   /** Where a node is drawn, px in the host; null: nowhere. */
   abstract screenOf(node: number): Point | null
@@ -113,7 +114,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   abstract fit(): void
   /** Paints what is shown on another context, for a picture or a clip. */
   abstract draw(ctx: CanvasRenderingContext2D): void
-  /** Another node, link or message is selected or pointed at. */
+  /** Requests a repaint, because another node, link or message is selected or pointed at. */
   protected abstract refocus(): void
   /** Paints what is needed at virtual time `now`; `speed` is virtual seconds per second. */
   abstract frame(now: number, speed?: number): void
@@ -164,12 +165,14 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     this.playing = playing
   }
 
-  /** At a high speed, messages and flashes linger so that they can be seen. A paused picture shows only its moment. */
+  /** Returns the speed that decides how long messages and flashes linger. While the run is paused, it is at most 1. */
   protected paceOf(speed: number): number {
     return this.playing ? speed : Math.min(1, speed)
   }
 
-  /** The kind of a message that deserves a pill. A message that has arrived, or that would only flash by, does not. */
+  /**
+   * Returns the kind of a message if it gets a label. A message that has arrived, or that would only flash by, gets none.
+   */
   protected labelOf(slot: number, now: number, speed: number): MessageKind | undefined {
     const { flights } = this
     if (!flights) return undefined
@@ -191,6 +194,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     this.mark({ ...this.marked, roles: new Map(roles) })
   }
 
+  /** Replaces the marked nodes, and requests a repaint if they have changed. */
   private mark(marked: Marked): void {
     const keyOf = ({ missed, roles }: Marked): string => JSON.stringify([[...missed], [...roles]])
     if (keyOf(marked) === keyOf(this.marked)) return
@@ -226,8 +230,9 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   }
 
   /**
-   * What a click at a point selects. The symbol of a node comes first, then a message, then what is nearby. While the run
-   * plays, the line of a link also comes before a message, so that passing messages do not get in the way of a cut.
+   * Returns what a click at a point selects. The symbol of a node comes first, then a message, then what is nearby.
+   * Unless the run is paused, a link also comes before a message, so that passing messages do not prevent a click on the
+   * link.
    */
   pointedAt(at: Point, via: Via = 'mouse'): Pointed | null {
     const { flights, world } = this

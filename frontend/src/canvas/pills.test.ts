@@ -1,3 +1,4 @@
+/** Tests where the labels ("pills") with the types of messages are put. */
 import { expect, it } from 'vitest'
 import type { MessageKind } from '../run/model'
 import { Pills, type Labelled } from './pills'
@@ -42,7 +43,7 @@ it('a pill keeps its side after it has passed an obstacle', () => {
   expect(pills.boxOf(0)!.top).toBeGreaterThan(150)
 })
 
-it('a publication gets the only free place', () => {
+it('a publication gets its pill first when there is room for only one', () => {
   const pills = new Pills()
   pills.place([message(0, SUB, 200, 4), message(1, PUB, 210, 4)], ROOM)
   expect([0, 1].map((slot) => pills.boxOf(slot) !== undefined)).toEqual([false, true])

@@ -1,4 +1,7 @@
-/** The types of messages, as pills beside the messages. A pill is left out where it would cover a name or another pill. */
+/**
+ * Writes the types of messages in rounded labels ("pills"). A pill is left out where it would cover a name or another
+ * pill.
+ */
 import type { MessageKind } from '../run/model'
 import type { Box } from '../util/box'
 import { emWidth } from './named'
@@ -33,7 +36,7 @@ export class Pills {
   /** By the slot of the message. */
   private placed = new Map<number, { box: Box; row: number; kind: MessageKind }>()
 
-  /** A pill stays on its side of the line for as long as it has room there. */
+  /** Chooses a box for each message's pill. A pill stays on its side of the line for as long as it has room there. */
   place(messages: readonly Labelled[], { bounds, taken, font, gap }: PillRoom): void {
     const before = this.placed
     const boxes = [...taken, ...messages.map((at) => boxAround(at, 3))]

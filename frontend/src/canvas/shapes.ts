@@ -1,4 +1,4 @@
-/** Outlines as SVG path data around (0, 0). */
+/** Defines the outlines of symbols as SVG path data around (0, 0). */
 /** Rounds a number for path data. */
 export const n = (x: number): string => String(Math.round(x * 1000) / 1000)
 

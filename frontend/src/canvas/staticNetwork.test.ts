@@ -1,3 +1,4 @@
+/** Tests how a still picture of a network classifies its links and roots. */
 import { expect, it } from 'vitest'
 import { FLAG } from '../run/model'
 import { columnsOf } from './staticNetwork'
@@ -11,7 +12,7 @@ const still = {
   roots: [0, 3],
 }
 
-it('draws links of the tree as such, the others as shortcuts', () => {
+it('a still network has tree links along its parent pointers, and shortcuts elsewhere', () => {
   const { world, state } = columnsOf(still)
   expect([0, 1, 2].map((k) => linkKind(world, state, k))).toEqual([
     LinkKind.tree,
@@ -20,13 +21,13 @@ it('draws links of the tree as such, the others as shortcuts', () => {
   ])
 })
 
-it('has one root in every part', () => {
+it('a still network has one root in each partition', () => {
   const { state } = columnsOf(still)
   expect([...state.flags].map((f) => (f & FLAG.root) !== 0)).toEqual([true, false, false, true])
   expect(state.part[0]).not.toBe(state.part[3])
 })
 
-it('draws links alone where no tree is known', () => {
+it('a still network without a tree has only shortcuts', () => {
   const { world, state } = columnsOf({ ...still, parent: null, roots: [] })
   expect([0, 1, 2].map((k) => linkKind(world, state, k))).toEqual(Array(3).fill(LinkKind.shortcut))
 })

@@ -17,7 +17,7 @@ const ACCEPTED = LINK.forth | LINK.back | LINK.acceptedForth | LINK.acceptedBack
 const MARGIN = 12
 const EDGE: Padding = { top: MARGIN, right: MARGIN, bottom: MARGIN, left: MARGIN }
 
-/** Paler links, since lines are close together; more so beside a tree. */
+/** Returns a theme with paler links, since lines are close together; more so beside a tree. */
 function quiet(theme: Theme, tree: boolean): Theme {
   const { color } = theme
   const chord = mix(color.chord, color.paper, tree ? 0.45 : 0.2)
@@ -46,7 +46,7 @@ export function columnsOf({ x, y, links, parent, roots }: StaticNetwork): { worl
   return { world, state }
 }
 
-/** Paints a network in place of the usual links and nodes. */
+/** Paints a network instead of the usual links and nodes. */
 export type StaticPainter = (ctx: CanvasRenderingContext2D, scene: Scene, still: StaticNetwork) => void
 
 /** Paints the network as large as fits; `width` and `height` in CSS pixels. */

@@ -1,4 +1,4 @@
-/** The element that holds the canvases of a picture or of the timeline, with its size and its keys. */
+/** Creates the element that holds the canvases of a picture or of the timeline, and tracks its size and its key presses. */
 
 export interface Size {
   width: number

@@ -1,3 +1,4 @@
+/** Tests the canvas context that writes SVG. */
 import { expect, it } from 'vitest'
 import { SvgContext } from './svg'
 
@@ -8,7 +9,7 @@ function drawn(draw: (ctx: SvgContext) => void): string[] {
   return ctx.finish('A < B').split('\n').slice(1, -2)
 }
 
-it('writes shapes with their style and place', () => {
+it('SvgContext writes shapes with their style and transform', () => {
   expect(
     drawn((ctx) => {
       ctx.save()
@@ -31,7 +32,7 @@ it('writes shapes with their style and place', () => {
   ])
 })
 
-it('closes what it clips when the state is restored', () => {
+it('SvgContext closes a clip group when its state is restored', () => {
   const parts = drawn((ctx) => {
     ctx.save()
     ctx.rect(0, 0, 5, 5)
@@ -44,13 +45,13 @@ it('closes what it clips when the state is restored', () => {
   expect(parts[2]).toContain('>1 &lt; 2 &amp; &quot;3&quot;</text>')
 })
 
-it('is a document with a title', () => {
+it('SvgContext produces a document with a view box and an escaped title', () => {
   expect(new SvgContext(20, 10).finish('A < B')).toMatch(
     /^<svg .* viewBox="0 0 20 10"><title>A &lt; B<\/title>/,
   )
 })
 
-it('writes no character that XML forbids', () => {
+it('SvgContext writes no character that XML forbids', () => {
   const text = 'a\u0000b\u001b\uffff\ud83d 👩\u200d🔬'
   const ctx = new SvgContext(20, 10)
   ctx.fillText(text, 0, 0)

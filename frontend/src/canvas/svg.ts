@@ -1,7 +1,7 @@
 /**
- * A canvas context that writes SVG, so that the pictures of the page are also drawings. It has what the painters use, and
- * ignores bitmaps; `paint.ts` and the painters of nodes and names draw shapes and text instead of bitmaps
- * where a context `isVector`.
+ * Implements a canvas context that writes SVG, so that pictures can be saved as vector drawings. It has only what the
+ * painters use, and ignores bitmaps. `paint.ts` and the painters of nodes and names draw shapes and text instead of
+ * bitmaps where a context `isVector`.
  */
 import { validXml } from '../util/xml'
 import { outlineOf } from './paint'
@@ -56,7 +56,7 @@ export class SvgContext extends Style {
     super()
   }
 
-  /** The drawing as a document. */
+  /** Returns the drawing as an SVG document. */
   finish(title: string): string {
     const { width, height } = this
     return (
@@ -98,7 +98,7 @@ export class SvgContext extends Style {
       mb * e + md * f + mf,
     ]
   }
-  /** Painters ask for the pixels of a unit: here one, wherever they are. */
+  /** Returns a pixel ratio of 1 whatever the transform is, because painters ask only for that ratio. */
   getTransform(): { a: number } {
     return { a: 1 }
   }
@@ -198,9 +198,11 @@ export class SvgContext extends Style {
     )
   }
 
+  /** Returns the opacity and transform attributes that every element needs. */
   private common(): string {
     return (this.globalAlpha < 1 ? ` opacity="${n(this.globalAlpha)}"` : '') + this.moved()
   }
+  /** Returns the transform attribute, or an empty string for the identity. */
   private moved(): string {
     const is = this.matrix.some((value, i) => value !== START.matrix[i])
     return is ? ` transform="matrix(${this.matrix.map(n).join(' ')})"` : ''

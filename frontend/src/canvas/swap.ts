@@ -1,6 +1,6 @@
 /**
- * The animation between the map and the ring. Both pictures keep running below its canvas, which fades in above the
- * picture that it leaves and fades out above the picture that it reaches.
+ * Runs the animation between the map and the ring (the "swap"). Both pictures keep running below its canvas, which fades
+ * in above the picture that it leaves and fades out above the picture that it reaches.
  */
 import { Layer } from './layer'
 import type { TopologyView } from './map'
@@ -10,7 +10,7 @@ import { clamp, PHASES } from './swap/morph'
 import { frameOf, paintFrame, type Frame } from './swap/painter'
 import type { Spot } from './types'
 
-/** Duration of the swap to the map and of the swap to the ring, ms. The way back has nothing new to explain. */
+/** Duration of the swap to the map and of the swap to the ring, ms. The return to the map has nothing new to explain. */
 const LASTS = [1500, 3200] as const
 /** A slow frame advances the animation by at most this much, so that no phase is skipped, ms. */
 const LONGEST_FRAME = 100
@@ -40,7 +40,10 @@ export class SwapView {
     return clamp(Math.min(progress / PHASES.walk[0], (1 - progress) / (1 - PHASES.turn[1])))
   }
 
-  /** Advances towards `goal` by the time on the wall, so that it also works while the run is paused. `goal` null: it stays. */
+  /**
+   * Advances towards `goal` in real time, so that it also works while the run is paused. A null `goal` holds the
+   * progress.
+   */
   frame(goal: 0 | 1 | null, now: number, speed: number): void {
     const { map, ring, layer } = this
     const wall = performance.now()

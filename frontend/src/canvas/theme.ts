@@ -1,4 +1,4 @@
-/** Reads the colours of the pictures from the page's custom properties. */
+/** Reads the colours of the pictures from CSS custom properties. */
 
 /** All colours in use, with their values in the light theme for tests. */
 const LIGHT = {
@@ -43,7 +43,7 @@ export interface Theme {
 
 let versions = 0
 
-/** Reads the palette where `element` stands. */
+/** Reads the colours and the font that apply to `element`; null gives the light theme. */
 export function readTheme(element: Element | null): Theme {
   const style = element ? getComputedStyle(element) : null
   const read = (name: string, otherwise: string): string =>
@@ -104,7 +104,7 @@ const [pale, deep] = ['87% 0.075', '44% 0.08'].map((shade) =>
   Array.from({ length: BROKERS }, (_, k) => `oklch(${shade} ${(k * 137.5 + 40) % 360})`),
 ) as [string[], string[]]
 
-/** The colour of a broker, wherever it stands for one. */
+/** Returns the colour that identifies a broker in all pictures. */
 export const brokerColor = ({ dark }: Theme, node: number): string => (dark ? deep : pale)[node % BROKERS]!
 
 /** Anything that can be painted on. */

@@ -1,8 +1,7 @@
 /**
- * The timeline: marks of events above the layers. As a compact trace it has a thin bar for each layer. Opened, it has a
- * lane for each layer, and can be zoomed.
- *
- * Dragging on the lanes shows another moment of the run; dragging on the overview moves what the lanes show.
+ * Shows the timeline, with marks of events above the layers. As a compact trace it has a thin bar for each layer. Opened,
+ * it has a lane for each layer, and can be zoomed. Dragging on the lanes shows another moment of the run; dragging on the
+ * overview moves what the lanes show.
  */
 import type { Curves } from '../run/model'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
@@ -108,7 +107,7 @@ export class TimelineView {
     this.stale = true
   }
 
-  /** How far the run is, while a moment of its past is shown; null: the present is shown. */
+  /** Sets the latest time of the run while a moment of its past is shown; null: the present is shown. */
   setPresent(t: number | null): void {
     if (t === null && this.present !== null) this.timeWindow.follow()
     this.present = t
@@ -160,9 +159,9 @@ export class TimelineView {
     return timeToX({ window: this.timeWindow.window, width: this.width }, t)
   }
 
-  /** `shown`: the moment that the pictures show. */
+  /** Repaints the timeline if necessary. `shown` is the moment that the pictures show. */
   frame(shown: number): void {
-    // Until the server shows it, or has refused to.
+    // The dragged moment stays until the server shows it, or has refused to.
     const arrived =
       Math.abs(shown - (this.dragged ?? shown)) < 1e-3 || performance.now() - this.released > PATIENCE_MS
     if (!this.grip && arrived) this.dragged = null
@@ -183,7 +182,7 @@ export class TimelineView {
     this.options.onWindow(timeWindow.showsAll, timeWindow.moved)
   }
 
-  /** Says the moment to screen readers, as a slider. */
+  /** Reports the shown moment to screen readers, as the value of a slider. */
   private describe(at: number): void {
     const text = clock(at, 0)
     if (this.surface.ariaValueText === text) return
@@ -196,7 +195,10 @@ export class TimelineView {
     this.stage.remove()
   }
 
-  /** Also called on input: the observer reports a timeline that was hidden only with the next frame. */
+  /**
+   * Reads the size. It is also called on input, because the observer reports a formerly hidden timeline only a frame
+   * later.
+   */
   private measure(): void {
     this.width = Math.round(this.surface.clientWidth)
     this.height = this.geometry.height
@@ -210,6 +212,7 @@ export class TimelineView {
     return wrong ? Math.max(1, peakIn(curves.t, wrong, curves.size, from, to)) : 1
   }
 
+  /** Whether the scale of some lane still differs from its visible peak. */
   private rescaling(curves: Curves): boolean {
     return (
       this.geometry.open &&
@@ -288,6 +291,7 @@ export class TimelineView {
     return minBy(found, distance) ?? null
   }
 
+  /** Installs the handlers for the pointer and the wheel. */
   private listen(): void {
     const { timeWindow, surface } = this
     listenTimeline(surface, {

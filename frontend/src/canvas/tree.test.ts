@@ -1,3 +1,4 @@
+/** Tests the sizes of subtrees, the kinds of links and the healing region. */
 import { describe, expect, it } from 'vitest'
 import { createState, FLAG, LINK } from '../run/model'
 import { healingRegion, LinkKind, linkKind, subtreeSizes } from './tree'
@@ -11,7 +12,7 @@ describe('subtree sizes', () => {
     expect([...subtreeSizes(Int32Array.from([-1, 0, 0, 1, 1]))]).toEqual([5, 3, 1, 1, 1])
   })
 
-  it('do not hang on cycles of parents, and count what hangs below them', () => {
+  it('are finite if parent pointers form a cycle, and count the nodes below the cycle', () => {
     const sizes = subtreeSizes(Int32Array.from([1, 2, 0, 0]))
     expect(sizes[3]).toBe(1)
     expect(sizes[0]).toBe(2)
@@ -40,7 +41,7 @@ describe('kinds of links', () => {
     return s
   }
 
-  it('are tree links either way round, else shortcuts', () => {
+  it('are tree links if either end is the parent of the other, and otherwise shortcuts', () => {
     const s = state()
     expect([0, 1].map((k) => linkKind(world, s, k))).toEqual([LinkKind.tree, LinkKind.shortcut])
     s.parent[1] = -1
@@ -66,7 +67,7 @@ describe('kinds of links', () => {
     expect(linkKind(world, s, 0)).toBe(LinkKind.away)
   })
 
-  it('are dead when neither works or an end has failed', () => {
+  it('are dead when neither direction works or an end has failed', () => {
     const s = state()
     s.link[1] = LINK.acceptedForth
     expect(linkKind(world, s, 1)).toBe(LinkKind.dead)
@@ -78,7 +79,7 @@ describe('kinds of links', () => {
 describe('the healing region', () => {
   const flags = (...wrong: number[]): Int32Array => Int32Array.from(wrong, (w) => FLAG.alive | w)
 
-  it('is where nodes have lost their place, unless that is nearly everywhere', () => {
+  it('contains the nodes that are wrong in a lower layer, unless most nodes are', () => {
     const out = new Uint8Array(4)
     const learning = FLAG.wrong(3)
     const some = flags(learning, learning | FLAG.wrong(1), learning, learning)

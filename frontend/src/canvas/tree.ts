@@ -46,8 +46,8 @@ export function linkKind(world: World, state: State, k: number): number {
 }
 
 /**
- * Marks the nodes that have lost their place: `place` has the bits of those layers. When these are most of the living
- * nodes, none is marked, since they do not show a place.
+ * Marks in `out` the working nodes that are wrong in a lower layer, and returns their number. `place` has the bits of
+ * those layers. If more than the share `most` of the working nodes are wrong, none is marked, since they show no region.
  */
 export function healingRegion(flags: Int32Array, place: number, out: Uint8Array, most = 0.5): number {
   let [alive, size] = [0, 0]

@@ -1,4 +1,4 @@
-/** Types of the pictures. Coordinates are CSS pixels inside the picture's host. */
+/** Defines the types that the pictures share. Coordinates are CSS pixels inside the picture's host. */
 
 export interface Point {
   x: number

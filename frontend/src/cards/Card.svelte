@@ -1,4 +1,6 @@
-<!-- The frame of a card: a title, one line of text and buttons. It lies beside its subject, or is a bar on a phone. -->
+<!--
+  Shows the frame of a card: a title, one line of text and buttons. It lies beside its subject, or is a bar on a phone.
+-->
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
   import type { Pointed } from '../canvas/types'

@@ -14,13 +14,13 @@
   let { children }: { children: Snippet } = $props()
 
   const shown = $derived(comparison.inspected)
-  /** In a poll, a watcher's click is a vote. */
+  /** The subject of the card. There is none in a poll, where a viewer's click is a vote. */
   const target = $derived(
     ui.drawer === 'selection' || ui.placing || (session.asksForPlace && !session.owner)
       ? null
       : shown.selection,
   )
-  /** With a reserved row, the pictures stay in place when a card opens. The other views have no height to spare. */
+  /** With a reserved row, the pictures do not move when a card opens. The other views have no height to spare. */
   const reserves = $derived(
     media.phone &&
       !(ui.lesson || ui.parts || ui.source || ui.drawer || ui.presenting || session.poll || embedding),

@@ -1,8 +1,7 @@
 <!--
-  The card of the picked message, with its fields and the adversary's three actions.
-
-  The click has paused the run. The pictures lag behind the server, so the message may have arrived by then. In that case
-  the run goes back to the moment that the user saw.
+  Shows the card of the picked message, with its fields and buttons that drop, hold or deliver it. The click has paused
+  the run. The pictures lag behind the server, so the message may have arrived by then. In that case the run goes back to
+  the moment that the user saw.
 -->
 <script lang="ts">
   import { untrack } from 'svelte'
@@ -37,13 +36,14 @@
   let stoppedAt: number | null = null
   let wentBack = false
 
+  /** Fetches the message's details for the moment `at`. If it has already arrived, first goes back to its flight. */
   async function look(at: string): Promise<void> {
     const t = run.state?.t ?? 0
     if (picked.interrupted && !wentBack && stoppedAt === null && t >= due && due > start) {
       wentBack = true
       return session.seek(seenAt > start && seenAt < due ? seenAt : (start + due) / 2)
     }
-    // A user who moves the time has taken over, so closing the card must not play the run.
+    // A user who moves the time has taken over, so closing the card must not resume the run.
     if (t !== (stoppedAt ??= t)) picked.interrupted = null
     const answer = await findMessage(shown, { ...message, name }, row?.seq)
     if (at === moment) found = answer
@@ -63,6 +63,7 @@
     }),
   )
 
+  /** Drops, holds or delivers the message, and then closes the card. */
   async function act(action: Action): Promise<void> {
     if (!row || flightList.busy) return
     const isDone = await flightList.act(row, action)

@@ -1,4 +1,4 @@
-<!-- The card of the selected node or link. -->
+<!-- Shows the card of the selected node or link. -->
 <script lang="ts">
   import type { Hit } from '../canvas/types'
   import type { MenuItem } from '../commands/ActionMenu.svelte'
@@ -26,7 +26,7 @@
   })
 
   const details: MenuItem = { label: 'Details', key: 'i', run: () => ui.openDrawer('selection') }
-  /** Restoring a link would not help while one of its nodes is switched off. */
+  /** A switched-off end of the selected link. Restoring the link would not help while that node is off. */
   const downEnd = $derived.by(() => {
     void shown.summary
     const ends = 'link' in target ? nodesAt(shown.world, target) : []

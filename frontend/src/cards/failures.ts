@@ -1,4 +1,4 @@
-/** Since when a node or link has been down, and what that has cost, as far as the run knows. */
+/** Finds since when a node or link has been down, and how many publications it has lost, as far as the run knows. */
 import type { LogLine } from '../run/measures/logLines'
 import { IN_BATCH, endsAt, flightSlot, type Flights, type MessageKind } from '../run/model'
 import type { ScenarioEvent } from '../run/scenario'
@@ -6,7 +6,7 @@ import type { ScenarioEvent } from '../run/scenario'
 /** A node's id, or the ids of a link's ends. */
 type Place = readonly string[]
 
-/** Whether an event fails the place (true), may change it in another way (false), or leaves it alone (undefined). */
+/** Whether an event fails the node or link (true), may change it otherwise (false), or leaves it alone (undefined). */
 function fails(event: ScenarioEvent, place: Place): boolean | undefined {
   const listed = Array.isArray(event.nodes) ? event.nodes : null
   if (place.length === 1) {
@@ -22,7 +22,7 @@ function fails(event: ScenarioEvent, place: Place): boolean | undefined {
   return place.every((id) => event.link?.includes(id)) ? event.do === 'fail-link' : undefined
 }
 
-/** The time of the command that failed a place that is down at `now`; null: the commands do not tell. */
+/** Returns the time of the command that failed a node or link that is down at `now`; null: the commands do not tell. */
 export function failedAt(events: readonly ScenarioEvent[], place: Place, now: number): number | null {
   const past = events.filter(({ t = 0 }) => t <= now).toSorted((a, b) => (a.t ?? 0) - (b.t ?? 0))
   const latest = past.findLast((event) => fails(event, place) !== undefined)

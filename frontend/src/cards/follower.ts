@@ -1,8 +1,7 @@
 /**
- * Places a card beside its subject, and leaves it there, because a button that moves is hard to hit.
- *
- * The card stays when its text changes, and when its subject moves by itself, as a mobile node does. It moves only with the
- * whole picture, as in a zoom, or to uncover a control or its subject. Under the pointer, its buttons do not move at all.
+ * Positions a card beside its subject, and leaves it there, because a button that moves is hard to hit. The card stays
+ * when its text changes, and when its subject moves by itself, as a mobile node does. It moves only with the whole
+ * picture, as in a zoom, or to uncover a control or its subject. Under the pointer, its buttons do not move at all.
  */
 import { isCut } from '../canvas/failures'
 import { along } from '../canvas/overlay/curve'
@@ -36,7 +35,7 @@ const inset = ({ left, top, right, bottom }: Box): Box => ({
 const isVisible = (element: Element): boolean =>
   element.clientWidth > 0 && element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
 
-/** The visible pictures of the run, beginning with the picture that was clicked. */
+/** Returns the visible pictures of the run with the subject's position in each, beginning with the clicked picture. */
 function locate(pointed: Pointed, shown: Run): { picture: Picture; anchor: Anchor | null }[] {
   return [...pictures]
     .flatMap(([picture, of]) => (of === shown && picture instanceof Picture ? [picture] : []))
@@ -60,7 +59,7 @@ export class Follower {
     private readonly shown: Run,
   ) {}
 
-  /** `isHeld`: the pointer is on the card. */
+  /** Updates the position of the card and of its tail. `isHeld`: the pointer is on the card. */
   update(isHeld: boolean): void {
     const { card, origin, buttonsAt } = this
     const all = locate(this.pointed(), this.shown)
@@ -111,13 +110,14 @@ export class Follower {
     return choose(around, { controls, spots: this.spots(picture, box, around) }, choice)
   }
 
-  /** Open dialogs, such as this card, lie above the page, so their controls need no room. */
+  /** Returns the boxes of the controls that the card must not cover. Open dialogs lie on top, so theirs are left out. */
   private controls(): Box[] {
     return [...document.querySelectorAll(CONTROLS)]
       .filter((control) => !control.closest('dialog, [role=dialog]') && isVisible(control))
       .map((control) => control.getBoundingClientRect())
   }
 
+  /** Returns the positions of the crosses on cut links, or none if there are too many. */
   private crosses(picture: Picture): Point[] {
     const { model } = this.shown
     const cuts = [...model.world.from.keys()].filter((link) => isCut(model, link))
@@ -125,6 +125,7 @@ export class Follower {
     return cuts.flatMap((link) => picture.curvesOf(link)).map((curve) => along(curve, 0.5))
   }
 
+  /** Returns the nodes, links and messages near the subject, each with the cost of covering it. */
   private spots(picture: Picture, box: Box, { subject, size }: Surroundings): Obstacles['spots'] {
     const pointed = this.pointed()
     const curves = 'link' in pointed ? picture.curvesOf(pointed.link) : []

@@ -1,3 +1,4 @@
+/** Tests where a card is put beside its subject. */
 import { describe, expect, it } from 'vitest'
 import { boxAround, overlap } from '../canvas/room'
 import type { Box } from '../util/box'
@@ -21,7 +22,7 @@ describe('a card', () => {
     expect(tailOf(placed(where), 'above', where.subject)).toBe(130)
   })
 
-  it('stays in its pane and off its subject, wherever that is', () => {
+  it('stays in its pane and never covers its subject, wherever the subject is', () => {
     for (let x = 0; x <= 700; x += 50)
       for (let y = 100; y <= 700; y += 50) {
         const card = placed(around(x, y))

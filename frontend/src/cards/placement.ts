@@ -47,11 +47,14 @@ const CHOICES: readonly Choice[] = [true, false].flatMap((inPane) =>
 )
 
 const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
+/** Whether a card on this side lies beside its subject, and not above or below it. */
 const isLevel = (side: Side): boolean => side === 'left' || side === 'right'
 
+/** Whether a card overlaps a circle. */
 export const covers = (card: Box, { x, y, r }: Anchor): boolean =>
   Math.hypot(x - clamp(x, card.left, card.right), y - clamp(y, card.top, card.bottom)) < r
 
+/** Returns the box of a card at a chosen position, moved inside the pane or the window. */
 export function rectOf({ side, share, inPane }: Choice, around: Surroundings): Box {
   const { x, y, r } = around.subject
   const { width, height } = around.size

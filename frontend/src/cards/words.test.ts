@@ -1,3 +1,4 @@
+/** Tests the texts on the cards of nodes and links. */
 import { describe, expect, it } from 'vitest'
 import { example, place } from '../canvas/overlay/ringFixture'
 import { createCurves, createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
@@ -31,7 +32,7 @@ function triangle(protocol: object = RING, events: ScenarioEvent[] = []): Descri
   }
 }
 
-describe('the words about a node', () => {
+describe('the texts about a node', () => {
   it('name its positions, its role and its neighbours', () => {
     const shown = triangle()
     const { state } = shown.model
@@ -70,7 +71,7 @@ describe('the words about a node', () => {
     )
   })
 
-  it('list each position once and in order, and name a node of its component that claims one too', () => {
+  it('list each position once and in order, and name another node that claims one of them', () => {
     const shown = triangle()
     const { state } = shown.model
     Object.assign(state, { posStart: Uint32Array.of(0, 1, 4, 5), pos: Int32Array.of(0, 13, 3, 3, 13) })
@@ -87,14 +88,14 @@ describe('the words about a node', () => {
     [[[0, 2], [0], [1], [2], [3]], 'Nodes 1 and 3 also claim some of its positions.'],
     [[[0], [0], [0], [0], [0]], '4 other nodes also claim position 0.'],
     [[[], [0], [0], [1], [2]], 'It has no position yet.'],
-  ])('name or count all rivals if the nodes claim %j', (positions, expected) => {
+  ])('name or count the other nodes with the same position if the nodes claim %j', (positions, expected) => {
     const [shown, { world, state }] = [triangle(), example(5)]
     place(state, positions)
     Object.assign(shown.model, { world, state })
     expect(nodeWords(0, shown).sentence.split('. ').slice(1)).toEqual([expected])
   })
 
-  it('do not say that a client forwards, or a node of a protocol without publications', () => {
+  it('do not say "forwards" about a client, or in a protocol without publications', () => {
     const shown = triangle({ overlays: {}, services: ['publish'], by_content: true })
     shown.model.state.home[2] = 1
     expect(nodeWords(2, shown)).toEqual({ note: 'a client of b', sentence: 'It has no subscription.' })
@@ -111,7 +112,7 @@ describe('the words about a node', () => {
   })
 })
 
-describe('the words about a link', () => {
+describe('the texts about a link', () => {
   it('call it a shortcut only on a ring', () => {
     const notes = [RING, { overlays: { tree: {} } }, { overlays: {} }].map(
       (one) => linkWords(0, triangle(one)).note,

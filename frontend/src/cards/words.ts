@@ -1,4 +1,7 @@
-/** What the cards, the drawer and the palette say about a node or link. Each sentence must be true for every protocol. */
+/**
+ * Composes what the cards, the drawer and the palette say about a node or link. Each sentence must be true for every
+ * protocol.
+ */
 import { isAlive, isBlocked } from '../canvas/failures'
 import { LinkKind, linkKind } from '../canvas/tree'
 import { contactsOf, hasFlag, FLAG, LINK } from '../run/model'
@@ -21,6 +24,7 @@ export const inOneLine = ({ note, sentence }: Words): string =>
 const MOST_LISTED = 3
 const SELF_APPOINTED = 'considers itself the root'
 
+/** Whether the run's protocol builds a structure, such as "ring" or "tree". */
 const builds = ({ protocol }: Described, overlay: string): boolean =>
   protocol?.overlays[overlay] !== undefined
 const publishes = ({ protocol }: Described): boolean => protocol?.services.includes('publish') ?? false
@@ -44,7 +48,7 @@ export function peersOf(
   return peers
 }
 
-/** "cut 2.0 s ago", and the sentence about the publications that were lost since. */
+/** Returns the texts for a failed node or link: a note such as "cut 2.0 s ago", and the publications lost since then. */
 function downWords(shown: Described, nodes: number[], verb: string, otherwise: string): Words {
   const { world, state, flights } = shown.model
   const place = nodes.map((v) => world.ids[v] ?? '')
@@ -60,7 +64,7 @@ function downWords(shown: Described, nodes: number[], verb: string, otherwise: s
   return { note, sentence: `${isExact ? '' : 'At least '}${lost} lost here.` }
 }
 
-/** "a client of r2", "a broker", "a router"; empty: the protocol has only one kind of node. */
+/** Returns "a client of r2", "a broker" or "a router"; empty: the protocol has only one kind of node. */
 function kindOf(v: number, shown: Described): string {
   const { home, broker } = shown.model.state
   if (builds(shown, 'brokers')) {
@@ -77,11 +81,13 @@ function roleOf(v: number, { state, model }: Described): string {
   return found ? `the ${found.role} for ${found.of}` : ''
 }
 
-/** While the ring heals, a node may hold its positions in any order, and a position twice. */
+/**
+ * Returns a node's ring positions, sorted and unique. While the ring heals, a node may hold them in any order, or twice.
+ */
 const positionsOf = (v: number, shown: Described): number[] =>
   builds(shown, 'ring') ? [...new Set(contactsOf(shown.model.state, v))].sort((a, b) => a - b) : []
 
-/** "the root" only for a node that is drawn as a root; empty: the node does not claim to be a root. */
+/** Returns "the root" if the node is drawn as a root, "considers itself the root" if it only claims that, or else "". */
 function rootOf(v: number, { model }: Described): string {
   if (!hasFlag(model, v, FLAG.root)) return ''
   return drawnRoots(model).has(v) ? 'the root' : SELF_APPOINTED
@@ -120,6 +126,7 @@ function positionText(v: number, shown: Described): string {
   return claimText(rivals, shared.length > 1 ? 'some of its positions' : `position ${shared[0]}`, shown)
 }
 
+/** Describes a node's position in the ring or tree, such as "the root, position 0" or "a child of b". */
 function placeOf(v: number, shown: Described): string {
   const { parent } = shown.model.state
   const [own, root] = [positionsOf(v, shown), rootOf(v, shown)]
@@ -150,6 +157,7 @@ function neighboursText(v: number, shown: Described): string {
   return n ? plural(n, 'neighbour') : 'no neighbours'
 }
 
+/** Returns the note and the sentence on the card of a node. */
 export function nodeWords(v: number, shown: Described): Words {
   if (!hasFlag(shown.model, v, FLAG.alive))
     return downWords(shown, [v], 'switched off', 'It neither sends nor receives.')
@@ -190,6 +198,7 @@ export function staleNeighbours(v: number, shown: Described): number[] {
   return peersOf(v, shown).flatMap(({ node, accepted, heard }) => (accepted && !heard ? [node] : []))
 }
 
+/** Returns the note and the sentence on the card of a link. */
 export function linkWords(k: number, shown: Described): Words {
   const { world, state } = shown.model
   const [a, b, byte] = [world.from[k] ?? 0, world.to[k] ?? 0, state.link[k] ?? 0]

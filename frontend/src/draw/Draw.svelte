@@ -1,4 +1,4 @@
-<!-- The editor for networks: it covers the page, and the current run goes on behind it. -->
+<!-- Shows the editor for networks. It covers the web UI, and the current run continues behind it. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -30,7 +30,7 @@
 
   const close = (): void => dialog?.close()
 
-  /** No key reaches the run behind the editor, wherever the focus is. */
+  /** Handles Escape, undo and redo. No key reaches the run behind the editor, wherever the focus is. */
   function key(e: KeyboardEvent): void {
     e.stopPropagation()
     if (e.defaultPrevented || e.isComposing) return

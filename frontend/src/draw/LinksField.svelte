@@ -1,4 +1,4 @@
-<!-- The drawing as text, with its first mistake. -->
+<!-- Shows the drawing as editable text, with its first error. -->
 <script lang="ts">
   import type { Editor } from './editor.svelte'
 
@@ -7,9 +7,10 @@
   let field = $state.raw<HTMLTextAreaElement>()
   /** Where the caret is while somebody types. */
   let caret = $state<number | null>(null)
-  /** `a-` at the caret is on its way to `a-b`: a hint, not a warning. */
+  /** Whether to show the error as a warning. An unfinished `a-` at the caret gets only a hint. */
   const wrong = $derived(editor.mistake !== null && editor.mistake.to !== caret)
 
+  /** Focuses the field, and selects the text of the error. */
   function show(): void {
     field?.focus()
     if (editor.mistake) field?.setSelectionRange(editor.mistake.from, editor.mistake.to)

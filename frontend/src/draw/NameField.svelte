@@ -1,4 +1,4 @@
-<!-- The field in which a node is renamed. It lies over the node. -->
+<!-- Shows the field in which a node is renamed. It lies over the node. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import type { Point } from '../canvas/types'
@@ -7,7 +7,7 @@
   interface Props {
     editor: Editor
     at: Point
-    /** Of the sheet. */
+    /** The width of the sheet, px. */
     width: number
     ondone: () => void
   }
@@ -23,6 +23,7 @@
     field?.setSelectionRange(typed ? name.length : 0, name.length)
   })
 
+  /** Confirms the new name on Enter, and cancels on Escape. */
   function key(e: KeyboardEvent): void {
     if (e.isComposing || (e.key !== 'Enter' && e.key !== 'Escape')) return
     e.preventDefault()

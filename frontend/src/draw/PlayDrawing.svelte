@@ -1,4 +1,4 @@
-<!-- What the run on a drawing will be like, and the buttons that play and save it. -->
+<!-- Summarises the run that a drawing will start, and shows the buttons that start and save it. -->
 <script lang="ts">
   import { count, momentText, plural } from '../util/format'
   import { run } from '../run/run.svelte'
@@ -25,7 +25,7 @@
   let { editor, onplaying }: { editor: Editor; onplaying: () => void } = $props()
 
   let traffic = $state(true)
-  /** Until they are known, the radio is the ideal one. */
+  /** The radio models. Until they are loaded, the ideal radio is used. */
   let models = $state.raw<Variant[]>([])
   api.schema('scenario').then(
     (schema) => (models = radioModels(schema)),
@@ -46,13 +46,14 @@
     return traffic && publishes ? withTraffic(quiet, subscribersAmong(names.length)) : quiet
   })
 
-  /** The settings that come along from the run on the page. */
+  /** The settings that are taken over from the current run, as text. */
   const inherited = $derived.by(() => {
     const { delay_s, loss } = radioOf(scenario)
     const settings = Object.entries({ delay_s, loss: loss || undefined, ...scenario.protocol.params })
     return settings.map(([name, x]) => (x === undefined ? '' : ` · ${name} = ${String(x)}`)).join('')
   })
 
+  /** Starts a run on the drawn network, or shows why the server refused it. */
   async function play(): Promise<void> {
     const asked = scenario
     const text = `Select a node to ${publishes ? 'subscribe, publish or ' : ''}switch it off.`

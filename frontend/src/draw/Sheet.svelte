@@ -1,4 +1,4 @@
-<!-- The picture of a drawing, and what pointers and keys do in it. -->
+<!-- Shows a drawing, and handles the pointers and keys that edit it. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte'
   import type { Point } from '../canvas/types'
@@ -65,7 +65,7 @@
     return { x: (x - view.x) * view.scale + width / 2, y: (y - view.y) * view.scale + height / 2 }
   }
 
-  /** `inset`: pixels to leave free at each end. */
+  /** Returns the SVG attributes of a line between two ends. `inset`: pixels to leave free at each end. */
   function line(from: End, to: End, inset = 0): Record<string, number> {
     const [a, b] = [onScreen(from), onScreen(to)]
     const share = Math.min(0.45, inset / (distance(a, b) || 1))
@@ -73,6 +73,7 @@
     return { x1: a.x + dx, y1: a.y + dy, x2: b.x - dx, y2: b.y - dy }
   }
 
+  /** Returns the pointer's position on the sheet, the item there, whether it is inside, and the tolerance of a click. */
   function pointed(e: PointerEvent): { at: Point; item: Item | null; inside: boolean; slack: number } {
     const box = svg!.getBoundingClientRect()
     const [x, y] = [e.clientX - box.left - width / 2, e.clientY - box.top - height / 2]
@@ -88,6 +89,7 @@
     if (!editor.renaming) (svg?.querySelector<SVGElement>('.selected') ?? svg)?.focus({ preventScroll: true })
   }
 
+  /** Starts a click or drag. */
   function down(e: PointerEvent): void {
     // A second finger ends the gesture.
     if (!e.isPrimary || e.button !== 0) return void (drag = null)
@@ -98,6 +100,7 @@
     drag = { pointer: e.pointerId, item, from: at, to: at, over: null, moves, far: false }
   }
 
+  /** Updates the current drag. */
   function moved(e: PointerEvent): void {
     if (drag?.pointer !== e.pointerId) return
     const { at, item, slack } = pointed(e)
@@ -105,6 +108,7 @@
     drag = { ...drag, to: at, over, far: drag.far || distance(at, drag.from) > slack }
   }
 
+  /** Ends a gesture as a move, a click or a new link. */
   function up(e: PointerEvent): void {
     if (drag?.pointer !== e.pointerId) return
     moved(e)

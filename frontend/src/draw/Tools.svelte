@@ -1,4 +1,4 @@
-<!-- Buttons for all that gestures and keys do to a drawing. -->
+<!-- Shows buttons for everything that gestures and keys do to a drawing. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import type { Editor } from './editor.svelte'
@@ -8,6 +8,7 @@
   const item = $derived(editor.selected)
   const node = $derived(typeof item === 'string' ? item : null)
 
+  /** Returns a click handler that runs the action and then calls `ondone`. */
   function then(action: () => void): () => void {
     return () => {
       action()

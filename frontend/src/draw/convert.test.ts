@@ -1,3 +1,4 @@
+/** Tests the conversions between a run's network, a drawing and a scenario. */
 import { describe, expect, it } from 'vitest'
 import { emptyWorld } from '../run/network'
 import type { Scenario } from '../run/scenario'
@@ -18,7 +19,7 @@ const world = {
 const scenario: Scenario = { version: 1, topology: { kind: 'explicit' }, protocol: { name: 'psvr' } }
 
 describe('the network of a run as a drawing', () => {
-  it('has the names of the map, a size to draw in, and no removed node', () => {
+  it('uses the names of the map, is scaled to the sheet, and omits removed nodes', () => {
     expect(fromWorld({ ...world, removed: new Set([2]) })).toEqual({
       nodes: [
         { name: 'R0', x: 0, y: 0 },
@@ -28,7 +29,7 @@ describe('the network of a run as a drawing', () => {
     })
   })
 
-  it('has the ids where names repeat', () => {
+  it('uses the ids if names are not unique', () => {
     expect(fromWorld({ ...world, names: ['x', 'x', 'y'] }).links.join(' ')).toBe('0,1 1,2')
   })
 })
@@ -38,7 +39,7 @@ describe('the run on a drawing', () => {
     ['unit-disk', 'unit-disk'],
     ['log-distance', 'ideal'],
     ['measured', 'ideal'],
-  ])('after the radio %s has the radio %s', (kind, expected) => {
+  ])('after a run with the radio %s uses the radio %s', (kind, expected) => {
     const models = [
       { name: 'unit-disk', schema: {} },
       { name: 'log-distance', schema: { needs_metres: true } },

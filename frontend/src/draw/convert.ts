@@ -1,4 +1,4 @@
-/** From the network of a run to a drawing, and from a drawing to a scenario. */
+/** Converts the network of a run to a drawing, and a drawing to a scenario. */
 import type { World } from '../run/model'
 import type { Scenario, Topology } from '../run/scenario'
 import { radioOf } from '../run/scenario'
@@ -11,7 +11,7 @@ import { LINK_LENGTH, usualLength } from './geometry'
 /** Slow enough to follow a message with the eye. */
 const IDEAL = { kind: 'ideal', delay_s: 0.12 }
 
-/** Nodes keep the names that the map shows, if those can be ids. */
+/** Converts a run's network to a drawing. Nodes keep the names that the map shows, if those can be ids. */
 export function fromWorld({ ids, names, x, y, from, to, removed }: World): Drawing {
   const there = (v: number): boolean => !removed?.has(v)
   const labels = new Set(names).size === names.length && !names.some(nameProblem) ? names : ids
@@ -27,14 +27,17 @@ export function fromWorld({ ids, names, x, y, from, to, removed }: World): Drawi
   return { nodes: nodes.map((n) => placed(n.name, { x: n.x * scale, y: n.y * scale })), links }
 }
 
-/** It has no range, so its places make no links. */
+/** Converts a drawing to an explicit topology. It has no radio range, so the positions create no further links. */
 export const toTopology = ({ nodes, links }: Drawing): Topology => ({
   kind: 'explicit',
   nodes: nodes.map(({ name, x, y }) => ({ id: name, x, y })),
   links,
 })
 
-/** The same on a radio that uses the links as drawn: one that needs metres or measurements gives way to the ideal one. */
+/**
+ * Returns the scenario with a radio that uses the links as drawn. The ideal radio replaces one that needs metres or
+ * measurements.
+ */
 export function onDrawnLinks(scenario: Scenario, models: readonly Variant[]): Scenario {
   const model = models.find(({ name }) => name === radioOf(scenario).kind)?.schema
   const suits = scenario['radio'] && model && !model.needs_metres && !model.needs_quality

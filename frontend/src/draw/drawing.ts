@@ -1,4 +1,4 @@
-/** A network as somebody draws it. Every change gives a new drawing; one that changes nothing gives the same. */
+/** Defines a hand-drawn network and its edits. Every edit returns a new drawing, or the same drawing if it is refused. */
 import type { Point } from '../canvas/types'
 import { LONGEST_NAME, MOST_NODES } from '../setup/network/drawingLimits'
 
@@ -6,7 +6,7 @@ export interface DrawnNode extends Point {
   name: string
 }
 
-/** The names of both ends. A link works both ways. */
+/** The names of both ends. A link works in both directions. */
 export type Link = readonly [string, string]
 
 export interface Drawing {
@@ -23,7 +23,7 @@ export const TOO_MANY = `A drawing can have at most ${MOST_NODES} nodes. Open a 
 export const nodeNamed = ({ nodes }: Drawing, name: string): DrawnNode | undefined =>
   nodes.find((node) => node.name === name)
 
-/** Equal for the same node, and for a link in both directions. */
+/** Returns a key that is equal for the same node, and for a link in both directions. */
 export const keyOf = (item: Item): string => JSON.stringify(typeof item === 'string' ? item : item.toSorted())
 
 export const has = (drawing: Drawing, item: Item): boolean =>
@@ -34,7 +34,7 @@ export const has = (drawing: Drawing, item: Item): boolean =>
 export const neighboursOf = (links: readonly Link[], name: string): string[] =>
   links.flatMap(([a, b]) => (a === name ? [b] : b === name ? [a] : []))
 
-/** Why no node can have this name; empty: one can. */
+/** Returns the error message for an invalid node name, or an empty string if the name is valid. */
 export function nameProblem(name: string): string {
   if (/^[\s\p{Cf}]*$/u.test(name)) return 'A name cannot be empty.'
   if (name === '*') return 'The name * stands for all nodes. Choose another.'
@@ -44,7 +44,7 @@ export function nameProblem(name: string): string {
   return ''
 }
 
-/** The first unused one of a … z, a2 … z2, a3 … */
+/** Returns the first unused name of a … z, a2 … z2, a3 … */
 export function freeName(drawing: Drawing): string {
   for (let k = 0; ; k++) {
     const name = String.fromCharCode(97 + (k % 26)) + (k < 26 ? '' : Math.floor(k / 26) + 1)
@@ -52,7 +52,7 @@ export function freeName(drawing: Drawing): string {
   }
 }
 
-/** Whole numbers keep shared links short. */
+/** Returns a node at a point. Its coordinates are rounded, which keeps shared URLs short. */
 export const placed = (name: string, { x, y }: Point): DrawnNode => ({
   name,
   x: Math.round(x) || 0,
@@ -81,7 +81,7 @@ export function rename(drawing: Drawing, from: string, to: string): Drawing {
   }
 }
 
-/** A node takes its links along. */
+/** Removes a link, or a node together with its links. */
 export function remove({ nodes, links }: Drawing, item: Item): Drawing {
   if (typeof item !== 'string') return { nodes, links: links.filter((link) => keyOf(link) !== keyOf(item)) }
   return {

@@ -1,4 +1,4 @@
-/** What a person can do to a drawing, by any device. Each change is saved, and said for screen readers. */
+/** Implements the edits of a drawing for all input devices. Each change is saved, and announced to screen readers. */
 import type { Point } from '../canvas/types'
 import type { Store } from '../util/storage'
 import {
@@ -21,7 +21,7 @@ import { MOST_NODES } from '../setup/network/drawingLimits'
 import { drawingOf, parse, toText } from './text'
 import type { Mistake } from './text'
 
-/** A node, or the place of a new one. */
+/** The end of a link: the name of a node, or the position of a new node. */
 export type End = string | Point
 
 export const described = (item: Item): string =>
@@ -51,7 +51,7 @@ export class Editor {
     return 'message' in read ? read : null
   })
 
-  /** Starts with `given`, else with the draft that was never played, else empty. */
+  /** Starts with `given`, or else with the saved draft if it was never run, or else empty. */
   constructor(store: Store, given: { drawing: Drawing; title: string } | null) {
     this.store = store
     this.history = readHistory(store)
@@ -67,7 +67,7 @@ export class Editor {
     this.chosen = item
   }
 
-  /** Adds a node at a place, or where there is room. */
+  /** Adds a node at a position, or where there is room. */
   add(at?: Point): void {
     if (this.drawing.nodes.length >= MOST_NODES) return void (this.said = TOO_MANY)
     const name = freeName(this.drawing)
@@ -75,6 +75,7 @@ export class Editor {
     this.draw(addNode(this.drawing, name, place), `Added node ${name}.`, name)
   }
 
+  /** Links two ends, and creates a node for each end that is a position. */
   link(from: End, to: End): void {
     let drawing = this.drawing
     const named = (end: End): string => {
@@ -98,7 +99,7 @@ export class Editor {
     this.said = `Choose the node to link ${node} to.`
   }
 
-  /** `stepwise`: by keys, whose presses are undone together. */
+  /** Moves a node. `stepwise`: it is moved by keys, whose presses are undone together. */
   move(node: string, to: Point, stepwise = false): void {
     this.draw(move(this.drawing, node, to), `Moved ${node}.`, node, stepwise ? `move ${node}` : null)
   }
@@ -108,7 +109,7 @@ export class Editor {
     this.renaming = { node, name: letter ?? node, typed: letter !== undefined }
   }
 
-  /** Gives the node the name in its field; false: it cannot have it. */
+  /** Gives the node the name in its field; returns false if that name is invalid or taken. */
   finishRenaming(): boolean {
     if (!this.renaming) return true
     const [node, name] = [this.renaming.node, this.renaming.name.trim()]
@@ -131,7 +132,7 @@ export class Editor {
     this.draw(EMPTY, 'Cleared. Undo brings it back.', null)
   }
 
-  /** Nodes that are typed in one go are laid out together. Those from before stay where they are. */
+  /** Replaces the text and updates the drawing. Nodes typed in one go are laid out together, and earlier nodes stay. */
   type(text: string): void {
     const before = (this.step === 'text' && this.history.past.at(-1)?.drawing) || this.drawing
     const read = parse(text)
@@ -143,7 +144,7 @@ export class Editor {
     this.write({ title }, 'title')
   }
 
-  /** The next change is a step of its own. */
+  /** Ends the current undo step, so that the next change is undone separately. */
   endStep(): void {
     this.step = null
   }
@@ -158,10 +159,12 @@ export class Editor {
     this.keep(redo(this.history))
   }
 
+  /** Records that the draft has been run, so that the next new network starts empty. */
   markPlayed(): void {
     this.keep({ ...this.history, played: true })
   }
 
+  /** Replaces the drawing and its text, announces `said`, and selects an item. */
   private draw(drawing: Drawing, said: string, selected: Item | null, step: string | null = null): void {
     const replaced = this.mistake && drawing !== EMPTY ? ' Undo brings back the text with the error.' : ''
     this.write({ drawing, text: toText(drawing) }, step)
@@ -169,12 +172,14 @@ export class Editor {
     this.chosen = selected
   }
 
+  /** Records a change of the draft. Successive changes with the same `step` are undone together. */
   private write(change: Partial<Draft>, step: string | null = null): void {
     const merge = step !== null && step === this.step
     this.keep(record(this.history, { ...this.history.present, ...change }, merge))
     this.step = step
   }
 
+  /** Adopts and saves a history, and ends any linking or renaming. */
   private keep(history: History): void {
     this.history = history
     this.step = this.linking = this.renaming = null

@@ -1,12 +1,15 @@
+/** Tests the edits, the undo history and the saved drafts of the network editor. */
 import { describe, expect, it } from 'vitest'
 import type { Store } from '../util/storage'
 import { Editor } from './editor.svelte'
 
+/** Returns a fake browser storage that holds one text. */
 function memory(text: string | null = null): Store {
   const storage = { getItem: () => text, setItem: (_: string, value: string) => (text = value) }
   return () => storage as unknown as Storage
 }
 
+/** Returns an editor into which `text` was typed letter by letter. */
 function typed(text: string, store = memory()): Editor {
   const editor = new Editor(store, null)
   for (let k = 1; k <= text.length; k++) editor.type(text.slice(0, k))
@@ -49,7 +52,7 @@ describe('the editor', () => {
     expect(texts).toEqual(['a c', 'a-b b-c', 'a-b-c-a', '', '', 'a-b-c-a', 'a-b b-c'])
   })
 
-  it('loses neither the picture nor the text by a mistake', () => {
+  it('keeps the drawing and the text when the text has an error', () => {
     const editor = typed('a-b')
     const before = editor.drawing
     editor.type('a-b c-c d-e')
@@ -61,7 +64,7 @@ describe('the editor', () => {
     expect(editor.text).toBe('a-b c-c d-e')
   })
 
-  it('puts a node back in its place when it is typed again', () => {
+  it('restores the position of a node that is deleted and typed again', () => {
     const editor = typed('a-b b-c')
     editor.move('c', { x: 5, y: 300 })
     const before = editor.drawing
@@ -78,7 +81,7 @@ describe('the editor', () => {
     expect(editor.said).toContain('at most 100 nodes')
   })
 
-  it('keeps a draft until it is played, and after that one step back', () => {
+  it('restores a draft until it has been run, and afterwards restores it by undo', () => {
     const store = memory()
     const { drawing } = typed('a-b c-', store)
     const again = new Editor(store, null)
@@ -94,7 +97,7 @@ describe('the editor', () => {
     '{',
     '{"version":1,"drafts":[null,{"drawing":3}]}',
     '{"version":1,"drafts":[{"text":"a-b","title":"","drawing":{"nodes":[],"links":[["a","b"]]}}]}',
-  ])('starts empty if the browser has kept %s', (kept) => {
+  ])('starts empty if the browser storage holds the invalid draft %s', (kept) => {
     expect(new Editor(memory(kept), null).text).toBe('')
   })
 })

@@ -1,4 +1,4 @@
-/** Distances on the sheet, and which part of it is shown. */
+/** Measures distances on the editor's sheet, and chooses which area of it is shown. */
 import { distanceToSegment } from '../canvas/grid'
 import type { Point } from '../canvas/types'
 import { nodeNamed } from './drawing'
@@ -16,6 +16,7 @@ export const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) **
 export const distanceToLink = (p: Point, a: Point, b: Point): number =>
   distanceToSegment(p.x, p.y, a.x, a.y, b.x, b.y)
 
+/** Returns a number whose sign tells on which side of the line from a to b the point p lies. */
 const side = (a: Point, b: Point, p: Point): number => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)
 
 /** Whether the line from a to b crosses that from c to d. A common end is no crossing. */
@@ -48,7 +49,7 @@ export interface View extends Point {
 
 export const WHOLE_SIZE: View = { x: 0, y: 0, scale: 1 }
 
-/** The same view while it shows all points, else one that does. */
+/** Returns `view` if it shows all points, and otherwise a view that is fitted to them. */
 export function showing(view: View, points: readonly Point[], width: number, height: number): View {
   if (!points.length) return WHOLE_SIZE
   const shown = ({ x, y }: Point): boolean =>

@@ -1,11 +1,11 @@
-/** The drawing with its text, the steps to undo and redo, and how the browser keeps them. */
+/** Keeps the undo history of a drawing and its text, and saves it in the browser. */
 import { readJson, saveText } from '../util/storage'
 import type { Store } from '../util/storage'
 import { EMPTY, nameProblem } from './drawing'
 import type { Drawing } from './drawing'
 
 export interface Draft {
-  /** While the text has a mistake: the last drawing without one. */
+  /** While the text has an error, this is the last valid drawing. */
   drawing: Drawing
   text: string
   title: string
@@ -15,7 +15,7 @@ export interface History {
   past: readonly Draft[]
   present: Draft
   future: readonly Draft[]
-  /** The present draft has been played, so a new network starts empty. */
+  /** The present draft has been run, so a new network starts empty. */
   played: boolean
 }
 
@@ -27,7 +27,7 @@ const VERSION = 1
 const MOST_STEPS = 200
 const STORED_STEPS = 20
 
-/** `merge`: the change continues the last step. */
+/** Returns the history with `next` as the present draft. With `merge`, the change continues the last undo step. */
 export function record({ past, present }: History, next: Draft, merge = false): History {
   return {
     past: merge ? past : [...past, present].slice(-MOST_STEPS),
@@ -59,7 +59,7 @@ export function saveHistory(store: Store, { past, present, played }: History): v
   )
 }
 
-/** What was saved, as far as it is whole. */
+/** Reads the saved history, and skips invalid drafts. */
 export function readHistory(store: Store): History {
   const saved = readJson(store, KEY) as { version?: unknown; drafts?: unknown; played?: unknown } | null
   const drafts = saved?.version === VERSION && Array.isArray(saved.drafts) ? saved.drafts.filter(isDraft) : []

@@ -1,8 +1,7 @@
 /**
- * Places for nodes that were typed, around those that have a place.
- *
- * Stress majorisation (Gansner, Koren, North 2004): nodes lie as far apart as they have hops between them. Of several
- * starts the clearest result wins. The same input gives the same places.
+ * Computes positions for typed nodes, around the nodes that already have positions. It uses stress majorisation (Gansner,
+ * Koren, North 2004): nodes lie as far apart as they have hops between them. Of several starts the clearest result wins.
+ * The same input gives the same positions.
  */
 import type { Point } from '../canvas/types'
 import { hopsFrom, peersOf } from '../util/hops'
@@ -20,6 +19,7 @@ const CLEARANCE = 0.45
 /** Multiples of the golden angle never point in the same direction. */
 const GOLDEN = Math.PI * (3 - Math.sqrt(5))
 
+/** Returns positioned nodes for `names`. The `fixed` nodes do not move. */
 export function layOut(
   fixed: readonly DrawnNode[],
   names: readonly string[],
@@ -49,12 +49,13 @@ function centre(points: readonly Point[]): Point {
   return { x: mean('x'), y: mean('y') }
 }
 
+/** Returns the `k`th point of a golden-angle spiral around a centre. */
 function spiral({ x, y }: Point, step: number, k: number, turns = 1): Point {
   const [r, angle] = [step * Math.sqrt(k), k * turns * GOLDEN]
   return { x: x + r * Math.cos(angle), y: y + r * Math.sin(angle) }
 }
 
-/** Hops between all nodes. Parts without a link between them lie a little farther apart than a part is wide. */
+/** Returns the hop distances between all nodes. Separate components lie a little farther apart than a component is wide. */
 function hops(n: number, pairs: readonly [number, number][]): number[][] {
   const around = peersOf(n, pairs)
   const rows = around.map((_, from) => hopsFrom(from, around))
@@ -62,7 +63,7 @@ function hops(n: number, pairs: readonly [number, number][]): number[][] {
   return rows.map((row) => around.map((_, v) => row.get(v) ?? apart))
 }
 
-/** Moves each node from `first` on to where the others want it, the near ones most. */
+/** Moves each node from `first` on towards its `wanted` distances from the others, of which the short ones count most. */
 function relax(points: Point[], first: number, wanted: readonly number[][]): void {
   for (let v = first; v < points.length; v++) {
     const p = points[v]!
@@ -80,7 +81,7 @@ function relax(points: Point[], first: number, wanted: readonly number[][]): voi
   }
 }
 
-/** Moves each node that is too near to an earlier one to the nearest free place. */
+/** Moves each node that is too near to an earlier node to the nearest free position. */
 function separate(points: Point[], first: number, least: number): void {
   for (let v = first; v < points.length; v++) {
     const [home, earlier] = [points[v]!, points.slice(0, v)]
@@ -89,7 +90,7 @@ function separate(points: Point[], first: number, least: number): void {
   }
 }
 
-/** Stress, crossings, and nodes on links that are not theirs. */
+/** Returns the cost of a layout: its stress, its crossings, and the nodes that lie on links of other nodes. */
 function clutter(
   points: Point[],
   pairs: readonly [number, number][],

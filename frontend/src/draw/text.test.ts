@@ -1,3 +1,4 @@
+/** Tests the text form of a drawing, and the layout of typed nodes. */
 import { describe, expect, it } from 'vitest'
 import { EMPTY, addLink, addNode, keyOf, nameProblem } from './drawing'
 import type { Drawing } from './drawing'
@@ -11,7 +12,7 @@ function graph(text: string): Graph {
   return read
 }
 
-/** Whole numbers below a bound; the same for the same seed. */
+/** Returns a seeded generator of random whole numbers below a bound. */
 function dice(seed: number): (below: number) => number {
   let state = seed * 7919
   return (below) => (state = (state * 48271) % 2147483647) % below
@@ -39,7 +40,7 @@ describe('the text of a drawing', () => {
     ['a-b b-a a-b', 'a b', 'ab'],
     ['"n-1"-“n 2” "say ""hi"""', 'n-1 n 2 say "hi"', 'n-1n 2'],
     ['  ', '', ''],
-  ])('reads %j', (text, names, links) => {
+  ])('is parsed correctly from %j', (text, names, links) => {
     expect(graph(text).names.join(' ')).toBe(names)
     expect(
       graph(text)
@@ -61,14 +62,14 @@ describe('the text of a drawing', () => {
     ['a-b\u202ec', 'b\u202ec', 'only printable characters'],
     ['x'.repeat(65), 'x'.repeat(65), 'at most 64'],
     [Array.from({ length: 101 }, (_, k) => k).join('-'), '100', 'at most 100 nodes'],
-  ])('finds the mistake in %j', (text, place, words) => {
+  ])('reports the error in %j and its position', (text, place, words) => {
     const read = parse(text)
     if (!('message' in read)) throw new Error('it was accepted')
     expect(read.message).toContain(words)
     expect(text.slice(read.from, read.to)).toBe(place)
   })
 
-  it('gives the same drawing again, whatever the names', () => {
+  it('converts back to the same drawing, whatever the names are', () => {
     for (let seed = 1; seed <= 500; seed++) {
       const drawing = randomDrawing(seed)
       const read = graph(toText(drawing))
@@ -93,7 +94,7 @@ describe('typed nodes', () => {
     expect(Math.max(...lengths) / Math.min(...lengths)).toBeLessThan(1.5)
   })
 
-  it('move no other node, lie on none, and get only the links that were typed', () => {
+  it('neither move nor cover other nodes, and get only the links that were typed', () => {
     for (let seed = 1; seed <= 25; seed++) {
       const before = randomDrawing(seed)
       const { nodes, links } = drawingOf(graph(`${toText(before)} p-q-r s`), before)
@@ -104,7 +105,7 @@ describe('typed nodes', () => {
     }
   })
 
-  it('keep their place under another name', () => {
+  it('keep their position when they are renamed in the text', () => {
     const before = drawingOf(graph('a-b b-c'), EMPTY)
     expect(drawingOf(graph('a-hub hub-c'), before).nodes[1]).toEqual({ ...before.nodes[1], name: 'hub' })
   })

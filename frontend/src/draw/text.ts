@@ -1,4 +1,4 @@
-/** A drawing as text: `a-b-c` is a chain of links, `d` a lone node, `"n-1"` a name with a sign in it. */
+/** Converts between a drawing and text: `a-b-c` is a chain of links, `d` a lone node, `"n-1"` a name with a sign in it. */
 import { TOO_MANY, keyOf, nameProblem, neighboursOf, nodeNamed, placed } from './drawing'
 import type { Drawing, Link } from './drawing'
 import { layOut } from './layout'
@@ -32,21 +32,22 @@ const TOKEN = new RegExp(
   'gu',
 )
 
+/** Returns a name as it appears in the text, in quotes if necessary. */
 const written = (name: string): string => (IS_BARE.test(name) ? name : `"${name.replaceAll('"', '""')}"`)
 
-/** Each link, then the nodes without one. */
+/** Returns the text of a drawing: each link, and then the nodes without links. */
 export function toText({ nodes, links }: Drawing): string {
   const linked = new Set(links.flat())
   const lone = nodes.filter(({ name }) => !linked.has(name)).map(({ name }) => written(name))
   return [...links.map((link) => link.map(written).join('-')), ...lone].join(' ')
 }
 
-/** The nodes and links of a text, or its first mistake. A repeated link counts once. */
+/** Returns the nodes and links of a text, or its first error. A repeated link counts once. */
 export function parse(text: string): Graph | Mistake {
   const names = new Set<string>()
   const links = new Map<string, Link>()
   let last = null as { name: string; from: number; to: number } | null
-  /** The mistake if no name follows the dash that was just read. */
+  /** The error to report if no name follows the dash that was just read. */
   let unfinished: Mistake | null = null
   for (const { 0: token, index: from, groups = {} } of text.matchAll(TOKEN)) {
     const to = from + token.length
@@ -75,7 +76,7 @@ export function parse(text: string): Graph | Mistake {
   return unfinished ?? { names: [...names], links: [...links.values()] }
 }
 
-/** The drawing of a graph. The nodes of `before` keep their places and their order, also one that was renamed. */
+/** Returns the drawing of a graph. The nodes of `before` keep their positions and their order, even if one was renamed. */
 export function drawingOf({ names, links }: Graph, before: Drawing): Drawing {
   const added = names.filter((name) => !nodeNamed(before, name))
   const gone = before.nodes.filter(({ name }) => !names.includes(name))

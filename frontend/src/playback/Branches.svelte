@@ -1,4 +1,4 @@
-<!-- The other ways that the run has gone, below the overview: each leaves it where the two part. -->
+<!-- Shows the other branches of the run below the overview. Each branch starts at the time at which it diverges. -->
 <script lang="ts">
   import { momentText, plural } from '../util/format'
   import { notices } from '../state/notices.svelte'
@@ -18,10 +18,11 @@
   const MOST = 3
   const shown = $derived(session.branches.others.slice(-MOST))
 
+  /** Returns the descriptions of the commands that only one branch has. */
   const titles = ({ events }: Difference): string[] =>
     events.map((event) => eventTitle(asEvent(event), (id) => run.name(id)))
 
-  /** What a branch is called until somebody names it. */
+  /** Returns the name of a branch, or a name made from its first differing command. */
   function nameOf({ name, only_there, only_here, leaves }: Branch): string {
     if (name) return name
     const [there] = titles(only_there)
@@ -35,6 +36,7 @@
     return titles(difference).join(', ') + more || 'nothing'
   }
 
+  /** Returns how many subscribers the branch's last publication reached, such as "3 of 4". */
   const reached = ({ expected, reached: got }: Branch): string => (expected ? `${got} of ${expected}` : '')
 
   async function switchTo(branch: Branch): Promise<void> {

@@ -1,4 +1,4 @@
-<!-- The names and present values of the lanes of the opened timeline. -->
+<!-- Shows the names and current values of the lanes of the opened timeline. -->
 <script lang="ts">
   import type { Lane as Place, TimelineGeometry } from '../canvas/timeline/geometry'
   import { WINDOW_S, type DeliveryCounts } from '../run/measures/deliveryRatio'
@@ -22,6 +22,7 @@
   const someOutOfReach = $derived(
     run.publications.some((p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S),
   )
+  /** Returns the words that follow the delivery ratio, such as " so far". */
   const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
     kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : onItsWay ? ' so far' : ' arrived'
   // While a network starts, commands are no faults to recover from.
@@ -35,6 +36,7 @@
     return `${durationText(seconds)}, ${plural(rounds, 'round')}`
   }
 
+  /** Returns the tooltip that says since when a layer has been correct, and how long it took to recover. */
   function wellSince(layer: number, since: number): string {
     const seconds = recovery?.seconds[layer]
     if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
@@ -42,6 +44,7 @@
     return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}. A round is one turn for every node.`
   }
 
+  /** Returns the CSS that aligns a label with its lane. */
   const placed = ({ top, height }: Place): string => `top: ${top}px; height: ${height}px`
 </script>
 

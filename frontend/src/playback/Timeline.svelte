@@ -1,4 +1,4 @@
-<!-- The row of time controls with the compact trace of the layers. One button opens it into the full timeline. -->
+<!-- Shows the time controls with the compact trace of the layers. One button opens the trace into the full timeline. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { timelineGeometry, type Screen } from '../canvas/timeline/geometry'

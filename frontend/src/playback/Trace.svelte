@@ -1,4 +1,4 @@
-<!-- The canvas of the timeline, which is also the slider of the moment shown. -->
+<!-- Shows the canvas of the timeline, which is also the slider for the moment shown. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { TimelineView } from '../canvas/timeline'
@@ -28,6 +28,7 @@
 
   export const reset = (): void => view?.reset()
 
+  /** Handles a click on a mark: explains its publication, or selects its node and goes to its time. */
   function open({ publication, node, t }: EventMark): void {
     if (publication !== undefined && !run.real) {
       comparison.inspect(run)

@@ -1,4 +1,4 @@
-<!-- Back, play and step, the clock and the speed. Each has a fixed width, so that no control moves when a text changes. -->
+<!-- Shows the Back, Play and Step buttons, the clock and the speed. Their widths are fixed, so that no control moves. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import { run } from '../run/run.svelte'

@@ -1,3 +1,4 @@
+/** Tests the marks of publications on the timeline. */
 import { expect, it } from 'vitest'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import type { Mark } from '../run/model'
@@ -5,7 +6,7 @@ import { eventMarks } from './eventMarks'
 
 const arrived = { t: 0, hops: 1 } as never
 
-it('marks each publication once, and tells apart two of one moment of which one was missed', () => {
+it('marks each publication once, and distinguishes a missed publication from a simultaneous delivered one', () => {
   const ratio = new DeliveryRatio()
   const note = (
     number: number,

@@ -1,14 +1,14 @@
-/** The marks of the timeline: the commands, the publications, and which publications somebody missed. */
+/** Builds the marks of the timeline: the commands, the publications, and the publications that a subscriber missed. */
 import type { EventMark } from '../canvas/timeline/marks'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import type { Mark } from '../run/model'
 import type { OwnMark } from '../state/openPanels.svelte'
 import { plural } from '../util/format'
 
-/** "1 fails" would read as a count, like "2 nodes fail". */
+/** Puts "node" before a leading number, because "1 fails" would read as a count, like "2 nodes fail". */
 const withNoun = (label: string): string => label.replace(/^\d+ /, 'node $&')
 
-/** Labels the marks of commands. A mark that stands for exactly one deed of the viewer gets the words of that deed. */
+/** Labels the marks of commands. A mark that stands for exactly one action of the user gets the label of that action. */
 export const withOwnLabels = (commands: readonly Mark[], own: readonly OwnMark[]): Mark[] =>
   commands.map((mark) => {
     const deed = own.find(

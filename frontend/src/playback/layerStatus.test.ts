@@ -1,3 +1,4 @@
+/** Tests the status text on the button that opens the timeline. */
 import { expect, it } from 'vitest'
 import type { Facts } from '../run/measures/headline'
 import { quietFacts } from '../run/measures/headlineFixture'
@@ -5,6 +6,7 @@ import type { Summary } from '../run/measures/summary'
 import type { Outlook } from '../wire/messages.gen'
 import { layerStatus, type LayerFacts } from './layerStatus'
 
+/** Returns the facts of a run in a given phase, after a command with this effect. */
 function during(phase: string, effect: string | null, state: Outlook['state'], more: Partial<Facts> = {}) {
   const summary = {
     t: 30,
@@ -42,6 +44,6 @@ it.each<[string, Partial<LayerFacts>]>([
   ['Timeline', { wrong: [] }],
   ['1 run wrong', { wrong: [0, 5], compares: true }],
   ['No wrong layer', { wrong: [0, 0], compares: true }],
-])('says "%s" in case %#', (text, change) => {
+])('the timeline button says "%s" in case %#', (text, change) => {
   expect(layerStatus({ ...AFTER_A_CUT, ...change }).text).toBe(text)
 })

@@ -1,4 +1,4 @@
-/** What the button that opens the timeline says about the layers, or about the compared runs. */
+/** Chooses what the button that opens the timeline says about the layers, or about the compared runs. */
 import { wordWhileWrong, type Facts, type Topic } from '../run/measures/headline'
 import type { Glyph } from '../run/symbols'
 import { plural } from '../util/format'
@@ -17,7 +17,7 @@ export interface LayerFacts {
 /** The words of the story line that also fit a layer. In its other cases, the layers are just "wrong". */
 const HOPEFUL = new Set(['Starting', 'Healing', 'Updating'])
 
-/** A hidden fault must not be given away by the promise that covers it. */
+/** Returns the word for layers that are not correct, such as "healing". It must not give a hidden fault away. */
 function wordOfLayers({ compares, run, topic }: LayerFacts): string {
   if (compares || run.hunting) return 'wrong'
   const word = wordWhileWrong(run, topic)

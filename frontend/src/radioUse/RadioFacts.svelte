@@ -1,4 +1,4 @@
-<!-- Bytes, air time and energy of a node, or of all nodes together. -->
+<!-- Shows the bytes, air time and energy of a node, or of all nodes together. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { quantityText } from '../util/units'

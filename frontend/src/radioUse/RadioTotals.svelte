@@ -1,4 +1,4 @@
-<!-- What the radios of a track have used together. The server counts it while this is shown. -->
+<!-- Shows the total radio usage of a track. The server counts it while this component is shown. -->
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import type { Run } from '../run/run.svelte'

@@ -1,4 +1,4 @@
-<!-- What a presenter, a lesson or a poll marks above the picture that has the main stage. -->
+<!-- Shows the marks of a presenter, a lesson or a poll above the main picture. -->
 <script lang="ts">
   import type { Picture } from '../canvas/picture'
   import { outcomeOf } from '../run/measures/outcome'

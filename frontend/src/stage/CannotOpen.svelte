@@ -1,4 +1,4 @@
-<!-- Why no run can be shown, and what to do next. -->
+<!-- Explains why no run can be shown, and what to do next. -->
 <script lang="ts">
   import { engine } from '../pageServer/engine.svelte'
   import { opening } from '../state/open.svelte'

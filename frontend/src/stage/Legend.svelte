@@ -1,4 +1,4 @@
-<!-- The symbols that the pictures use at the moment. The palette opens the list of all symbols. -->
+<!-- Shows the legend of the symbols that the pictures use at the moment. The palette opens the list of all symbols. -->
 <script lang="ts">
   import { hasGreen } from '../canvas/map/wave'
   import { lossReasons } from '../run/measures/losses'
@@ -63,7 +63,7 @@
   )
 
   let width = $state(0)
-  /** The row keeps its height, so the symbols that wrap to a second line are left out. */
+  /** Hides the symbols that wrap to a second line, because the row keeps its height. */
   function hideWrapped(row: HTMLElement): void {
     void [width, used, lost]
     const entries = [...row.querySelectorAll<HTMLElement>(':scope > span')]

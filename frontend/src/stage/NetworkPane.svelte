@@ -1,4 +1,4 @@
-<!-- The picture of the network. Of a run that is compared, too: what is done there is done in all. -->
+<!-- Shows the map of a run. In a comparison, an action on one map applies to all runs. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import { act } from '../commands/actions'
@@ -23,7 +23,7 @@
 
   interface Props {
     hidden?: boolean
-    /** Stays the same. */
+    /** The run to show, which never changes. */
     shown: Run
     view?: TopologyView | undefined
   }
@@ -42,7 +42,7 @@
   const hint = $derived(`${verb} a node, link or message to ${acts ? 'fail or ' : ''}inspect it.`)
   const brief = $derived(`${verb} a node or link to ${acts ? 'fail' : 'inspect'} it.`)
 
-  /** The few nodes of a small network are large. */
+  /** Returns the padding of the map, which is wider for a small network because its nodes are large. */
   function padding(nodes = shown.world.n): Padding {
     // With room for the walk around the tree, a held unfolding leaves the nodes where they take the clicks.
     if (panes.holdsUnfolding) return { top: 110, right: 88, bottom: 88, left: 88 }
@@ -50,6 +50,7 @@
     return { top: side - (media.compact ? 0 : 10), right: side, bottom: side - 4, left: side }
   }
 
+  /** Handles a click on the map: completes a pending command, fails a node in the introduction, or selects what was hit. */
   function pick(hit: Pointed | null, at: Point, via: Via): void {
     const { placing } = ui
     if (placing) return drop(at, hit)
@@ -60,6 +61,7 @@
     if (!introduction.chapter) inputOf(shown).onPick(hit, at, via)
   }
 
+  /** Completes the command that waits for a position on the map. */
   function drop(at: Point, hit: Hit | null): void {
     const { placing } = ui
     if (!placing || !view) return

@@ -1,4 +1,4 @@
-<!-- A ring around a node that a lesson is about, or at which a counterexample fails. -->
+<!-- Draws a ring around a node that a lesson is about, or at which a counterexample fails. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Picture } from '../canvas/picture'

@@ -1,4 +1,4 @@
-<!-- What happens until the run is there. -->
+<!-- Shows the progress of loading the engine and opening the run. -->
 <script lang="ts">
   import { engine } from '../pageServer/engine.svelte'
 

@@ -1,4 +1,4 @@
-<!-- What a page without a server is, and what the installed program has besides. -->
+<!-- Explains the web UI that runs without a server, and what the installed program adds. -->
 <script lang="ts">
   import { licences } from '../wire/connection'
 </script>

@@ -1,4 +1,4 @@
-<!-- The main stage: the picture of each run, side by side; on an upright screen one run above the other. -->
+<!-- Shows the pictures of all runs side by side, or one above the other on an upright screen. -->
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
@@ -57,7 +57,7 @@
   section + section {
     border-left: 1px solid var(--line);
   }
-  /* The two figures stand side by side, in the middle. Of more, each stands below its title. */
+  /* The metrics of two runs stand side by side, in the middle. With more runs, each metric stands below its title. */
   @media (min-width: 641px) and (orientation: landscape), (min-width: 900px) {
     .many :global(header) {
       display: grid;

@@ -1,4 +1,4 @@
-<!-- The map and the structure of one run. When the user switches between them, the map unfolds into the ring. -->
+<!-- Shows the map and the structure of one run. When the user switches between them, the map unfolds into the ring. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import type { TopologyView } from '../canvas/map'
@@ -40,7 +40,7 @@
   const unfolding = $derived(
     holds ? unfoldingOf('network', 'overlay') : started && progress !== started.goal ? started : null,
   )
-  /** The panes move to their new places instead of jumping. */
+  /** The panes move to their new positions instead of jumping. */
   let glides = $state(false)
 
   const chosen = $derived(introduction.chapter === 'ring' ? 'introduction' : ui.pane)
@@ -75,6 +75,7 @@
     introduction.unfolded = unfolding ? progress : 1
   })
 
+  /** Starts the animation between the map and the ring, and loads its component. */
   function unfold(next: Unfolding): void {
     if (!unfolding) progress = 1 - next.goal
     started = next

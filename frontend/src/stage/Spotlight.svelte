@@ -1,4 +1,4 @@
-<!-- Where the presenter points: the rest of the picture is darker. Watchers see it, too. -->
+<!-- Darkens the picture around the presenter's pointer, for the presenter and the audience. -->
 <script lang="ts">
   import { TopologyView } from '../canvas/map'
   import type { Picture } from '../canvas/picture'
@@ -27,6 +27,7 @@
     return spot ? onMap(spot) : null
   }
 
+  /** Converts the network's coordinates to a point of the picture. In a structure, that is the nearest node. */
   function screenAt(point: Point): Point | null {
     if (!(view instanceof TopologyView)) return nearest((spot) => apart(onMap(spot), point)) ?? null
     const [origin, other] = [view.worldAt(0, 0), view.worldAt(100, 100)]
@@ -36,7 +37,7 @@
     }
   }
 
-  /** Between two messages to the watchers. */
+  /** The pause between two messages to the audience, ms. */
   const PAUSE_MS = 80
 
   let at = $state.raw<Point | null>(null)

@@ -1,6 +1,6 @@
 <!--
-  The run on the stage: a row with the story line and the switch, the pictures, and their legend. The rows above and below
-  the pictures have fixed heights, so that a picture never moves under the pointer.
+  Shows the stage: a row with the story line and the switch, the pictures, and their legend. The rows above and below the
+  pictures have fixed heights, so that a picture never moves under the pointer.
 -->
 <script lang="ts">
   import Cards from '../cards/Cards.svelte'
@@ -31,7 +31,7 @@
   let pictures = $state<ReturnType<typeof Pictures>>()
   let [width, height] = $state([innerWidth, innerHeight])
   const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
-  /** The story line has an error to tell, whatever has taken its place. */
+  /** The story line has an error to show, even if something else has replaced it. */
   const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
   /** On a projector, the question of a poll is the headline. */
   const tells = $derived(interrupted || (ui.parts ? ui.shows('story') : !(ui.presenting && session.poll)))
@@ -149,7 +149,7 @@
     min-height: 0;
     min-width: 0;
   }
-  /* Read from the back row. */
+  /* Large type can be read from the back of a room. */
   .stage.presenting {
     --scale: 1.6;
     --inset: 28px;

@@ -1,11 +1,11 @@
-<!-- The network of a first visit as a still picture, until its run is there. -->
+<!-- Shows the network of a first visit as a still picture, until its run has opened. -->
 <script lang="ts">
   import type { StaticNetwork } from '../wire/api'
   import type { Padding } from '../canvas/types'
   import { api } from '../wire/api'
   import NetworkPicture from '../setup/network/NetworkPicture.svelte'
 
-  /** `padding`: as in the living picture, so that nothing jumps. */
+  /** `padding` is the same as in the live picture, so that nothing jumps. */
   let { name, padding }: { name: string; padding: Padding } = $props()
 
   let network = $state.raw<StaticNetwork | null>(null)

@@ -1,4 +1,4 @@
-<!-- The animation between the map and the ring, above both pictures. -->
+<!-- Shows the animation between the map and the ring, above both pictures. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import type { TopologyView } from '../canvas/map'

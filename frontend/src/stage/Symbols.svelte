@@ -1,4 +1,4 @@
-<!-- All symbols of the pictures, and which other messages to show. -->
+<!-- Lists all symbols of the pictures, and lets the user choose which other messages to show. -->
 <script lang="ts">
   import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'

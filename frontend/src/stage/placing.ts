@@ -1,4 +1,4 @@
-/** Carries out a command that has waited for its place on the map. */
+/** Carries out a command for which the user has just chosen a position on the map. */
 import type { Hit, Point } from '../canvas/types'
 import { act, alive, isClient } from '../commands/actions'
 import { run, type Run } from '../run/run.svelte'
@@ -6,7 +6,7 @@ import { comparison } from '../state/comparison.svelte'
 import type { Placing } from '../state/openPanels.svelte'
 import { whenTrue } from '../util/whenTrue.svelte'
 
-/** Places the node that is being moved, added or linked, at a point in the network's coordinates. */
+/** Moves, adds, links or attaches a node, using a point in the network's coordinates. */
 export async function place(
   placing: NonNullable<Placing>,
   { x, y }: Point,
@@ -34,7 +34,7 @@ export async function place(
   }
 }
 
-/** The server may confirm the command before it sends the network with the new node. */
+/** Selects a new node once it exists. The server may confirm the command before it sends the network with the new node. */
 async function selectAdded(id: string, shown: Run): Promise<void> {
   const { session } = shown
   await whenTrue(() => shown.session !== session || shown.world.ids.includes(id))
@@ -46,13 +46,14 @@ export async function attach(client: number, router: number): Promise<void> {
   if (node !== undefined && to !== undefined) await act({ do: 'attach', node, to })
 }
 
+/** Returns an unused id for a new node. */
 function freeId(): string {
   let k = run.world.n
   while (run.indexOf(`new-${k}`) >= 0) k++
   return `new-${k}`
 }
 
-/** Nodes that are up, the nearest first. */
+/** Returns the working nodes, the nearest to (x, y) first. */
 function nearest(x: number, y: number): number[] {
   const { world } = run
   const distance = (v: number): number => Math.hypot((world.x[v] ?? 0) - x, (world.y[v] ?? 0) - y)

@@ -1,3 +1,4 @@
+/** Combines several pictures into one picture for saving. */
 import type { ShownMap } from '../state/picture.svelte'
 
 /** The pictures that `parts` returns at any time, as one picture to be saved. */

@@ -1,3 +1,4 @@
+/** Tests the count of wrong nodes that screen readers get. */
 import { expect, it } from 'vitest'
 import { wrongNodesText } from './wrongNodes'
 

@@ -1,4 +1,4 @@
-/** The wrong nodes for a screen reader, divided as the map and its legend divide them. */
+/** Describes the wrong nodes for a screen reader, divided as the map and its legend divide them. */
 import type { Summary } from '../run/measures/summary'
 import { count, plural } from '../util/format'
 

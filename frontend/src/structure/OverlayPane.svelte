@@ -1,4 +1,4 @@
-<!-- The picture of a structure that the protocol builds, such as its virtual ring. -->
+<!-- Shows the picture of a structure that the protocol builds, such as its virtual ring. -->
 <script lang="ts">
   import { onMount, untrack, type Snippet } from 'svelte'
   import { OverlayView } from '../canvas/overlay'
@@ -38,6 +38,7 @@
     )
   })
 
+  /** Creates the view and starts painting it; returns the function that stops it. */
   function show(loaded: Overlay): () => void {
     const made: OverlayView = new OverlayView(host, loaded, {
       ...inputOf(shown),

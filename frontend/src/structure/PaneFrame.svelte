@@ -1,4 +1,7 @@
-<!-- A pane of the stage: a row with the title and a hint, and the picture below it. The stage sets the row's `--title` (its height) and `--caption` (its display). -->
+<!--
+  Shows a pane of the stage: a row with the title and a hint, and the picture below it. The stage sets the row's `--title`
+  (its height) and `--caption` (its display).
+-->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import Icon from '../ui/Icon.svelte'

@@ -1,4 +1,4 @@
-<!-- The switch between the map, the protocol's structure, and both. -->
+<!-- Shows the switch between the map, the protocol's structure, and both. -->
 <script lang="ts">
   import { ui, type Pane } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -1,4 +1,4 @@
-/** Which pictures the stage shows. `ui.pane` holds only the user's choice, and everything else is derived here. */
+/** Decides which pictures the stage shows. `ui.pane` holds only the user's choice, and everything else is derived here. */
 import { OVERLAYS } from '../canvas/overlay/overlays'
 import { sendsText } from '../run/measures/outcome'
 import type { Run } from '../run/run.svelte'

@@ -1,4 +1,4 @@
-/** The colours of brokers, and small marks at nodes that move: these keep the symbol of what they are. */
+/** Paints node symbols with their broker colours, and the small badges beside mobile nodes, which keep their symbols. */
 import { FLAG, type State } from '../../run/model'
 import { glyph } from '../glyphs'
 import { paint } from '../paint'
@@ -10,7 +10,7 @@ const MOST = 999
 /** The bit of a badge that says that the node is wrong. */
 export const WRONG_BADGE = 1
 
-/** What the marks of a node say, as one number: 0: nothing. */
+/** Encodes a node's badges as one number: twice the number of stored events, plus 1 if it is wrong. 0 means no badge. */
 export function badgeOf({ flags, kept }: State, v: number): number {
   if (!(flags[v]! & FLAG.alive)) return 0
   return 2 * Math.min(MOST, kept[v]!) + (flags[v]! & FLAG.anyWrong ? WRONG_BADGE : 0)
@@ -36,7 +36,7 @@ export function paintSymbol(
   if (root) paint(ctx, parts.slice(1), theme, x, y)
 }
 
-/** Above on the right: something is wrong. Below it: how many events the node keeps for others. */
+/** Paints a node's badges: at the upper right whether it is wrong, and below that how many events it stores for others. */
 export function paintBadges(ctx: CanvasRenderingContext2D, scene: Scene, v: number): void {
   const badge = scene.badge[v]!
   if (!badge) return

@@ -1,4 +1,4 @@
-/** Finds the looks, links and regions that have changed since the last painting. */
+/** Finds the node symbols, links and healing regions of the map that have changed since the last painting. */
 import { FLAG, LINK, type State } from '../../run/model'
 import { drawnRoots } from '../../run/roots'
 import { TRAIT, traitsOf } from '../named'
@@ -45,14 +45,14 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
   absorbLooks(scene, paths, changes)
 }
 
-/** Updates only the looks, after a delivery or a new publication. */
+/** Updates only the symbols and badges of the nodes, for example after a delivery or a new publication. */
 export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void {
   const { state, look, subtree, world, badge, serves, traits } = scene
   const hasClients = state.broker.some((b, v) => b !== v && state.flags[v]! & FLAG.alive)
-  // Nodes that move are often wrong: a mark beside their symbol says so.
+  // Mobile nodes are often wrong, so a badge beside their symbol says so.
   const drawn = scene.walks ? ~FLAG.anyWrong : ~0
   const { publisher, delivered } = paths
-  // Who only has something to learn is no triangle: that is painted as a wave.
+  // A node that is wrong only in an upper layer gets no triangle, because the healing wave shows it.
   const shown = (~FLAG.anyWrong | state.healing.place) & ~(scene.quiet ? FLAG.publisher : 0)
   const roots = drawnRoots(scene)
   for (let v = 0; v < world.n; v++) {
@@ -66,12 +66,12 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
     }
     const is = lookOf(state.flags[v]! & drawn & shown, standing)
     const own = traitsOf(state.flags[v]! & (scene.walks ? ~0 : shown), v, standing, scene.marked)
-    // The publisher's symbol takes the place of the triangle, so the publisher gets the small mark too.
+    // The publisher's symbol replaces the triangle, so the publisher gets the small mark too.
     const hidesWrong = is === LOOK.publisher && (state.flags[v]! & shown & FLAG.anyWrong) !== 0
     const marks = scene.walks ? badgeOf(state, v) : hidesWrong ? WRONG_BADGE : 0
     const was = look[v]!
     if (is === was && marks === badge[v] && own === traits[v]) continue
-    // Captions and their places depend on these traits.
+    // Captions and their positions depend on these traits.
     const captioned = TRAIT.missed | TRAIT.special | (scene.font ? TRAIT.subscriber | TRAIT.root : 0)
     if ((own ^ traits[v]!) & captioned || (is !== was && Math.max(is, was) >= LOOK.root)) changes.names = true
     if (is === LOOK.failed && was !== is) scene.failed.unshift(v)

@@ -1,8 +1,9 @@
+/** Tests to which router a dragged client would attach. */
 import { expect, it } from 'vitest'
 import { createState, FLAG } from '../../run/model'
 import { nearestRouter } from './clients'
 
-it('finds the nearest router that works, and no client', () => {
+it('nearestRouter finds the nearest working router, and never a client', () => {
   const state = createState(4, 0)
   const scene = {
     state,

@@ -1,4 +1,4 @@
-/** Clients beside their routers, and a client that is being dragged to another one. */
+/** Paints the lines from clients to their routers, and a client that is being dragged to another router. */
 import { circle, fill, line, lineBetween, stroke } from '../pen'
 import type { Point } from '../types'
 import { nearestNode } from './pick'
@@ -21,7 +21,7 @@ export function paintAccess(ctx: CanvasRenderingContext2D, scene: Scene): void {
   stroke(ctx, theme.color['ink-3'], font ? 2 : 1, [1.5, 2.5])
 }
 
-/** The router that works and is nearest to a point of the picture; -1: none. */
+/** Returns the working router that is nearest to a point of the picture, or -1 if there is none. */
 export const nearestRouter = (scene: Pick<Scene, 'home' | 'state' | 'sx' | 'sy'>, at: Point): number =>
   nearestNode(scene, at, (v) => scene.home[v] === v)
 

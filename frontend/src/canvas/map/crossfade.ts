@@ -35,6 +35,7 @@ export class CrossFade {
     return this.until > 0
   }
 
+  /** Repaints the picture. With `fade`, the new picture fades in above the old picture. */
   repaint(camera: Camera, draw: (ctx: CanvasRenderingContext2D) => void, fade: boolean, wall: number): void {
     this.finish()
     if (fade) {
@@ -48,12 +49,14 @@ export class CrossFade {
     this.front.repaint(draw, camera)
   }
 
+  /** Follows the camera as `Layer.follow` does; returns true if the picture should be repainted now. */
   follow(camera: Camera, settled: boolean): boolean {
     if (this.front.inPlace(camera)) return false
     this.finish()
     return this.front.follow(camera, settled)
   }
 
+  /** Ends a running fade at once. */
   private finish(): void {
     if (!this.until) return
     this.until = 0

@@ -40,9 +40,10 @@ export function paintHealingRegion(ctx: CanvasRenderingContext2D, scene: Scene):
   }
 }
 
-/** Marks the nodes in groups of at least CLUSTER. */
+/** Marks the nodes of the healing region that are in connected groups of at least CLUSTER, or all if there are fewer. */
 export function clustered({ world, region, kind }: Pick<Scene, 'world' | 'region' | 'kind'>): Uint8Array {
   const group = Int32Array.from({ length: world.n }, (_, v) => v)
+  /** Returns the representative of a node's group (union-find). */
   const top = (v: number): number => {
     while (group[v] !== v) v = group[v] = group[group[v]!]!
     return v
@@ -61,6 +62,7 @@ export function clustered({ world, region, kind }: Pick<Scene, 'world' | 'region
   return region.map((inside, v) => (inside && (total < CLUSTER || size[top(v)]! >= CLUSTER) ? 1 : 0))
 }
 
+/** Whether link `k` is shorter than `distance` px on the screen. */
 function near({ world, sx, sy }: Scene, k: number, distance: number): boolean {
   const a = world.from[k]!
   const b = world.to[k]!

@@ -1,3 +1,4 @@
+/** Tests whether a caption is nearer to another node than to its own node. */
 import { expect, test } from 'vitest'
 import type { Grid } from '../grid'
 import { isNearerToAnother } from './labels'
@@ -20,6 +21,6 @@ const grid: Pick<Grid, 'within'> = {
 test.each([
   ['above the neighbour', { left: 832, top: 353, right: 939, bottom: 376 }, true],
   ['above its node', { left: 909, top: 345, right: 1016, bottom: 368 }, false],
-])('a caption %s', (_, box, misleads) => {
+])('detects whether a caption %s is nearer to another node', (_, box, misleads) => {
   expect(isNearerToAnother(scene, grid, F, box)).toBe(misleads)
 })

@@ -15,30 +15,31 @@ const EDGE = 8
 /** In a crowd, a name moves away from its node by one of these distances (px) if it then covers no node. */
 const FAR = [16, 32, 52, 76, 104, 136, 172, 220, 280]
 const DIRECTIONS = 24
-/** A name keeps its place unless another place costs this much less. */
+/** A name keeps its position unless another position costs this much less. */
 const KEEP = 7
 
+/** The position of a label, relative to its node. */
 interface Place {
   dx: number
   dy: number
   align: CanvasTextAlign
-  /** How much further from the node the place is than usual, px. A line then leads to the name. */
+  /** How much further from the node the label is than usual, px. A line then leads to the name. */
   far?: number
   /** The name would cover a node or another name there. */
   covers?: boolean
 }
 
-/** Chooses places for names and keeps them while the picture moves. */
+/** Chooses positions for the labels of nodes, and keeps them while the picture moves. */
 export class Labels {
   private places = new Map<number, Place & { width: number }>()
   private lastFailed: number | undefined
 
-  /** Forgets the places of labels, after the camera has come to rest elsewhere. */
+  /** Forgets the positions of the labels, so that they are chosen again. */
   replace(): void {
     this.places.clear()
   }
 
-  /** Returns the room that the texts have taken. */
+  /** Paints the labels, and returns the boxes that are now occupied. With `choose`, all positions are chosen again. */
   paint(
     ctx: CanvasRenderingContext2D,
     scene: Scene,
@@ -82,6 +83,7 @@ export class Labels {
     return taken
   }
 
+  /** Returns the position for a label that covers the fewest nodes, links and other labels. */
   private choose(
     scene: Scene,
     label: Name,
@@ -148,6 +150,7 @@ export class Labels {
   }
 }
 
+/** Whether another node is nearer to a label's box than the label's own `node`. */
 export function isNearerToAnother(
   { sx, sy, camera }: Pick<Scene, 'sx' | 'sy'> & { camera: Pick<Scene['camera'], 'worldAt'> },
   grid: Pick<Grid, 'within'>,
@@ -163,7 +166,7 @@ export function isNearerToAnother(
   return found
 }
 
-/** The room below the marks of missed subscribers, where the page writes what they missed. */
+/** Returns the boxes below missed subscribers, which stay free because the web UI writes there what they missed. */
 function keptFree(scene: Scene): Box[] {
   return [...scene.marked.missed].slice(0, 12).map((v) => {
     const [x, top] = [scene.sx[v]!, scene.sy[v]! + haloOf(scene, v)]
@@ -171,7 +174,7 @@ function keptFree(scene: Scene): Box[] {
   })
 }
 
-/** The places for a name, the nearest first. The captions of named nodes stand `below` them if they can. */
+/** Returns the possible positions of a label, the nearest first. With `below`, the position below the node is preferred. */
 function candidates(gap: number, below: boolean, size: number): Place[] {
   const near = gap * 0.7
   const under = { dx: 0, dy: gap + Math.max(10, size), align: 'center' } as const
@@ -196,7 +199,7 @@ function candidates(gap: number, below: boolean, size: number): Place[] {
   ]
 }
 
-/** A frame around a name, and a line from there to its node. */
+/** Paints a frame around a name, and a line from there to its node. */
 function paintLeader(ctx: CanvasRenderingContext2D, scene: Scene, node: number, box: Box): void {
   const { color } = scene.theme
   const [x, y] = [scene.sx[node]!, scene.sy[node]!]
@@ -213,18 +216,20 @@ function paintLeader(ctx: CanvasRenderingContext2D, scene: Scene, node: number, 
   stroke(ctx, color.ink, 1.2)
 }
 
+/** Returns the box of a label for the node at (x, y). */
 function boxOf(x: number, y: number, place: Place, width: number, size: number): Box {
   const left = x + place.dx - (place.align === 'right' ? width : place.align === 'center' ? width / 2 : 0)
   const top = y + place.dy - size
   return { left, top, right: left + width, bottom: top + size + 4 }
 }
 
-/** The box, moved sideways into the picture. */
+/** Returns the box, moved sideways into a picture of this width. */
 function inside(box: Box, width: number): Box {
   const by = Math.max(EDGE - box.left, Math.min(0, width - EDGE - box.right))
   return { ...box, left: box.left + by, right: box.right + by }
 }
 
+/** Whether the line of a hop runs through a box. */
 function crosses({ sx, sy }: Scene, hop: Pick<Hop, 'from' | 'to'>, box: Box): boolean {
   const [x0, y0] = [sx[hop.from]!, sy[hop.from]!]
   const [dx, dy] = [sx[hop.to]! - x0, sy[hop.to]! - y0]
@@ -238,6 +243,7 @@ function crosses({ sx, sy }: Scene, hop: Pick<Hop, 'from' | 'to'>, box: Box): bo
 const written = new Map<string, { image: ImageBitmap; ascent: number }>()
 const HALO = 3
 
+/** Writes left-aligned text with a halo directly on a context. */
 function writeOn(
   ctx: Canvas2D,
   { color }: Theme,
@@ -287,7 +293,7 @@ function write(
   ctx.drawImage(w.image, left, top, w.image.width / ratio, w.image.height / ratio)
 }
 
-/** Rings around the hovered and the selected node, and a second ring while the picture has the keyboard focus. */
+/** Paints rings around the hovered and the selected node, and a second ring while the picture has the keyboard focus. */
 export function paintRings(
   ctx: CanvasRenderingContext2D,
   scene: Scene,

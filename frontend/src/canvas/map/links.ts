@@ -25,7 +25,7 @@ export function qualityWidth(quality: number, r = 4): number {
   return (0.5 + 2.3 * quality * quality) * Math.min(1.15, Math.max(0.7, r / 4))
 }
 
-/** The level of a link's worse direction, 0: not known. */
+/** Returns the quality level of each link's worse direction (0: unknown), or null if the network has no link qualities. */
 function levels({ m, quality }: World): Uint8Array | null {
   if (!quality) return null
   return Uint8Array.from({ length: m }, (_, k) => {
@@ -111,7 +111,7 @@ export function drawnLink({ world, sx, sy }: Scene, link: number): DrawnLink {
 export const signSize = ({ r, font }: Scene): number =>
   font ? 4 + 0.28 * r : Math.max(3, Math.min(11, 2 + r))
 
-/** What lies above trails: the bands of the selected and the hovered link, and the signs of failed links. */
+/** Paints the bands of the selected and the hovered link, and the signs of failed links. They lie above the trails. */
 export function paintLinkMarks(ctx: CanvasRenderingContext2D, scene: Scene, focus: Focus): void {
   const { world, r } = scene
   for (const k of new Set([focus.hoveredLink, focus.link])) {

@@ -1,4 +1,4 @@
-/** What is written beside the nodes: the roles of special nodes, and the names that do not fit inside their nodes. */
+/** Chooses the labels beside the nodes: the roles of special nodes, and the names that do not fit inside their nodes. */
 import { emWidth, TRAIT } from '../named'
 import type { Ink } from '../theme'
 import { fitsInside, isRoot, showsAllNames, type Scene } from './scene'
@@ -44,7 +44,7 @@ export const SUBSCRIBER = 'subscriber'
 
 /** Below this width only selected, pointed, hovered and failed nodes are named. */
 const NARROW = 480
-/** Up to so many nodes are named however small the map is: captions speak of them. */
+/** A network with at most this many nodes shows all names however small the map is, because captions refer to them. */
 const FEW = 12
 
 /** More special nodes than this are marked, but their roles are written only when they are pointed at. */
@@ -52,6 +52,7 @@ const MOST_ROLES = 6
 /** Before the nodes have found each other, every node is a root, and captions would say nothing. */
 const MOST_ROOTS = 4
 
+/** Returns the labels to write beside the nodes, the most important first. */
 export function namesToShow(scene: Scene, focus: Focus): Name[] {
   const { look, world, r, camera, failed, font, marked } = scene
   const names = new Map<number, Name>()
@@ -95,6 +96,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
 /** The size of the captions beside named nodes of radius `r`, px. */
 export const captionSize = (r: number): number => (r > 20 ? 14 : r > 16 ? 13 : 12)
 
+/** Returns the caption of a node, such as "root" or "switched off", and its colour. */
 function captionOf(
   { traits, marked, world, font }: Scene,
   v: number,

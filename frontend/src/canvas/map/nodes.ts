@@ -17,7 +17,7 @@ interface Sprite {
 
 const sprites = new Map<string, Sprite>()
 
-/** `broker`: whose colour it has; -1: nobody's. */
+/** Returns the cached bitmap of a node symbol. `broker` is the broker whose colour it has; -1: none. */
 function sprite(look: number, r: number, theme: Theme, ratio: number, broker = -1): Sprite {
   const color = broker < 0 ? '' : brokerColor(theme, broker)
   const key = `${look}/${r}/${theme.version}/${ratio}/${color}`
@@ -52,7 +52,7 @@ const DOT_INK: Record<number, { ink: Ink; size: number }> = {
 
 const order: number[][] = LOOKS.map(() => [])
 
-/** Paints the nodes `which` (all when null), specials on top; `snap` puts them on whole device pixels. */
+/** Paints the nodes `which` (all when null), with special nodes on top; `snap` puts them on whole device pixels. */
 export function paintNodes(
   ctx: CanvasRenderingContext2D,
   scene: Scene,

@@ -1,6 +1,6 @@
 /**
- * The canvases of the network, each repainted only after changes. From the bottom: links and healing region;
- * paths; the tint; the healing wave; nodes; messages, selections and names.
+ * Paints the map on several canvases, and repaints each only after changes. From the bottom, they show links and healing
+ * region; paths; the tint; the healing wave; nodes; and messages, selections and names.
  */
 import type { Flights, MessageKind } from '../../run/model'
 import type { Box } from '../../util/box'
@@ -27,6 +27,7 @@ const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
 const LINK_MS = 0.003
 
+/** Everything that is needed to paint one frame of the map. */
 export interface Moment {
   scene: Scene
   paths: Paths
@@ -40,11 +41,11 @@ export interface Moment {
   wall: number
   /** The camera or a node has moved since the last frame. */
   moved: boolean
-  /** A node has moved since the last frame, which may have been the last step of its way. */
+  /** A node has moved since the last frame, which may have been the last step of its animation. */
   glided: boolean
   /** Nothing has moved for a while. */
   settled: boolean
-  /** Without motion. */
+  /** The user prefers reduced motion. */
   reducedMotion: boolean
   grid: Grid
   focus: Focus
@@ -86,14 +87,14 @@ export class Painter {
     this.top = new Layer(surface, 'messages')
   }
 
-  /** True when the size is another. */
+  /** Resizes all canvases; returns true if the size has changed. */
   resize({ width, height, ratio }: Size): boolean {
     return [this.ground, this.trails, this.tints, this.wave, this.nodes, this.top]
       .map((l) => l.resize(width, height, ratio))
       .includes(true)
   }
 
-  /** Everything is different: a new world, size or theme. */
+  /** Marks all canvases for repainting, after a change of the network, the size or the theme. */
   everything(): void {
     this.wavePainted = -1
     this.tintStale = true
@@ -101,12 +102,12 @@ export class Painter {
     this.changed = []
   }
 
-  /** Another node or link is selected or hovered. */
+  /** Marks the top canvas for repainting, because another node or link is selected or hovered. */
   refocus(): void {
     this.stale.top = this.stale.places = true
   }
 
-  /** Paths or deliveries have changed. */
+  /** Marks the trails for repainting, because paths or deliveries have changed. */
   retrace(): void {
     this.stale.trails = true
   }
@@ -116,6 +117,7 @@ export class Painter {
     this.tintStale = true
   }
 
+  /** Marks the canvases that these changes affect for repainting. */
   note(changes: Changes): void {
     for (const v of changes.nodes) this.changed.push(v)
     if (changes.links) this.stale.ground = this.stale.fade = this.stale.trails = this.stale.top = true
@@ -135,6 +137,7 @@ export class Painter {
     this.last = { now: m.now, version: m.scene.state.version, focused: m.focused }
   }
 
+  /** Repaints the lowest canvas, which has the links and the healing region, if that is due. */
   private paintGround({ scene, settled, reducedMotion, wall, now }: Moment): void {
     const { ground, stale, walking } = this
     if (scene.walks && walking === undefined) {
@@ -207,6 +210,7 @@ export class Painter {
     this.changed = []
   }
 
+  /** Repaints the top canvas, which has the messages, selections and labels, if anything on it has changed. */
   private paintTop(m: Moment): void {
     const { scene, flights, now } = m
     const { stale, messageSprites, top } = this
@@ -217,7 +221,7 @@ export class Painter {
     const before = messageSprites.count
     if (flights)
       collectMessages(scene, messageSprites, flights, m.kinds, now, m.speed, m.paths.longest, m.reducedMotion)
-    // Without a graphics card, the browser spends more on showing a changed canvas than the page does on painting it.
+    // Without a graphics card, showing a changed canvas takes the browser longer than painting it.
     if (!changed && !before && !messageSprites.count) return
     top.repaint((ctx) => this.drawTop(ctx, m, stale.places && m.settled, changed))
     stale.top = false
@@ -260,7 +264,7 @@ export class Painter {
     this.drawTop(ctx, m)
   }
 
-  /** Chooses new places for names, in another network. */
+  /** Forgets the positions of the labels, because another network is shown. */
   replaceNames(): void {
     this.labels.replace()
   }

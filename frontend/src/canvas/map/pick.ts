@@ -1,11 +1,11 @@
-/** What is under a point of the network. */
+/** Finds the node or link at a point of the map. */
 import { isAlive } from '../failures'
 import { distanceToSegment, nearest, type Grid } from '../grid'
 import { LinkKind } from '../tree'
 import type { Hit, Point, Via } from '../types'
 import type { Scene } from './scene'
 
-/** The node near (x, y), else the link. Touch has a larger tolerance. */
+/** Returns the node near (x, y), or else the link, or null. Touch has a larger tolerance. */
 export function pickAt(scene: Scene, grid: Grid, x: number, y: number, via: Via): Hit | null {
   const { camera } = scene
   const at = camera.worldAt(x, y)

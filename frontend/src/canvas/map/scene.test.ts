@@ -1,3 +1,4 @@
+/** Tests how the map chooses the symbols, sizes and labels of nodes, and how it detects changes. */
 import { describe, expect, it, vi } from 'vitest'
 import { createState, FLAG, LINK, type World } from '../../run/model'
 import { Camera } from '../camera'
@@ -12,7 +13,7 @@ import { namesToShow } from './names'
 import { createScene, LOOK, lookOf, nodeRadius, nodeSize, type Scene } from './scene'
 import { worldOf } from '../../run/worldFixture'
 
-describe('how a node looks', () => {
+describe('the symbol of a node is chosen correctly for', () => {
   const alive = FLAG.alive
   const plain = { root: false, publisher: false, delivered: false, inner: false }
   it.each([
@@ -36,7 +37,7 @@ describe('how a node looks', () => {
 })
 
 describe('sizes', () => {
-  it('of nodes grow with the room between them, ever more slowly', () => {
+  it('of nodes grow with their spacing, between a lower and an upper limit', () => {
     const sizes = [2, 6, 14, 41, 80, 230, 2000].map(nodeRadius)
     expect([...sizes].sort((a, b) => a - b)).toEqual(sizes)
     expect(nodeRadius(41)).toBeCloseTo(3.9, 1)
@@ -64,8 +65,8 @@ function line(n: number): { world: World; scene: Scene; state: ReturnType<typeof
   return { world, scene, state }
 }
 
-describe('changes', () => {
-  it('are only what differs', () => {
+describe('the changes between two states', () => {
+  it('list only the nodes that differ', () => {
     const { scene, state } = line(50)
     const nothing = noChanges()
     absorbState(scene, state, new Paths(), nothing)
@@ -76,7 +77,7 @@ describe('changes', () => {
     expect(some).toEqual({ nodes: [20], links: false, region: false, names: false })
   })
 
-  it('a failure changes links and names, and is named until it is mended', () => {
+  it('include links and labels when a node fails, which is listed as failed until it is restored', () => {
     const { scene, state } = line(50)
     state.flags[7] = 0
     const failed = noChanges()
@@ -90,7 +91,7 @@ describe('changes', () => {
 })
 
 describe('the publisher', () => {
-  it('has a mark for as long as it would otherwise be a triangle', () => {
+  it('gets a badge while it is wrong in a lower layer', () => {
     const { scene, state } = line(3)
     const paths = new Paths()
     vi.spyOn(paths, 'publisher', 'get').mockReturnValue(1)
@@ -108,7 +109,7 @@ describe('the publisher', () => {
 })
 
 describe('roots', () => {
-  it('are none while several nodes believe to be it, but for the designated one', () => {
+  it('are drawn only for the designated root while several nodes of a partition claim the role', () => {
     const { scene, state } = line(50)
     for (const v of [0, 3, 9]) state.flags[v]! |= FLAG.root
     absorbState(scene, state, new Paths(), noChanges())
@@ -119,7 +120,7 @@ describe('roots', () => {
   })
 })
 
-describe('the region', () => {
+describe('the healing region', () => {
   const wrong = (...nodes: number[]): number[] => {
     const { scene, state } = line(60)
     for (const v of nodes) state.flags[v]! |= FLAG.wrong(1)
@@ -127,19 +128,19 @@ describe('the region', () => {
     return [...clustered(scene)].flatMap((inside, v) => (inside ? [v] : []))
   }
 
-  it('is drawn around nodes that hang together', () => {
+  it('is drawn only around connected groups of at least four wrong nodes', () => {
     expect(wrong(10, 11, 12, 13, 30, 40, 41)).toEqual([10, 11, 12, 13])
   })
 
-  it('is drawn around a single node when it is all there is', () => {
+  it('is drawn around a single node if no other node is wrong', () => {
     expect(wrong(30)).toEqual([30])
   })
 })
 
-describe('names', () => {
+describe('labels on the map', () => {
   const focus = { node: -1, link: -1, hoveredNode: -1, hoveredLink: -1, publisher: -1 }
 
-  it('are given to what matters, each once, the selected first', () => {
+  it('name the selected, hovered, failed and publishing nodes once each, the selected node first', () => {
     const { scene, state } = line(50)
     state.flags[0]! |= FLAG.root
     state.flags[9] = 0
@@ -153,7 +154,7 @@ describe('names', () => {
     ])
   })
 
-  it('are fewer where there is no room', () => {
+  it('are left out on a narrow map, except for nodes that a lesson points at', () => {
     const { scene, state } = line(50)
     state.flags[0]! |= FLAG.root
     absorbState(scene, state, new Paths(), noChanges())
@@ -182,13 +183,13 @@ describe('nodes with names', () => {
     expect(2 * r).toBeLessThan(apart)
   })
 
-  it('give way to symbols where the nodes are too close or most names too long', () => {
+  it('are replaced by symbols if the nodes are too close or most names are too long', () => {
     expect(sizeOf(['a', 'b', 'c'], 15).font).toBe(0)
     expect(sizeOf(['Main library', 'Sports centre', 'c'], 200).font).toBe(0)
     expect(sizeOf(['Main library', 'b', 'c', 'd', 'e'], 200).font).toBeGreaterThan(14)
   })
 
-  it('keep every trait, and have their roles as captions', () => {
+  it('show all their traits at once, and have their roles as captions', () => {
     const { scene, state } = line(4)
     Object.assign(scene, {
       r: 24,

@@ -1,4 +1,6 @@
-/** The data for painting the network: its state, and the positions on screen. */
+/**
+ * Defines the scene of the map, which holds the state and the screen positions, and chooses each node's symbol and size.
+ */
 import { FLAG, type State, type World } from '../../run/model'
 import type { Camera } from '../camera'
 import { glyph } from '../glyphs'
@@ -39,19 +41,19 @@ export interface Scene {
   failedLinks: number[]
   /** The directions that still work, as one digit for each failed link. */
   cuts: string
-  /** Nodes move by themselves. */
+  /** The network has mobile nodes. */
   walks: boolean
   /** Trails, deliveries and the healing wave are hidden. */
   quiet: boolean
   /** The losses of control messages are shown. */
   control: boolean
-  /** 1: a broker, where others are clients. */
+  /** 1 for each broker, if the network also has clients. */
   serves: Uint8Array
-  /** What is marked at each node that moves, and at the publisher: see `badgeOf`. */
+  /** The badges of each mobile node and of the publisher: see `badgeOf`. */
   badge: Int32Array
 }
 
-/** Paints a number of each node, above links and paths and below the nodes. */
+/** Paints a value for each node, above links and paths and below the nodes. */
 export type TintPainter = (ctx: CanvasRenderingContext2D, scene: Scene) => void
 
 export function createScene(world: World, state: State, camera: Camera, layout: Layout, theme: Theme): Scene {
@@ -84,14 +86,14 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
   }
 }
 
-/** Updates the positions on screen. */
+/** Updates the screen positions and the size of the nodes from the camera. */
 export function project(scene: Scene): void {
   const { camera, layout, sx, sy, world } = scene
   for (let v = 0; v < world.n; v++) {
     sx[v] = camera.screenX(layout.x[v]!)
     sy[v] = camera.screenY(layout.y[v]!)
   }
-  // Nothing is drawn or found at a place that is no number.
+  // Removed nodes get NaN coordinates, so that they are neither drawn nor picked.
   for (const v of world.removed ?? []) sx[v] = sy[v] = NaN
   Object.assign(
     scene,
@@ -173,7 +175,7 @@ export const LOOK = Object.fromEntries(Object.keys(GLYPHS).map((name, i) => [nam
 
 export const isRoot = (look: number): boolean => look >= LOOK.root && look <= LOOK.rootPublisher
 
-/** The look of a node, by its most important property. */
+/** Returns the symbol of a node as an index into LOOKS, by the node's most important property. */
 export function lookOf(flags: number, { root, publisher, delivered, inner, broker }: Standing): number {
   if (!(flags & FLAG.alive)) return LOOK.failed
   if (flags & FLAG.corrupted) return LOOK.corrupted
@@ -190,7 +192,7 @@ export function lookOf(flags: number, { root, publisher, delivered, inner, broke
   return inner ? LOOK.inner : LOOK.leaf
 }
 
-/** Small networks have room for all names. */
+/** Whether a network of `n` nodes with radius `r` has room for all names. */
 export const showsAllNames = (n: number, r: number): boolean => n <= 40 && r >= 5.4
 
 /** Radius of a plain node for a typical distance between neighbours (both px): glyphs grow more slowly than space. */
@@ -215,11 +217,12 @@ export function reach(look: number, r: number): number {
   return size * (look >= LOOK.wrong ? 1.9 : look > LOOK.inner ? 1.35 : 1) + 2
 }
 
-/** Share of the plain radius. Large leaves need room for their names. */
+/** Returns the size of a symbol as a share of the plain radius. Large leaves need room for their names. */
 function sizeOf(look: number, r: number): number {
   if (look === LOOK.leaf) return Math.min(0.92, 0.72 + Math.max(0, r - 6) * 0.08)
   return look === LOOK.inner ? 0.92 : look === LOOK.publishedBefore ? 0.74 : 1
 }
 
+/** Returns the strokes of the node symbol with the index `look`. */
 export const partsOf = (look: number, r: number): ReturnType<typeof glyph> =>
   glyph(LOOKS[look]!, r * sizeOf(look, r))

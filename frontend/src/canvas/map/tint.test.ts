@@ -1,16 +1,20 @@
+/** Tests the colour scale with which the map shows a value for each node. */
 import { expect, test } from 'vitest'
 import { scaleText, topOf } from '../../run/tints'
 import { luminance } from '../theme'
 import { middleOf, stepOf, tintColors } from './tint'
 
-test.each([false, true])('lightness alone orders the colours, away from the paper (dark: %s)', (dark) => {
-  const lightness = tintColors(dark).map(luminance)
-  const rising = dark ? lightness : lightness.toReversed()
-  for (const [k, value] of rising.slice(1).entries()) expect(value).toBeGreaterThan(rising[k]!)
-  expect((rising.at(-1)! + 0.05) / (rising[0]! + 0.05)).toBeGreaterThan(7)
-})
+test.each([false, true])(
+  'the tint colours stand out more from the background with each step (dark: %s)',
+  (dark) => {
+    const lightness = tintColors(dark).map(luminance)
+    const rising = dark ? lightness : lightness.toReversed()
+    for (const [k, value] of rising.slice(1).entries()) expect(value).toBeGreaterThan(rising[k]!)
+    expect((rising.at(-1)! + 0.05) / (rising[0]! + 0.05)).toBeGreaterThan(7)
+  },
+)
 
-test('all tracks share one scale, from nothing to their busiest node', () => {
+test('all tracks share one tint scale, from zero to the highest value of any node', () => {
   const top = topOf([[100, 600], [], [0, 1200]])
   const last = tintColors(false).length - 1
   expect([0, 300, 1200].map((value) => stepOf(value, top))).toEqual([0, last / 2, last])

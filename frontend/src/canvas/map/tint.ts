@@ -1,16 +1,16 @@
-/** A number of each node as a coloured disc around it. Its symbol stays as it is, on a ground of its own. */
+/** Shows a value for each node as a coloured disc around it. The node keeps its symbol, on a plain background. */
 import { circle } from '../pen'
 import { mix } from '../theme'
 import { DOTS, LOOK, reachOf, type Scene } from './scene'
 
-/** More stands out more from the paper. Lightness alone tells the order, so the scales suit colour-blind readers. */
+/** Higher values stand out more from the background. Lightness alone tells the order, which suits colour-blind readers. */
 const STOPS = {
   light: ['#d8efd3', '#a8ddb5', '#6ec4c4', '#3a9ac6', '#1665ab', '#0b3778'],
   dark: ['#22304d', '#28548a', '#2c80a6', '#41b0ad', '#8bdab2', '#e0f7d9'],
 }
 const STEPS = 31
 
-/** The colours from nothing to the top of the scale. */
+/** Returns the colours from zero to the top of the scale. */
 export function tintColors(dark: boolean): string[] {
   const stops = STOPS[dark ? 'dark' : 'light']
   return Array.from({ length: STEPS }, (_, step) => {
@@ -19,7 +19,10 @@ export function tintColors(dark: boolean): string[] {
   })
 }
 
-/** Which of the colours a value has, from 0 to `top`. By the square root, or one hub would leave all others alike. */
+/**
+ * Returns the index of the colour for a value from 0 to `top`. The scale uses the square root, because one busy hub would
+ * otherwise make all other nodes look alike.
+ */
 export const stepOf = (value: number, top: number): number =>
   top > 0 ? Math.round(Math.sqrt(Math.min(1, value / top)) * (STEPS - 1)) : 0
 
@@ -34,7 +37,7 @@ export function paintTint(
   top: number,
 ): void {
   const { theme, world, look, sx, sy, r } = scene
-  // A removed node is at no place, and one that has just joined has no value yet.
+  // A removed node has no position, and a node that has just joined has no value yet.
   const nodes = [...values.keys()].filter((v) => v < world.n && !Number.isNaN(sx[v]))
   const band = r < DOTS ? r : Math.min(6, r * 0.3 + 2)
   const core = (v: number): number => (r < DOTS && look[v]! <= LOOK.inner ? r : reachOf(scene, v) - 1.5)

@@ -1,4 +1,4 @@
-/** Trails of publications, and the messages in flight on top of the nodes. */
+/** Paints the trails of publications on the map, and collects the messages in flight. */
 import type { Flights, MessageKind } from '../../run/model'
 import { intactHops } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
@@ -30,6 +30,7 @@ export function paintTrails(
   stroke(ctx, theme.color.pub, 3.2 * size)
 }
 
+/** Begins a path along the hops of a publication, as far as they have been travelled at `now`. */
 function traceHops(
   ctx: CanvasRenderingContext2D,
   scene: Scene,

@@ -1,3 +1,4 @@
+/** Tests that the fitted map cuts off no node symbol. */
 import { expect, it } from 'vitest'
 import { worldOf } from '../../run/worldFixture'
 import { haloRadius } from '../named'

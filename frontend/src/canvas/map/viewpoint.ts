@@ -1,4 +1,4 @@
-/** Camera and layout of the network, and whether the user has moved the camera. */
+/** Holds the camera and the layout of the map, and tracks whether the user has moved the camera. */
 import { Camera, fitFrame } from '../camera'
 import type { Box } from '../../util/box'
 import { Layout } from '../layout'
@@ -22,7 +22,7 @@ export class Viewpoint {
   /** A drag or pinch is under way. */
   grabbing = false
   private touched = false
-  /** What somebody else has chosen to see, while that is shown; null: everything is. */
+  /** The area that another user has chosen, while it is shown; null: the whole network is shown. */
   private followed: Box | null = null
   private world: World | null = null
   /** Names are so many times larger, as for a projector. */
@@ -45,13 +45,14 @@ export class Viewpoint {
     return { left, top, right, bottom }
   }
 
-  /** Shows what somebody else has chosen to see. */
+  /** Shows the area that another user, such as the presenter, has chosen; null: the whole network. */
   show(box: Box | null): void {
     this.touched = false
     this.followed = box
     this.refit(this.lasts(GLIDE))
   }
 
+  /** Records and reports that the user has moved the camera. */
   private touch(): void {
     this.touched = true
     this.onMove()
@@ -64,13 +65,14 @@ export class Viewpoint {
     if (!this.touched) this.refit(glide ? GLIDE : 0)
   }
 
-  /** Nodes are elsewhere, because they move by themselves. `first`: nobody has seen where they were before. */
+  /** Moves mobile nodes to their new positions. With `first`, they jump there, because no earlier position was shown. */
   follow(places: Places, first: boolean): void {
     const now = performance.now()
     this.layout.follow(places, now, !first && !this.reducedMotion())
     if (first) this.layout.step(now)
   }
 
+  /** Changes the padding, and fits the map again unless the user has moved the camera. */
   pad(padding: Partial<Padding>, glide: boolean): void {
     const before = JSON.stringify(this.padding)
     this.padding = { ...this.padding, ...padding }
@@ -94,6 +96,7 @@ export class Viewpoint {
     return { panned, gliding }
   }
 
+  /** Whether all drags and animations have ended, and the camera has been still for a moment. */
   settled(wall: number): boolean {
     return !this.grabbing && !this.camera.gliding && !this.layout.moving && wall - this.movedAt > SETTLE
   }
@@ -127,6 +130,7 @@ export class Viewpoint {
     return { x: camera.screenX(layout.x[node] ?? 0), y: camera.screenY(layout.y[node] ?? 0) }
   }
 
+  /** Returns the duration of an animation, which is 0 if the user prefers reduced motion. */
   private lasts(ms: number): number {
     return this.reducedMotion() ? 0 : ms
   }
@@ -156,6 +160,7 @@ export class Viewpoint {
     if (!this.touched) this.refit(0)
   }
 
+  /** Fits the camera to the network or to the followed area, in an animation of `lasts` ms. */
   private refit(lasts: number): void {
     const { camera, followed } = this
     if (!camera.width) return

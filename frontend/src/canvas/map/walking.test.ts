@@ -1,3 +1,4 @@
+/** Tests how the map draws mobile nodes and their links. */
 import { describe, expect, it } from 'vitest'
 import { createState, FLAG, LINK, type State } from '../../run/model'
 import { Camera } from '../camera'
@@ -9,7 +10,7 @@ import { createScene, LOOK, type Scene } from './scene'
 import { Walking } from './walking'
 import { worldOf } from '../../run/worldFixture'
 
-/** Two nodes that move in a field: broker b and its client s. */
+/** Returns a scene with two mobile nodes: broker b and its client s. */
 function pair(): { scene: Scene; state: State; absorb: () => number[] } {
   const world = worldOf(['b', 's'], [[0, 1]], { x: Float32Array.of(0, 5), corners: [0, 0, 10, 10] })
   const layout = new Layout()
@@ -26,8 +27,8 @@ function pair(): { scene: Scene; state: State; absorb: () => number[] } {
   return { scene, state, absorb }
 }
 
-describe('a node that moves', () => {
-  it('keeps the symbol of what it is, and has a mark when something is wrong or kept', () => {
+describe('a mobile node', () => {
+  it('keeps its symbol, and gets a badge when it is wrong or stores events', () => {
     const { scene, state, absorb } = pair()
     state.flags[1] = FLAG.alive | FLAG.subscriber
     absorb()
@@ -41,8 +42,8 @@ describe('a node that moves', () => {
   })
 })
 
-describe('the link between two nodes that move', () => {
-  it('takes its time to disappear, unless nothing should move', () => {
+describe('the link between two mobile nodes', () => {
+  it('fades out gradually, unless the user prefers reduced motion', () => {
     const { scene, state, absorb } = pair()
     absorb()
     const walking = new Walking()
@@ -58,8 +59,8 @@ describe('the link between two nodes that move', () => {
   })
 })
 
-describe('the tail of a node that moves', () => {
-  it('is the way of the latest seconds, and begins anew after a jump in time', () => {
+describe('the tail of a mobile node', () => {
+  it('shows the path of the latest seconds, and restarts after a jump in time', () => {
     const { scene, absorb } = pair()
     absorb()
     const { layout } = scene

@@ -1,6 +1,6 @@
 /**
- * What only networks have whose nodes move by themselves: the field they stay in, where each has come from, and links
- * that ease in when two nodes meet, and out when they part.
+ * Paints what only mobile networks have: the border of their area, a tail behind each node, and links that fade in when
+ * two nodes meet and fade out when they part.
  */
 import { lineBetween, stroke } from '../pen'
 import { LinkKind } from '../tree'
@@ -10,7 +10,7 @@ import type { Scene } from './scene'
 const EASE = 400
 /** Links are painted in so many strengths. */
 const STRENGTHS = 4
-/** A tail is the way of the latest seconds, in pieces of at least so many, virtual s. */
+/** A tail shows a node's path during the latest TAIL virtual seconds, in pieces of at least PIECE virtual seconds. */
 const TAIL = 2.5
 const PIECE = 0.3
 
@@ -20,6 +20,7 @@ interface Places {
   y: Float32Array
 }
 
+/** Animates and paints the tails and the fading links of mobile nodes. */
 export class Walking {
   /** How visible each link is, 0 … 1. */
   private strength = new Float32Array(0)
@@ -40,7 +41,7 @@ export class Walking {
       changed = true
     }
     const [latest] = this.tail
-    // After a jump in time nodes glide to other places: that is not their way.
+    // After a jump in time, nodes glide to other positions along paths that they never took.
     if (latest && latest.t === now && layout.moving) {
       this.tail = [{ t: now, x: layout.x.slice(), y: layout.y.slice() }]
       return true
@@ -53,7 +54,7 @@ export class Walking {
     return true
   }
 
-  /** Where a node has come from, the latest place first. */
+  /** Returns the x coordinates of a node's tail, the latest first. */
   tailOf(node: number): number[] {
     return this.tail.map(({ x }) => x[node]!)
   }
@@ -101,6 +102,7 @@ export class Walking {
 /** Links in reach that are neither part of the tree nor failed. */
 const isPale = (kind: number): boolean => kind === LinkKind.shortcut || kind === LinkKind.excluded
 
+/** Paints the border of the area in which the nodes move. */
 function paintField(ctx: CanvasRenderingContext2D, { world, theme, camera, r }: Scene): void {
   const [x0 = 0, y0 = 0, x1 = 0, y1 = 0] = world.corners ?? []
   // Nodes at the edge are inside the frame, too.

@@ -1,16 +1,16 @@
 /**
- * The healing wave, below the nodes: a thin amber circle around each node that is wrong only in an upper layer.
- * A node that has become correct gets a green flash and then a tint, darker the longer it took.
- * Where nodes are only dots, squares replace both.
+ * Paints the healing wave below the nodes: a thin amber circle around each node that is wrong only in an upper layer. A
+ * node that has become correct gets a green flash and then a tint, darker the longer it took. Where nodes are only dots,
+ * squares replace both.
  */
 import { FLAG, type State } from '../../run/model'
 import { isBlocked } from '../failures'
 import { waitRadius } from '../named'
 import { DOTS, reachOf, type Scene } from './scene'
 
-/** Virtual s; and at high speeds at least so many seconds on the wall. */
+/** The duration of the green flash in virtual s; at high speeds, in real seconds. */
 const FLASH_S = 0.9
-/** The tint stays so long after everybody has learned, virtual s; a start leaves none. */
+/** The tint stays this long after all nodes have become correct, virtual s. The start-up leaves no tint. */
 const TINT_S = 12
 
 /** Whether some node has its green flash or tint at the moment of this state. */
@@ -20,12 +20,13 @@ export const hasGreen = ({ t, healing: { learnedAt, since } }: State): boolean =
 export interface WaveState {
   /** Opacity of the tints, 0 … 1; below 0: there is nothing to paint. */
   tint: number
-  /** It changes by itself. */
+  /** The wave is animated, so it must be repainted in every frame. */
   moving: boolean
 }
 
+/** Returns the opacity of the healing wave at `now`, and whether the wave is animated. */
 export function waveState({ state, walks, quiet, r }: Scene, now: number, speed: number): WaveState {
-  // Nodes that move always have something to learn.
+  // A mobile network always has some wrong nodes, so it shows no wave.
   if (walks || quiet) return { tint: -1, moving: false }
   let latest = -1
   for (const at of state.healing.learnedAt) latest = Math.max(latest, at)
@@ -51,7 +52,7 @@ export function paintWave(
   const lasts = FLASH_S * Math.max(1, speed)
   paintNews(ctx, scene)
   const nodes = visibleNodes(scene)
-  // A node that has lost its place has a mark of its own.
+  // A node that is wrong in a lower layer has a mark of its own.
   const waiting = nodes.filter((v) => flags[v]! & FLAG.anyWrong && !(flags[v]! & healing.place))
   const correct = nodes.filter((v) => !(flags[v]! & FLAG.anyWrong))
   if (r < DOTS) {
@@ -118,12 +119,12 @@ function paintSquares(
   ctx.globalAlpha = 1
 }
 
-/** The way of the news: from the neighbour of the node that failed up the tree to the root. */
+/** Paints the path on which the news of a failure travels: from the failed node's parent up the tree to the root. */
 function paintNews(ctx: CanvasRenderingContext2D, scene: Scene): void {
   const { state, failed, sx, sy, r, theme, world } = scene
   const { healing, parent, flags } = state
   const gone = failed[0]
-  // On its way once the neighbours have noticed, and until everybody has learned.
+  // The path is shown from when the neighbours have noticed the failure until all nodes have learned of it.
   if (gone === undefined || healing.since <= 0 || !healing.learnedAt.includes(Infinity)) return
   if (flags.some((f) => f & FLAG.alive && f & healing.place)) return
   const start = parent[gone]!

@@ -1,4 +1,4 @@
-/** The words on the map that belong to no node: "shortcut", a lesson's notes on links, and the types of the messages. */
+/** Writes the map's texts that belong to no node: "shortcut", a lesson's notes on links, and the types of the messages. */
 import type { MessageKind } from '../../run/model'
 import type { Box } from '../../util/box'
 import { pillsBeside, type MessageSprites } from '../messageSprites'
@@ -22,7 +22,7 @@ const boundsOf = ({ camera }: Scene): Box => ({
 /** In a larger network, a pill cannot avoid the symbols of all special nodes. */
 const MOST_NODES = 2000
 
-/** The nodes in sight that no text may cover: all named nodes, or the symbols that stand out. */
+/** Returns the boxes of the visible nodes that no text may cover: all named nodes, or the symbols that stand out. */
 export function nodeBoxes({ sx, sy, r, font, look, camera }: Scene): Box[] {
   const boxes: Box[] = []
   if (font || sx.length <= MOST_NODES)
@@ -34,7 +34,7 @@ export function nodeBoxes({ sx, sy, r, font, look, camera }: Scene): Box[] {
   return boxes
 }
 
-/** Where the word "shortcut" stands. Only a network with a virtual ring has shortcuts. */
+/** Returns the box for the word "shortcut", if there is room. Only a network with a virtual ring has shortcuts. */
 export function shortcutWord(scene: Scene, taken: readonly Box[]): Box | undefined {
   const { world, state, kind, font, theme, walks } = scene
   if (!font || walks || world.m > MOST_LINKS || !state.ringLength.some((length) => length > 1))
@@ -72,6 +72,7 @@ export function paintLinkNotes(
   })
 }
 
+/** Writes the word "shortcut" into the box `word`, and the types of the messages beside them. */
 export function paintWords(
   ctx: CanvasRenderingContext2D,
   { scene, labelOf }: { scene: Scene; labelOf: (slot: number) => MessageKind | undefined },

@@ -1,3 +1,4 @@
+/** Tests how overlapping labels are moved apart. */
 import { expect, test } from 'vitest'
 import { apart } from './apart'
 

@@ -1,4 +1,5 @@
 /** Keeps the labels of a picture from covering each other. */
+
 export interface Wanted {
   /** The middle of the label, px. */
   x: number
@@ -8,7 +9,7 @@ export interface Wanted {
   width: number
 }
 
-/** Moves a label that would cover an earlier label to its other place. If that is taken too, the label is left out. */
+/** Moves a label that would cover an earlier label to `otherY`. If that position is taken too, the label is left out. */
 export function apart<T extends Wanted>(labels: readonly T[], height: number): T[] {
   const placed: T[] = []
   for (const label of labels) {

@@ -1,3 +1,4 @@
+/** Tests the chart of each client's brokers over time. */
 import { expect, it } from 'vitest'
 import { Attachments } from '../../run/attachments'
 import { createState } from '../../run/model'
@@ -47,7 +48,7 @@ function painted(t: number): { texts: Map<string, number>; bars: number[][] } {
   return found
 }
 
-it('begins its axis where the record begins, and ends its bars at the moment that is shown', () => {
+it('the broker chart begins its axis with the record, and ends its bars at the moment shown', () => {
   const { texts, bars } = painted(18)
   expect([...texts.keys()].filter((text) => /^\d/.test(text))).toEqual(
     [14, 16, 18, 20, 22, 24].map((t) => `${t} s`),
@@ -57,13 +58,13 @@ it('begins its axis where the record begins, and ends its bars at the moment tha
   ])
 })
 
-it('says that it has no record of an earlier moment', () => {
+it('the broker chart says that it has no record of an earlier moment', () => {
   const { texts, bars } = painted(5)
   expect([...texts.keys()]).toContain('The record begins at 14.0 s.')
   expect(bars).toEqual([])
 })
 
-it('has no seat for a broker that is switched off', () => {
+it('the broker chart has no row for a broker that is switched off', () => {
   const scene = sceneOf(2)
   scene.state.flags[0] = 0
   expect(new Figure(BROKERS, scene).seats.map((seat) => seat?.node)).toEqual([1, 2])
@@ -72,14 +73,14 @@ it('has no seat for a broker that is switched off', () => {
   expect(new Figure(BROKERS, scene).seats.map((seat) => seat?.node)).toEqual([1, 2])
 })
 
-it('has a row for each client, from the top', () => {
+it('the broker chart has a row for each client, from the top', () => {
   const { seats, seatAt } = drawn(5)
   expect(seats.map((seat) => seat?.node)).toEqual([1, 2, 3, 4, 5])
   expect(seats.map((seat) => seatAt?.({ x: 300, y: seat?.y ?? 0 }))).toEqual([0, 1, 2, 3, 4])
   expect(seatAt?.({ x: 401, y: 20 })).toBe(-1)
 })
 
-it('keeps all rows above the times, however many there are', () => {
+it('the broker chart keeps all rows above the time axis, however many there are', () => {
   const { seats, room } = drawn(100)
   expect(room.height).toBe(2)
   expect(seats.at(-1)?.y).toBe(209)

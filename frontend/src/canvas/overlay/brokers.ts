@@ -1,4 +1,4 @@
-/** With which broker each client has been, and what was published for it meanwhile. */
+/** Draws a chart of which broker each client was attached to over time, with its delayed and missed publications. */
 import type { Stay } from '../../run/attachments'
 import { isAlive } from '../failures'
 import { circle, fill, line, setFont, stroke, strokeLine } from '../pen'
@@ -34,6 +34,7 @@ interface Axis {
 /** How much larger than in a thumbnail the texts and the dots are. */
 const enlarged = (scene: Scene): number => Math.min(scaleOf(scene), 1.2 * scene.theme.scale)
 
+/** Lays out the chart, with one row for each client. */
 function draw(scene: Scene): Drawing {
   const { state, theme, world, history, box } = scene
   const k = enlarged(scene)
@@ -78,6 +79,7 @@ function draw(scene: Scene): Drawing {
       .filter(({ from, to }) => to >= begin && from <= now)
       .map((stay) => ({ ...stay, to: Math.min(stay.to, now) }))
 
+  /** Paints the bar for one period that a client spent with a broker, or a thin line for a period without a broker. */
   const paintStay = (ctx: CanvasRenderingContext2D, seat: Seat, { from, to, broker }: Stay): void => {
     const [x, width] = [xOf(from), Math.max(1, xOf(to) - xOf(from))]
     if (broker < 0) {
@@ -130,7 +132,7 @@ function draw(scene: Scene): Drawing {
     },
     paintFocus(ctx, { node }) {
       if (node < 0) return
-      // Who has been with this broker, and when.
+      // Outline the periods in which clients were attached to this broker.
       ctx.strokeStyle = theme.color.ink
       ctx.lineWidth = 1.6
       for (const seat of seats)
@@ -158,6 +160,7 @@ function paintDot(
   stroke(ctx, theme.color[dot === 'missed' ? 'wrong-ink' : 'pub'], 1.2)
 }
 
+/** Paints the legend of the dots. */
 function paintKey(
   ctx: CanvasRenderingContext2D,
   scene: Scene,

@@ -1,4 +1,4 @@
-/** A Chord circle: peers in the order of their hashes, a link from each to the next, and fingers farther ahead. */
+/** Draws a Chord circle: peers in the order of their hashes, a link from each to the next, and fingers farther ahead. */
 import { contactsOf } from '../../run/model'
 import { hasFailed, linkBetween } from '../failures'
 import { circle, stroke, strokeCurves } from '../pen'
@@ -7,13 +7,14 @@ import type { Curve } from './curve'
 import type { Drawing, Overlay, Scene } from './drawing'
 import { HEIGHT, widthOfNames } from './nodes'
 
-/** Places are given in parts of the circle. */
+/** Positions on the circle are given in units of 1 / WHOLE of a turn. */
 const WHOLE = 1 << 20
 /** Room for a peer without its name, px. */
 const DOT = 13
 
 export const CHORD: Overlay = { ends: 'peers', draw }
 
+/** Lays out the peers on the circle. */
 function draw(scene: Scene): Drawing {
   const { state, nodes, theme, wrongMask, box } = scene
   const order = nodes.toSorted((a, b) => state.place[a]! - state.place[b]!)
@@ -87,7 +88,7 @@ function draw(scene: Scene): Drawing {
   }
 }
 
-/** Places around a circle of length 1, in order, moved apart where they are closer than `needed` there. */
+/** Returns ordered positions on a circle of length 1, moved apart where they are closer than `needed` there. */
 export function spread(places: readonly number[], needed: (turn: number) => number): number[] {
   const turns = [...places]
   const n = turns.length

@@ -1,8 +1,8 @@
-/** A circle on which `length` positions count clockwise from the top. They need not be whole numbers. */
+/** Computes points and curves on a circle whose `length` positions count clockwise from the top, and may be fractions. */
 import type { Point } from '../types'
 import type { Curve } from './curve'
 
-/** Longer arcs, in radians, are no longer close to a quadratic curve: such ways lead through the circle. */
+/** Longer arcs, in radians, are no longer close to a quadratic curve, so they are drawn as chords. */
 const LONGEST_ARC = 1.8
 
 /** A ring with up to so many positions is small: each of its positions and links can be followed by eye. */
@@ -40,13 +40,13 @@ export class Circle {
     return { a, b, c: { x: x + (this.cx - x) * pull, y: y + (this.cy - y) * pull } }
   }
 
-  /** The way from a position to the next. Its middle lies on the circle, however few positions there are. */
+  /** Returns the curve from a position to the next. Its middle lies on the circle, however few positions there are. */
   step(p: number): Curve {
     const c = this.at(p + 0.5, this.radius * (2 - Math.cos(Math.PI / this.length)))
     return { a: this.at(p), b: this.at(p + 1), c }
   }
 
-  /** The way between any two positions: along the circle if they are adjacent, and otherwise a chord. */
+  /** Returns the curve between any two positions: along the circle if they are adjacent, and otherwise a chord. */
   between(p: number, q: number): Curve {
     if (q === (p + 1) % this.length) return this.step(p)
     if (p !== (q + 1) % this.length) return this.chord(p, q)
@@ -54,7 +54,7 @@ export class Circle {
     return { a: b, b: a, c }
   }
 
-  /** The way between two positions that follow each other: along the circle. */
+  /** Returns the curve along the circle between two positions that follow each other, or a chord if they are far apart. */
   arc(p: number, q: number): Curve {
     const half = (((q - p + 1.5 * this.length) % this.length) - this.length / 2) / 2
     const turn = (2 * Math.PI * Math.abs(half)) / this.length

@@ -1,4 +1,4 @@
-/** Quadratic curves: `c` is the control point. */
+/** Evaluates, traces and measures quadratic curves. A curve runs from `a` to `b`, and `c` is its control point. */
 import { distanceToSegment } from '../grid'
 import type { Point } from '../types'
 
@@ -14,7 +14,7 @@ export const straight = (a: Point, b: Point): Curve => ({
   c: { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 },
 })
 
-/** A point of the curve and its direction there. */
+/** Returns the point at the share `u` (0 … 1) of a curve, and the curve's direction there. */
 export function along({ a, b, c }: Curve, u: number): Point & { angle: number } {
   const v = 1 - u
   return {
@@ -32,6 +32,7 @@ export function trace(ctx: CanvasRenderingContext2D, curve: Curve, u = 1): void 
   ctx.quadraticCurveTo(a.x + (c.x - a.x) * u, a.y + (c.y - a.y) * u, end.x, end.y)
 }
 
+/** Returns the distance between two points. */
 export const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 
 /** A curve is measured as so many straight pieces. */

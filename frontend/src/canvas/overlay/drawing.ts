@@ -1,4 +1,4 @@
-/** What a structure that a protocol builds looks like. `overlays.ts` lists all; each gives its geometry only. */
+/** Defines the interface for drawing a structure that a protocol builds. `overlays.ts` lists all such structures. */
 import type { Attachments } from '../../run/attachments'
 import type { State, World } from '../../run/model'
 import type { Box } from '../../util/box'
@@ -14,7 +14,7 @@ export interface Scene {
   /** The components of the network that are shown, the largest first, and their working nodes. */
   parts: readonly number[]
   nodes: readonly number[]
-  /** Who has been with which broker. */
+  /** The record of which client was attached to which broker. */
   history: Attachments
   /** FLAG.wrong bits of the layer that builds the structure. */
   wrongMask: number
@@ -24,7 +24,7 @@ export interface Scene {
   box: Box
 }
 
-/** Where a node stands. */
+/** A point at which a node is drawn. On a virtual ring, a node has one seat for each of its positions. */
 export interface Seat extends Point {
   node: number
 }
@@ -39,7 +39,7 @@ export interface SeatLink {
 export interface Focus {
   /** The hovered node, else the selected one; -1: none. */
   node: number
-  /** Of the publication that is shown; -1: none. */
+  /** The publisher of the publication that is shown; -1: none. */
   publisher: number
   delivered: ReadonlySet<number>
   marked: Marked
@@ -57,6 +57,7 @@ export interface Lap {
   centre: Point
 }
 
+/** Returns the virtual ring that contains a seat, if there is one. */
 export const lapOf = (laps: readonly Lap[] | undefined, seat: number): Lap | undefined =>
   laps?.find(({ start, length }) => seat >= start && seat < start + length)
 
@@ -73,7 +74,7 @@ export interface Drawing {
   laps?: readonly Lap[]
   /** Where the ground has texts, which other texts must not cover. */
   texts?: readonly Box[]
-  /** Where the word "shortcut" stands, unless a route crosses that place. */
+  /** The box for the word "shortcut", which is left out while a route crosses it. */
   shortcutWord?: Box | undefined
   /** The size of the structure in words. */
   size?: string
@@ -95,7 +96,7 @@ export interface Drawing {
   paintGround(ctx: CanvasRenderingContext2D): void
   /** Lines and areas that belong to some nodes. */
   paintFocus?(ctx: CanvasRenderingContext2D, focus: Focus): void
-  /** The way between two seats; default: straight. */
+  /** Returns the curve between two seats; default: a straight line. */
   curve?(from: number, to: number): Curve
   /** The positions between which to draw a message to a neighbour that names no positions; undefined: none. */
   stepOf?(from: number, to: number): readonly [number, number] | undefined
@@ -106,7 +107,7 @@ export interface Drawing {
 }
 
 export interface Overlay {
-  /** It shows all parts of a split network at once. */
+  /** It shows all partitions of a network at once. */
   whole?: boolean
   /** It shows up to so many components side by side; default: one. */
   mostParts?: number

@@ -1,6 +1,6 @@
 /**
- * The state has no positions for a failed node, so they are inferred from the gaps that the node left. That is reliable
- * only while the running nodes still hold the old ring: once they renumber, a gap may belong to any node.
+ * Infers the ring positions of failed nodes, which the state lacks, from the gaps that they left. That is reliable only
+ * while the running nodes still hold the old ring: once they renumber, a gap may belong to any node.
  */
 import { contactsOf, FLAG, type State } from '../../run/model'
 import { isAlive, linkBetween } from '../failures'
@@ -31,6 +31,7 @@ export function withFailed({ world, state }: Scene, ring: Ring): Int32Array {
   return owner.map((node, p) => (held[p]! < 0 && !sidesOf(owner, p).includes(-1) ? old[p]! : node))
 }
 
+/** Returns the nodes at the ring positions before and after `p`. */
 const sidesOf = (owner: Int32Array, p: number): number[] => [owner.at(p - 1)!, owner[(p + 1) % owner.length]!]
 
 /** Whether `walk` starts at a root and goes around a tree, along each of its links once in each direction. */

@@ -1,3 +1,4 @@
+/** Tests the layout and the hit testing of the ring and the tree, also with failures and partitions. */
 import { describe, expect, it, vi } from 'vitest'
 import { FLAG, LINK } from '../../run/model'
 import { UNMARKED } from '../named'
@@ -88,7 +89,7 @@ it.each(Object.keys(DAMAGES))('draws every working link of a small ring (%s)', (
   }
 })
 
-it.each([6, 17, 40])('a link of a ring of %i nodes stays in its place when it is cut', (n) => {
+it.each([6, 17, 40])('a link of a ring of %i nodes keeps its end positions when it is cut', (n) => {
   const working = new Figure(RING, sceneOf(example(n), 1100, 560)).links
   for (let k = 0; k < example(n).world.m; k++)
     for (const bits of [0, LINK.forth]) {
@@ -127,7 +128,7 @@ it.each(SIZES.slice(0, 2))(
   },
 )
 
-it('keeps all positions of the ring while it has lost several nodes', () => {
+it('the ring keeps all its positions after several nodes have failed', () => {
   const made = example(17)
   const { length } = made.walk
   const others = [...new Set(made.walk)].filter((v) => v !== made.walk.at(-1))
@@ -135,7 +136,7 @@ it('keeps all positions of the ring while it has lost several nodes', () => {
   expect(new Figure(RING, sceneOf(made, 1100, 560)).drawing.seats).toHaveLength(length)
 })
 
-it.each([6, 9, 12, 17])('no node inside a ring of %i nodes stands on a shortcut', (n) => {
+it.each([6, 9, 12, 17])('no node inside a ring of %i nodes is drawn on a shortcut', (n) => {
   for (let leaf = 1; leaf < n; leaf++) {
     const made = example(n)
     if (made.state.parent.includes(leaf)) continue

@@ -1,6 +1,6 @@
 /**
- * A structure as it is shown: the drawing of its overlay, and the failures that the structure no longer contains. Failed
- * nodes and links stay in the picture, so that they can be restored there.
+ * Combines the drawing of a structure with the failed nodes and links that the structure no longer contains. They stay in
+ * the picture, so that they can be restored there.
  */
 import { hasFailed, isAlive, isCut, type DrawnLink } from '../failures'
 import { nearest } from '../grid'
@@ -11,7 +11,7 @@ import { along, apart, distanceToCurve, straight, type Curve } from './curve'
 import type { Drawing, Overlay, Scene, Seat, SeatLink } from './drawing'
 import { FEW_NODES, Marks, MOST_LABELS, scaleOf } from './nodes'
 
-/** Height of the row of nodes below a structure that has no place for them, px. */
+/** Height of the row below a structure for the nodes that the structure does not contain, px. */
 const ROW = 64
 /** How far from a seat and from a link the pointer may be, px. */
 const REACH = { mouse: [18, 5], touch: [28, 14], keyboard: [0, 0] } as const
@@ -57,7 +57,7 @@ export class Figure {
     return this.marks.namedRadius
   }
 
-  /** A small ring also shows the links between positions that do not fit together yet. */
+  /** Returns the working links that the ring does not use yet. A large ring shows only those of nodes that stand aside. */
   private looseLinks(): SeatLink[] {
     const { world, state, parts } = this.scene
     const { length } = this.drawing.seats
@@ -79,6 +79,7 @@ export class Figure {
       .flatMap((k) => this.shortest(k))
   }
 
+  /** Appends seats, and indexes them by their nodes. */
   private seat(seats: Drawing['seats']): void {
     for (const seat of seats) {
       const at = this.seats.push(seat) - 1
@@ -96,6 +97,7 @@ export class Figure {
     return (inside && drawing.curve?.(from, to)) || straight(seats[from]!, seats[to]!)
   }
 
+  /** Converts a link between two seats to the curve that is drawn for it. */
   drawn({ link, from, to }: SeatLink): DrawnLink {
     return { link, from: this.seats[from]!.node, curve: this.curve(from, to) }
   }
@@ -105,14 +107,16 @@ export class Figure {
     return [...this.waysOf(link).map((way) => this.drawn(way)), ...hops.filter((hop) => hop.link === link)]
   }
 
-  /** Where a link is drawn, or would be if the structure used it. */
+  /** Returns the pairs of seats between which a link is drawn, or would be if the structure used it. */
   private waysOf(link: number): SeatLink[] {
     if (link < 0) return []
     const ways = [this.links, this.failed].flatMap((list) => list.filter((way) => way.link === link))
     return ways.length ? ways : this.usual(link)
   }
 
-  /** A link that the drawing leaves out lies where the drawing would put it, if its ends hold those seats. */
+  /**
+   * Returns the seats for a link that the drawing leaves out: the usual seats if its ends hold them, or else the nearest.
+   */
   private usual(link: number): SeatLink[] {
     const { world } = this.scene
     const [from = -1, to = -1] = this.drawing.seatsOfLink?.(link) ?? []
@@ -120,7 +124,7 @@ export class Figure {
     return fits ? [{ link, from, to }] : this.shortest(link)
   }
 
-  /** A link between the nearest seats of its ends, if both have seats. */
+  /** Returns the link between the nearest seats of its ends, or nothing if an end has no seat. */
   private shortest(link: number): SeatLink[] {
     const { world } = this.scene
     let [best, least]: [SeatLink[], number] = [[], Infinity]
@@ -133,8 +137,8 @@ export class Figure {
   }
 
   /**
-   * What is at a point, and the seat if that is a node. Signs and marks come first, then lines, then the nearest seat.
-   * `hops`: the lines of the routes, which may join other positions than the line of their link does.
+   * Returns the node or link at a point, and the seat if it is a node. Signs and marks come first, then lines, then the
+   * nearest seat. `hops` are the lines of the routes, which may join other positions than the line of their link does.
    */
   pick(at: Point, via: Via, hops: readonly DrawnLink[] = []): { hit: Hit; seat: number } | null {
     const { seats, drawing, scene, marks } = this
@@ -178,6 +182,7 @@ function absentFrom(scene: Scene, { seats }: Drawing): number[] {
   return [...wanted].filter((v) => !seated.has(v) && !world.removed?.has(v)).sort((a, b) => a - b)
 }
 
+/** Returns seats for these nodes in a row along the bottom of the picture. */
 function rowBelow({ box }: Scene, nodes: readonly number[]): Seat[] {
   const pitch = Math.min(110, (box.right - box.left - ROW / 2) / nodes.length)
   const middle = (box.left + box.right) / 2

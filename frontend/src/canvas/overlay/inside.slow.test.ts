@@ -1,4 +1,4 @@
-/** The ring's pane in every kind of state that a start-up, a healing or a corruption can produce. */
+/** Tests the ring's pane in every kind of state that a start-up, a healing or a corruption can produce. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { contactsOf, FLAG } from '../../run/model'
 import { FakeBrowser } from '../browserFixture'
@@ -41,6 +41,7 @@ const PARTS: Record<string, (v: number, n: number) => number> = {
   isolated: (v) => v,
 }
 
+/** Yields example networks with these claims, for each combination of partitions, ring length and failed node. */
 function* statesOf(n: number, claims: string): Generator<[string, Example]> {
   for (const [parts, partOf] of Object.entries(PARTS))
     for (const length of [0, n, 2 * n - 2, 2e9])
@@ -59,6 +60,7 @@ function* statesOf(n: number, claims: string): Generator<[string, Example]> {
       }
 }
 
+/** Paints an example's ring at this size, and returns the view with what it shows. */
 function shown({ world, state }: Example, width: number, height: number, connecting = false) {
   browser.resize(width, height)
   let remark = ''
@@ -73,7 +75,7 @@ function shown({ world, state }: Example, width: number, height: number, connect
 const cases = [2, 6, 17, 24].flatMap((n) => Object.keys(CLAIMS).map((claims) => [n, claims] as const))
 
 it.each(cases)(
-  'shows all of %i nodes that claim %s, where their cards say, with a true caption',
+  'draws all %i nodes that claim %s at their claimed positions or inside the ring, with a true caption',
   (n, claims) => {
     for (const [name, made] of statesOf(n, claims))
       for (const [width, height, connecting] of [
@@ -215,7 +217,7 @@ it('draws the working links between the nodes of a partition that stands inside 
   expect(figure.loose.map(({ link }) => link)).toContain(world.m - 1)
 })
 
-it.each([210, 2000])('gives each of %i nodes that claim one position a place of its own', (n) => {
+it.each([210, 2000])('draws %i nodes that all claim one position at distinct points', (n) => {
   const made = example(n)
   place(
     made.state,

@@ -1,6 +1,6 @@
 /**
- * The nodes that stand inside a virtual ring, because they have no position on it. While a network heals, that can be
- * nearly all of its nodes, so their places move closer together until every node has a place of its own.
+ * Lays out the nodes that are drawn inside a virtual ring because they have no position on it. While a network heals,
+ * that can be nearly all of its nodes, so they move closer together until every node has a point of its own.
  */
 import { contactsOf } from '../../run/model'
 import { isAlive } from '../failures'
@@ -29,9 +29,10 @@ function anyOf(reasons: ReadonlySet<keyof typeof REASONS>): string {
   return clauses.join(clauses.length > 2 ? ', or ' : ' or ')
 }
 
-/** More nodes than this fill the places in their order, because choosing a place for each would take too long. */
+/** More nodes than this fill the free points in order, because choosing a point for each would take too long. */
 const MOST_CHOOSING = 60
 
+/** Returns why a running node is drawn inside the ring. */
 function reasonOf({ state }: Scene, { ring, owner }: DrawnRing, v: number): keyof typeof REASONS {
   if (state.part[v] !== ring.part) return 'apart'
   const own = contactsOf(state, v)
@@ -52,7 +53,10 @@ export function describeInside(scene: Scene, rings: readonly DrawnRing[]): strin
   return `${subject} ${reasons.size > 1 ? anyOf(reasons) : REASONS[first]}.`
 }
 
-/** The circles inside a ring, from the outside in, whose places are at least `gap` px from each other and from the ring. */
+/**
+ * Returns concentric circles inside a ring, outermost first, whose points are at least `gap` px from each other and from
+ * the ring.
+ */
 function circlesIn({ cx, cy, radius }: Circle, gap: number): Circle[] {
   const circles: Circle[] = []
   for (let r = radius - gap; r >= 0; r -= gap)
@@ -63,7 +67,7 @@ function circlesIn({ cx, cy, radius }: Circle, gap: number): Circle[] {
 const capacityOf = (circles: readonly Circle[]): number =>
   circles.reduce((sum, { length }) => sum + length, 0)
 
-/** The distance between the nodes inside a ring, px: `wanted`, or as much as leaves a place for each node. */
+/** Returns the distance between the nodes inside a ring, px: `wanted`, or less if not all nodes would fit. */
 export function gapInside({ g, inside }: DrawnRing, wanted: number): number {
   let gap = wanted
   while (gap > 1e-3 && capacityOf(circlesIn(g, gap)) < inside.length) gap *= 0.93
@@ -76,7 +80,7 @@ export function placeInside(scene: Scene, ring: DrawnRing, gap: number, avoid: r
   const { g, owner, chords, inside } = ring
   if (!inside.length) return []
   const circles = circlesIn(g, gap)
-  // Places in between offer more choice, but a node that takes such a place blocks up to two whole places.
+  // Points in between offer more choice, but a node that takes such a point blocks up to two regular points.
   const fine = inside.length <= Math.min(MOST_CHOOSING, capacityOf(circles) / 2) ? 4 : 1
   const places = circles.flatMap((circle, depth) =>
     Array.from({ length: fine * circle.length }, (_, i) => ({

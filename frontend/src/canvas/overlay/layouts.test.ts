@@ -1,3 +1,4 @@
+/** Tests the layouts of the tree and of the Chord circle. */
 import { describe, expect, it } from 'vitest'
 import { createState } from '../../run/model'
 import { CHORD, spread } from './chord'
@@ -15,17 +16,17 @@ describe('a tree', () => {
     expect(rows).toBe(3)
   })
 
-  it('is drawn though parents form a circle', () => {
+  it('is laid out even if the parent pointers form a cycle', () => {
     expect([...tree(1, 0, 2).depth].sort()).toEqual([[0, 0], [1, 1], [2, 0]]) // prettier-ignore
   })
 })
 
-describe('places on a circle', () => {
-  it('stay where they are if there is room', () => {
+describe('positions on a circle', () => {
+  it('are unchanged if they are far enough apart', () => {
     expect(spread([0.1, 0.5, 0.8], () => 0.1)).toEqual([0.1, 0.5, 0.8])
   })
 
-  it('move apart in their order, also around the end', () => {
+  it('move apart and keep their order, also across the top of the circle', () => {
     const [a = 0, b = 0, c = 0] = spread([0.01, 0.5, 0.99], () => 0.2)
     expect(a - c + 1).toBeCloseTo(0.2, 3)
     expect(b - a).toBeGreaterThan(0.2)

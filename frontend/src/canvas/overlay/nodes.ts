@@ -167,7 +167,7 @@ export class Marks {
     return this.size ? haloRadius(this.size.r) : 2 * this.large + 3
   }
 
-  /** From the middle line of a mark to a point, px. */
+  /** Returns the distance from the middle line of a mark to a point, px. */
   distance({ x, y }: Seat, at: Point): number {
     return Math.hypot(Math.max(0, Math.abs(at.x - x) - Math.max(0, this.half - this.radius)), at.y - y)
   }
@@ -199,7 +199,10 @@ export class Marks {
     return this.r < SMALL && (lapOf(laps, at)?.length ?? Infinity) <= SHORT_RING
   }
 
-  /** A ring without names marks each node once, at its first position. The other positions of the node look plain. */
+  /**
+   * Returns how to draw a seat. A ring without names marks each node at its first position; its other positions look
+   * plain.
+   */
   private markOf(at: number, seat: Seat, { publisher, delivered, marked }: Focus): Mark {
     const { state } = this.scene
     const { node } = seat
@@ -222,7 +225,10 @@ export class Marks {
     }
   }
 
-  /** The marks in the order of painting. A ring of thousands of positions has only a few, which rarely change. */
+  /**
+   * Returns the marks in the order of painting. They are cached, because a large ring has only a few, which rarely
+   * change.
+   */
   private marksFor(focus: Focus): Mark[] {
     const key = [focus.publisher, ...focus.delivered].join()
     if (key === this.chosen.key && focus.marked === this.chosen.marked) return this.chosen.marks
@@ -267,6 +273,7 @@ export class Marks {
     return taken
   }
 
+  /** Returns the caption beside a mark, such as "switched off", and its colour; undefined: it has none. */
   private captionOf({ at, seat, traits }: Mark, { marked }: Focus): { text: string; ink: Ink } | undefined {
     if (
       !this.named &&
@@ -305,7 +312,7 @@ export class Marks {
     if (r >= SMALL || standsOut) paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, seat.x, seat.y)
   }
 
-  /** A label above or below a seat, on the side of the picture's middle. */
+  /** Returns a label above or below a seat, on the side of the picture's middle. */
   beside({ x, y }: Seat, text: string): Label {
     const { box, theme } = this.scene
     const away = this.halo + 2 + 7 * theme.scale

@@ -1,4 +1,7 @@
-/** The structures that can be drawn, by the name that layers declare in `overlays`. The first that is built is shown. */
+/**
+ * Lists the structures that can be drawn, by the names that layers declare in `overlays`. The first that is built is
+ * shown.
+ */
 import type { Summary } from '../../run/measures/summary'
 import type { Overlay } from './drawing'
 import { RING } from './ring'

@@ -13,6 +13,7 @@ import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
 import { paintRoute, routeOf, type Moment } from './traffic'
 
+/** Paints the background of a structure: its working and failed links, and a crowd of nodes that stand aside. */
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
   paintLoose(ctx, figure)
   const failed = figure.failed.map((way) => figure.drawn(way))
@@ -21,7 +22,7 @@ export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void
   figure.marks.paintCrowd(ctx)
 }
 
-/** The links that are not part of the ring yet, in the colours of tree links and shortcuts. */
+/** Paints the links that are not part of the ring yet, in the colours of tree links and shortcuts. */
 function paintLoose(ctx: CanvasRenderingContext2D, figure: Figure): void {
   const { world, state, theme } = figure.scene
   for (const { link, from, to } of figure.loose) {
@@ -30,7 +31,9 @@ function paintLoose(ctx: CanvasRenderingContext2D, figure: Figure): void {
   }
 }
 
-/** Returns the hops of the route, so that they can be picked, and the room that names have taken. */
+/**
+ * Paints the route, the nodes and the highlights. Returns the route's hops, for picking, and the boxes that names occupy.
+ */
 export function paintLive(
   ctx: CanvasRenderingContext2D,
   figure: Figure,
@@ -64,12 +67,13 @@ export function paintLive(
   return { hops, taken }
 }
 
+/** Returns the rounded midpoint of a line as a string, to serve as a key. */
 function middleOf({ curve }: DrawnLink): string {
   const { x, y } = along(curve, 0.5)
   return `${x.toFixed(1)},${y.toFixed(1)}`
 }
 
-/** Rings around the seats of a node, and what is written there. On a crowded ring, pale lines connect the seats. */
+/** Paints rings around the seats of a node, and its labels. On a crowded ring, pale lines connect the seats. */
 function paintOutlines(
   ctx: CanvasRenderingContext2D,
   figure: Figure,

@@ -1,3 +1,4 @@
+/** Tests the line of text that lists the partitions that are not drawn. */
 import { expect, test } from 'vitest'
 import { describeParts, type OtherPart } from './parts'
 
@@ -8,7 +9,7 @@ const line = (parts: OtherPart[], letters = 80): string =>
     .map(({ text }) => text)
     .join('')
 
-test('few nodes in other partitions are named', () => {
+test('the nodes of other partitions are listed by name if they are few', () => {
   const b = { root: 1, names: ['b'] }
   expect(line([])).toBe('')
   expect(line([b])).toBe('Other partition: node b')
@@ -34,7 +35,7 @@ test('nodes that are still choosing their links are not called partitions', () =
   ])
 })
 
-test('the whole line leads to the only other partition', () => {
+test('a click anywhere on the line selects the other partition if there is only one', () => {
   expect(describeParts([{ root: 1, names: ['b'] }], () => true)).toEqual([
     { text: 'Other partition: node b', root: 1 },
   ])

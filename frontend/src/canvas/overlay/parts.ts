@@ -1,4 +1,4 @@
-/** The other partitions of a split network: a line of text that names their nodes, or gives their sizes. */
+/** Writes a line of text that gives the nodes or the sizes of the partitions that are not drawn. */
 import { andList, count, plural } from '../../util/format'
 import { setFont } from '../pen'
 import type { Theme } from '../theme'

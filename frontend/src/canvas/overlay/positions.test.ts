@@ -1,3 +1,4 @@
+/** Tests how the virtual ring is reconstructed from the nodes' variables, and where its positions are drawn. */
 import { describe, expect, it } from 'vitest'
 import { createState, FLAG, LINK, type State } from '../../run/model'
 import { Circle } from './circle'
@@ -54,7 +55,7 @@ describe('the ring', () => {
     expect(ring.owner[2]).toBe(-1)
   })
 
-  it('is as long as it will be while nobody has a position', () => {
+  it('has its final length while no node has a position', () => {
     const s = place(createState(3, 0), [[], [], []])
     expect(ringOf(s, 0)).toMatchObject({ length: 4, placed: 0, members: 3 })
   })
@@ -67,13 +68,13 @@ describe('the ring', () => {
     expect([...ring.owner]).toEqual([0, 1, -1, -1, -1, -1, -1, -1, -1, -1])
   })
 
-  it('does not believe a corrupted root that it is endless', () => {
+  it('ignores an impossible length that a corrupted root reports', () => {
     const s = example()
     s.ringLength[0] = 2_000_000_000
     expect(ringOf(s, 0).length).toBe(10)
   })
 
-  it('is not there while everybody believes to be the root', () => {
+  it('has only one occupied position while every node claims to be the root', () => {
     const s = place(
       example(),
       IDS.map(() => [0]),
@@ -83,14 +84,14 @@ describe('the ring', () => {
     expect(ringOf(s, 0)).toMatchObject({ length: 10, placed: 1, members: 6 })
   })
 
-  it('lets those who are right overrule those who are wrong', () => {
+  it('gives a disputed position to the correct node instead of the wrong node', () => {
     const s = place(example(), [[0], [1, 5, 9], [2, 4], [3, 6], [6, 8], [7]])
     s.flags[3]! |= FLAG.wrong(2)
     const ring = ringOf(s, 0)
     expect(ring.owner[6]).toBe(4)
   })
 
-  it('is one per part, without the failed', () => {
+  it('exists once for each partition, without the failed nodes', () => {
     const s = example()
     s.flags[4] = 0
     s.part.set([0, 0, 0, 0, -1, 1])
@@ -131,7 +132,7 @@ describe('numbers on the ring', () => {
     [418, 50],
     [3366, 500],
     [20_000, 5000],
-  ])('of %i positions stand every %i', (length, step) => expect(tickStep(length)).toBe(step))
+  ])('of %i positions are written at intervals of %i', (length, step) => expect(tickStep(length)).toBe(step))
 })
 
 describe('where positions lie', () => {
@@ -142,7 +143,7 @@ describe('where positions lie', () => {
     expect(g.at(418 / 4).x).toBeCloseTo(352)
   })
 
-  it('the way to the next position is on the circle, also around the end', () => {
+  it('the curve to the next position lies on the circle, also across position 0', () => {
     const { x, y } = along(g.arc(417, 3), 0.5)
     expect(Math.hypot(x - 202, y - 285)).toBeCloseTo(150)
     expect(g.arc(417, 3).c.x).toBeGreaterThan(202)

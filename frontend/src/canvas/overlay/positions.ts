@@ -1,4 +1,4 @@
-/** The virtual ring as the nodes believe it to be. It may be unfinished or contradictory. */
+/** Reconstructs the virtual ring as the nodes believe it to be. It may be unfinished or contradictory. */
 import { FLAG, type State, type World } from '../../run/model'
 import { count } from '../../util/format'
 import { LinkKind, linkKind } from '../tree'
@@ -9,9 +9,9 @@ export interface Ring {
   length: number
   /** The number of positions that the nodes believe the ring to have; 0: they do not know. */
   believed: number
-  /** Node at each position, -1 where nobody is. */
+  /** The node at each position; -1: the position is free. */
   owner: Int32Array
-  /** Living nodes of this part, and how many of them have a position. */
+  /** The number of working nodes in this component, and how many of them have a position. */
   members: number
   placed: number
 }
@@ -23,7 +23,7 @@ export interface Part {
   root: number
 }
 
-/** The connected parts of the network, largest first. */
+/** Returns the connected components of the network, largest first. */
 export function partsOf(state: State): Part[] {
   const parts = new Map<number, Part>()
   for (let v = 0; v < state.part.length; v++) {
@@ -37,6 +37,7 @@ export function partsOf(state: State): Part[] {
   return [...parts.values()].sort((a, b) => b.size - a.size || a.part - b.part)
 }
 
+/** Returns the ring of one component, with the length that its nodes believe and the node at each position. */
 export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): Ring {
   const { flags, pos, posStart, ringLength } = state
   const nodes: number[] = []
@@ -57,7 +58,7 @@ export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): R
   )
   const counted = believed || Math.min(furthest, most)
   let seats = seat(state, nodes, counted, wrongMask)
-  // The tour around a tree of n nodes has 2 (n − 1) positions: until everybody has one the ring is drawn at least that
+  // The tour around a tree of n nodes has 2 (n − 1) positions. Until each node has one, the ring is drawn at least that
   // long, so that it is seen to fill up.
   const due = Math.max(counted, 2 * (nodes.length - 1))
   if (seats.placed < nodes.length && due > counted) seats = seat(state, nodes, due, wrongMask)
@@ -93,7 +94,7 @@ function seat(
   return { owner, placed }
 }
 
-/** The shortcuts of a part: one pair of positions per accepted link that is no tree link. */
+/** Returns the shortcuts of a component: one pair of positions for each accepted link that is not a tree link. */
 export function shortcuts(world: World, state: State, ring: Ring): [number, number][] {
   const pairs: [number, number][] = []
   for (let k = 0; k < world.m; k++) {
@@ -104,7 +105,7 @@ export function shortcuts(world: World, state: State, ring: Ring): [number, numb
   return pairs
 }
 
-/** The chord of a link joins the first positions of its ends; undefined: an end has no position on this ring. */
+/** Returns the first positions of a link's ends, which its chord joins; undefined: an end has no position on this ring. */
 export function chordOf(
   world: World,
   { posStart, pos }: State,
@@ -116,13 +117,16 @@ export function chordOf(
   return p >= 0 && q >= 0 && p < ring.length && q < ring.length ? [p, q] : undefined
 }
 
-/** Distance between numbers, for about eight of them. */
+/** Returns the interval between the numbered positions of a ring, so that about eight positions are numbered. */
 export function tickStep(length: number): number {
   if (length <= 12) return 1
   for (let unit = 1; ; unit *= 10) for (const k of [1, 2, 5]) if (length / (unit * k) <= 9) return unit * k
 }
 
-/** The ring walks each link of the tree once in each direction: the positions of that step; undefined: no such link. */
+/**
+ * Returns the successive ring positions of two nodes, or undefined. The ring follows each tree link once in each
+ * direction.
+ */
 export function stepBetween(
   owner: ArrayLike<number>,
   from: number,

@@ -1,4 +1,4 @@
-/** The virtual ring. A partitioned network has a ring for each component, side by side. */
+/** Draws the virtual ring. A partitioned network has a ring for each component, side by side. */
 import type { Box } from '../../util/box'
 import { plural } from '../../util/format'
 import { isAlive, linkBetween } from '../failures'
@@ -29,6 +29,7 @@ const SAMPLE = 90
 
 export const RING: Overlay = { ends: 'positions', mostParts: 5, draw }
 
+/** Lays out the ring of each shown component, with its links and numbers. */
 function draw(scene: Scene): Drawing {
   const { world, state, parts, wrongMask, theme } = scene
   const found = parts.map((part) => ringOf(state, part, wrongMask))
@@ -61,6 +62,7 @@ function draw(scene: Scene): Drawing {
     length: g.length,
     centre: { x: g.cx, y: g.cy },
   }))
+  /** Converts links between the positions of each ring to links between seats. */
   const inSeats = (ways: (ring: DrawnRing) => SeatLink[]): SeatLink[] =>
     rings.flatMap((one) =>
       ways(one).map(({ link, from, to }) => ({ link, from: one.start + from, to: one.start + to })),
@@ -169,7 +171,7 @@ function linksOf(
   return { steps, all, chords: all.filter((_, i) => i % every === 0) }
 }
 
-/** Positions that lie close together share one label: "160, 162". */
+/** Groups the positions that lie close together, so that they share one label, such as "160, 162". */
 export function groupPositions(g: Circle, positions: readonly number[], least = 26): number[][] {
   const groups: number[][] = []
   for (const p of positions.toSorted((a, b) => a - b)) {

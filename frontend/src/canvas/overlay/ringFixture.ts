@@ -1,4 +1,4 @@
-/** Networks with a virtual ring for tests: correct, and damaged in each way that a run can produce. */
+/** Builds networks with a virtual ring for tests: correct, and with each kind of damage that a run can produce. */
 import { Attachments } from '../../run/attachments'
 import { createState, FLAG, LINK, type State, type World } from '../../run/model'
 import { worldOf } from '../../run/worldFixture'
@@ -12,6 +12,7 @@ export interface Example {
   walk: number[]
 }
 
+/** Stores the ring positions of each node in a state. */
 export function place(state: State, positions: readonly (readonly number[])[]): void {
   state.pos = Int32Array.from(positions.flat())
   positions.forEach((own, v) => (state.posStart[v + 1] = state.posStart[v]! + own.length))
@@ -41,7 +42,10 @@ export function example(n: number): Example {
   return made
 }
 
-/** As the server reports it: without positions and without working links. Its neighbours have not noticed yet. */
+/**
+ * Fails a node as the server reports it: without positions and without working links. Its neighbours have not noticed
+ * yet.
+ */
 export function failNode(made: Example, node: number): void {
   const { world, state } = made
   state.flags[node] = 0

@@ -71,7 +71,7 @@ function traceArcs(
   }
 }
 
-/** Without room for badges, the circle has an amber band: strong where nodes are wrong, and pale where they only wait. */
+/** Paints an amber band on a ring without room for badges: strong where nodes are wrong, and pale where they only wait. */
 function paintWrong(ctx: CanvasRenderingContext2D, { state, theme }: Scene, { g, owner }: DrawnRing): void {
   ctx.strokeStyle = theme.color.wrong
   ctx.lineWidth = Math.min(10, 3 + g.radius / 36)
@@ -86,7 +86,7 @@ function paintWrong(ctx: CanvasRenderingContext2D, { state, theme }: Scene, { g,
   }
 }
 
-/** The circle: solid where a working link joins successive positions, and dotted where no link joins them. */
+/** Paints the circle: solid where a working link joins successive positions, and dotted where no link joins them. */
 function paintCircle(ctx: CanvasRenderingContext2D, scene: Scene, { g, steps }: DrawnRing): void {
   const { color } = scene.theme
   const linked = new Set(steps.map(({ from }) => from))

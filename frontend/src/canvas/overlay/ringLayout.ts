@@ -1,4 +1,4 @@
-/** Where the virtual rings lie in their picture, and how large they are. */
+/** Computes where the virtual rings lie in their picture, and how large they are. */
 import type { Box } from '../../util/box'
 import { haloRadius, type MarkSize } from '../named'
 import { Circle } from './circle'
@@ -16,7 +16,7 @@ export function fontOf({ box, theme }: Scene): number {
   return side < NUMBERED ? 0 : Math.round((side > 520 ? 13 : side > 400 ? 12 : 11) * theme.scale)
 }
 
-/** A box for each ring. The largest ring comes first, and the other rings share a column beside it or a row below it. */
+/** Returns a box for each ring. The largest ring comes first, and the others share a column beside it or a row below it. */
 export function cellsOf({ box, theme }: Scene, rings: readonly { members: number }[]): Box[] {
   const [first, second] = rings.map(({ members }) => Math.sqrt(members - 0.8))
   if (first === undefined || second === undefined) return [box]
@@ -40,7 +40,7 @@ export function cellsOf({ box, theme }: Scene, rings: readonly { members: number
   return [{ ...box, [high]: border - 4 }, ...cells]
 }
 
-/** The straight distance between successive positions is the room that each has. */
+/** Returns the room for each position's mark, which is the straight distance between successive positions. */
 export function roomOn({ radius, length }: Circle): Drawing['room'] {
   const side = length < 2 ? Infinity : 2 * radius * Math.sin(Math.PI / length)
   return { width: side, height: side }

@@ -1,3 +1,4 @@
+/** Tests how messages and the routes of publications are drawn on the ring. */
 import { describe, expect, it } from 'vitest'
 import { createFlights, pushFlight, pushLoss, type MessageKind } from '../../run/model'
 import type { MessageSprites } from '../messageSprites'
@@ -100,7 +101,7 @@ describe('the route of a publication', () => {
     return { figure, ...routeOf(figure, paths, at(999)) }
   }
 
-  it.each([6, 17, 200])('stays in one piece on a ring of %i nodes', (n) => {
+  it.each([6, 17, 200])('is drawn as one connected line on a ring of %i nodes', (n) => {
     const { figure, ways, steps } = flood(n)
     expect(ways).toHaveLength(n - 1)
     expect(steps).not.toEqual([])

@@ -1,4 +1,4 @@
-/** Messages and the paths of publications: one line from seat to seat, however many hops there are in the network. */
+/** Draws messages and routes in a structure, as one line from seat to seat however many hops the network needs. */
 import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
 import { intactHops, linkBetween, type DrawnLink } from '../failures'
@@ -30,9 +30,9 @@ export interface Moment {
   reducedMotion: boolean
 }
 
-/** `link` is -1 if the nodes at its ends are no neighbours. */
+/** The line along which a message is drawn. `link` is -1 if the nodes at its ends are not neighbours. */
 interface Way extends DrawnLink {
-  /** How much of it the message has made, 0 … 1. */
+  /** How much of the line the message has travelled, 0 … 1. */
   u: number
   /** The seats at its ends. */
   seats: readonly [number, number]
@@ -69,7 +69,7 @@ function positionsOf(picture: Picture, { from, to, fromPos, toPos }: Ends): [num
   return step === undefined ? [own[0] ?? -1, picture.seatsOf(to)[0] ?? -1] : [step, seatAfter(laps, step)]
 }
 
-/** The way of a message that has made `u` of its present hop; null: it is not between seats. */
+/** Returns the line of a message that has completed `u` of its current hop; null: it does not travel between seats. */
 function wayOf(picture: Picture, hop: Ends, u: number): Way | null {
   const { ends, scene, drawing } = picture
   const [from, to] =
@@ -90,7 +90,9 @@ function wayOf(picture: Picture, hop: Ends, u: number): Way | null {
   }
 }
 
-/** How much of the way between two peers a message has made that is between two nodes of the network; 0 … 1. */
+/**
+ * Returns how far (0 … 1) a message has come from peer `from` to peer `to`, by projecting its current hop onto that line.
+ */
 export function progress(
   { x, y }: Pick<World, 'x' | 'y'>,
   from: number,
@@ -104,7 +106,7 @@ export function progress(
   return Math.max(0, Math.min(1, ((at(x) - x[from]!) * dx + (at(y) - y[from]!) * dy) / length))
 }
 
-/** Up to so many ways have arrowheads, if they are longer than this, px. */
+/** A route of at most FEW lines has arrowheads on the lines that are longer than SHORT px. */
 const FEW = 40
 const SHORT = 36
 const HEAD = [1, 0, -1, 0.8, -1, -0.8]
@@ -116,8 +118,9 @@ export function routeOf(picture: Picture, paths: Paths, moment: Moment): Route {
 }
 
 /**
- * A node may pass a publication on from any of its positions, so the hops alone would fall into pieces. Without names, a
- * node is marked only at its first position, so the route also begins there, and leads there if the node is a subscriber.
+ * Returns the curves that join the positions of one node along a route. A node may pass a publication on from any of its
+ * positions, so the hops alone would fall into pieces. Without names, a node is marked only at its first position, so the
+ * route also begins there, and leads there if the node is a subscriber.
  */
 function stepsOf(picture: Picture, ways: readonly Way[], delivered: ReadonlySet<number>): Curve[] {
   const steps: Curve[] = []
@@ -141,7 +144,7 @@ function stepsOf(picture: Picture, ways: readonly Way[], delivered: ReadonlySet<
   return steps
 }
 
-/** The share of a way at which its message is drawn. */
+/** Returns the share of a line at which its message is drawn. */
 const headOf = ({ namedRadius }: Picture, { curve, u }: Way): number =>
   betweenRims(u, apart(curve.a, curve.b), namedRadius)
 
@@ -149,7 +152,7 @@ export function paintRoute(ctx: CanvasRenderingContext2D, picture: Picture, { wa
   if (!ways.length) return
   const { scene, namedRadius } = picture
   const width = namedRadius ? 1.9 + namedRadius / 8 : 1.2 + 0.9 * scaleOf(scene)
-  // A message may take a way on which the structure has no line, such as a shortcut from another position.
+  // A message may travel where the structure has no line, such as on a shortcut from another position.
   const { laps } = picture.drawing
   ctx.lineCap = 'round'
   const { color } = scene.theme
@@ -180,7 +183,7 @@ export function paintRoute(ctx: CanvasRenderingContext2D, picture: Picture, { wa
   }
 }
 
-/** The ways that a publication has taken so far, each once. */
+/** Returns the lines along which a publication has travelled so far, each once. */
 function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: Moment): Way[] {
   const ways = new Map<string, Way>()
   for (const hop of intactHops(picture.scene, hops)) {

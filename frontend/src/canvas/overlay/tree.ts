@@ -1,4 +1,4 @@
-/** A tree, from its root on the left (or top) to the leaves. */
+/** Draws a tree, from its root on the left (or at the top) to its leaves. */
 import type { State, World } from '../../run/model'
 import { hasFailed, linkBetween } from '../failures'
 import { strokeCurves } from '../pen'
@@ -7,6 +7,7 @@ import type { Drawing, Overlay, Scene } from './drawing'
 
 export const TREE: Overlay = { ends: 'neighbours', draw }
 
+/** Lays out the nodes by their depth in the tree. */
 function draw(scene: Scene): Drawing {
   const { world, state, nodes, theme, wrongMask, box } = scene
   const { depth, row, rows } = arrange(world, state, nodes)
@@ -60,7 +61,7 @@ function draw(scene: Scene): Drawing {
   }
 }
 
-/** Hops from the root, and the row of each node: leaves one after the other, the others in the middle of their children. */
+/** Returns each node's depth and row. Leaves get successive rows, and other nodes lie in the middle of their children. */
 export function arrange(
   { x }: Pick<World, 'x'>,
   { parent }: Pick<State, 'parent'>,

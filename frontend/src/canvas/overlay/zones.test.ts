@@ -1,3 +1,4 @@
+/** Tests the layout of zones, and the progress of messages between peers. */
 import { describe, expect, it } from 'vitest'
 import { createState } from '../../run/model'
 import { progress } from './traffic'
@@ -16,7 +17,7 @@ describe('zones', () => {
   const square = squareIn({ left: 10, right: 290, top: 10, bottom: 210 })
   const zones = zonesOf(columns, [0, 1, 2, 3], square)
 
-  it('fill the square in the middle; nodes that are no peers have none', () => {
+  it('fill a centred square, and exist only for peers', () => {
     expect(square).toEqual({ x: 50, y: 10, side: 200 })
     expect(zones).toEqual([
       { x: 50, y: 10, width: 100, height: 200, peers: [0] },
@@ -33,7 +34,7 @@ describe('zones', () => {
   })
 })
 
-it('a row goes on from peer to peer, and ends where it would begin again', () => {
+it('a row of zones follows the contacts from peer to peer, and stops before it repeats', () => {
   const state = createState(3, 0)
   state.posStart.set([0, 2, 4, 6])
   state.pos = Int32Array.of(-1, 1, 0, 2, 1, 0)
@@ -44,12 +45,12 @@ it('a row goes on from peer to peer, and ends where it would begin again', () =>
 describe('a message between two peers', () => {
   const world = { x: Float32Array.of(0, 1, 2, 2), y: Float32Array.of(0, 0, 0, 4) }
 
-  it('gets on as it does on the map', () => {
+  it('advances in proportion to its progress on the map', () => {
     expect(progress(world, 0, 2, { from: 0, to: 1, u: 0.5 })).toBe(0.25)
     expect(progress(world, 0, 2, { from: 1, to: 2, u: 1 })).toBe(1)
   })
 
-  it('does not leave its way when its route does', () => {
+  it('stays between the two peers when its route passes beyond them', () => {
     expect(progress(world, 0, 1, { from: 2, to: 3, u: 0.5 })).toBe(1)
   })
 })

@@ -1,9 +1,9 @@
-/** Zones: the area in rectangles, one for the peers of each place. */
+/** Draws the zones into which peers divide the area, as rectangles with their peers inside. */
 import { contactsOf, FLAG, type State } from '../../run/model'
 import type { Box } from '../../util/box'
 import type { Drawing, Overlay, Scene, Seat } from './drawing'
 
-/** Zones are given in parts of the area's side. */
+/** Zones are given in units of 1 / SIDE of the area's side. */
 const SIDE = 1 << 20
 /** The order of a peer's contacts: the next peer on each side. */
 const [LEFT, RIGHT, UP, DOWN] = [0, 1, 2, 3] as const
@@ -19,6 +19,7 @@ export interface Zone {
 
 export const ZONES: Overlay = { ends: 'peers', draw }
 
+/** Lays out the zones and their peers. */
 function draw({ state, nodes, theme, wrongMask, box }: Scene): Drawing {
   const zones = zonesOf(state, nodes, squareIn(box))
   const seats = seatsOf(zones)
@@ -42,6 +43,7 @@ function draw({ state, nodes, theme, wrongMask, box }: Scene): Drawing {
       const wants = (v: number): boolean =>
         publisher < 0 ? (state.flags[v]! & FLAG.subscriber) !== 0 : delivered.has(v)
       const [rows, columns] = node >= 0 ? [[node], [node]] : [nodes.filter(wants), [publisher]]
+      /** Returns the zones that are reached from these peers in these directions. */
       const of = (starts: readonly number[], ways: readonly number[]): Set<Zone> => {
         const passed = new Set(starts.flatMap((v) => ways.flatMap((way) => line(state, v, way))))
         return new Set(zones.filter(({ peers }) => peers.some((v) => passed.has(v))))
@@ -66,7 +68,7 @@ function draw({ state, nodes, theme, wrongMask, box }: Scene): Drawing {
   }
 }
 
-/** The peers from v on, each the next one of that before in the same direction. */
+/** Returns the chain of peers that starts at `v` and follows the contacts in the direction `way`. */
 export function line(state: State, v: number, way: number): number[] {
   const passed: number[] = []
   for (let at = v; at >= 0 && !passed.includes(at); at = contactsOf(state, at)[way] ?? -1) passed.push(at)

@@ -1,3 +1,4 @@
+/** Tests the geometry of the animation between the map and the ring. */
 import { describe, expect, it } from 'vitest'
 import { along } from '../overlay/curve'
 import { Figure } from '../overlay/figure'
@@ -38,52 +39,55 @@ const CASES = SIZES.flatMap((n) =>
   Object.keys(DAMAGES).flatMap((damage) => [1, 4].map((zoom) => ({ n, damage, zoom }))),
 )
 
-describe.each(CASES)('the swap of $n nodes ($damage) at zoom $zoom', ({ n, damage, zoom }) => {
-  const { world, figure, ends, ways, points, onMap } = swapOf(n, damage, zoom)
+describe.each(CASES)(
+  'the map-to-ring animation of $n nodes ($damage) at zoom $zoom',
+  ({ n, damage, zoom }) => {
+    const { world, figure, ends, ways, points, onMap } = swapOf(n, damage, zoom)
 
-  it('is the map until the map has faded, and the ring once the ring fades in', () => {
-    const between = (a: Point, b: Point, u: number): Point => ({
-      x: a.x + (b.x - a.x) * u,
-      y: a.y + (b.y - a.y) * u,
+    it('matches the map at its start and the ring at its end', () => {
+      const between = (a: Point, b: Point, u: number): Point => ({
+        x: a.x + (b.x - a.x) * u,
+        y: a.y + (b.y - a.y) * u,
+      })
+      const map = [
+        ...figure.seats.flatMap((seat) => (seat ? onMap(seat.node) : [])),
+        ...ways.flatMap(({ link, from }) => {
+          const a = figure.seats[from]!.node
+          expect([world.from[link], world.to[link]]).toContain(a)
+          return [0.25, 0.5].map((u) => between(onMap(a), onMap(world.from[link]! + world.to[link]! - a), u))
+        }),
+      ]
+      for (const t of [0, PHASES.walk[0]]) expect(farthest(points(morph(ends, t)), map)).toBeLessThan(0.001)
+      const ring = points({ seats: [...figure.seats], curve: ends.curve })
+      for (const t of [PHASES.turn[1], 1]) expect(farthest(points(morph(ends, t)), ring)).toBeLessThan(0.001)
     })
-    const map = [
-      ...figure.seats.flatMap((seat) => (seat ? onMap(seat.node) : [])),
-      ...ways.flatMap(({ link, from }) => {
-        const a = figure.seats[from]!.node
-        expect([world.from[link], world.to[link]]).toContain(a)
-        return [0.25, 0.5].map((u) => between(onMap(a), onMap(world.from[link]! + world.to[link]! - a), u))
-      }),
-    ]
-    for (const t of [0, PHASES.walk[0]]) expect(farthest(points(morph(ends, t)), map)).toBeLessThan(0.001)
-    const ring = points({ seats: [...figure.seats], curve: ends.curve })
-    for (const t of [PHASES.turn[1], 1]) expect(farthest(points(morph(ends, t)), ring)).toBeLessThan(0.001)
-  })
 
-  it('never jumps', () => {
-    // Halving the interval with the largest movement would close in on a jump, and the movement would stay large.
-    const at = (t: number): Point[] => points(morph(ends, t))
-    const cuts = [0, 0.1, 0.3, 0.5, 0.6, 0.7, 0.8, 0.9, 1]
-    for (let i = 1; i < cuts.length; i++) {
-      let [from, to] = [cuts[i - 1]!, cuts[i]!]
-      let [first, last] = [at(from), at(to)]
-      while (to - from > 1e-4) {
-        const half = at((from + to) / 2)
-        if (farthest(first, half) > farthest(half, last)) [to, last] = [(from + to) / 2, half]
-        else [from, first] = [(from + to) / 2, half]
+    it('moves every point continuously', () => {
+      // Halving the interval with the largest movement would close in on a jump, and the movement would stay large.
+      const at = (t: number): Point[] => points(morph(ends, t))
+      const cuts = [0, 0.1, 0.3, 0.5, 0.6, 0.7, 0.8, 0.9, 1]
+      for (let i = 1; i < cuts.length; i++) {
+        let [from, to] = [cuts[i - 1]!, cuts[i]!]
+        let [first, last] = [at(from), at(to)]
+        while (to - from > 1e-4) {
+          const half = at((from + to) / 2)
+          if (farthest(first, half) > farthest(half, last)) [to, last] = [(from + to) / 2, half]
+          else [from, first] = [(from + to) / 2, half]
+        }
+        expect(farthest(first, last)).toBeLessThan(2)
       }
-      expect(farthest(first, last)).toBeLessThan(2)
-    }
-  })
+    })
 
-  it('brings every position into the picture before the outline opens', () => {
-    for (const seat of morph(ends, PHASES.walk[1]).seats.filter((one) => one !== undefined)) {
-      expect(Math.abs(seat.x - WIDTH / 2)).toBeLessThan(WIDTH / 2)
-      expect(Math.abs(seat.y - HEIGHT / 2)).toBeLessThan(HEIGHT / 2)
-    }
-  })
-})
+    it('brings every position into the picture before the outline opens', () => {
+      for (const seat of morph(ends, PHASES.walk[1]).seats.filter((one) => one !== undefined)) {
+        expect(Math.abs(seat.x - WIDTH / 2)).toBeLessThan(WIDTH / 2)
+        expect(Math.abs(seat.y - HEIGHT / 2)).toBeLessThan(HEIGHT / 2)
+      }
+    })
+  },
+)
 
-describe.each(SIZES.slice(1))('the swap of a correct ring of %i nodes', (n) => {
+describe.each(SIZES.slice(1))('the map-to-ring animation of a correct ring of %i nodes', (n) => {
   const { world, walk, figure, ends } = swapOf(n)
   const outline = morph(ends, PHASES.walk[1])
 
@@ -93,7 +97,7 @@ describe.each(SIZES.slice(1))('the swap of a correct ring of %i nodes', (n) => {
     expect(uses).toEqual(uses.map((_, k) => (k < n - 1 ? 2 : 1)))
   })
 
-  it('sets the positions of a node down beside it, each in its own place', () => {
+  it('puts the positions of a node at distinct points beside the node', () => {
     for (let v = 0; v < n; v++) {
       const own = figure.seatsOf(v).map((at) => outline.seats[at]!)
       for (const seat of own) {

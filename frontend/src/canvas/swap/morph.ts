@@ -51,10 +51,12 @@ export interface Morph {
 export const clamp = (u: number): number => Math.min(1, Math.max(0, u))
 export const mix = (a: number, b: number, u: number): number => a * (1 - u) + b * u
 const smooth = (u: number): number => clamp(clamp(u) ** 2 * (3 - 2 * clamp(u)))
+/** Returns the progress (0 … 1) of a phase at the overall progress `t`. */
 const during = ([from, to]: readonly [number, number], t: number): number => clamp((t - from) / (to - from))
 const middle = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 })
 const TURN = 2 * Math.PI
 
+/** Returns the positions and curves of the animation at progress `t`. */
 export function morph(ends: Ends, t: number): Morph {
   const { seats, length, centre } = ends
   const walked = during(PHASES.walk, t)
@@ -124,7 +126,7 @@ function bestTurn(from: readonly (Point | undefined)[], to: readonly (Point | un
   return Math.atan2(cross, dot)
 }
 
-/** The map, moved by `u` of the way into the box; and the distance between the tree and its outline, px. */
+/** Returns the map, moved into the box by the share `u`, and the distance between the tree and its outline, px. */
 function framed({ map, box }: Ends, u: number): { map: Morph['map']; gap: number } {
   const axes = [
     { of: Float32Array.from(map.x), from: box.left, to: box.right },
@@ -152,8 +154,8 @@ function framed({ map, box }: Ends, u: number): { map: Morph['map']; gap: number
 }
 
 /**
- * From each position's node to its place in the outline: the corner just before the link on which the walk leaves. The
- * walk leaves on each link once, so each position of a node gets its own corner, in whatever order the children come.
+ * Returns each position's offset from its node in the outline: the corner just before the link on which the walk leaves.
+ * The walk leaves on each link once, so each position of a node gets its own corner, in whatever order the children come.
  */
 function corners({ seats, length }: Ends, home: (at: number) => Point, gap: number): (Point | undefined)[] {
   const exits = new Map<number, { at: number; angle: number }[]>()

@@ -100,12 +100,13 @@ export function paintFrame(ctx: CanvasRenderingContext2D, frame: Frame, moment: 
   paintCaption(ctx, frame)
 }
 
-/** The map stays behind the walk, pale, until the walk opens. */
+/** Paints the map behind the walk, where it stays pale until the walk opens. */
 function paintMap(ctx: CanvasRenderingContext2D, frame: Frame, { now, speed }: Moment): void {
   const { map, figure, shape } = frame
   const { width, height } = map.size
   const scene = { ...frame.scene, sx: shape.map.x, sy: shape.map.y, r: shape.map.r }
   const strength = mix(1, 0.3, clamp(3 * shape.walked)) * clamp(1 - 2.5 * shape.opened)
+  /** Covers the picture with the background colour at this opacity. */
   const veil = (alpha: number): void => {
     ctx.globalAlpha = alpha
     ctx.fillStyle = scene.theme.color.paper
@@ -145,7 +146,7 @@ function failedLinks({ figure, shape }: Frame): DrawnLink[] {
   return figure.failed.map((way) => ({ ...figure.drawn(way), curve: shape.curve(way.from, way.to) }))
 }
 
-/** The shortcuts, the failed links, and the steps that the walk has taken so far. */
+/** Paints the shortcuts, the failed links, and the steps that the walk has taken so far. */
 function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
   const { figure, shape } = frame
   const { scene, drawing } = figure
@@ -174,11 +175,11 @@ function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
   ctx.stroke()
 }
 
-/** Beside the tree, the marks of the positions are smaller than the nodes that they come from. */
+/** Returns the scale of the positions' marks. Beside the tree, they are smaller than the nodes that they come from. */
 const markScale = ({ figure: { marks }, shape }: Frame): number =>
   mix(marks.named ? Math.min(1, Math.max(9, 0.62 * shape.map.r) / marks.radius) : 1, 1, shape.opened)
 
-/** The positions grow out of their nodes. A small ring has its numbers from the start. */
+/** Paints the ring positions, which grow out of their nodes. A small ring has its numbers from the start. */
 function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   const { ring, figure, shape } = frame
   const { marks, scene, drawing } = figure

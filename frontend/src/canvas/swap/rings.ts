@@ -1,9 +1,12 @@
-/** The unfolding of a partitioned network: the walk around each component's tree opens into that component's ring. */
+/** Animates a partitioned network, in which the walk around each component's tree opens into that component's ring. */
 import { straight } from '../overlay/curve'
 import type { Lap } from '../overlay/drawing'
 import { morph, type Ends, type Morph } from './morph'
 
-/** `ends.seats` are the seats of all `laps`, followed by the seats that stand aside, which move with the first lap. */
+/**
+ * Combines the animations of several rings at progress `t`. `ends.seats` are the seats of all `laps`, followed by the
+ * seats that stand aside, which move with the first lap.
+ */
 export function morphRings(ends: Omit<Ends, 'length' | 'centre'>, laps: readonly Lap[], t: number): Morph {
   const seated = laps.reduce((sum, { length }) => sum + length, 0)
   const aside = [...ends.seats.keys()].slice(seated)

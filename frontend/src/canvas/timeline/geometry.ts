@@ -1,4 +1,4 @@
-/** Positions of the lanes, and of times along them. */
+/** Computes the positions of the timeline's lanes, and of times along them. */
 
 /** A lane of the timeline: where it lies, and where its line or its symbols are drawn, in px from the top. */
 export interface Lane {
@@ -137,7 +137,7 @@ export function tickSeconds(span: number, width: number, apart = 84): number {
   return STEPS.find((s) => s >= least) ?? Math.ceil(least / 3600) * 3600
 }
 
-/** "85 s", "12:30" from ten minutes on. */
+/** Formats the time of a tick as "85 s", or as "12:30" from ten minutes on. */
 export function tickLabel(t: number, step: number): string {
   if (t >= 600 && step >= 1) {
     const s = Math.round(t)

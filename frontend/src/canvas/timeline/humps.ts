@@ -55,7 +55,7 @@ export function humps(
   return out
 }
 
-/** The most of `wrong` between two times, their neighbouring samples included. */
+/** Returns the largest value of `wrong` between two times, including the value in force at `from`. */
 export function peakIn(
   t: ArrayLike<number>,
   wrong: ArrayLike<number>,

@@ -1,4 +1,4 @@
-/** The pointer and the wheel over the timeline. */
+/** Turns pointer and wheel events over the timeline into presses, drags and zooms. */
 import { claimSwipes } from '../../util/swipes'
 import { pointIn } from '../gestures'
 import type { Point } from '../types'

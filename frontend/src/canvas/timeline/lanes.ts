@@ -29,7 +29,7 @@ export interface LaneScene {
 export const timeToX = ({ window, width }: Pick<LaneScene, 'window' | 'width'>, t: number): number =>
   ((t - window.from) / (window.to - window.from)) * width
 
-/** The ticks of the time axis. The opened timeline also has a grid. */
+/** Paints the ticks of the time axis, and the grid of the opened timeline. */
 export function paintAxis(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   const { geometry: g, theme, window: w, width } = s
   const step = tickSeconds(w.to - w.from, width, g.open ? 84 : Math.min(150, width / 4))
@@ -48,7 +48,7 @@ export function paintAxis(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   if (g.open) stroke(ctx, theme.color.line, 1)
 }
 
-/** Makes pale what came after the moment shown. */
+/** Fades the part of the timeline after the moment shown. */
 export function paintLater(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   const from = Math.max(0, timeToX(s, s.at))
   const to = Math.min(s.width, timeToX(s, s.now))
@@ -69,7 +69,7 @@ export function paintPlayhead(ctx: CanvasRenderingContext2D, s: LaneScene): void
   fill(ctx, ink)
 }
 
-/** Under the pointer: the time, and how much was wrong then. */
+/** Writes the time under the pointer, with the wrong variables and the delivery ratio at that time. */
 export function paintReading(ctx: CanvasRenderingContext2D, s: LaneScene, x: number): void {
   const { geometry: g, curves: c, theme, window: w, width } = s
   const t = w.from + (x / width) * (w.to - w.from)

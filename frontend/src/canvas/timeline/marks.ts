@@ -38,7 +38,7 @@ const LABELLED_PUBLICATIONS = 2
 const isRoutine = (mark: Mark | undefined): boolean =>
   mark?.effect === 'change' || (mark?.effect === 'none' && mark.symbol !== 'missed')
 
-/** Groups ascending marks by symbol and place; in the order of their first mark. */
+/** Groups marks that have the same symbol and would overlap. The marks and the groups are in ascending order of time. */
 export function cluster(marks: readonly EventMark[], toX: (t: number) => number, width: number): Cluster[] {
   const out: Cluster[] = []
   const latest = new Map<Mark['symbol'], Cluster>()
@@ -69,10 +69,11 @@ export function stepAside(clusters: readonly Cluster[]): void {
   }
 }
 
-/** Faults and repairs come last, so that a routine symbol at the same moment does not cover them. */
+/** Sorts faults and repairs last, so that a routine symbol at the same moment does not cover them. */
 export const inPaintOrder = (clusters: readonly Cluster[]): Cluster[] =>
   clusters.toSorted((a, b) => Number(isRoutine(b.marks[0])) - Number(isRoutine(a.marks[0])))
 
+/** Returns the label of a single mark, or a count such as "3 faults" for several marks. */
 export function labelOf(c: Cluster): string {
   const [first] = c.marks
   if (c.marks.length === 1 && first) return first.label
@@ -81,7 +82,7 @@ export function labelOf(c: Cluster): string {
   return `${size} ${alike || MANY[first?.effect ?? 'change']}`
 }
 
-/** A label's place beside its symbol, or none. */
+/** The horizontal extent of a label beside its symbol. */
 interface Placed {
   left: number
   right: number
@@ -151,7 +152,7 @@ function paintLabels(
     if (c !== pointed && !unlabelled.has(c)) write(c, false)
 }
 
-/** A hatched bar for the duration of a command, up to now. */
+/** Paints a hatched bar for the duration of a command, up to now. */
 function paintSpan(ctx: CanvasRenderingContext2D, s: LaneScene, mark: Mark, y: number, now: number): void {
   if (mark.end === undefined) return
   const from = Math.max(0, timeToX(s, mark.t))

@@ -32,7 +32,7 @@ export function paintLayers(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   ctx.restore()
 }
 
-/** The base line, left out where a hump stands. */
+/** Paints a layer's green base line, except in the intervals in which the layer was wrong. */
 function paintLine(
   ctx: CanvasRenderingContext2D,
   s: LaneScene,
@@ -51,6 +51,7 @@ function paintLine(
   stroke(ctx, s.theme.color.legit, 2)
 }
 
+/** Paints the hatched curve of one interval in which a layer was wrong. */
 function paintHump(
   ctx: CanvasRenderingContext2D,
   s: LaneScene,
@@ -99,7 +100,7 @@ function paintHealed(
   ctx.fillText(text, x, s.geometry.layers[layer]!.base - 5)
 }
 
-/** The delivery ratio over time. */
+/** Paints the delivery ratio over time. */
 export function paintDelivery(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   const { geometry: g, theme, window: w, width, deliveryRatio } = s
   const lane = g.delivery

@@ -1,4 +1,4 @@
-/** The interval that the lanes show. It grows with the run and then follows it, until the user zooms or moves it. */
+/** Tracks the interval that the lanes show. It grows with the run and then follows it, until the user zooms or moves it. */
 import { AHEAD, clampWindow, following, runLength, stretched, type Window } from './geometry'
 
 /** Seconds that a new timeline shows. */
@@ -28,6 +28,7 @@ export class TimeWindow {
 
   constructor(private readonly changed: () => void) {}
 
+  /** The length of the window in seconds while the user has not zoomed. */
   private get grown(): number {
     return Math.min(GROWN, Math.max(SPAN, this.now / (1 - AHEAD)))
   }

@@ -1,3 +1,4 @@
+/** Tests the timeline's lanes, time window, axis, curves, marks and overview. */
 import { describe, expect, it } from 'vitest'
 import { createCurves, pushSample, type Mark } from '../../run/model'
 import {
@@ -15,10 +16,10 @@ import { TimeWindow } from './timeWindow'
 import { cluster, labelOf } from './marks'
 import { Bins } from './overview'
 
-describe('lanes', () => {
+describe('the lanes of the timeline', () => {
   const parts = { screen: 'wide', open: true, layers: 4, delivery: true, overview: true } as const
 
-  it('stand below each other without gaps', () => {
+  it('are stacked without gaps', () => {
     const g = timelineGeometry(parts)
     const rows = [g.events, ...g.layers, g.delivery!, g.axis!, g.overview!]
     rows.slice(1).forEach((row, i) => expect(row.top).toBe(rows[i]!.top + rows[i]!.height))
@@ -30,16 +31,19 @@ describe('lanes', () => {
     expect([g.delivery, g.overview]).toEqual([null, null])
   })
 
-  it.each(['wide', 'flat', 'phone'] as const)('fit into a trace of one height on a %s screen', (screen) => {
-    const traces = [0, 1, 4, 8].map((layers) => timelineGeometry({ ...parts, screen, open: false, layers }))
-    expect(new Set(traces.map((g) => g.height)).size).toBe(1)
-    expect(traces.map((g) => g.layers.length)).toEqual([1, 1, 4, 8])
-    for (const { layers, top, bottom } of traces)
-      layers.forEach((bar, i) => {
-        expect(bar.top).toBeGreaterThanOrEqual(layers[i - 1]?.base ?? top)
-        expect(bar.base).toBeLessThanOrEqual(bottom)
-      })
-  })
+  it.each(['wide', 'flat', 'phone'] as const)(
+    'keep the compact trace at one height for any number of layers on a %s screen',
+    (screen) => {
+      const traces = [0, 1, 4, 8].map((layers) => timelineGeometry({ ...parts, screen, open: false, layers }))
+      expect(new Set(traces.map((g) => g.height)).size).toBe(1)
+      expect(traces.map((g) => g.layers.length)).toEqual([1, 1, 4, 8])
+      for (const { layers, top, bottom } of traces)
+        layers.forEach((bar, i) => {
+          expect(bar.top).toBeGreaterThanOrEqual(layers[i - 1]?.base ?? top)
+          expect(bar.base).toBeLessThanOrEqual(bottom)
+        })
+    },
+  )
 })
 
 describe('the window', () => {
@@ -56,13 +60,13 @@ describe('the window', () => {
     expect(clampWindow({ from: 0, to: 500 }, 100)).toEqual({ from: 0, to: 100 })
   })
 
-  it('stretches around a time that stays where it is', () => {
+  it('keeps the time at the centre of a zoom fixed', () => {
     const w = stretched({ from: 10, to: 30 }, 15, 2)
     expect((15 - w.from) / (w.to - w.from)).toBeCloseTo(0.25)
   })
 })
 
-describe('looking', () => {
+describe('the visible time window', () => {
   const at = (now: number): { l: TimeWindow; told: boolean[] } => {
     const told: boolean[] = []
     const l: TimeWindow = new TimeWindow(() => told.push(l.follows))
@@ -85,7 +89,7 @@ describe('looking', () => {
     expect(l.window.to - l.window.from).toBeCloseTo(300)
   })
 
-  it('from afar ends at the whole run, which then grows again', () => {
+  it('returns to the whole run when it is zoomed far out, and then grows with the run again', () => {
     const { l } = at(100)
     l.shift(-30)
     expect([l.showsAll, l.moved]).toEqual([false, true])
@@ -94,7 +98,7 @@ describe('looking', () => {
     expect([l.showsAll, l.moved]).toEqual([true, false])
   })
 
-  it('elsewhere stops following, and says so once', () => {
+  it('stops following the run when it is moved, and reports that once', () => {
     const { l, told } = at(100)
     l.shift(-30)
     expect([l.follows, told]).toEqual([false, [false]])
@@ -103,7 +107,7 @@ describe('looking', () => {
     expect(l.window).toEqual(seen)
   })
 
-  it('at now again follows', () => {
+  it('follows the run again when it is moved back to the present', () => {
     const { l } = at(100)
     l.shift(-30)
     l.shift(30)
@@ -112,7 +116,7 @@ describe('looking', () => {
     expect(l.window.to).toBeGreaterThan(120)
   })
 
-  it('closer keeps now in place while following', () => {
+  it('keeps the present at the same position when it is zoomed in while following', () => {
     const { l } = at(100)
     l.zoom(100, 0.5)
     expect(l.follows).toBe(true)
@@ -120,7 +124,7 @@ describe('looking', () => {
     expect((100 - l.window.from) / 16.5).toBeCloseTo(0.93)
   })
 
-  it('the brush is dragged by its middle and its edges', () => {
+  it('is moved by dragging its middle on the overview, and resized by dragging an edge', () => {
     const { l } = at(100)
     l.look({ from: 20, to: 50 })
     l.drag(l.gripOverview(35 * 5, 1000), 45 * 5, 1000)
@@ -130,14 +134,14 @@ describe('looking', () => {
     expect(l.window).toEqual({ from: 30, to: 40 })
   })
 
-  it('a press beside the brush brings it there', () => {
+  it('jumps to a press beside it on the overview', () => {
     const { l } = at(100)
     l.look({ from: 20, to: 50 })
     l.gripOverview(150 * 5, 1000)
     expect(l.window).toEqual({ from: 135, to: 165 })
   })
 
-  it('goes home and back to the end by keys, and leaves others alone', () => {
+  it('goes to the start with Home and to the present with End, and ignores unrelated keys', () => {
     const { l } = at(100)
     expect(l.key('Home')).toBe(true)
     expect(l.window.from).toBe(0)
@@ -154,7 +158,7 @@ describe('the axis', () => {
     expect(tickSeconds(0.6, 1000)).toBe(0.1)
   })
 
-  it('names them in seconds, later in minutes', () => {
+  it('labels ticks in seconds, and in minutes from ten minutes on', () => {
     expect(tickLabel(85, 5)).toBe('85 s')
     expect(tickLabel(0.5, 0.1)).toBe('0.5 s')
     expect(tickLabel(750, 30)).toBe('12:30')
@@ -172,11 +176,11 @@ describe('the axis', () => {
   })
 })
 
-describe('humps', () => {
+describe('the intervals in which a layer is wrong', () => {
   const t = [0, 1, 2, 3, 4, 5, 6]
   const wrong = [0, 0, 4, 9, 0, 0, 3]
 
-  it('rise at the first wrong sample and end at the first right one', () => {
+  it('begin at the first wrong sample and end at the first correct sample', () => {
     const [first, second] = humps(t, wrong, 7, 0, 10, 0)
     expect(first).toEqual({
       t: [2, 2, 2, 3, 3, 3, 4, 4],
@@ -201,7 +205,7 @@ describe('humps', () => {
     expect(hump!.peak).toBe(70)
   })
 
-  it('out of sight are left out', () => {
+  it('are left out if they are outside the window', () => {
     expect(humps(t, wrong, 7, 4.5, 5.5, 0)).toEqual([])
     expect(peakIn(t, wrong, 7, 5.1, 5.9)).toBe(0)
     expect(peakIn(t, wrong, 7, 2.5, 5)).toBe(9)
@@ -223,26 +227,26 @@ describe('marks', () => {
   })
   const toX = (time: number): number => time * 10
 
-  it('with one symbol close together are one cluster, others stand alone', () => {
+  it('are grouped if they have the same symbol and lie close together', () => {
     const made = cluster([mark(1), mark(1.1), mark(1.15, 'fault'), mark(2), mark(30)], toX, 200)
     expect(made.map((c) => c.marks.length)).toEqual([3, 1])
     expect(made.map(labelOf)).toEqual(['3 events', 'at 1.15'])
   })
 
-  it('count their commands, and name them if they are alike', () => {
+  it('are labelled with their number of commands, and with the kind of command if all are alike', () => {
     const subscribe = { ...mark(1), many: 'nodes subscribe' }
     const labels = (other: Mark) => cluster([{ ...subscribe, size: 2 }, other], toX, 200).map(labelOf)
     expect(labels(subscribe)).toEqual(['3 nodes subscribe'])
     expect(labels({ ...subscribe, many: 'nodes unsubscribe' })).toEqual(['3 events'])
   })
 
-  it('out of sight are left out', () => {
+  it('are left out if they are outside the window', () => {
     expect(cluster([mark(-5), mark(50)], toX, 200)).toEqual([])
   })
 })
 
 describe('the overview', () => {
-  it('keeps the most of all layers per pixel, adding what is new', () => {
+  it('keeps the peak of the layers’ sum for each pixel, also as samples are added', () => {
     const c = createCurves(['a', 'b'])
     const bins = new Bins()
     for (let i = 0; i <= 10; i++) pushSample(c, i, [i === 3 ? 5 : 0, i === 3 ? 2 : 0])
@@ -252,7 +256,7 @@ describe('the overview', () => {
     expect(bins.update(c, 20, 20)[3]).toBe(7)
   })
 
-  it('has no gaps where the last sample was moved along', () => {
+  it('has no gaps when the time of the last sample is extended', () => {
     const c = createCurves(['a'])
     const bins = new Bins()
     for (const t of [0, 1]) pushSample(c, t, [4])
@@ -263,7 +267,7 @@ describe('the overview', () => {
     expect([...bins.update(c, 10, 10)]).toEqual([4, 4, 4, 4, 4, 4, 4, 2, 0, 0])
   })
 
-  it('does not rise before the sample that tells of a fault', () => {
+  it('does not rise before the first sample after a fault', () => {
     const c = createCurves(['a'])
     pushSample(c, 0, [1])
     pushSample(c, 4, [9])
