@@ -1,4 +1,4 @@
-/** The headline of random tables of results, against a small model that reads the intervals directly. */
+/** Tests the headlines for random tables of results against a small model that reads the intervals directly. */
 import { describe, expect, it } from 'vitest'
 import { blocksOf } from './columns'
 import type { Dimension } from './dimensions'
@@ -22,7 +22,7 @@ const axis = (key: string, title: string, values: (string | number)[]): Dimensio
 /** Mean and half the interval, by protocol and loss. */
 type Table = [number, number][][]
 
-/** `turned`: the protocols lie along x, as when there are many. */
+/** Builds the chart data for a table. With `turned`, the protocols lie along x, as when there are many. */
 function shown(table: Table, metric: string, turned = false, names = ['P', 'Q', 'R', 'S']): Shown {
   const protocol = axis('protocol', 'Protocol', names.slice(0, table.length))
   const loss = axis('radio.loss', 'Loss', [0, 0.2, 0.4].slice(0, table[0]?.length))
@@ -46,6 +46,7 @@ function shown(table: Table, metric: string, turned = false, names = ['P', 'Q', 
   }
 }
 
+/** Yields reproducible random tables of two to four protocols and one to three loss rates. */
 function* tables(count: number): Generator<Table> {
   let state = 1
   const below = (n: number): number => (state = (state * 48_271) % 2_147_483_647) % n
@@ -57,7 +58,7 @@ function* tables(count: number): Generator<Table> {
   }
 }
 
-/** The names of the best at one loss; none if the intervals leave it open. */
+/** Returns the names of the best protocols at one loss rate, or an empty string if the intervals overlap. */
 function model(table: Table, loss: number, sign: number): string {
   const column = table.map((row) => row[loss] ?? [0, 0])
   const top = Math.max(...column.map(([mean = 0]) => sign * mean))
@@ -68,7 +69,7 @@ function model(table: Table, loss: number, sign: number): string {
   return column.map((c, p) => (first.includes(c) ? 'PQRS'[p] : '')).join('')
 }
 
-/** Whom a headline calls the best at one loss. */
+/** Parses a headline, and returns the names of the protocols that it calls best at one loss rate. */
 function read(headline: string, loss: string, all: string): string {
   const clauses = headline.split('; ')
   const clause =
@@ -79,11 +80,11 @@ function read(headline: string, loss: string, all: string): string {
   return /\btie\b/.test(clause) === names.length > 1 ? names : 'a tie as a win, or a win as a tie'
 }
 
-describe('which is best?', () => {
+describe('the headline about the best protocol', () => {
   it.each([
     ['delivered', 1],
     ['messages', -1],
-  ])('in %s agrees with the model, however the chart is turned', (metric, sign) => {
+  ])('agrees with the reference model for %s, whichever axis is along x', (metric, sign) => {
     const seen = new Set<number>()
     for (const table of tables(1500)) {
       const found = findingOf(shown(table, metric))
@@ -98,7 +99,7 @@ describe('which is best?', () => {
     expect([...seen]).toEqual(expect.arrayContaining([0, 1, 2, 3]))
   })
 
-  it('with three seeds and loss does not tell yet, and does not speak of the worst', () => {
+  it('names no winner if three seeds give overlapping intervals', () => {
     const table: Table = [
       [[0.919, 0.347], [0.091, 0.157]],
       [[1, 0], [0.792, 0.447]],
@@ -121,7 +122,7 @@ describe('which is best?', () => {
     [{ state: 'pending', done: 12 }, 'No answer yet, after 12 of 48 runs'],
     [{ state: 'stopped', done: 12 }, 'No answer: stopped after 12 of 48 runs'],
     [{ failed: 3 }, 'No final answer: 3 of 48 runs failed'],
-  ] as const)('has no verdict with %j', (change, headline) => {
+  ] as const)('gives no final answer while the progress is %j', (change, headline) => {
     const clear = shown([[[1, 0]], [[9, 0]]], 'messages')
     expect(findingOf(clear).headline).toBe('P is best in messages')
     expect(findingOf({ ...clear, progress: { ...FINAL, ...change } }).headline).toBe(headline)
@@ -139,7 +140,7 @@ describe('which is best?', () => {
   })
 })
 
-it('how do two axes change it? names the effect of each', () => {
+it('the headline of a sweep with two axes describes the effect of each axis', () => {
   const table: Table = [
     [[1, 0.1], [5, 0.1]],
     [[1, 0.2], [5.1, 0.2]],
@@ -151,7 +152,7 @@ it('how do two axes change it? names the effect of each', () => {
   })
 })
 
-it('the blocks of a table have every column once, and fit', () => {
+it('blocks of table columns fit the width and contain each column once', () => {
   for (let n = 1; n < 40; n++)
     for (const room of [10, 240, 660]) {
       const columns = [...Array(n).keys()]

@@ -1,4 +1,4 @@
-/** A sweep's answer to its question, and the words that all kinds of answers share. */
+/** Defines the text that answers a sweep's question, and the phrases that all kinds of answers share. */
 import { andList } from '../util/format'
 import type { Dimension } from './dimensions'
 import { valueName, withUnit } from './dimensions'
@@ -20,22 +20,26 @@ export const NOT_YET = 'it is not yet clear'
 
 /** "At" a value, but "on" a network. */
 const AMID: Record<string, string> = { topology: 'on', radio: 'with', protocol: 'with' }
+/** Returns the preposition for the values of an axis: "at", "on" or "with". */
 export const amid = (dim: Dimension): string => AMID[dim.key] ?? 'at'
 
 /** The path of the number of nodes. */
 export const SIZE = 'topology.n'
 
-/** "loss", but "the network". */
+/** Returns the name of an axis within a sentence, such as "loss" or "the network". */
 export const named = ({ key, title }: Dimension): string =>
   key === SIZE || key === 'workload.subscribers'
     ? `the number of ${title.toLowerCase()}`
     : `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
 
-/** "protocols", "values of lease" */
+/** Returns the plural for the values of an axis, such as "protocols" or "values of lease". */
 export const kinds = ({ key, title }: Dimension): string =>
   isComposite(key) ? `${title.toLowerCase()}s` : `values of ${title.toLowerCase()}`
 
-/** "at every loss", "at loss 0 to 0.2", "on Grid and Star". `at`: ascending indices. */
+/**
+ * Describes some values of an axis, as in "at every loss", "at loss 0 to 0.2" or "on Grid and Star". `at` has ascending
+ * indices.
+ */
 export function where(dim: Dimension, at: readonly number[]): string {
   const [first = 0, ...rest] = at
   if (rest.length && at.length === dim.values.length) return `${amid(dim)} every ${dim.title.toLowerCase()}`

@@ -1,4 +1,4 @@
-/** The HTTP API of sweeps. */
+/** Calls the server's HTTP API for sweeps. */
 import { publicPath } from '../util/rootPath'
 import { json, part, post } from '../wire/api'
 import { socketUrl } from '../wire/connection'
@@ -17,6 +17,7 @@ import type {
 import type { SweepDocument } from './document'
 import { sweepKey } from './key.svelte'
 
+/** Returns the API path of a sweep, followed by `rest`. */
 const at = (id: string, rest = ''): string => `/api/sweeps/${part(id)}${rest}`
 
 /** Stands in for the cookie that tells who started a sweep, where cookies are denied. */
@@ -24,13 +25,14 @@ const VISITOR = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) =>
   byte.toString(16).padStart(2, '0'),
 ).join('')
 
+/** Sends a JSON request with the header that identifies this visitor. */
 function asVisitor<T>(path: string, options: RequestInit = {}): Promise<T> {
   const headers = new Headers(options.headers)
   headers.set('ringcast-visitor', VISITOR)
   return json<T>(path, { ...options, headers })
 }
 
-/** A request that puts work on the cluster. Without `asks` it also works without the key. */
+/** Sends a request with the sweep key. If the key is missing or wrong, it prompts the user, unless `asks` is false. */
 const withKey = <T>(path: string, options: RequestInit, asks = true): Promise<T> =>
   sweepKey.send((key) => {
     const headers = [...new Headers(options.headers), ...Object.entries(key)]

@@ -1,3 +1,4 @@
+/** Tests the text form of axes, and the reading of sweep documents. */
 import { describe, expect, it } from 'vitest'
 import { shortAxis, parseAxis, formatAxis } from './axisText'
 import { labelOf, lengthOf, readSweep, runsOf, valueText, valueAt, valuesOf } from './document'
@@ -10,12 +11,13 @@ const read = (text: string, limits = degree): PlainAxis => {
   if ('wrong' in found) throw new Error(found.wrong)
   return found.axis
 }
+/** Returns the parse error for an axis text, or an empty string if the text is valid. */
 const wrong = (text: string, limits: typeof degree | typeof nodes = degree): string => {
   const found = parseAxis('x', text, limits)
   return 'wrong' in found ? found.wrong : ''
 }
 
-describe('values as text', () => {
+describe('the text of an axis', () => {
   it.each([
     ['8, 16, 30', [8, 16, 30]],
     ['8 16 30', [8, 16, 30]],
@@ -32,21 +34,21 @@ describe('values as text', () => {
     ['10…1000 in 3 log', [10, 100, 1000]],
     ['1…1000 times 10', [1, 10, 100, 1000]],
     ['1e-2…1 in 3 steps log', [0.01, 0.1, 1]],
-  ])('%s', (text, values) => expect(valuesOf(read(text))).toEqual(values))
+  ])('parses %s', (text, values) => expect(valuesOf(read(text))).toEqual(values))
 
-  it('a range alone has a usual number of values', () => {
+  it('a range without a step or count gets a default number of values', () => {
     expect(lengthOf(read('1…2'))).toBe(11)
     expect(valuesOf(read('3…5', nodes as never))).toEqual([3, 4, 5])
     expect(valuesOf(read('10…1000 log', nodes as never))).toEqual([10, 32, 100, 316, 1000])
   })
 
-  it('whole numbers are not split', () => {
+  it('an integer axis has only whole values and rejects fractions', () => {
     expect(valuesOf(read('1…4 in 3 values', nodes as never))).toEqual([1, 3, 4])
     expect(wrong('8.5', nodes)).toContain('not a whole number')
     expect(wrong('1…10 step 0.5', nodes)).toContain('whole step')
   })
 
-  it('a last step that rounding would lose is there', () =>
+  it('the last value of a range is included despite floating-point rounding', () =>
     expect(valuesOf(read('0.05…0.3 step 0.05'))).toEqual([0.05, 0.1, 0.15, 0.2, 0.25, 0.3]))
 
   it.each([
@@ -63,7 +65,7 @@ describe('values as text', () => {
     ['1…8 times 1', 'more than 1'],
   ])('refuses %j', (text, reason) => expect(wrong(text)).toContain(reason))
 
-  it('a logarithmic range cannot start at nothing', () =>
+  it('a logarithmic range cannot start at zero', () =>
     expect('wrong' in parseAxis('x', '0…10 log', { lo: 0, hi: 10 })).toBe(true))
 
   it.each([
@@ -73,9 +75,9 @@ describe('values as text', () => {
     '1…1,000 times 10',
     '0.1…0.5 in 3 values',
     '100, 1,000',
-  ])('writes what it reads: %s', (text) => expect(formatAxis(read(text))).toBe(text))
+  ])('formatting a parsed axis gives the same text: %s', (text) => expect(formatAxis(read(text))).toBe(text))
 
-  it('is short at a glance', () => {
+  it('a long list of values is abbreviated', () => {
     expect(shortAxis({ path: 'x', values: [1, 2] })).toBe('1, 2')
     expect(shortAxis({ path: 'x', values: Array.from({ length: 40 }, (_, i) => i) })).toBe('0…39, 40 values')
     const labels = ['a long name of a protocol', 'another']
@@ -102,7 +104,7 @@ describe('the document', () => {
   it('counts runs: axes crossed, zipped ones in step, times the seeds', () =>
     expect(runsOf({ axes, repetitions: 60 })).toBe(12 * 2 * 3 * 60))
 
-  it('calls values by their labels, else by their names', () => {
+  it('names values by their label, or else by their name or kind', () => {
     const axis = axes[2] as PlainAxis
     expect([0, 1, 2].map((i) => labelOf(axis, i))).toEqual(['PSVR', 'Shen', 'ringps'])
     expect([0.15, true, { kind: 'unit-disk' }, { share: 0.2 }, null].map(valueText)).toEqual([
@@ -120,7 +122,7 @@ describe('the document', () => {
     expect(valueAt(base, 'radio.loss.x')).toBeUndefined()
   })
 
-  it('is read from text, with what is missing filled in', () => {
+  it('is parsed from JSON with defaults for missing fields, and rejected if malformed', () => {
     const base = { version: 1, topology: { kind: 'line' }, protocol: { name: 'psvr' } }
     const document = readSweep(JSON.stringify({ base, axes, repetitions: 5 }))
     expect(document).toMatchObject({ repetitions: 5, first_seed: 1, metrics: [], name: '' })

@@ -67,6 +67,7 @@ function readRange(
   return checkLength({ path, from, to, count, ...(log ? { scale: 'log' as const } : {}) })
 }
 
+/** Returns the axis, or an error if it has more than MOST_VALUES values. */
 function checkLength(axis: StepAxis | CountAxis): Read {
   const n = lengthOf(axis)
   if (n > MOST_VALUES)
@@ -102,7 +103,7 @@ export function formatAxis(axis: PlainAxis): string {
   return `${range} in ${axis.count} values${axis.scale === 'log' ? ', log' : ''}`
 }
 
-/** A short text: the values if they fit, else their number. */
+/** Lists the values of an axis if they fit into `most` characters, and otherwise says how many there are. */
 export function shortAxis(axis: PlainAxis, most = 22): string {
   const text = formatAxis(axis)
   if (!('values' in axis) || text.length <= most) return text

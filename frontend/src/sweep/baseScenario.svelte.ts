@@ -1,4 +1,4 @@
-/** The scenario that a sweep varies: that of the run on the page or of a copied sweep, with what the form changes in it. */
+/** Holds the scenario that a sweep varies. It comes from the current run or a copied sweep, with the form's changes. */
 import { generatorsOf } from '../setup/network/generators'
 import { withoutExpectation } from '../run/counterexample'
 import { run } from '../run/run.svelte'
@@ -19,7 +19,7 @@ export class BaseScenario {
   traffic = $state(false)
   /** Without the events of the run, whose nodes other networks do not have. */
   eventless = $state(false)
-  /** All seeds play on the network of the run. */
+  /** Whether all seeds use the network of the run. */
   sameNetwork = $state(false)
 
   readonly source = $derived(this.copied ?? run.scenario)
@@ -70,7 +70,7 @@ export class BaseScenario {
     this.chosenWarmup = seconds
   }
 
-  /** Starts from this scenario; null: from the run on the page. */
+  /** Resets the form's changes, and starts from `copied`, or from the current run if that is null. */
   start(copied: Scenario | null): void {
     this.copied = copied
     this.chosenDuration = this.chosenWarmup = undefined

@@ -1,4 +1,4 @@
-/** Answers "Which is best?". In these cells `si` is the compared value and `xi` the place along the other axis. */
+/** Answers "Which is best?". In these cells, `si` indexes the compared axis and `xi` the other axis. */
 import { groupsOf, maxBy, sortBy, type Group } from '../util/lists'
 import { andList, capitalise } from '../util/format'
 import { NOT_YET, kinds, named, where } from './answer'
@@ -11,7 +11,7 @@ import { formatMeasure } from './measures'
 import type { Measure } from './measures'
 import type { Cell } from './results'
 
-/** The outcome at one place. */
+/** The ranking of the compared values at one value of the other axis. */
 interface Ranking {
   at: number
   /** `alone`: only one value can be compared; `none`: not even one. */
@@ -25,6 +25,7 @@ interface Ranking {
 /** A headline has room for so many outcomes. */
 const MOST_CLAUSES = 3
 
+/** Splits the unbiased cells into leaders and clearly worse cells, according to their confidence intervals. */
 export function ranked(cells: readonly Cell[], measure: Measure, relate: Relate): Ranking {
   const at = cells[0]?.xi ?? 0
   const sign = measure.better === 'less' ? 1 : -1
@@ -39,6 +40,7 @@ export function ranked(cells: readonly Cell[], measure: Measure, relate: Relate)
   return { at, kind: leaders.length === 1 ? 'winner' : tied ? 'tie' : 'open', leaders, beaten }
 }
 
+/** Writes the answer that says which value of `compared` is best at each value of `along`. */
 export function whichIsBest(
   cells: readonly Cell[],
   measure: Measure,
@@ -58,7 +60,10 @@ export function whichIsBest(
       : ''
   const everybody = (of: readonly Cell[]): boolean => of.length === compared.values.length
 
-  /** `topic`: " in delivery ratio", unless that is said before. */
+  /**
+   * Describes one outcome in words. `topic` is a phrase such as " in delivery ratio", or empty if the metric was named
+   * before.
+   */
   function clause(group: Group<Ranking>, topic = ''): string {
     const [{ kind, leaders }] = group
     if (kind === 'winner') return `${who(leaders)} is ${best}${topic}${there(group)}`
@@ -109,9 +114,10 @@ export function whichIsBest(
   }
 }
 
+/** Returns a key that is equal for rankings of the same kind with the same leaders. */
 const outcome = ({ kind, leaders }: Ranking): string => `${kind} ${leaders.map((c) => c.si).join()}`
 
-/** Whether there are two places without a common leader. */
+/** Returns whether two of the rankings have no leader in common. */
 function changes(rankings: readonly Ranking[]): boolean {
   const sets = rankings.filter(({ beaten }) => beaten.length).map((r) => r.leaders.map((c) => c.si))
   return sets.some((a) => sets.some((b) => !a.some((si) => b.includes(si))))
@@ -123,7 +129,7 @@ interface Lead {
   relative: number
 }
 
-/** Where a winner is furthest ahead of the next. */
+/** Returns the winner and runner-up with the largest relative difference, if any ranking has a winner. */
 function widestLead(rankings: readonly Ranking[]): Lead | undefined {
   const leads = rankings.flatMap(({ kind, leaders: [first], beaten: [second] }) => {
     if (kind !== 'winner' || !first || !second) return []
@@ -136,6 +142,7 @@ function widestLead(rankings: readonly Ranking[]): Lead | undefined {
   return maxBy(leads, ({ relative }) => relative)
 }
 
+/** Describes the lead of `a` over `b`, as a percentage where that is clear and otherwise by both values. */
 function leadText({ first, second, relative }: Lead, a: string, b: string, measure: Measure): string {
   const percent = Math.round(relative * 100)
   // Avoid "100 % fewer" when something is left.
@@ -145,6 +152,7 @@ function leadText({ first, second, relative }: Lead, a: string, b: string, measu
   return `${a} has ${bySo(percent, measure)} than ${b}`
 }
 
+/** Phrases a relative advantage, as in "31 % fewer messages" or "a 31 % shorter delay". */
 function bySo(percent: number, { better, counted, unit, title }: Measure): string {
   const more = better !== 'less'
   if (counted) return `${percent} % ${more ? 'more' : 'fewer'} ${title}`
@@ -152,7 +160,7 @@ function bySo(percent: number, { better, counted, unit, title }: Measure): strin
   return `a ${percent} % ${word} ${title}`
 }
 
-/** "12 messages", "12.3 kB sent", "an air time of 4.00 s" */
+/** Phrases the mean of a cell, as in "12 messages", "12.3 kB sent" or "an air time of 4.00 s". */
 function amount(cell: Cell, measure: Measure): string {
   const [value, { title }] = [formatMeasure(mean(cell), measure), measure]
   if (measure.counted) return `${value} ${title.replace(/^bytes /, '')}`

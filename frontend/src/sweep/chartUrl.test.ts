@@ -1,3 +1,4 @@
+/** Tests how chart settings are stored in the URL fragment. */
 import { expect, it } from 'vitest'
 import type { Dimension } from './dimensions'
 import type { View } from './results'
@@ -22,9 +23,10 @@ const first: View = {
 const metrics = ['messages', 'delivery_ratio']
 const read = (hash: string) => parseView(hash, first, dims, metrics)
 
-it('says nothing of what is shown at first', () => expect(formatView(first, first, dims, null)).toBe(''))
+it('the default chart settings give an empty URL fragment', () =>
+  expect(formatView(first, first, dims, null)).toBe(''))
 
-it('brings back every other look, and the run', () => {
+it('changed chart settings and the selected run are restored from the URL fragment', () => {
   const view: View = {
     chart: 'box',
     metric: 'delivery_ratio',
@@ -44,4 +46,6 @@ it.each([
   '#',
   '#x=unknown&y=nothing&chart=pie&at.topology.n=9&at.radio.loss=-1&run=-2',
   '#run=1.5&dots=perhaps',
-])('passes over what there is not: %s', (hash) => expect(read(hash)).toEqual({ view: first, run: null }))
+])('missing and invalid settings fall back to the defaults: %s', (hash) =>
+  expect(read(hash)).toEqual({ view: first, run: null }),
+)

@@ -3,7 +3,7 @@ import { CHARTS } from './results'
 import type { Dimension } from './dimensions'
 import type { View } from './results'
 
-/** The fragment: settings that differ from the initial ones. */
+/** Returns the URL fragment with the selected run and the settings that differ from the initial view `first`. */
 export function formatView(view: View, first: View, dims: readonly Dimension[], run: number | null): string {
   const usual = textsOf(first)
   const parts = new URLSearchParams(
@@ -14,6 +14,7 @@ export function formatView(view: View, first: View, dims: readonly Dimension[], 
   return parts.toString()
 }
 
+/** Returns the settings of a view as URL parameters. */
 const textsOf = ({ chart, metric, x, series, facet, logX, logY, dots }: View): Record<string, string> => ({
   chart,
   y: metric,

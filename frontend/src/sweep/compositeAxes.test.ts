@@ -1,3 +1,4 @@
+/** Tests the networks and radios that a sweep offers as axis values. */
 import { describe, expect, it } from 'vitest'
 import type { Scenario, Topology } from '../run/scenario'
 import type { CatalogueEntry } from '../wire/messages.gen'
@@ -39,7 +40,7 @@ const radios = (topology: Topology, radio?: unknown) =>
   radioOptions(on(topology, { radio }), SCHEMA, networks)
 
 describe('networks to choose from', () => {
-  it('are the own one, one of each kind as large, and those that ship', () => {
+  it('include the current network, a network from each generator, and the built-in networks', () => {
     const found = offered({ kind: 'builtin', name: 'leipzig' })
     expect(found.map((o) => o.label)).toEqual([
       'Leipzig mesh',
@@ -60,17 +61,17 @@ describe('networks to choose from', () => {
     expect(found.find((o) => o.label === 'Munich mesh')?.note).toBe('1,684 nodes, 15 partitions')
   })
 
-  it('have the own one as it is, in the place of its kind', () => {
+  it('list the current network first, instead of a generated network of the same kind', () => {
     const own = { kind: 'geometric', n: 40, range_m: 300 }
     const found = offered(own)
     expect(found[0]).toMatchObject({ value: own, label: 'Random geometric', usual: true })
     expect(found.filter((o) => o.label === 'Random geometric')).toHaveLength(1)
   })
 
-  it('call one that was drawn by its scenario', () =>
+  it('label a drawn network with the name of its scenario', () =>
     expect(offered({ kind: 'explicit', nodes: [{}, {}] }, { name: 'My two' })[0]?.label).toBe('My two'))
 
-  it('are none that cannot be: of two nodes there is no circle', () =>
+  it('omit generators that do not allow the size, such as a circle of two nodes', () =>
     expect(offered({ kind: 'gnp', n: 2 }).map((o) => o.label)).not.toContain('Circle'))
 
   it.each([
@@ -79,25 +80,25 @@ describe('networks to choose from', () => {
     [{ kind: 'builtin', name: 'leipzig' }, 210],
     [{ kind: 'builtin', name: 'leipzig', n: 30 }, 30],
     [{ kind: 'builtin', name: 'unheard-of' }, 0],
-  ])('have a size: %j', (topology, n) => expect(sizeOf(topology, networks)).toBe(n))
+  ])('have a known number of nodes: %j', (topology, n) => expect(sizeOf(topology, networks)).toBe(n))
 })
 
 describe('radios to choose from', () => {
-  it('have the own one in the place of its namesake', () => {
+  it('list the current radio first, instead of the preset of the same name', () => {
     const found = radios({ kind: 'geometric' })
     expect(found[0]).toMatchObject({ value: { kind: 'ideal' }, label: 'Ideal' })
     expect(found.filter((o) => o.label === 'Ideal')).toHaveLength(1)
     expect(found.filter((o) => o.usual).map((o) => o.label)).toEqual(['Ideal', 'Unit disk', 'IEEE 802.15.4'])
   })
 
-  it('say what cannot be everywhere', () => {
+  it('mark radios that need positions in metres if the network has none', () => {
     const found = radios({ kind: 'gnp' }, { kind: 'unit-disk' })
     expect(found.find((o) => o.label === 'IEEE 802.15.4')?.note).toBe('needs metres')
     expect(found.filter((o) => o.usual).map((o) => o.label)).toEqual(['Unit disk', 'Ideal'])
   })
 })
 
-it('finds what is chosen whatever the order of its fields; a protocol by its name', () => {
+it('options match regardless of key order, and protocols match by name', () => {
   const disk = { value: { kind: 'geometric', n: 9 }, label: '' }
   expect(isOption('topology', disk, { n: 9, kind: 'geometric' })).toBe(true)
   expect(isOption('topology', disk, { n: 10, kind: 'geometric' })).toBe(false)

@@ -1,4 +1,4 @@
-/** Choices for the composite axes of a sweep: networks and radios. */
+/** Lists the networks and radios that a sweep offers as the values of an axis. */
 import { count, plural } from '../util/format'
 import { checkNumber } from '../util/numberRange'
 import { generatorsOf } from '../setup/network/generators'
@@ -22,7 +22,7 @@ export const canonicalJson = (value: unknown): string =>
 export const isSameValue = (a: unknown, b: unknown): boolean =>
   a === b || canonicalJson(a) === canonicalJson(b)
 
-/** Puts the scenario's own first and removes duplicates of it. */
+/** Returns the scenario's own option, followed by the other options that do not duplicate it. */
 function withOwn(own: Option, others: readonly Option[]): Option[] {
   return [own, ...others.filter((o) => o.label !== own.label && !isSameValue(o.value, own.value))]
 }

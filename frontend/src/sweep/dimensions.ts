@@ -1,4 +1,4 @@
-/** The axes of a sweep as dimensions of a chart, with names for their values. */
+/** Converts the axes of a sweep to dimensions of a chart, with names for their values. */
 import { isComposite } from './fields'
 import { isZip, labelOf, lengthOf, formatNumber, plainAxes, valueText, valuesOf } from './document'
 import type { Axis, PlainAxis, Value } from './document'
@@ -63,7 +63,7 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
   })
 }
 
-/** Whether numbers are the same multiple of others everywhere. */
+/** Returns whether `others` equals `values` multiplied by one positive factor. */
 function inProportion(values: readonly Value[], others: readonly Value[]): boolean {
   const factor = Number(others[0]) / Number(values[0])
   return (
@@ -73,7 +73,10 @@ function inProportion(values: readonly Value[], others: readonly Value[]): boole
   )
 }
 
-/** Values as the rows have them: numbers and strings unchanged, others by label, name or JSON. */
+/**
+ * Returns the axis values as they appear in result rows: by label if there is one, numbers and strings unchanged, and
+ * objects by name or as JSON.
+ */
 function inRows(axis: PlainAxis, raw: readonly Value[]): (string | number)[] {
   if ('labels' in axis && axis.labels) return raw.map((v, i) => axis.labels?.[i] ?? valueKey(v))
   const types = new Set(raw.map((v) => typeof v))
@@ -83,7 +86,7 @@ function inRows(axis: PlainAxis, raw: readonly Value[]): (string | number)[] {
   return new Set(names).size === names.length ? names : raw.map(canonicalJson)
 }
 
-/** Adds to equal names what differs: "line, n 5". */
+/** Makes duplicate names distinct by appending the fields that differ, as in "line, n 5". */
 function toldApart(raw: readonly Value[], names: readonly string[]): string[] {
   const objects = raw.filter((v) => typeof v === 'object')
   const differing = [...new Set(objects.flatMap((v) => Object.keys(v)))].filter(
@@ -117,7 +120,7 @@ export const valueKey = (value: unknown): string =>
       ? valueText(value)
       : String(value)
 
-/** "Mean degree 16, PSVR" */
+/** Names a point of a sweep by its axis values, as in "mean degree 16, PSVR". */
 export function pointName(values: Readonly<Record<string, unknown>>, dims: readonly Dimension[]): string {
   return dims
     .filter(({ key }) => key in values)
@@ -128,13 +131,13 @@ export function pointName(values: Readonly<Record<string, unknown>>, dims: reado
     .join(', ')
 }
 
-/** "4 m/s". A name that is more than a number, such as "5 %", stays as it is. */
+/** Returns the axis value at index `at` with its unit, as in "4 m/s". A name that is not a bare number stays unchanged. */
 export function withUnit({ names, numeric, unit }: Dimension, at: number): string {
   const name = names[at] ?? ''
   return numeric && unit && /^[-−\d.,e+]+$/.test(name) ? `${name} ${unit}` : name
 }
 
-/** "mean degree 16", but only the name of a protocol, network or radio. */
+/** Names the axis value at index `at`, as in "mean degree 16". A protocol, network or radio gets only its own name. */
 export function valueName(dim: Dimension, at: number, otherwise = ''): string {
   const name = withUnit(dim, at) || otherwise
   return isComposite(dim.key) ? name : `${dim.title.toLowerCase()} ${name}`

@@ -50,7 +50,7 @@ export const isZip = (axis: Axis): axis is ZipAxis => 'zip' in axis
 
 export const plainAxes = (axis: Axis): PlainAxis[] => (isZip(axis) ? axis.zip : [axis])
 
-/** By which an axis is known: the path of its first field. */
+/** Returns the path of an axis's first field, which identifies the axis. */
 export const pathOf = (axis: Axis): string => plainAxes(axis)[0]?.path ?? ''
 
 export const pathsOf = (axes: readonly Axis[]): string[] =>
@@ -71,7 +71,7 @@ export function lengthOf(axis: Axis): number {
   return Math.floor(steps + SLACK) + 1
 }
 
-/** Rounds 0.15000000000000002 to 0.15. */
+/** Removes floating-point noise, so that 0.15000000000000002 becomes 0.15. */
 const tidy = (x: number): number => Number(x.toPrecision(12))
 
 /** The values of an axis, at most `most` of them. */
@@ -113,7 +113,7 @@ export function valueText(value: unknown): string {
   return 'none'
 }
 
-/** "12,000", "0.05", without rounding. */
+/** Formats a number with thousands separators and up to nine decimals, or with an exponent if it is very large or small. */
 export function formatNumber(x: number): string {
   if (x !== 0 && (Math.abs(x) >= 1e9 || Math.abs(x) < 1e-4)) return x.toExponential().replace('e+', 'e')
   return x.toLocaleString('en-GB', { maximumFractionDigits: 9 })
@@ -139,6 +139,7 @@ export function readSweep(text: string): SweepDocument {
   return asSweep(value)
 }
 
+/** Checks the structure of a parsed sweep document, and fills in defaults. Throws an Error that says what is wrong. */
 export function asSweep(value: unknown): SweepDocument {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw new Error('a sweep document must be an object with base, axes, repetitions, …')

@@ -1,4 +1,4 @@
-/** The sweep that is being set up, with an estimate of its cost. */
+/** Holds the sweep that the user is setting up, with an estimate of its cost. */
 import { api, asProblem } from '../wire/api'
 import { debounce } from '../util/debounce'
 import { run } from '../run/run.svelte'
@@ -38,7 +38,7 @@ class Draft {
   private rest = $state.raw<Partial<SweepDocument>>({})
   /** By path: why the text of its axis cannot be read. */
   errors = $state<Record<string, string>>({})
-  /** By path: why values of its axis cannot be played, by their names. */
+  /** By path: why values of its axis cannot be simulated, by their names. */
   unplayable = $state<Record<string, Record<string, string | null | undefined>>>({})
   /** Path of the field whose values are being tried. */
   trying = $state('')
@@ -114,7 +114,7 @@ class Draft {
     return this.fields.find((field) => field.path === path)
   }
 
-  /** The axis that a form edits; null: it is only shown. */
+  /** Returns the part of an axis that the form can edit, or null if the axis is read-only. */
   editable(axis: Axis): PlainAxis | null {
     return editable(axis, this.field(pathOf(axis)))
   }
@@ -135,7 +135,7 @@ class Draft {
     await this.toggle(field)
   }
 
-  /** Adds or removes the axis of a field. Adds only values that can be played. */
+  /** Adds or removes the axis of a field. A new axis gets only values that can be simulated. */
   async toggle(field: SweepField): Promise<void> {
     const { path } = field
     this.refusal = null
@@ -150,7 +150,10 @@ class Draft {
     this.unplayable[path] = Object.fromEntries(field.options.map(({ label }, i) => [label, problems[i]]))
   }
 
-  /** All axes and a new one. Those of whole networks, radios and protocols come first, for others set their fields. */
+  /**
+   * Returns the axes with one more. An axis of whole networks, radios or protocols goes first, because later axes set
+   * their fields.
+   */
   private axesWith(axis: Axis): Axis[] {
     return isComposite(pathOf(axis)) ? [axis, ...this.axes] : [...this.axes, axis]
   }
@@ -161,7 +164,9 @@ class Draft {
     if (this.compare === null && kind === 'options' && path !== 'topology') this.compare = path
   }
 
-  /** For each value of a new axis, why it cannot be played; empty: the server does not say. */
+  /**
+   * Asks the server why each value of a new axis cannot be simulated (null if it can). Returns an empty list on failure.
+   */
   private async problemsOf(axis: Axis): Promise<(string | null)[]> {
     if (!this.document) return []
     try {
@@ -178,6 +183,7 @@ class Draft {
     delete this.errors[path]
   }
 
+  /** Replaces the axis that has the same path, and rescales the parameters that depend on it. */
   change(axis: PlainAxis): void {
     const field = this.field(axis.path)
     const changed = field ? inProportion(axis, field) : axis
@@ -185,6 +191,7 @@ class Draft {
     delete this.errors[axis.path]
   }
 
+  /** Adds a metric to the sweep or removes it. The last metric cannot be removed. */
   measure(name: string): void {
     const now = this.measured
     const next = now.includes(name) ? now.filter((m) => m !== name) : [...now, name]
@@ -209,7 +216,7 @@ class Draft {
     this.unplayable = {}
   }
 
-  /** Starts again from the run on the page. */
+  /** Bases the sweep on the current run again. */
   reset(): void {
     this.scenario.start(null)
     this.rest = {}

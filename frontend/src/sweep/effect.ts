@@ -1,4 +1,7 @@
-/** Answers "How does it change the measure?" and "Does it matter?". In these cells `xi` is the place along the axis. */
+/**
+ * Answers "How does this parameter change the metric?" and "Does it matter?". In these cells, `xi` indexes that
+ * parameter's axis.
+ */
 import { maxBy, minBy, sortBy } from '../util/lists'
 import { capitalise, times } from '../util/format'
 import { NOT_YET, SIZE, amid, answer, kinds, named, where } from './answer'
@@ -12,7 +15,7 @@ import type { Cell } from './results'
 
 type Shape = 'rise' | 'fall' | 'lowest' | 'highest' | 'vary' | 'flat' | 'open'
 
-/** The cells of a line, which is never empty, in the order of their values, and the extreme ones. */
+/** Sorts a non-empty line of cells along x, and returns it with its first, last, lowest and highest cell. */
 function extremesOf(line: readonly Cell[], x: Dimension) {
   const along = sortBy(line, ({ xi }) => Number(x.values[xi]) || 0)
   return {
@@ -24,6 +27,7 @@ function extremesOf(line: readonly Cell[], x: Dimension) {
   }
 }
 
+/** Classifies a line as rising, falling, flat and so on. Only intervals that do not overlap count as different. */
 function shapeOf(line: readonly Cell[], x: Dimension): Shape {
   if (!line.some((a) => line.some((b) => below(a, b)))) return alike(line) ? 'flat' : 'open'
   if (!x.numeric) return 'vary'
@@ -36,7 +40,7 @@ function shapeOf(line: readonly Cell[], x: Dimension): Shape {
   return below(last, first) && !ever(below) ? 'fall' : 'vary'
 }
 
-/** "Hops fall", but "the delivery ratio falls". */
+/** Conjugates a verb for the metric: "hops fall", but "the delivery ratio falls". */
 const verb = (word: string, { counted }: Measure): string => (counted ? word : `${word}s`)
 
 /** Describes how a single line changes with a number. */
@@ -85,7 +89,10 @@ function headlineOf(line: readonly Cell[], measure: Measure, x: Dimension): Answ
   }
 }
 
-/** What `x` does to the measure, over the lines of the `other` axis: "more loss lowers it with 6 of 8 protocols". */
+/**
+ * Describes how `x` affects the metric at the values of `other`, as in "higher loss lowers it with 6 of 8 protocols".
+ * The argument `it` names the metric.
+ */
 export function effectOf(
   cells: readonly Cell[],
   x: Dimension,

@@ -1,3 +1,4 @@
+/** Tests which fields a sweep can vary, their suggested axes, and the metrics on offer. */
 import { describe, expect, it } from 'vitest'
 import { SCHEMA } from '../wire/schemaFixture'
 import type { Schema } from '../wire/schema'
@@ -110,8 +111,8 @@ const field = (path: string) => {
   return found
 }
 
-describe('what can be varied', () => {
-  it('is every field of the document that has numbers or choices', () =>
+describe('the list of fields that a sweep can vary', () => {
+  it('contains the numeric and choice fields of the scenario', () =>
     expect(all.map((f) => f.path)).toEqual([
       'topology',
       'topology.n',
@@ -127,7 +128,7 @@ describe('what can be varied', () => {
       'duration_s',
     ]))
 
-  it('says what the base scenario has, the range and the unit', () => {
+  it('gives the base value, range and unit of each field', () => {
     expect(field('topology.n')).toMatchObject({ title: 'Nodes', base: 100, lo: 1, hi: 20_000, integer: true })
     expect(field('topology.mean_degree')).toMatchObject({ base: 8, lo: 0, open: true })
     expect(field('protocol.params.lease_s')).toMatchObject({ base: 3, unit: 's', help: 'Tree.' })
@@ -135,7 +136,7 @@ describe('what can be varied', () => {
     expect(field('events.0.t')).toMatchObject({ base: 20, group: 'Events', unit: 's' })
   })
 
-  it('shows the traffic only where there is some', () => {
+  it('includes workload fields only if the scenario has a workload', () => {
     const busy = fieldsToVary({ ...base, workload: {} } as typeof base, schema, [psvr])
     expect(busy.map((f) => f.path)).toContain('workload.channels')
     expect(busy.map((f) => f.path)).not.toContain('protocol')
@@ -150,20 +151,20 @@ describe('what can be varied', () => {
     expect(paths([1, 3]).filter((path) => path.startsWith('mobility'))).toEqual([])
   })
 
-  it('is found by words', () => {
+  it('can be filtered by search words', () => {
     expect(matchingFields(all, 'degree').map((f) => f.path)).toEqual(['topology.mean_degree'])
     expect(matchingFields(all, 'radio loss').map((f) => f.path)).toEqual(['radio.loss'])
     expect(matchingFields(all, '')).toHaveLength(all.length)
   })
 })
 
-describe('a first axis', () => {
-  it('goes around the base value, within the range', () => {
+describe('the suggested axis for a field', () => {
+  it('has values around the base value, within the allowed range', () => {
     expect(suggestedAxis(field('topology.n'))).toEqual({ path: 'topology.n', values: [50, 100, 200, 400] })
     expect(suggestedAxis(field('radio.loss'))).toEqual({ path: 'radio.loss', values: [0, 0.1, 0.2, 0.4] })
   })
 
-  it('of a choice has all there is; the own protocol keeps its parameters', () => {
+  it('lists all choices, and keeps the parameters of the current protocol', () => {
     expect(suggestedAxis(field('protocol'))).toEqual({
       path: 'protocol',
       values: [{ name: 'psvr', params: { lease_s: 3 } }, { name: 'shen' }],
@@ -174,7 +175,7 @@ describe('a first axis', () => {
     })
   })
 
-  it('of whole networks or radios has the usual ones', () => {
+  it('lists the default selection of networks or radios', () => {
     const [networks, radios] = ['topology', 'radio'].map((path) =>
       suggestedAxis(fieldsToVary(base, SCHEMA, [psvr]).find((f) => f.path === path)!),
     )
@@ -185,7 +186,7 @@ describe('a first axis', () => {
     expect(radios).toMatchObject({ labels: ['Ideal', 'Unit disk'] })
   })
 
-  it('can be changed when it comes back written in another way', () => {
+  it('matches its values to the offered options by label or by value', () => {
     const axis = {
       path: 'topology',
       values: [
@@ -209,30 +210,30 @@ describe('a first axis', () => {
     ])
   })
 
-  it('along an unknown field has a title all the same', () =>
+  it('gets a title and unit from the path if the field is unknown', () =>
     expect(titleOfPath('radio.shadowing_db', all)).toEqual({ title: 'Shadowing', unit: 'dB' }))
 })
 
-describe('what is measured', () => {
-  it('is what the server says, in words', () => {
+describe('the metrics of a sweep', () => {
+  it('are the metrics that the server lists, with readable titles', () => {
     const titles = measuresOf(psvr, ['messages', 'end_s', 'stabilised_s.tree', 'dropped.dead-link']).map(
       (m) => m.title,
     )
     expect(titles).toEqual(['messages', 'time until the tree is stable', 'messages lost (dead link)'])
   })
 
-  it('until it has been asked leaves out what the protocol does not do', () => {
+  it('omit delivery metrics for a protocol without publications, before the server replies', () => {
     const names = (of: Protocol): string[] => measuresOf(of).map((m) => m.name)
     expect(names(psvr)).toContain('delivery_ratio')
     expect(names(protocol('token', 'Token', { services: [] }))).toEqual(['messages', 'events'])
   })
 
-  it('includes the delivery ratio wherever a measure says nothing without it', () => {
+  it('include the delivery ratio if another metric depends on deliveries', () => {
     expect(withDeliveryRatio(['messages'])).toEqual(['messages'])
     expect(withDeliveryRatio(['delay_s'])).toEqual(['delivery_ratio', 'delay_s'])
   })
 
-  it('without a choice is what the server keeps then', () => {
+  it('default to delivery, cost and stabilisation metrics that suit the protocol', () => {
     expect(defaultMeasures(psvr)).toEqual([
       'delivery_ratio',
       'hops_per_delivery',

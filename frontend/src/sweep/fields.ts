@@ -47,7 +47,7 @@ const NUMBERS: Omit<SweepField, 'path' | 'title' | 'group' | 'base'> = {
   along: [],
 }
 
-/** All fields, the network first. `networks`: the built-in ones. */
+/** Returns all fields of the scenario that a sweep can vary, the network first. `networks` are the built-in networks. */
 export function fieldsToVary(
   base: Scenario,
   schema: Schema,
@@ -80,6 +80,7 @@ export function fieldsToVary(
   ]
 }
 
+/** Converts the schema fields under the path `at` to sweep fields, omitting those that cannot vary. */
 function fields(at: string, group: string, found: readonly SchemaField[], base: Scenario): SweepField[] {
   return found.flatMap((field) => {
     const path = at ? `${at}.${field.name}` : field.name
@@ -94,6 +95,7 @@ function fields(at: string, group: string, found: readonly SchemaField[], base: 
   })
 }
 
+/** Converts one schema field to a sweep field, with `given` as its value in the base scenario. */
 function asVary(field: SchemaField, path: string, group: string, given: unknown): SweepField {
   const { kind, title, unit, lo, hi, open, help } = field
   const options =
@@ -123,13 +125,13 @@ const NETWORKS_HELP =
   'Built-in networks, and networks of this size that are generated anew for every seed. Each network must contain the nodes that the scenario names.'
 const RADIOS_HELP = 'Complete radio models. The protocol keeps its timers, so set them for the slowest radio.'
 
-/** A part of the document with fields of its own, which are also on the list. */
+/** Returns the field whose options replace a whole part of the scenario, such as the network. */
 function compositeField(path: string, title: string, options: Option[], help: string): SweepField {
   const base = options[0]?.value
   return { ...NUMBERS, path, title, group: title, kind: 'options', options, base, help }
 }
 
-/** Protocols of a kind know the same events, and run on the same networks. */
+/** Returns a key that is equal for protocols that support the same commands and run on the same networks. */
 const kindOf = (protocol: Protocol | undefined): string =>
   `${protocol?.by_content} ${protocol && 'brokers' in protocol.overlays}`
 
@@ -175,7 +177,7 @@ function paramField(p: Param, { layers, params }: Protocol, base: Scenario): Swe
   }
 }
 
-/** The numbers of the scenario's events, such as their times. */
+/** Returns the numeric fields of the scenario's events, such as their times. */
 function events(base: Scenario, schema: Schema): SweepField[] {
   const commands = variants(schema, schema.properties?.['events']?.items)
   return (base.events ?? []).slice(0, MOST_EVENTS).flatMap((event, i) =>
@@ -224,7 +226,7 @@ export function choicesOf(axis: PlainAxis, offered: readonly Option[]): (Option 
   ]
 }
 
-/** Parts of the document with fields of their own. Their axes come first. */
+/** Returns whether a path names a whole network, radio or protocol. Such axes come first in a sweep. */
 export const isComposite = (path: string): boolean => ['topology', 'radio', 'protocol'].includes(path)
 
 /** Title and unit of a path, also of unknown fields. */

@@ -1,3 +1,4 @@
+/** Tests the headlines of sweep charts, and the selection and naming of the points behind them. */
 import { describe, expect, it } from 'vitest'
 import type { SweepDifference, SweepSpread, SweepSummary } from '../wire/messages.gen'
 import type { Answer } from './answer'
@@ -13,6 +14,7 @@ import type { Cell, View } from './results'
 const hops = measureOf('hops_per_delivery')
 const ratio = measureOf('delivery_ratio')
 
+/** Returns the statistics of n runs with this mean and half-width of the confidence interval. */
 function around(mean: number | null, half = 0.1, n = 60): SweepSpread {
   const at = (d: number): number | null => (mean === null ? null : mean + d)
   return {
@@ -55,6 +57,7 @@ const protocol: Dimension = {
   values: ['PSVR', 'Shen'],
   names: ['PSVR', 'Shen'],
 }
+/** Returns the headline and details for these cells, joined with " | ". */
 const find = (
   cells: Cell[],
   measure = hops,
@@ -69,7 +72,7 @@ const whole = ({ headline, details }: Answer): string => [headline, ...details].
 describe('a comparison', () => {
   const apart = [cell(0, 0, 6), cell(0, 1, 6.1), cell(2, 0, 2), cell(2, 1, 4)]
 
-  it('gives bytes and joules the prefix of their size', () => {
+  it('formats bytes and joules with an SI prefix that suits each value', () => {
     const far = (least: number, name: string): string =>
       find([cell(0, 0, least, least / 9), cell(0, 1, least * 1000, least)], measureOf(name))
     expect(far(1200, 'bytes')).toContain('PSVR has 1.20 kB sent, Shen 1.20 MB')
@@ -92,7 +95,7 @@ describe('a comparison', () => {
     expect(find([never], measureOf('healed_s'))).toBe('Time to heal: 60 of 60 runs did not heal')
   })
 
-  it('leaves out what reaches too few subscribers', () => {
+  it('excludes points at which too few subscribers are reached', () => {
     const few = apart.map((c) => ({ ...c, biased: c.xi === 2 }))
     expect(find(few)).toMatch(/not yet clear; too few subscribers are reached to tell at mean degree 30/)
     expect(find(few.map((c) => ({ ...c, biased: true })))).toBe(
@@ -100,14 +103,14 @@ describe('a comparison', () => {
     )
   })
 
-  it('knows which way is better, and shares as they are', () => {
+  it('treats a higher delivery ratio as better, and quotes both percentages', () => {
     const cells = [cell(1, 0, 0.97, 0.01), cell(1, 1, 0.82, 0.01)]
     expect(find(cells, ratio)).toContain(
       'At mean degree 16, PSVR has a delivery ratio of 97.0 %, Shen 82.0 %',
     )
   })
 
-  it('says at once that everything arrived', () => {
+  it('says that every subscriber is reached if all delivery ratios are 100 %', () => {
     const all = apart.map((c) => ({ ...c, spread: { ...around(1, 0), min: 1, max: 1 } }))
     expect(find(all, ratio)).toBe('Every subscriber is reached, in every run')
   })
@@ -119,7 +122,7 @@ describe('a comparison', () => {
     )
   })
 
-  it('is on a network, and with a radio', () => {
+  it('uses the preposition "on" for a network and "with" for a radio', () => {
     const named = (key: string, title: string, names: string[]): Dimension => ({
       ...protocol,
       key,
@@ -137,14 +140,14 @@ describe('a comparison', () => {
     expect(find(alike, hops, networks, null)).toContain('not yet clear which network is best')
   })
 
-  it('claims nothing that the intervals do not', () => {
+  it('names no winner if the intervals overlap or there are too few runs', () => {
     expect(find([cell(0, 0, 6, 0.5), cell(0, 1, 6.2, 0.5)])).toMatch(
       /^It is not yet clear which protocol is best in hops per delivery/,
     )
     expect(find([cell(0, 0, 6, 0, 1), cell(0, 1, 9, 0, 1)])).toContain('too few runs')
   })
 
-  it('compares only at the same place', () =>
+  it('compares series only at the same x value', () =>
     expect(find([cell(0, 0, 6), cell(1, 1, 9)])).toContain('only PSVR can be compared at mean degree 8'))
 
   it('lets paired differences decide where there are some', () => {
@@ -163,22 +166,22 @@ describe('a comparison', () => {
     expect(find(narrow, hops, protocol, degree, [pair(-1, 5)])).toContain('not yet clear')
   })
 
-  it('of next to nothing says how much it is', () =>
+  it('quotes both values if the relative difference would round to 100 %', () =>
     expect(find([cell(0, 0, 5), cell(0, 1, 8420)])).toContain(
       'At mean degree 8, PSVR has 5.00 hops per delivery, Shen 8,420',
     ))
 
-  it('of the worst with nothing is told in figures', () =>
+  it('says "100 % fewer" if the best value is exactly zero', () =>
     expect(find([cell(0, 0, 0), cell(0, 1, 3)], measureOf('duplicates'))).toContain('100 % fewer duplicates'))
 
-  it('along an axis without numbers compares its values', () => {
+  it('compares the values of a categorical x axis', () => {
     const cells = [cell(0, 0, 4), cell(1, 0, 8)]
     expect(find(cells, hops, null, protocol)).toBe(
       'PSVR is best in hops per delivery | PSVR has 50 % fewer hops per delivery than Shen.',
     )
   })
 
-  it('of several small charts says where the best changes', () => {
+  it('names the best series of each facet if it differs between facets', () => {
     const cells = [cell(0, 0, 4), cell(0, 1, 8), { ...cell(0, 0, 9), fi: 1 }, { ...cell(0, 1, 1), fi: 1 }]
     const text = findingOf({
       cells,
@@ -204,7 +207,7 @@ describe('a comparison', () => {
     )
   })
 
-  it('passes over what was not measured', () =>
+  it('says "nothing measured" if no point has a value', () =>
     expect(find([cell(0, 0, null), cell(0, 1, null)])).toBe('Hops per delivery: nothing measured'))
 })
 
@@ -229,7 +232,7 @@ describe('a single line', () => {
     expect(findingOf({ ...shown, progress, compared: null }).headline).toContain(text)
   })
 
-  it('that may have changed by much is not said to be the same', () =>
+  it('is not called flat if its confidence intervals are wide', () =>
     expect(find([cell(0, 0, 2.78, 0.93), cell(1, 0, 1.94, 0.14)], hops, null)).toBe(
       'It is not yet clear how hops per delivery change as mean degree grows from 8 to 16',
     ))
@@ -273,7 +276,7 @@ describe('from the summary to a chart', () => {
     ),
   }
 
-  it('puts numbers along x and what is compared side by side', () =>
+  it('puts a numeric axis along x, and shows the compared axis as series', () =>
     expect(view).toMatchObject({
       chart: 'lines',
       x: 'radio.loss',
@@ -281,7 +284,7 @@ describe('from the summary to a chart', () => {
       metric: 'hops_per_delivery',
     }))
 
-  it('holds the other axes at a value', () => {
+  it('fixes each axis that the chart does not show at one value', () => {
     expect(fixedAxes(view, dims).map(({ dim, at }) => [dim.key, at])).toEqual([['topology.mean_degree', 0]])
     const cells = cellsOf(summary, dims, { ...view, fixed: { 'topology.mean_degree': 2 } })
     expect(cells).toHaveLength(8)
@@ -300,7 +303,7 @@ describe('from the summary to a chart', () => {
     expect(cellsOf(summary, dims, { ...view, ...change })).toHaveLength(n),
   )
 
-  it('knows where too few subscribers are reached for a measure of deliveries', () => {
+  it('marks delivery-dependent metrics as biased where few subscribers are reached', () => {
     const points = summary.points.map((point, i) => ({
       ...point,
       metrics: {
@@ -327,7 +330,7 @@ describe('from the summary to a chart', () => {
     expect([x, series]).toEqual(['protocol', 'topology.mean_degree'])
   })
 
-  it('gives an axis one place', () => {
+  it('assigns each axis to at most one of x, series and facet', () => {
     const looked = (role: 'x' | 'series' | 'facet', key: string): string[] => {
       const { x, series, facet } = { ...view, ...assignAxis(view, role, key) }
       return [x, series, facet]
@@ -342,7 +345,7 @@ describe('from the summary to a chart', () => {
     expect(looked('series', '')).toEqual(['radio.loss', '', ''])
   })
 
-  it('before there is a summary, single runs are means that claim nothing', () => {
+  it('derives means without a verdict from single runs until the summary arrives', () => {
     const dots = {
       run: [0, 1, 60, 1300],
       point: [0, 0, 1, 21],
@@ -364,7 +367,7 @@ describe('from the summary to a chart', () => {
     expect(find(cells)).toContain('too few runs')
   })
 
-  it('names what goes in step, and rounds what a range came to', () => {
+  it('names the values of zipped axes together, and rounds computed range values', () => {
     const [nodes, lease] = dimensionsOf(
       [
         {
@@ -398,7 +401,7 @@ describe('from the summary to a chart', () => {
     expect(lease && fullNames(lease)[1]).toBe('lease 3.162')
   })
 
-  it('knows whole objects by what the rows call them, and tells people what differs', () => {
+  it('keys object values as in result rows, and names them by the fields that differ', () => {
     const values = [
       { kind: 'line', n: 5 },
       { n: 4, kind: 'line' },
@@ -419,7 +422,7 @@ describe('from the summary to a chart', () => {
     expect(mesh && pointName({ topology: 'leipzig' }, [mesh])).toBe('leipzig')
   })
 
-  it('names a point', () =>
+  it('names a point by its axis values', () =>
     expect(pointName(summary.points[3]?.values ?? {}, dims)).toBe('mean_degree 8, loss 10 %, Shen'))
 
   it('ranks a run among its seeds from the best', () => {
@@ -428,7 +431,7 @@ describe('from the summary to a chart', () => {
   })
 })
 
-describe('values in words', () => {
+describe('formatting of metric values', () => {
   it.each([
     [0, '0'],
     [0.0004, '0.0004'],
@@ -437,14 +440,14 @@ describe('values in words', () => {
     [6.081, '6.08'],
     [42.25, '42.3'],
     [1234.5, '1,235'],
-  ])('%d', (x, text) => expect(formatShort(x)).toBe(text))
+  ])('formats %d as %s', (x, text) => expect(formatShort(x)).toBe(text))
 
-  it('with their unit', () => {
+  it('appends the unit, and shows a dash for a missing value', () => {
     expect(formatMeasure(0.973, ratio)).toBe('97.3 %')
     expect(formatMeasure(3.5, measureOf('stabilised_s.ring'))).toBe('3.50 s')
     expect(formatMeasure(null, hops)).toBe('–')
   })
 
-  it('mean and interval alike precise', () =>
+  it('gives a mean and its interval the same number of decimals', () =>
     expect(formatMean(6.081, 0.419, hops)).toEqual(['6.08', '0.42']))
 })

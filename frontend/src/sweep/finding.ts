@@ -43,7 +43,10 @@ export interface Shown {
 const unhealedRuns = (cells: readonly Cell[]): number =>
   cells.reduce((sum, { spread }) => sum + (spread.unhealed ?? 0), 0)
 
-/** The finding of the chart. Only all runs give a verdict; what a part of them says stands below the headline. */
+/**
+ * Returns the headline and details for a chart. A verdict needs all runs; a provisional result appears only in the
+ * details.
+ */
 export function findingOf(shown: Shown): Answer {
   const found = answerOf(shown)
   const { state, runs, done, failed, truncated, covered = done } = shown.progress
@@ -64,6 +67,7 @@ export function findingOf(shown: Shown): Answer {
   return found
 }
 
+/** Answers the sweep's question from the cells, regardless of whether all runs have finished. */
 function answerOf(shown: Shown): Answer {
   const name = capitalise(shown.measure.title)
   // The axis that is asked about comes first, wherever the chart has it. A third axis is held at its first value.
@@ -93,9 +97,13 @@ function answerOf(shown: Shown): Answer {
   return third?.dim ? { ...found, headline: `${found.headline} (${valueName(third.dim, 0)})` } : found
 }
 
+/** Swaps the x index and the series index of each cell. */
 const turned = (cells: readonly Cell[]): Cell[] => cells.map((c) => ({ ...c, si: c.xi, xi: c.si }))
 
-/** In `cells`, `si` is the place along `asked`, and `xi` that along `other`. */
+/**
+ * Chooses and writes the kind of answer: spread, ranking, trend or effects. In `cells`, `si` indexes `asked` and `xi`
+ * indexes `other`.
+ */
 function answerAlong(
   cells: readonly Cell[],
   asked: Dimension | null,

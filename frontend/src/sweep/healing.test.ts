@@ -1,3 +1,4 @@
+/** Tests the answer to the question of which protocol heals fastest. */
 import { describe, expect, it } from 'vitest'
 import type { Dimension } from './dimensions'
 import { findingOf } from './finding'
@@ -15,7 +16,7 @@ const x: Dimension = {
   names,
 }
 
-/** For each protocol, its mean time to heal and how many of its ten runs did not heal. */
+/** Returns the finding for protocols that are each given as [mean time to heal, unhealed runs out of ten]. */
 function find(...protocols: [number | null, number][]) {
   const cells = protocols.map(([mean, unhealed], xi): Cell => {
     const [low, high] = mean === null ? [null, null] : [mean - 0.5, mean + 0.5]
@@ -54,7 +55,7 @@ describe('which protocol heals fastest?', () => {
       open: true,
     }))
 
-  it('puts nobody ahead of a protocol whose interval overlaps', () =>
+  it('does not claim that the leaders are fastest if an interval overlaps with a slower protocol', () =>
     expect(find([4.8, 0], [4, 0], [5.5, 0]).headline).toBe(
       'No clear difference in the time to heal between Shen and PSVR',
     ))
@@ -65,7 +66,7 @@ describe('which protocol heals fastest?', () => {
       details: ['Shen had not healed at the end of 3 of 10 runs.'],
     }))
 
-  it('tells a protocol that never heals from a protocol without a judge', () =>
+  it('distinguishes a protocol that never heals from a protocol without a judge', () =>
     expect(find([20, 0], [null, 10], [null, 0])).toMatchObject({
       headline: 'Only PSVR healed in every run, in 20.0 ± 0.5 s',
       details: [

@@ -1,4 +1,4 @@
-/** What the confidence intervals of a sweep's points allow one to say about them. */
+/** Compares the points of a sweep by their confidence intervals. */
 import { groupsOf, sortBy, type Group } from '../util/lists'
 import type { SweepDifference } from '../wire/messages.gen'
 import { formatMean, unitOf } from './measures'
@@ -7,7 +7,7 @@ import type { Cell } from './results'
 
 export const mean = (cell: Cell): number => cell.spread.mean ?? 0
 
-/** Too few runs for an interval. */
+/** Returns whether a cell has too few runs for a confidence interval. */
 export const few = ({ spread: s }: Cell): boolean => s.n < 2 || s.ci95_low === null || s.ci95_high === null
 
 /** The mean and half its confidence interval: "4.50 ± 0.31 s". Only the mean if all runs are equal. */
@@ -18,24 +18,25 @@ export function withInterval(cell: Cell, measure: Measure): string {
   return [value, margin && `± ${margin}`, name].filter(Boolean).join(' ')
 }
 
-/** Equal but for rounding errors. */
+/** Returns whether two numbers are equal apart from rounding errors. */
 export const equal = (a: number, b: number): boolean =>
   Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a), Math.abs(b))
 
+/** Returns whether all runs of a cell have the same value. */
 const constant = ({ spread: s }: Cell): boolean => s.min !== null && s.max !== null && equal(s.min, s.max)
 
-/** The intervals do not overlap, and the first is the lower one. */
+/** Returns whether the confidence interval of `low` lies entirely below that of `high`. */
 export const below = (low: Cell, high: Cell): boolean =>
   (low.spread.ci95_high ?? Infinity) < (high.spread.ci95_low ?? -Infinity) && !equal(mean(low), mean(high))
 
-/** All intervals together span less than a tenth of the value. */
+/** Returns whether all confidence intervals together span at most a tenth of the largest mean. */
 export function alike(cells: readonly Cell[]): boolean {
   const low = Math.min(...cells.map((c) => c.spread.ci95_low ?? -Infinity))
   const high = Math.max(...cells.map((c) => c.spread.ci95_high ?? Infinity))
   return high - low <= 0.1 * Math.max(...cells.map((c) => Math.abs(mean(c))))
 }
 
-/** `same`: in every run. `open`: more runs may tell. */
+/** How two points compare: clearly different (`apart`), equal in every run (`same`), or undecided (`open`). */
 export type Relation = 'apart' | 'same' | 'open'
 export type Relate = (a: Cell, b: Cell) => Relation
 
@@ -58,7 +59,7 @@ export function relating(differences: readonly SweepDifference[], metric: string
   }
 }
 
-/** The cells with the same index along an axis, in the order of that axis. */
+/** Groups the cells by their index along an axis, in the order of that axis. */
 export const linesOf = (cells: readonly Cell[], axis: 'xi' | 'si'): Group<Cell>[] =>
   groupsOf(
     sortBy(cells, (cell) => cell[axis]),

@@ -1,4 +1,4 @@
-/** The key that a server may want for sweeps. The page asks once, and the browser keeps it. */
+/** Manages the key that a server may require for sweeps. The web UI asks for it once, and the browser stores it. */
 import { inBrowser, readText, saveText } from '../util/storage'
 import { ApiError } from '../wire/api'
 
@@ -22,7 +22,10 @@ class SweepKey {
     return Boolean(this.key ?? readText(inBrowser, STORED))
   }
 
-  /** Makes a request with the key. If that is missing or wrong, it `asks` for one, or else goes on without. */
+  /**
+   * Sends a request with the stored key. If the server rejects it, retries with a key from the user if `asks` is true,
+   * and otherwise without a key.
+   */
   async send<T>(request: (headers: Record<string, string>) => Promise<T>, asks: boolean): Promise<T> {
     const key = this.key ?? readText(inBrowser, STORED)
     try {
@@ -36,6 +39,7 @@ class SweepKey {
     }
   }
 
+  /** Prompts the user for the key and stores it. Returns false if the user cancels. */
   private async ask(wrong: boolean): Promise<boolean> {
     this.question?.answer(null)
     const key = await new Promise<string | null>((answer) => (this.question = { wrong, answer }))
@@ -43,6 +47,7 @@ class SweepKey {
     return Boolean(key)
   }
 
+  /** Closes the prompt with the key that the user has entered, or with null to cancel. */
   answer(key: string | null): void {
     this.question?.answer(key)
     this.question = null

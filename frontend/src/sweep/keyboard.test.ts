@@ -1,3 +1,4 @@
+/** Tests keyboard navigation between the runs of a chart. */
 import { expect, it } from 'vitest'
 import { isNavigationKey, nextRun } from './keyboard'
 import type { RunPosition } from './keyboard'
@@ -32,6 +33,8 @@ it.each([
   [1, 'End', 3],
 ] as const)('from run %s, %s leads to %s', (from, key, to) => expect(nextRun(stops, from, key)).toBe(to))
 
-it('without runs there is nowhere to go', () => expect(nextRun([], null, 'End')).toBeNull())
+it('a navigation key selects nothing in a chart without runs', () =>
+  expect(nextRun([], null, 'End')).toBeNull())
 
-it('knows its keys', () => expect(['Home', 'Enter', 'a'].map(isNavigationKey)).toEqual([true, false, false]))
+it('Home is a navigation key, but Enter and letters are not', () =>
+  expect(['Home', 'Enter', 'a'].map(isNavigationKey)).toEqual([true, false, false]))

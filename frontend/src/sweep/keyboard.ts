@@ -13,7 +13,7 @@ export interface RunPosition {
 type Dimension = 'x' | 's' | 'f'
 type Move = (stops: readonly RunPosition[], from: RunPosition) => RunPosition | undefined
 
-/** Equal values by run number, so that none is skipped. */
+/** Orders runs by value, and equal values by run number, so that navigation skips no run. */
 const byValue = (a: RunPosition, b: RunPosition): number => a.y - b.y || a.run - b.run
 
 /** The runs that agree with `from` along these dimensions. */
@@ -39,12 +39,14 @@ function across(
   return next && minBy(like(stops, next, along), ({ y }) => Math.abs(y - from.y))
 }
 
+/** Returns the move to the next higher (1) or lower (-1) run of the same point. */
 const vertically =
   (way: number): Move =>
   (stops, from) => {
     const own = column(stops, from)
     return own[own.indexOf(from) + way] ?? from
   }
+/** Returns the move to the next (1) or previous (-1) x value of the same series. */
 const sideways =
   (way: number): Move =>
   (stops, from) =>

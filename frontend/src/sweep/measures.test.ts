@@ -1,3 +1,4 @@
+/** Tests the titles, units and captions of sweep metrics. */
 import { expect, test } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
 import { averaging } from './averaging'
@@ -20,7 +21,7 @@ test('a percentile has its own title, and the unit and direction of the delay', 
   expect(withDeliveryRatio(['delay_s.p95'])).toEqual(['delivery_ratio', 'delay_s.p95'])
 })
 
-test('an own metric takes its title and unit from a protocol of the sweep', () => {
+test('a custom metric takes its title and unit from a protocol in the sweep', () => {
   const all = [
     protocol('unrelated', { 'mean.queue': { title: 'waiting time', unit: 's' } }),
     protocol('psvr'),

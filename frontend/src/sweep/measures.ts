@@ -1,4 +1,4 @@
-/** Titles, units and directions of what a sweep measures, and number formats. */
+/** Provides the title, unit and better direction of each sweep metric, and formats metric values. */
 import { capitalise, ordinal } from '../util/format'
 import { unitFor, type Unit } from '../util/units'
 import type { Protocol } from '../wire/messages.gen'
@@ -82,6 +82,7 @@ export function protocolsOnAxes(axes: SweepDocument['axes'], all: readonly Proto
   return all.filter(({ name }) => names.includes(name))
 }
 
+/** Returns the readable name of a member of a metric family, such as a layer or a message type. */
 function memberTitle(family: string, member: string, protocol: Protocol | null): string {
   if (family === 'layer')
     return (protocol?.layers.find((l) => l.name === member)?.title ?? member).toLowerCase()
@@ -91,7 +92,7 @@ function memberTitle(family: string, member: string, protocol: Protocol | null):
 
 export const DELIVERY_RATIO = 'delivery_ratio'
 
-/** The measures and what they need to be judged: how many deliveries there were. */
+/** Adds the delivery ratio to the metrics if any of them depends on how many deliveries there were. */
 export const withDeliveryRatio = (names: readonly string[]): string[] =>
   names.includes(DELIVERY_RATIO) || !names.some((name) => measureOf(name).of_delivered)
     ? [...names]
@@ -111,7 +112,7 @@ export const importantFirst = (important: readonly string[], available: readonly
     ? [...new Set([...important, ...available])].filter((name) => available.includes(name))
     : [...important]
 
-/** Bytes and joules span many orders of magnitude. */
+/** Returns whether values get an SI prefix. Bytes and joules do, because they span many orders of magnitude. */
 export const takesPrefix = ({ unit }: Pick<Measure, 'unit'>): boolean => unit === 'B' || unit === 'J'
 
 /** The one unit to show these values in: kB or mJ, where that suits the largest. */
@@ -150,7 +151,7 @@ export function formatMean(
   return [formatShort(mean * k), half === null ? '' : shortLike(half * k, mean * k)]
 }
 
-/** With as many decimals as another number has. */
+/** Formats x with as many decimals as `formatShort` gives `model`. */
 function shortLike(x: number, model: number): string {
   const decimals = (formatShort(model).split('.')[1] ?? '').length
   return x.toLocaleString('en-GB', { minimumFractionDigits: decimals, maximumFractionDigits: decimals })

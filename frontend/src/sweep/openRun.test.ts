@@ -1,3 +1,4 @@
+/** Tests at which moment a run of a sweep is opened. */
 import { expect, it, vi } from 'vitest'
 import type { SweepRun } from '../wire/messages.gen'
 import { openRun } from './openRun'

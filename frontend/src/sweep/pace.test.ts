@@ -1,3 +1,4 @@
+/** Tests how the speed of a sweep is formatted. */
 import { expect, it } from 'vitest'
 import { paceText } from './pace'
 

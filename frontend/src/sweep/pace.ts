@@ -1,4 +1,4 @@
-/** How fast a sweep advances, in words. */
+/** Formats the speed at which a sweep advances. */
 import { durationText, plural } from '../util/format'
 
 /** "12 runs/s", or "20 s per run" if a run takes more than a second. */

@@ -1,3 +1,4 @@
+/** Tests the axes that the sweep form proposes. */
 import { describe, expect, it } from 'vitest'
 import type { SweepField } from './fields'
 import { candidates, editable, inProportion, proposal } from './proposals'
@@ -21,8 +22,8 @@ const field = (rest: Partial<SweepField>): SweepField => ({
 const FORGET = 'protocol.params.forget_s'
 const lease = field({ along: [{ path: FORGET, base: 25 }] })
 
-describe('a time that others are a multiple of', () => {
-  it('takes them along', () =>
+describe('a duration parameter that other parameters are multiples of', () => {
+  it('is proposed together with those parameters, scaled in proportion', () =>
     expect(proposal(lease, [])).toEqual({
       zip: [
         { path: lease.path, values: [5, 10, 20, 40] },
@@ -30,13 +31,13 @@ describe('a time that others are a multiple of', () => {
       ],
     }))
 
-  it('also when it is edited', () => {
+  it('keeps those parameters in proportion when its axis is edited', () => {
     const edited = inProportion({ path: lease.path, from: 2, to: 6, step: 2 }, lease)
     expect(edited).toMatchObject({ zip: [{ from: 2 }, { path: FORGET, values: [5, 10, 15] }] })
     expect(editable(edited, lease)).toMatchObject({ path: lease.path, from: 2 })
   })
 
-  it('is told from axes that a document ties together', () => {
+  it('is read-only if it is zipped with an unrelated axis', () => {
     const tied = {
       zip: [
         { path: lease.path, values: [1, 2] },
@@ -47,14 +48,14 @@ describe('a time that others are a multiple of', () => {
   })
 })
 
-describe('what cannot be played', () => {
-  it('is not proposed', () => {
+describe('an axis with values that cannot be simulated', () => {
+  it('is proposed without those values', () => {
     const forget = field({ path: FORGET, base: 25 })
     expect(candidates(forget)).toEqual({ path: FORGET, values: [13, 25, 50, 100] })
     expect(proposal(forget, ['too short', null, null, null])).toEqual({ path: FORGET, values: [25, 50, 100] })
   })
 
-  it('says why when nothing is left to vary', () => {
+  it('is replaced by the reason if fewer than two values remain', () => {
     const protocol = field({
       path: 'protocol',
       kind: 'options',

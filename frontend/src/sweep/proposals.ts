@@ -1,4 +1,4 @@
-/** The first axis for a field, and what has to change together with it. */
+/** Proposes the initial axis for a field, together with the parameters that must change with it. */
 import type { Axis, ListAxis, Option, PlainAxis } from './document'
 import { isZip, lengthOf, plainAxes, valuesOf } from './document'
 import type { SweepField } from './fields'
@@ -26,7 +26,7 @@ export function suggestedAxis(field: SweepField): Axis {
   return inProportion({ path, values: values.length ? values : [now] }, field)
 }
 
-/** The axis together with the longer times that are a multiple of this one: they keep their proportion to it. */
+/** Zips an axis with the parameters that are multiples of its field, so that they keep their proportion to it. */
 export function inProportion(axis: PlainAxis, { along, base }: Pick<SweepField, 'along' | 'base'>): Axis {
   if (!along.length || typeof base !== 'number' || base <= 0) return axis
   const values = valuesOf(axis, lengthOf(axis)).map(Number)
@@ -37,7 +37,10 @@ export function inProportion(axis: PlainAxis, { along, base }: Pick<SweepField, 
   return { zip: [axis, ...others] }
 }
 
-/** The axis that a form edits: a plain one, or the first of those that change in proportion; null: another zip. */
+/**
+ * Returns the axis that the form edits: a plain axis, or the first axis of a proportional zip. Returns null for other
+ * zips.
+ */
 export function editable(axis: Axis, field: Pick<SweepField, 'along'> | undefined): PlainAxis | null {
   if (!isZip(axis)) return axis
   const [first, ...others] = plainAxes(axis)
@@ -50,8 +53,8 @@ export const candidates = (field: SweepField): Axis =>
   field.kind === 'options' ? axisOfOptions(field.path, field.options) : suggestedAxis(field)
 
 /**
- * The initial axis without values that cannot be played. `problems`: for each of the candidates, why it cannot. A text says
- * why fewer than two are left.
+ * Returns the initial axis without the values that cannot be simulated, or the reason if fewer than two values remain.
+ * `problems` has the reason for each candidate value, or null if it is valid.
  */
 export function proposal(field: SweepField, problems: readonly (string | null)[]): Axis | string {
   const reason = problems.find(Boolean)

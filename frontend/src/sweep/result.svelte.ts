@@ -1,4 +1,4 @@
-/** A sweep on the server: its progress, its results, the settings of the chart, and the selected run. */
+/** Follows a sweep on the server, and holds its progress, its results, the chart's settings and the selected run. */
 import { ApiError, api, asProblem } from '../wire/api'
 import type { Schema } from '../wire/schema'
 import type {
@@ -137,6 +137,7 @@ export class Result {
     return titleOfPath(path, this.fields).title
   }
 
+  /** Fetches the sweep and connects to its progress socket. Retries later if the server does not answer. */
   private async load(): Promise<void> {
     try {
       const [protocols, schema, job, document] = await Promise.all([
@@ -203,6 +204,7 @@ export class Result {
     })
   }
 
+  /** Stores a progress update, and fetches the results if they have changed. */
   private receive(job: Job): void {
     this.job = job
     // Draw finished runs also without a summary, or after the last one.
@@ -234,6 +236,7 @@ export class Result {
     if (this.job.summary_version !== version && this.summaryVersion >= 0) void this.refresh()
   }
 
+  /** Restores the chart's settings and the selected run from the URL fragment. */
   private readUrl(first: View): void {
     const { view, run } = parseView(sweepPage.chart, first, this.dims, this.metrics)
     this.view = view

@@ -80,7 +80,7 @@ export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metri
   return { engine: '', runs_done: dots.of, ...problems, points, differences: [], truncated: false }
 }
 
-/** The values of the k-th point: the last axis changes fastest. */
+/** Returns the axis values of the point with this number. The last axis changes fastest. */
 function valuesAt(point: number, dims: readonly Dimension[]): SweepPoint['values'] {
   const values: SweepPoint['values'] = {}
   let rest = point
@@ -164,13 +164,13 @@ export function cellsOf(summary: SweepSummary, dims: readonly Dimension[], view:
     .toSorted((a, b) => a.fi - b.fi || a.si - b.si || a.xi - b.xi)
 }
 
-/** Finds the index of a point's value on an axis; -1: not found. */
+/** Returns a function that finds the index of a point's value on an axis, or -1. */
 function places(dims: readonly Dimension[]): (point: SweepPoint, key: string) => number {
   const index = new Map(dims.map((d) => [d.key, new Map(d.values.map((v, i) => [valueKey(v), i]))]))
   return (point, key) => index.get(key)?.get(valueKey(point.values[key])) ?? -1
 }
 
-/** The rank of a value, from the best. */
+/** Returns the rank of a value among `all`, where 1 is the best. */
 export function rankOf(value: number, all: readonly number[], better: 'less' | 'more' | ''): number {
   const before = all.filter((v) => (better === 'more' ? v > value : v < value)).length
   return before + 1

@@ -1,3 +1,4 @@
+/** Tests the default title of a sweep. */
 import { expect, it } from 'vitest'
 import { defaultTitle } from './title'
 
@@ -12,6 +13,6 @@ it.each([
   ],
   [['Radio', 'Network'], 'Radio', 'Which radio is best in hops per delivery, and does the network matter?'],
   [[], null, 'How much do runs differ in hops per delivery?'],
-])('%j compared by %s', (axes, compared, text) =>
+])('the default title names the axes %j and the compared axis %s', (axes, compared, text) =>
   expect(defaultTitle(axes, compared, 'hops per delivery')).toBe(text),
 )

@@ -1,7 +1,7 @@
-/** The default title of a sweep: the question that it answers. */
+/** Builds the default title of a sweep, which is the question that it answers. */
 import { andList, capitalise } from '../util/format'
 
-/** `axes`: titles of all axes; `compared`: title of the compared one; `measure`: title of the first measure. */
+/** Phrases the question from the titles of all axes, of the compared axis, and of the first metric. */
 export function defaultTitle(axes: readonly string[], compared: string | null, measure: string): string {
   const varied = axes.filter((title) => title !== compared).map(inside)
   const along = andList(varied)
@@ -14,6 +14,7 @@ export function defaultTitle(axes: readonly string[], compared: string | null, m
 
 /** A scenario has one of each, so they get an article. */
 const ONE = new Set(['network', 'radio', 'protocol'])
+/** Returns an axis title as it appears within a sentence: in lower case, and with "the" where needed. */
 const inside = (title: string): string => {
   const name = title.toLowerCase()
   return ONE.has(name) ? `the ${name}` : name

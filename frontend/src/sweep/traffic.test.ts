@@ -1,3 +1,4 @@
+/** Tests the default duration and traffic of a sweep's runs. */
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
 import type { ScenarioEvent } from '../run/scenario'
@@ -15,24 +16,24 @@ const fault = (t: number): ScenarioEvent => ({ do: 'fail-node', node: '1', t })
 const subscribe: ScenarioEvent = { do: 'subscribe', node: '1', t: 0 }
 const publish: ScenarioEvent = { do: 'publish', node: '2', t: 9 }
 
-describe('how long a run lasts', () => {
-  it('is no longer than there is something to see', () => {
+describe('the default duration of a run', () => {
+  it('is shortened to 60 s after the last event, but not below 120 s', () => {
     expect(usualDuration(scenario(600, fault(70)))).toBe(130)
     expect(usualDuration(scenario(600))).toBe(120)
     expect(usualDuration(scenario(60))).toBe(60)
   })
 
-  it('is long enough for what was done after the planned end', () =>
+  it('is extended to cover events after the planned end', () =>
     expect(usualDuration(scenario(60, fault(300)))).toBe(360))
 
-  it('is that of the document when traffic goes on until then', () =>
+  it('is unchanged if the scenario has a workload', () =>
     expect(usualDuration({ ...scenario(600, fault(70)), workload: {} })).toBe(600))
 })
 
-describe('without traffic', () => {
+describe('the form for a scenario without traffic', () => {
   const psvr = { services: ['publish', 'subscribe'] } as Protocol
 
-  it('says what is missing', () => {
+  it('says whether subscribers or publishers are missing', () => {
     expect(missingTraffic(scenario(60), psvr)).toContain('Nobody subscribes')
     expect(missingTraffic(scenario(60, subscribe), psvr)).toContain('Nobody publishes')
     expect(missingTraffic(scenario(60, subscribe, publish), psvr)).toBe('')
@@ -48,7 +49,7 @@ describe('without traffic', () => {
   })
 })
 
-it('traffic ends in time to arrive, unless the times vary or none would be left', () => {
+it('the workload ends 5 s before the run, unless times are varied or no traffic would remain', () => {
   const end = (start_s: number, end_s: number, ...varied: string[]): unknown =>
     valueAt(withTimeToArrive({ ...scenario(60), workload: { start_s, end_s } }, varied), 'workload.end_s')
   expect([end(30, 3600), end(30, 40), end(58, 60), end(30, 3600, 'duration_s')]).toEqual([55, 40, 60, 3600])

@@ -1,4 +1,4 @@
-/** How long the runs of a sweep last, and whether there is anything to deliver in them. */
+/** Chooses the duration of a sweep's runs, and checks or supplies their traffic. */
 import type { Protocol } from '../wire/messages.gen'
 import type { Scenario } from '../run/scenario'
 
@@ -11,7 +11,10 @@ const PUBLICATIONS = 40
 const ARRIVAL_S = 5
 const MOST_PUBLISHERS = 4
 
-/** A live run may go on for long after its last event, or have events after its planned end. */
+/**
+ * Returns the default duration of a sweep's runs. It differs from the scenario's if that continues long after its last
+ * event, or has events after its planned end.
+ */
 export function usualDuration(scenario: Scenario): number {
   const { duration_s = SHORTEST_S, warmup_s = 0, events = [], workload } = scenario
   const ends = events.map(({ t = 0, duration_s: lasts = 0 }) => t + lasts)

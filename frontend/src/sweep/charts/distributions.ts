@@ -26,7 +26,7 @@ export interface Bin extends Step {
 
 const BINS = 24
 
-/** From percentiles: between two of them lies one per cent of the runs. */
+/** Builds the steps of a cumulative distribution from a cell's percentiles. */
 function stepsOf({ spread, si, fi }: Cell, unit: number): Step[] {
   const q = (spread.q ?? []).filter((v) => v !== null)
   if (q.length < 2) return []

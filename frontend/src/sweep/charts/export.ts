@@ -1,4 +1,4 @@
-/** A chart as a file: SVG with its title, or PNG of it at twice the size. */
+/** Exports a chart as SVG with its title, or as PNG at twice the size. */
 import { validXml } from '../../util/xml'
 import type { Chart } from './chart'
 import type { ChartTheme } from './style'
@@ -15,7 +15,7 @@ export interface DrawnChart extends Chart {
   words: () => { title: string; caption: string }
 }
 
-/** The picture, complete: title and caption above it, on paper. */
+/** Returns a standalone SVG of the chart, with a background and with its title and caption above it. */
 export function asSvg({ layers, words, theme: { color, sans } }: DrawnChart): string {
   const { title, caption } = words()
   const [width, height] = [layers[0].width.baseVal.value, layers[0].height.baseVal.value]
@@ -40,7 +40,7 @@ export function asSvg({ layers, words, theme: { color, sans } }: DrawnChart): st
   return validXml(new XMLSerializer().serializeToString(picture))
 }
 
-/** Lines of about so many letters: a file cannot break them by itself. */
+/** Breaks text between words into lines of about `most` characters, because SVG does not wrap text. */
 export function wrapped(text: string, most: number): string[] {
   const lines: string[] = []
   for (const word of text.split(' ')) {
@@ -52,7 +52,7 @@ export function wrapped(text: string, most: number): string[] {
   return lines
 }
 
-/** The same as pixels. Rejects where the browser cannot. */
+/** Renders an SVG as a PNG at twice the size. Rejects if the browser cannot do that. */
 export async function asPng(svg: Blob): Promise<Blob> {
   const image = new Image()
   image.src = URL.createObjectURL(svg)

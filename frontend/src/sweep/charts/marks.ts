@@ -1,4 +1,4 @@
-/** The marks of each kind of chart. */
+/** Builds the Observable Plot marks for each kind of chart. */
 import * as Plot from '@observablehq/plot'
 import { luminance, mix } from '../../canvas/theme'
 import { range } from '../../util/lists'
@@ -25,7 +25,7 @@ interface Series extends SeriesStyle {
 
 const seriesCount = (spec: ChartSpec): number => Math.max(1, spec.series.length)
 
-/** From one series to the next at the same value, px. */
+/** Returns the horizontal distance between neighbouring series at the same x value, in pixels. */
 const stride = ({ spec, gap }: Context): number =>
   Math.min(spec.kind === 'box' ? 26 : spec.kind === 'lines' ? 10 : 0, gap / (seriesCount(spec) + 1))
 
@@ -49,6 +49,7 @@ export function marksOf(context: Context): Marks {
   return [dots(context), series.map((one) => draw(context, one))]
 }
 
+/** Draws one dot for each run. */
 function dots(context: Context): Plot.Markish {
   const { spec, theme, facet } = context
   return Plot.dot(spec.dots, {
@@ -67,7 +68,7 @@ function dots(context: Context): Plot.Markish {
   })
 }
 
-/** Bands and lines along numbers; whiskers and symbols where x has only names. Biased means are hollow. */
+/** Draws the means with confidence bands, or with error bars if x is categorical. Biased means are hollow. */
 function lines({ spec, theme }: Context, { own, dx, color, dash, symbol }: Series): Marks {
   const { paper } = theme.color
   const mean = { ...own, x: 'x', y: 'y' }
@@ -96,7 +97,7 @@ function lines({ spec, theme }: Context, { own, dx, color, dash, symbol }: Serie
   ]
 }
 
-/** Middle halves, medians, and whiskers to the fifth and the ninety-fifth percentile. */
+/** Draws box plots: quartiles, the median, and whiskers to the 5th and 95th percentiles. */
 function box(context: Context, { own, dx, color, dash }: Series): Marks {
   const boxes = context.spec.boxes.map(({ q: [q5, q25, q50, q75, q95], ...place }) => ({
     ...place,
@@ -129,7 +130,7 @@ function ecdf({ spec }: Context, { own, color, dash }: Series): Plot.Markish {
   return Plot.line(spec.steps, { ...steps, stroke: color, strokeWidth: 2.2, strokeDasharray: dash })
 }
 
-/** Tiles of one hue from light to dark, with their values if there is room. */
+/** Draws a heat map in shades of one hue, with the values on the tiles if there is room. */
 function heat({ spec: { tiles }, theme, facet, gap }: Context): Marks {
   const { ink, panel } = theme.color
   const means = tiles.map(({ mean }) => mean)

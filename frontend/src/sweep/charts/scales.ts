@@ -1,4 +1,4 @@
-/** Scales and ticks of a chart. */
+/** Computes the scales, ticks and margins of a chart. */
 import type * as Plot from '@observablehq/plot'
 import { range } from '../../util/lists'
 import { asPercent } from '../dimensions'
@@ -10,9 +10,11 @@ export interface Size {
   height: number
 }
 
+/** Truncates a text to `most` characters, with an ellipsis. */
 export const cut = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most - 1)}…` : text
 
+/** Returns the number of columns in which to arrange n facets. */
 export function columnsOf(n: number, { width, height }: Size): number {
   if (n <= 1) return 1
   if (n <= 4 && width / n >= 200) return n
@@ -20,6 +22,7 @@ export function columnsOf(n: number, { width, height }: Size): number {
   return Math.max(1, Math.min(n, ideal, Math.floor(width / 150) || 1))
 }
 
+/** Returns the left margin that the names on a categorical y axis need, in pixels. */
 export const leftOf = (scale: Scale): number =>
   Math.min(170, 24 + 7 * Math.max(...(scale.names ?? ['']).map((name) => Math.min(22, name.length))))
 

@@ -1,3 +1,4 @@
+/** Tests the data that is computed for each kind of chart. */
 import { describe, expect, it } from 'vitest'
 import type { SweepDots, SweepSpread } from '../../wire/messages.gen'
 import { measureOf } from '../measures'
@@ -72,8 +73,8 @@ function spec(chart: ChartKind, change: Partial<View> = {}, name = 'hops_per_del
   })
 }
 
-describe('the rows of a chart', () => {
-  it('keep the band of a ratio between 0 and 100 %', () => {
+describe('the data of a chart', () => {
+  it('the confidence band of a ratio stays between 0 and 100 %', () => {
     const wide = { ...cells[0]!, spread: { ...spread(0.5), min: 0, max: 1, ci95_low: -0.2, ci95_high: 1.2 } }
     const measure = measureOf('delivery_ratio')
     const { means } = specOf({
@@ -88,7 +89,7 @@ describe('the rows of a chart', () => {
     expect(means).toMatchObject([{ low: 0, high: 100, half: 70 }])
   })
 
-  it('means with their intervals, and the dots of the points that are shown', () => {
+  it('a line chart has means with intervals, and dots only for the points that it shows', () => {
     const { means, dots: shown, x, series } = spec('lines')
     expect(means[0]).toMatchObject({ x: 8, y: 2, low: 1.9, high: 2.1, s: 0, f: 0, biased: false })
     expect(means).toHaveLength(4)
@@ -103,7 +104,7 @@ describe('the rows of a chart', () => {
     expect(series).toEqual(['A', 'B'])
   })
 
-  it('shares as per cent', () => expect(spec('lines', {}, 'delivery_ratio').means[0]?.y).toBe(200))
+  it('ratios are scaled to per cent', () => expect(spec('lines', {}, 'delivery_ratio').means[0]?.y).toBe(200))
 
   it('dots can be left out, and never overlap for one value', () => {
     expect(spec('lines', { dots: false }).dots).toEqual([])
@@ -112,7 +113,7 @@ describe('the rows of a chart', () => {
     expect(Math.max(...aside.map(Math.abs))).toBeLessThanOrEqual(0.5)
   })
 
-  it('boxes from percentiles', () =>
+  it('box plots use the 5th, 25th, 50th, 75th and 95th percentiles', () =>
     expect(spec('box').boxes[0]?.q.map((v) => Math.round(v * 100) / 100)).toEqual([
       1.55, 1.75, 2, 2.25, 2.45,
     ]))
@@ -135,7 +136,7 @@ describe('the rows of a chart', () => {
     expect(last?.share).toBe(25)
   })
 
-  it('a distribution rises from 0 to 100 %, a step a run, its dots along it', () => {
+  it('an ECDF rises from 0 to 100 % with one step and one dot for each run', () => {
     const { steps, dots: on } = spec('ecdf')
     const own = steps.filter((b) => b.s === 0)
     expect(own.map((b) => [b.from, b.share])).toEqual([
@@ -148,7 +149,7 @@ describe('the rows of a chart', () => {
     expect(on.filter((d) => d.s === 0).map((d) => d.y)).toEqual([25, 50, 75, 100])
   })
 
-  it('a distribution of more runs than are known singly comes from percentiles', () => {
+  it('an ECDF uses percentiles if the dots are only a sample of the runs', () => {
     const [one] = cells
     if (!one) throw new Error('no cell')
     const { steps } = specOf({
@@ -164,7 +165,7 @@ describe('the rows of a chart', () => {
     expect([steps[0], steps.at(-1)].map((b) => b?.share)).toEqual([0, 100])
   })
 
-  it('a heat map has a tile a point, which stands for its median run', () => {
+  it('a heat map has one tile for each point, which selects its median run', () => {
     const { tiles, y, dots: runs } = spec('heat', { dots: false })
     expect(runs[0]).toMatchObject({ x: 0, y: 0, run: 1 })
     expect(tiles).toHaveLength(4)
@@ -172,7 +173,7 @@ describe('the rows of a chart', () => {
     expect(y.names).toEqual(['A', 'B'])
   })
 
-  it('an outcome that is always the same has a scale around it', () => {
+  it('a constant metric gets a y range that is not empty', () => {
     const of = (metric: string, value: number) =>
       specOf({
         view: { ...view, dots: false },
@@ -191,7 +192,7 @@ describe('the rows of a chart', () => {
     expect(of('duplicates', 0)).toEqual([0, 1])
   })
 
-  it('a logarithmic axis shows nothing that is nothing', () => {
+  it('a logarithmic axis omits values of zero', () => {
     const { dots: shown, means } = specOf({
       view: { ...view, logY: true },
       cells: [{ point: 0, xi: 0, si: 0, fi: 0, spread: spread(0), biased: false }, ...cells.slice(1)],
@@ -206,12 +207,12 @@ describe('the rows of a chart', () => {
   })
 })
 
-it('breaks a title for a file between its words', () => {
+it('the title of an exported chart is wrapped between words', () => {
   expect(wrapped('a line that is long', 9)).toEqual(['a line', 'that is', 'long'])
   expect(wrapped('unbreakable', 4)).toEqual(['unbreakable'])
 })
 
-it('an axis of bytes has one prefix, that of the largest mean', () => {
+it('an axis of bytes uses the SI prefix of the largest mean throughout', () => {
   const large = [500, 12_000].map((mean, xi) => ({ ...cells[xi]!, spread: spread(mean) }))
   const given = {
     view,

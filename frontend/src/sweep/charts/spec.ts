@@ -1,4 +1,4 @@
-/** The data of a chart, without pixels and colours. */
+/** Computes the data of a chart from a sweep's results, independently of pixels and colours. */
 import type { SweepDots } from '../../wire/messages.gen'
 import { formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
@@ -142,7 +142,7 @@ export function specOf(given: Given): ChartSpec {
   return spec
 }
 
-/** A range around the only value there is; undefined: there are several, which make their own. */
+/** Returns a y range around the value if all values are equal, and otherwise undefined for an automatic range. */
 function aroundOne({ means, boxes, dots }: ChartSpec, measure: Measure): [number, number] | undefined {
   const all = new Set([
     ...means.flatMap(({ low, y, high }) => [low, y, high]),
@@ -155,6 +155,7 @@ function aroundOne({ means, boxes, dots }: ChartSpec, measure: Measure): [number
   return [0, 2 * only || 1]
 }
 
+/** Returns the x scale for a dimension: numeric, or categorical with its names. */
 function alongX(x: Dimension | null, log: boolean): Scale {
   if (!x) return { label: '', names: [''] }
   const along = x.along.length ? `, with ${x.along.join(', ')}` : ''
@@ -170,6 +171,7 @@ function alongX(x: Dimension | null, log: boolean): Scale {
   }
 }
 
+/** Returns a cell's mean and confidence interval in axis units, or an empty list if it has no mean. */
 function meanOf({ spread, si, fi, biased }: Cell, x: number, unit: number): Mean[] {
   if (spread.mean === null) return []
   // The interval of few runs may reach below 0 or above 100 %, where no run is.
@@ -206,7 +208,7 @@ function dotsOf({ cells, dots }: Given, place: (c: Cell) => number, unit: number
   })
 }
 
-/** Multiples of the golden ratio are evenly spread. */
+/** Returns a run's horizontal jitter, from −0.5 to 0.5. Multiples of the golden ratio spread the runs evenly. */
 const asideOf = (run: number): number => ((run * 0.6180339887498949) % 1) - 0.5
 
 /** Removes zeros, which a logarithmic axis cannot show. */

@@ -1,4 +1,4 @@
-/** Styles of series: different dashes and symbols, then hues. */
+/** Gives each series of a chart its own combination of dash pattern, symbol and colour. */
 import { readTheme, type Theme } from '../../canvas/theme'
 
 export interface ChartTheme extends Theme {
@@ -29,7 +29,7 @@ export function readChartTheme(element: Element): ChartTheme {
   return { ...readTheme(element), hues }
 }
 
-/** Ink, violet and grey in turn; the dash and the symbol differ with every turn. */
+/** Returns the style of a series. Three colours and six pairs of dash pattern and symbol repeat in turn. */
 export const styleOf = ({ hues }: ChartTheme, series: number): SeriesStyle => ({
   ...PATTERNS[series % STYLES]!,
   color: hues[series % hues.length]!,

@@ -1,4 +1,4 @@
-/** Text on a chart: the names of lines, and the label of the selected run. */
+/** Draws the text on a chart: the names of the lines, and the label of the selected run. */
 import type * as Plot from '@observablehq/plot'
 import { groupsOf, maxBy, sortBy } from '../../util/lists'
 import { cut, type Size } from './scales'

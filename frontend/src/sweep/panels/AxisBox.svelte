@@ -1,4 +1,4 @@
-<!-- An axis, with its values as text or as a list of choices. -->
+<!-- Edits one axis of a sweep, with its values as text or as a list of choices. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
   import { shortAxis, parseAxis, formatAxis } from '../axisText'
@@ -24,6 +24,7 @@
   /** Text being typed; null: the text of the axis. */
   let typed = $state<string | null>(null)
 
+  /** Parses the typed text, and updates the axis or records the error. */
   function type(text: string): void {
     typed = text
     const read = parseAxis(axis.path, text, field ?? { lo: -Infinity, hi: Infinity })

@@ -1,4 +1,4 @@
-<!-- The chart. Pointer and keys select runs in it. -->
+<!-- Shows the chart of a sweep, in which the pointer and the keyboard select runs. -->
 <script lang="ts">
   import { claimSwipes } from '../../util/swipes'
   import { asProblem } from '../../wire/api'
@@ -40,6 +40,7 @@
   })
   $effect(() => () => (result.chart = null))
 
+  /** Returns the label of a run's dot: its value, and its seed or whether it is the worst or median run. */
   function wordsOf(run: number): string {
     const i = result.dots?.run.indexOf(run) ?? -1
     if (!result.dots || i < 0) return ''
@@ -63,11 +64,13 @@
       : wordsOf(selected)
   })
 
+  /** Returns the number of the run near the pointer, or null. */
   function at(e: MouseEvent): number | null {
     const box = host?.getBoundingClientRect()
     return (box && result.chart?.runAt(e.clientX - box.left, e.clientY - box.top)) ?? null
   }
 
+  /** Moves the selection on a navigation key, and opens the selected run on Enter. */
   function key(e: KeyboardEvent): void {
     if (e.ctrlKey || e.metaKey || e.altKey) return
     if (e.key === 'Enter' && result.run && result.run.run === result.selected) {

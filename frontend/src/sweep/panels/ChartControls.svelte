@@ -1,3 +1,4 @@
+<!-- Lets the user choose the kind of chart, the role of each axis, and the scales. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
   import { CHARTS, fixedAxes, assignAxis, rolesOf } from '../results'
@@ -14,6 +15,7 @@
 
   const many = $derived(result.dims.length > 1)
 
+  /** Switches to another kind of chart. */
   function chart(kind: View['chart']): void {
     // A heat map needs a second axis.
     const series =

@@ -1,4 +1,4 @@
-<!-- The finding, the chart with its settings, and its figures as a table. -->
+<!-- Shows a sweep's headline, its chart with the chart's settings, and the results as a table. -->
 <script lang="ts">
   import { plural, capitalise } from '../../util/format'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
@@ -53,7 +53,10 @@
   let adding = $state(false)
   let refused = $state.raw<Problem | null>(null)
 
-  /** A refusal stands beside this button, for on a phone the panel with the other errors is far below. */
+  /**
+   * Repeats the sweep with more seeds. An error appears beside the button, because on a phone the other errors are far
+   * below.
+   */
   async function addSeeds(): Promise<void> {
     const asked = result
     adding = true

@@ -1,4 +1,4 @@
-<!-- The sweep as JSON, for settings that the form does not have. -->
+<!-- Edits the sweep as JSON, for settings that the form does not have. -->
 <script lang="ts">
   import { readSweep } from '../document'
   import { draft } from '../draft.svelte'

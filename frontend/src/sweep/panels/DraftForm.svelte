@@ -1,3 +1,4 @@
+<!-- Shows the form for a new sweep: its axes, metrics and seeds, and the estimated cost. -->
 <script lang="ts">
   import { durationText, count, plural } from '../../util/format'
   import { run } from '../../run/run.svelte'
@@ -28,6 +29,7 @@
   )
   const estimate = $derived(draft.estimate)
 
+  /** Moves the focus to the search field of the parameter list. */
   function toList(): void {
     document.querySelector<HTMLElement>('#sweep-search')?.focus()
   }

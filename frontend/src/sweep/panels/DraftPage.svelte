@@ -1,4 +1,4 @@
-<!-- A new sweep: ready questions or the full form, and earlier sweeps. -->
+<!-- Shows the page for a new sweep: the ready questions or the full form, and the earlier sweeps. -->
 <script lang="ts">
   import { tick } from 'svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'

@@ -1,4 +1,4 @@
-<!-- Downloads of a sweep: results, chart and document. -->
+<!-- Offers a sweep's results, chart and document for download. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
   import Popover from '../../ui/Popover.svelte'
@@ -27,6 +27,7 @@
     open = false
   }
 
+  /** Downloads the chart as SVG or PNG. */
   async function picture(kind: 'svg' | 'png'): Promise<void> {
     const shown = result.chart
     if (!shown) return
@@ -36,6 +37,7 @@
     })
   }
 
+  /** Downloads the sweep document as JSON. */
   function plan(): void {
     const text = `${JSON.stringify(result.document, null, 2)}\n`
     save(new Blob([text], { type: 'application/json' }), 'sweep.json')

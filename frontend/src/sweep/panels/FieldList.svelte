@@ -1,4 +1,4 @@
-<!-- The list of parameters that can vary. -->
+<!-- Lists the parameters that a sweep can vary. -->
 <script lang="ts">
   import { groupsOf } from '../../util/lists'
   import { rangeOf } from '../../util/numberRange'
@@ -13,6 +13,7 @@
 
   const allowed = (f: SweepField): string =>
     f.kind === 'options' ? f.options.map((o) => o.label).join(', ') : rangeOf(f)
+  /** Returns a field's value in the base scenario, as text. */
   const now = (f: SweepField): string => {
     if (f.base === undefined || f.base === null) return ''
     return f.options.find((o) => isOption(f.path, o, f.base))?.label ?? valueText(f.base)

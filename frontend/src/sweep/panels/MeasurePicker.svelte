@@ -1,3 +1,4 @@
+<!-- Lets the user choose the metrics of a sweep. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
   import { groupsOf } from '../../util/lists'

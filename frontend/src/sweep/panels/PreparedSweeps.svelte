@@ -1,4 +1,4 @@
-<!-- The sweeps that come with Ringcast. Each opens as a copy in the form. -->
+<!-- Lists the sweeps that come with Ringcast. Each opens as a copy in the form. -->
 <script lang="ts">
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { api, asProblem } from '../../wire/api'

@@ -1,4 +1,4 @@
-<!-- The ready questions about the current run. One click starts the sweep that answers a question. -->
+<!-- Lists the ready questions about the current run. One click starts the sweep that answers a question. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { run } from '../../run/run.svelte'
@@ -60,6 +60,7 @@
   let shown = true
   $effect(() => () => (shown = false))
 
+  /** Starts the sweep of a question, and opens its result page. */
   async function ask({ document }: Question): Promise<void> {
     if (starting) return
     ;[starting, problem] = [document.name, null]

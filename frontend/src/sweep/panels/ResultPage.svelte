@@ -1,4 +1,4 @@
-<!-- A sweep with its results, or why it cannot be shown. -->
+<!-- Shows a sweep with its results, or the reason why it cannot be shown. -->
 <script lang="ts">
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { capitalise } from '../../util/format'

@@ -1,4 +1,4 @@
-<!-- The means of the chart with their confidence intervals, one row per series. -->
+<!-- Tabulates the means of the chart with their confidence intervals, one row per series. -->
 <script lang="ts">
   import { groupsOf, sortBy } from '../../util/lists'
   import { blocksOf } from '../columns'

@@ -1,4 +1,4 @@
-<!-- A small picture of the network of a run. It stays until the next one is loaded. -->
+<!-- Shows a small picture of the network of a run. The picture stays until the next network is loaded. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { debounce } from '../../util/debounce'

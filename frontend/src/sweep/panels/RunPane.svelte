@@ -1,4 +1,4 @@
-<!-- The selected run: network, figures, rank among its seeds, and the button to open it. -->
+<!-- Shows the selected run: its network, its metrics, its rank among the seeds, and the button that opens it. -->
 <script lang="ts">
   import { clock, count, capitalise } from '../../util/format'
   import { opening } from '../../state/open.svelte'

@@ -1,4 +1,4 @@
-<!-- The list of earlier sweeps on this server. -->
+<!-- Lists the earlier sweeps on this server. -->
 <script lang="ts">
   import { asProblem } from '../../wire/api'
   import { count, plural } from '../../util/format'
@@ -24,6 +24,7 @@
     }
   }
 
+  /** Asks for confirmation on the first click, and deletes the sweep on the second. */
   async function remove(id: string): Promise<void> {
     if (doomed !== id) {
       doomed = id
@@ -44,6 +45,7 @@
       hour: '2-digit',
       minute: '2-digit',
     })
+  /** Describes how many runs of a sweep have finished. */
   const how = (job: Job): string =>
     job.state === 'done' ? plural(job.runs, 'run') : `${count(job.done)} of ${plural(job.runs, 'run')}`
 </script>

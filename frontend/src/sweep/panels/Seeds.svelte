@@ -1,4 +1,4 @@
-<!-- A dot plot of all seeds of a point, with the selected one marked. -->
+<!-- Draws a dot plot of all seeds of a point, and marks the selected run. -->
 <script lang="ts">
   import { groupsOf } from '../../util/lists'
   import { formatMeasure, type Measure } from '../measures'

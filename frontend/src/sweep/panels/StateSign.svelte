@@ -1,4 +1,4 @@
-<!-- The symbol for the state of a sweep. -->
+<!-- Draws the symbol for the state of a sweep. -->
 <script lang="ts">
   import type { Job } from '../../wire/messages.gen'
 

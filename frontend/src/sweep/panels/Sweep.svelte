@@ -1,4 +1,4 @@
-<!-- The page of a sweep: a new one, or a result. -->
+<!-- Shows the Sweep view: either the page for a new sweep, or the results of an existing sweep. -->
 <script lang="ts">
   import './zones.css'
   import { pauseHiddenRun } from '../../state/hiddenRun.svelte'

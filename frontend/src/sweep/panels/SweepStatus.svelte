@@ -1,4 +1,4 @@
-<!-- Settings, progress and actions of a sweep. -->
+<!-- Shows the settings, progress and actions of a sweep. -->
 <script lang="ts">
   import { durationText, count, plural, capitalise } from '../../util/format'
   import Unreachable from '../../ui/Unreachable.svelte'
@@ -45,6 +45,7 @@
     }
   })
 
+  /** Opens a copy of this sweep in the form. */
   function change(): void {
     if (!result.document) return
     draft.copyDocument(result.document)

@@ -1,4 +1,4 @@
-/** The fault that a question about healing repeats: the latest fault of the run, or else a node failure. */
+/** Chooses the fault that a question about healing repeats: the latest fault of the run, or else a node failure. */
 import { sortBy } from '../../util/lists'
 import { effectOf, eventTitle, fits } from '../../run/commands'
 import type { CommandName, ScenarioEvent } from '../../run/scenario'
@@ -43,7 +43,10 @@ const time = ({ t = 0 }: ScenarioEvent): number => t
 
 export const inOrder = (events: readonly ScenarioEvent[] = []): ScenarioEvent[] => sortBy(events, time)
 
-/** A fault storm may add and remove nodes, which later events may name. With another seed these nodes differ. */
+/**
+ * Returns whether an event is a fault storm that adds or removes nodes. Later events may name such nodes, which differ
+ * between seeds.
+ */
 function reshapes(event: ScenarioEvent): boolean {
   const { joins_per_s, leaves_per_s } = event as { joins_per_s?: number; leaves_per_s?: number }
   return Boolean(joins_per_s || leaves_per_s)

@@ -1,5 +1,5 @@
 /**
- * The ready questions about every built-in starting point, with the real engine in a plain loop instead of Spark.
+ * Tests the ready questions for every built-in starting point, with the real engine in a plain loop instead of Spark.
  *
  * Every question is always validated. RINGCAST_QUESTIONS says which questions are also simulated: by default those about
  * five small runs; `reduced`: those about all examples and protocols, with two seeds and two points; `complete`: all.
@@ -34,6 +34,7 @@ interface Start {
 }
 type Row = Record<string, number | string | null>
 
+/** Runs a task of the Python helper tests.backend.jobs.ready_questions, and returns its JSON output. */
 function engine<T>(task: string, documents: readonly SweepDocument[] = []): T {
   return printedBy('tests.backend.jobs.ready_questions', [task], documents) as T
 }
@@ -42,6 +43,7 @@ const { starts, protocols, schema } = engine<{ starts: Start[]; protocols: Proto
   'starts',
 )
 
+/** Returns the ready questions for a starting point after `now` simulated seconds. */
 function ask({ scenario, ids, links, judged, written }: Start, now = 600, plugIn?: Protocol): Question[] {
   return questionsAbout({
     scenario,
@@ -56,6 +58,7 @@ function ask({ scenario, ids, links, judged, written }: Start, now = 600, plugIn
 }
 const start = (title: string): Start => starts.find((one) => one.title === title)!
 const names = (title: string): string[] => ask(start(title)).map(({ document }) => document.name)
+/** Returns the question that compares how fast protocols heal. */
 const healing = (one: Start, now?: number): Question =>
   ask(one, now).find(({ document }) => document.compare)!
 
@@ -99,7 +102,7 @@ describe('the ready questions', () => {
       'How does cost grow with size?',
     ]))
 
-  it('do not ask what a protocol or moving nodes cannot answer', () => {
+  it('omit questions that do not apply to the protocol or to mobile nodes', () => {
     expect(names('token-ring').join()).not.toContain('delivery')
     expect(names('phoenix').join()).not.toContain('loss')
     expect(names('aodv').join()).not.toContain('heal')
@@ -110,7 +113,7 @@ describe('the ready questions', () => {
     [40, true],
     [100, true],
     [101, false],
-  ])('keep the movement of %i nodes, of which any two may meet: %s', (n, kept) => {
+  ])('keep mobility only up to 100 nodes (%i nodes, kept: %s)', (n, kept) => {
     const ids = Array.from({ length: n }, (_, v) => String(v))
     const links = ids.flatMap((_, a) => ids.slice(0, a).map((__, b): [number, number] => [b, a]))
     const [loss, second] = ask({ ...start('psvr-walk'), ids, links })
@@ -134,7 +137,7 @@ describe('the ready questions', () => {
     }
   })
 
-  it('wait with their traffic until the nodes have measured weak links', () => {
+  it('last 30 s longer if automatic link selection must first measure the links', () => {
     const one = start('IEEE 802.15.4')
     const durations = (['off', 'auto'] as const).map((link_selection) => {
       const [loss] = ask({ ...one, scenario: { ...one.scenario, link_selection } })
@@ -267,7 +270,7 @@ describe('the ready questions', () => {
     ['a loss burst beside Phoenix', /message storm in Phoenix, so the sweep switches off/],
     ['shen-loss', /All variables are corrupted/],
     ['lasting loss', /cannot be repeated/],
-  ])('say what they supply for %s', (title, note) =>
+  ])('have a note on what they add or change for %s', (title, note) =>
     expect(
       ask(start(title))
         .flatMap(({ notes }) => notes)
@@ -320,7 +323,10 @@ function clearlyPositive(values: readonly number[]): boolean {
 const closeTo = (shown: number, value: number): boolean =>
   Math.abs(shown - value) <= 0.006 * Math.abs(value) + 1e-3
 
-/** `points`: the values of the runs by point; null: the run has no value. */
+/**
+ * Asserts that a headline about healing agrees with the runs. `points` has each point's values, with null for a run
+ * without a value.
+ */
 function checkHealing(
   headline: string,
   labels: readonly string[],
@@ -343,6 +349,7 @@ function checkHealing(
   expect([winner, ahead, closeTo(number(time), average(best.times))]).toEqual([best.label, true, true])
 }
 
+/** Asserts that a headline about a trend agrees with the means of the runs, multiplied by `scale`. */
 function checkTrend(headline: string, scale: number, points: readonly (number | null)[][]): void {
   const unhealed = points.flat().filter((value) => value === null).length
   if (headline.includes('did not heal'))

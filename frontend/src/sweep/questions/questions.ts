@@ -1,5 +1,5 @@
 /**
- * The ready questions about a run. Each question is an ordinary sweep document whose first metric and only axis make the
+ * Builds the ready questions about a run. Each is an ordinary sweep document whose first metric and only axis make the
  * initial chart and its headline, so a reload or a link needs nothing else.
  *
  * A question takes the network, radio, protocol, subscribers and fault from the run, but not its timeline: a run may be
@@ -41,7 +41,7 @@ const SIZES = [10, 20, 40, 80]
 const SUBSCRIBERS = [2, 5, 10, 20]
 const DEGREES = [6, 9, 14, 20]
 
-/** Two or three questions. The list is in the order of preference, and a question is null if it does not fit the run. */
+/** Returns the two or three questions that suit the run, in order of preference. */
 export function questionsAbout(situation: Situation): Question[] {
   const fitting = [deliveryByLoss, healingByProtocol, deliveryBySpeed, costBySize, healingBySize].flatMap(
     (question) => question(situation) ?? [],
@@ -50,6 +50,7 @@ export function questionsAbout(situation: Situation): Question[] {
   return [...fitting, (publishes(situation.protocol) ? costBySubscribers : costByDensity)(situation)]
 }
 
+/** Returns whether a protocol delivers publications and cannot have a message storm under loss or mobility. */
 const copesWithChange = (protocol: Protocol): boolean => publishes(protocol) && !risksMessageStorm(protocol)
 
 function deliveryByLoss(situation: Situation): Question | null {
@@ -72,6 +73,7 @@ function deliveryBySpeed(situation: Situation): Question | null {
   })
 }
 
+/** Builds a question that measures the delivery ratio along `axis`. */
 function delivery(situation: Situation, name: string, varies: string, axis: ListAxis): Question {
   const { protocol } = situation
   const setting = settingOf(situation)
@@ -95,7 +97,10 @@ function delivery(situation: Situation, name: string, varies: string, axis: List
 
 const ROUTINE = new Set(['subscribe', 'unsubscribe', 'publish', 'note', 'guess', 'plant'])
 
-/** Moving nodes never let a protocol heal, and without a radio that makes the links the network would be another. */
+/**
+ * Builds the question of which protocol heals fastest, or null if it does not apply. Mobile nodes never let a protocol
+ * heal, and replacing a radio that creates the links would change the network.
+ */
 function healingByProtocol(situation: Situation): Question | null {
   const { scenario, protocol, judged } = situation
   if (!judged || !publishes(protocol) || isMobile(scenario) || radioNeeds(situation).metres) return null
@@ -138,6 +143,7 @@ function costByDensity(situation: Situation): Question {
   return cost(situation, 'How does cost change with density?', networks, axis, settings)
 }
 
+/** Builds a question that counts messages along `axis`. `settings` has one entry for each value of the axis. */
 function cost(
   situation: Situation,
   name: string,
@@ -161,7 +167,10 @@ function cost(
   }
 }
 
-/** A protocol that does not promise to survive a node failure would leave the chart empty. */
+/**
+ * Builds the question of whether larger networks heal more slowly. Returns null unless the protocol has a judge and
+ * promises to survive a node failure, because the chart would be empty.
+ */
 function healingBySize(situation: Situation): Question | null {
   const { protocol, judged } = situation
   if (!judged || 'node-fails' in protocol.weaknesses) return null
@@ -192,17 +201,21 @@ function growing(situation: Situation): { settings: Setting[]; axis: ListAxis; n
   return { settings, axis: { path: 'topology.n', values }, networks }
 }
 
-/** All points of a sweep last equally long, so the network with the largest diameter sets the times. */
+/**
+ * Returns the setting with the largest diameter. It determines the times, because all points of a sweep last equally
+ * long.
+ */
 const widest = (settings: readonly Setting[]): Setting => maxBy(settings, ({ extent }) => extent.diameter)!
 
 type Timed = Scenario & { duration_s: number }
 
-/** The result page shows only this name, so it says whether the traffic differs from that of the run. */
+/** Returns the name of the base scenario. The result page shows only this name, so it mentions changed traffic. */
 function nameOf({ scenario }: Setting, { note }: Roles, fault = ''): string {
   const name = [scenario.name, fault].filter(Boolean).join(': ').slice(0, 170)
   return [name, note && 'with changed traffic'].filter(Boolean).join(', ')
 }
 
+/** Returns the setting's scenario with traffic, and with a duration that lets the last publication arrive. */
 function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed {
   const { built, ready, arrival } = timingOf(setting, [protocol])
   const traffic = publishes(protocol) ? trafficOf(roles, built, ready) : {}
@@ -210,7 +223,10 @@ function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed 
   return { ...setting.scenario, ...name, ...traffic, duration_s: ready + TRAFFIC_S + arrival }
 }
 
-/** The publications begin with the fault, so that the delivery ratio shows what the fault costs. */
+/**
+ * Returns the scenario with the fault and traffic, and the time allowed for healing. The publications begin with the
+ * fault, so that the delivery ratio shows its cost.
+ */
 function withFault(
   setting: Setting,
   protocols: readonly Protocol[],
@@ -226,7 +242,10 @@ function withFault(
   return { base: { ...setting.scenario, name, ...traffic, events: all, duration_s: over + healing }, healing }
 }
 
-/** `work`: that of one seed at all points. */
+/**
+ * Builds a sweep document with one axis. `work` is the cost of one seed at all points, and decides the seeds and the
+ * engine.
+ */
 function sweep(
   name: string,
   base: Scenario,

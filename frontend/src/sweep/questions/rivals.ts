@@ -1,4 +1,4 @@
-/** The protocols that a question compares with the protocol of the run. */
+/** Chooses the protocols that a question compares with the protocol of the run. */
 import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import { isSameValue } from '../compositeAxes'

@@ -1,6 +1,6 @@
 /**
- * Who publishes and who subscribes in the runs of a question. The run's own channels and filters are kept, because they
- * decide which nodes store a subscription, and so what a fault destroys.
+ * Decides which nodes publish and subscribe in the runs of a question. The run's own channels and filters are kept,
+ * because they decide which nodes store a subscription, and so what a fault destroys.
  */
 import type { NodeChoice, Scenario, ScenarioEvent } from '../../run/scenario'
 import { plural } from '../../util/format'
@@ -65,6 +65,7 @@ function distinct(events: readonly ScenarioEvent[], command: 'subscribe' | 'publ
   return [...new Map(all.map(({ t: _t, data: _data, ...event }) => [keyOf(event), event])).values()]
 }
 
+/** Returns the subscriptions that are still active after these events. */
 function subscriptionsAfter(events: readonly ScenarioEvent[]): ScenarioEvent[] {
   const latest = new Map(events.filter((e) => e.do !== 'publish').map((event) => [keyOf(event), event]))
   return distinct([...latest.values()], 'subscribe')

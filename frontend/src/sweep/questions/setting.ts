@@ -1,4 +1,4 @@
-/** The network, radio and protocol that a question is asked about: those of the run, as far as they suit the question. */
+/** Chooses the network, radio and protocol for a question. They are those of the run, as far as these suit the question. */
 import { withoutExpectation } from '../../run/counterexample'
 import { mobilityOf } from '../../run/mobility'
 import { radioModels } from '../../run/radios'
@@ -49,7 +49,7 @@ export function radioNeeds({ scenario, schema }: Situation): { metres: boolean; 
   return { metres: Boolean(model?.schema.needs_metres), quality: Boolean(model?.schema.needs_quality) }
 }
 
-/** Whether the network of the run is too small to show anything, or too large for a quick answer. */
+/** Returns why the run's network is too small or too large for a question, or an empty string if it is suitable. */
 function unsuitable({ scenario, protocol, network }: Situation): string {
   if (network.connected.length < 2 && !isMobile(scenario)) return 'has no links'
   if (network.nodes < 2) return 'has only one node'
@@ -93,7 +93,10 @@ export function settingOf(situation: Situation): Setting {
   return { scenario: kept, extent, own: true, notes: [] }
 }
 
-/** `degree`: the mean degree that an axis sets. It only changes the extent. */
+/**
+ * Returns a setting with random geometric networks of n nodes. `degree` is the mean degree that an axis will set, and
+ * changes only the size estimate.
+ */
 export const onRandomNetworks = (situation: Situation, n = USUAL_NODES, degree = MEAN_DEGREE): Setting =>
   generated(situation, { kind: 'geometric', n, mean_degree: MEAN_DEGREE }, randomExtent(n, degree))
 
@@ -127,7 +130,10 @@ export function generated(situation: Situation, topology: Topology, extent: Exte
   return withoutLoss(setting, protocol, `loss can cause a message storm in ${protocol.title}`)
 }
 
-/** Lost messages are faults, too, so a protocol never counts as healed while the radio loses messages. */
+/**
+ * Returns the setting with a lossless radio. Lost messages are faults too, so a protocol never counts as healed on a
+ * lossy radio.
+ */
 export function withoutLoss(
   setting: Setting,
   protocol: Protocol,
@@ -138,7 +144,10 @@ export function withoutLoss(
   return withIdealRadio(setting, protocol, `The radio is ideal, because ${reason}.`)
 }
 
-/** Timers and thresholds that were chosen for another kind of radio return to their defaults. */
+/**
+ * Returns the setting with an ideal radio, and resets the timers and thresholds that were chosen for another kind of
+ * radio.
+ */
 function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Setting {
   const { scenario, notes } = setting
   const before = radioOf(scenario)

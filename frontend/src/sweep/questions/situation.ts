@@ -1,4 +1,4 @@
-/** What the ready questions know about a run. */
+/** Defines the facts about a run from which the ready questions are built. */
 import type { World } from '../../run/model'
 import type { Scenario, Topology } from '../../run/scenario'
 import { hopsFrom, peersOf } from '../../util/hops'
@@ -34,6 +34,7 @@ export interface NetworkShape extends Extent {
   nameOf: (id: string) => string
 }
 
+/** Returns the size, largest component and approximate diameter of a network. */
 export function shapeOf({ n, m, ids, names, from, to }: World): NetworkShape {
   const peers = peersOf(
     n,

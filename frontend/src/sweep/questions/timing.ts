@@ -1,4 +1,4 @@
-/** How long the runs of a question last, how many seeds there is time for, and which engine is quicker. */
+/** Decides how long the runs of a question last, how many seeds they get, and which engine is quicker. */
 import { radioOf } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import type { SweepDocument } from '../document'
@@ -25,7 +25,7 @@ const LONGEST_S = 600
 /** With automatic link selection, nodes measure their links for up to this long before they use them. */
 const MEASURING_S = 30
 
-/** `protocols`: all that are simulated in this setting. */
+/** Estimates the times for start-up, subscribing, delivery and healing that suit all `protocols` in this setting. */
 export function timingOf({ scenario, extent }: Setting, protocols: readonly Protocol[]): Timing {
   const radio = radioOf(scenario)
   const unfair = (radio['order'] ?? 'fifo') !== 'fifo'
@@ -75,6 +75,7 @@ const MOST_SEEDS = 20
 const WORK = { interpreted: 1.2e6, compiled: 12e6 }
 const MEDIUM_FACTOR = 3
 
+/** Estimates the cost of one run, in the units of WORK. */
 export const workOf = ({ scenario, extent }: Setting, duration_s: number): number =>
   (extent.nodes + 2 * extent.links) * duration_s * ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
 
