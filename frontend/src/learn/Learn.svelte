@@ -29,7 +29,9 @@
     ui.lesson = { name: card.name, step: returns && left ? left.step : 1, result: null, returns }
   }
 
-  /** The introduction takes place in the first example and has its picture, so that example moves to the end. */
+  /**
+   * Puts a card for the introduction first. It uses the first example and its picture, so that example moves to the end.
+   */
   const withIntroduction = ([first, ...others]: GalleryCard[]): GalleryCard[] =>
     first ? [{ ...first, ...INTRODUCTION }, ...others, first] : []
 

@@ -57,7 +57,7 @@
     let timer = 0
     /** Asks the server to judge the run, and schedules the next request. */
     async function look(): Promise<void> {
-      const found = await api.judge(id, name).catch(() => null) // the page says that the server is away
+      const found = await api.judge(id, name).catch(() => null) // a lost connection is reported elsewhere
       if (timer < 0) return
       if (found) judged(found)
       timer = window.setTimeout(() => void look(), PAUSE_MS)

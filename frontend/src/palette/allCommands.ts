@@ -206,7 +206,7 @@ function helpCommands(): Command[] {
   ])
 }
 
-/** Every command that makes sense now, group by group. */
+/** Returns all commands that apply in the current state, sorted by group. */
 export function allCommands(): Command[] {
   const all = [
     ...networkCommands(),

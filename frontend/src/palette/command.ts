@@ -18,7 +18,7 @@ export interface Command {
   keys?: readonly string[]
   /** Why it cannot be run now; empty: it can. */
   refusal?: string
-  /** Why the palette does not offer it now. Its keys still ask the server, whose state may be ahead of the page's. */
+  /** Why the palette does not offer it now. Its keys still ask the server, whose state may be ahead of the browser's. */
   idle?: string
   /** It is listed before anything is typed. */
   featured?: boolean

@@ -16,7 +16,7 @@ function keyOf(e: KeyboardEvent): string {
   return `${e.ctrlKey || e.metaKey ? 'Ctrl+' : ''}${e.shiftKey ? 'Shift+' : ''}${key}`
 }
 
-/** Ctrl+K opens the palette from anywhere, also from a text field. */
+/** Returns whether the key is Ctrl+K, which opens the palette from anywhere, even from a text field. */
 export const isPaletteKey = (e: KeyboardEvent): boolean => keyOf(e) === 'Ctrl+K'
 
 let typedAhead = ''

@@ -21,7 +21,7 @@ export const [BACK, FORWARD] = ['Jump back', 'Jump forward']
 /** Whether the stage is in sight. While Learn, a sweep or an explanation covers it, no command changes the run. */
 export const showsRun = (): boolean => !sweepPage.sweep && ui.why === null && ui.lesson !== 'all'
 
-/** The jumps and steps in one direction. */
+/** Returns the commands that jump or step backward (-1) or forward (1) in time. */
 function jumps(way: -1 | 1, refusal: string): Command[] {
   const back = way < 0
   const [next, onward, shift] = back ? ['Previous', 'back', 'Shift+'] : ['Next', 'forward', '']

@@ -1,7 +1,7 @@
 /**
- * Starts a worker in an iframe without origin or network access. The iframe's document is the template `sandbox` in index.html.
+ * Starts a worker in an iframe without origin or network access, made from the template `sandbox` in index.html.
  *
- * The worker talks to the page through a port. Edited code shares the worker, so nothing that comes out is trusted.
+ * The worker talks to the web UI through a port. Edited code shares the worker, so nothing that comes out is trusted.
  */
 import type { Parts } from './parts'
 

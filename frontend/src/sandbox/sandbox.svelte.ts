@@ -1,7 +1,7 @@
 /**
  * Runs edited code in the in-browser server (pageServer/), inside an iframe without origin or network access.
  *
- * While an edited run is shown, the page's requests about it come here, so every view works as with a server.
+ * While an edited run is shown, the web UI's requests about it come here, so every view works as with a server.
  * See docs/adr/0014-edited-code-runs-in-a-sandbox.md.
  */
 import { untrack } from 'svelte'

@@ -26,7 +26,7 @@ const SCENARIO: Shape = {
 }
 const hasEvents = ({ events = [] }: { events?: unknown }): boolean => fits(events, { list: EVENT })
 
-/** What the page relies on beyond the types. Names and links become parts of addresses. */
+/** Conditions that the web UI relies on beyond the types. Names and links become parts of URLs. */
 const RULES: Partial<Record<Model, (value: never) => boolean>> = {
   Document: hasEvents,
   EventMessage: ({ event }: { event: unknown }) => fits(event, EVENT),

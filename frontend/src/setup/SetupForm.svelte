@@ -26,7 +26,7 @@
   const values = $derived(valuesOfSections(draft))
   let sections = $state.raw<HTMLElement>()
 
-  // A file that was dropped on the page shows up here.
+  // A file that was dropped on the window shows up here.
   $effect.pre(() => {
     if (upload.file) draft.network.source = 'file'
   })

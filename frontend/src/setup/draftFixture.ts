@@ -50,7 +50,7 @@ function take(draft: Draft, [part, value]: Step): void {
   }
 }
 
-/** The draft after these steps, in a run of `scenario`. The modules of `run` and `upload` must be replaced by plain objects. */
+/** Returns the draft after these steps, in a run of `scenario`. The test must mock `run` and `upload` as plain objects. */
 export function draftAfter(offers: Offers, scenario: Scenario, steps: readonly Step[]): Draft {
   const protocol = offers.protocols.find(({ name }) => name === scenario.protocol.name)
   Object.assign(run, { scenario, protocol, present: 0, world: { n: 6, ids: [], z: null } })

@@ -97,7 +97,10 @@ export class Preflight {
     onDestroy(() => (this.asking = null))
   }
 
-  /** The scenario to start; null if the user has to read a refusal or a warning first, or if the start was dropped. */
+  /**
+   * Waits for the server's verdict, and returns the scenario to start. Returns null if the user must first read a
+   * refusal or a warning, or if the start was cancelled.
+   */
   async confirm(choice: Choice): Promise<Scenario | null> {
     const seen = this.verdict
     const verdict = await this.start.after((isWanted) => this.ask(choice, isWanted))

@@ -39,7 +39,7 @@
   let way = $state<keyof typeof WAYS | null>(null)
   let typing: ReturnType<typeof setTimeout> | undefined
 
-  /** Whether the page can be had as a file, which opens without a server. */
+  /** Whether the standalone HTML file can be downloaded. */
   let hasFile = $state(false)
 
   const address = $derived(inPage ? pageAddress() : origin + publicPath('/'))

@@ -11,7 +11,7 @@ const RANGE = new RegExp(
   String.raw`^(${NUMBER})\s*(?:…|\.{2,3}|–|\bto\b)\s*(${NUMBER})(?:\s*,?\s*(?:(step|by|times)\s*(${NUMBER})|in\s+(\d+)(?:\s*(?:values|steps))?))?(?:\s*,?\s*(log|logarithmic|linear))?$`,
   'i',
 )
-/** A comma before exactly three digits groups thousands. */
+/** Parses a number. A comma before exactly three digits is a thousands separator. */
 const numberOf = (text: string): number => Number(text.replace(/,(?=\d{3}\b)/g, ''))
 
 const MOST_VALUES = 1_000_000
@@ -95,7 +95,7 @@ function rangeError(value: number, limits: NumberRange): string | null {
   return `${formatNumber(value)} is not allowed: ${rangeOf(limits)}`
 }
 
-/** The text of an axis. */
+/** Formats an axis as a list or a range, in the syntax that `parseAxis` reads. */
 export function formatAxis(axis: PlainAxis): string {
   if ('values' in axis) return axis.values.map((v, i) => axis.labels?.[i] ?? valueText(v)).join(', ')
   const range = `${formatNumber(axis.from)}…${formatNumber(axis.to)}`

@@ -10,7 +10,7 @@ import { writtenNetwork } from './writtenNetwork.svelte'
 
 export class BaseScenario {
   schema = $state.raw<Schema | null>(null)
-  /** Scenario of the copied sweep; null: of the run on the page. */
+  /** The scenario of the copied sweep, or null to use the current run. */
   private copied = $state.raw<Scenario | null>(null)
   /** undefined: as usual for the run. */
   private chosenDuration = $state<number | null | undefined>()

@@ -1,6 +1,6 @@
 /** Divides the columns of a table among blocks that fit its width. */
 
-/** As few blocks as possible, of about equal length. */
+/** Splits the columns into as few blocks of similar length as fit into `room_px` each. */
 export function blocksOf<T>(columns: readonly T[], room_px: number, column_px: number): T[][] {
   const blocks = Math.ceil(columns.length / Math.max(1, Math.floor(room_px / column_px)))
   const size = Math.ceil(columns.length / blocks)

@@ -72,7 +72,7 @@ export function networkOptions(
 /** The first generators are chosen by default. */
 const USUAL = 3
 
-/** A generated network of n nodes, or the preset if n cannot be set; null: n is not allowed. */
+/** Returns the generator's topology with n nodes, or its preset if it has no field n. Returns null if n is not allowed. */
 function sized({ kind, settings, counted }: Generator, n: number, degree: number): Topology | null {
   if (!counted) return { kind, ...settings }
   if (checkNumber(counted, n) !== null) return null

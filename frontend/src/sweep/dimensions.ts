@@ -108,7 +108,7 @@ function brief(raw: readonly unknown[], names: readonly string[]): string[] {
   return new Set(short).size === short.length ? short : [...names]
 }
 
-/** Names with the title of the axis for numbers: "mean degree 16". */
+/** Returns the names of an axis's values. Numbers are prefixed with the axis title, as in "mean degree 16". */
 export const fullNames = (dim: Dimension): string[] =>
   dim.names.map((name, i) => (dim.numeric ? valueName(dim, i) : name))
 

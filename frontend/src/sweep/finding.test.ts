@@ -221,7 +221,9 @@ describe('a single line', () => {
     [[4, 4.25, 4.1], 'Hops per delivery move between 4.00 and 4.25 as mean degree grows from 8 to 30'],
     [[4, 2, 5], 'Hops per delivery are lowest at mean degree 16: 2.00'],
     [[4, 9, 5], 'Hops per delivery are highest at mean degree 16: 9.00'],
-  ])('%j', (means, text) => expect(find(line(...means), hops, null)).toBe(text))
+  ])('describes the trend of the means %j', (means, text) =>
+    expect(find(line(...means), hops, null)).toBe(text),
+  )
 
   it.each([
     [[3, 3.5, 4], 'as speed grows from 8 m/s to 30 m/s'],

@@ -16,7 +16,7 @@ type Move = (stops: readonly RunPosition[], from: RunPosition) => RunPosition | 
 /** Orders runs by value, and equal values by run number, so that navigation skips no run. */
 const byValue = (a: RunPosition, b: RunPosition): number => a.y - b.y || a.run - b.run
 
-/** The runs that agree with `from` along these dimensions. */
+/** Returns the runs that have the same coordinates as `from` in these dimensions. */
 const like = (stops: readonly RunPosition[], from: RunPosition, ...dimensions: Dimension[]): RunPosition[] =>
   stops.filter((stop) => dimensions.every((dimension) => stop[dimension] === from[dimension]))
 
@@ -24,7 +24,7 @@ const like = (stops: readonly RunPosition[], from: RunPosition, ...dimensions: D
 const column = (stops: readonly RunPosition[], from: RunPosition): RunPosition[] =>
   like(stops, from, 'x', 's', 'f').toSorted(byValue)
 
-/** The next column, series or facet in a direction, and there the run with the nearest value. */
+/** Steps to the next x value, series or facet in direction `way`, and returns the run there whose value is nearest. */
 function across(
   stops: readonly RunPosition[],
   from: RunPosition,

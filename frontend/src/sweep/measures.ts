@@ -33,7 +33,7 @@ const UNKNOWN: Declared = {
   of_delivered: false,
 }
 
-/** The measures of a protocol. `names`: those the server offers, once known. */
+/** Describes the metrics in `names`, which the server offers. Until these are known, it uses defaults for the protocol. */
 export function measuresOf(
   protocol: Protocol | null,
   names: readonly string[] = [],
@@ -106,7 +106,7 @@ export function defaultMeasures(protocol: Protocol | null): string[] {
   return [...(protocol.services.includes('publish') ? outcome : []), 'messages', ...healing]
 }
 
-/** The `available` measures, with the `important` ones first and in their order. Empty: they are not known yet. */
+/** Orders the `available` metrics with the `important` metrics first. Returns `important` while `available` is empty. */
 export const importantFirst = (important: readonly string[], available: readonly string[]): string[] =>
   available.length
     ? [...new Set([...important, ...available])].filter((name) => available.includes(name))
@@ -130,7 +130,7 @@ export function formatMeasure(value: number | null | undefined, measure: Pick<Me
   return name ? `${formatShort(value / size)} ${name}` : formatShort(value)
 }
 
-/** Three significant digits, all of a larger whole number. */
+/** Formats a number with about three significant digits. From 100 upwards, it rounds to a whole number. */
 export function formatShort(x: number): string {
   const size = Math.abs(x)
   if (size >= 100) return formatNumber(Math.round(x))
@@ -140,7 +140,10 @@ export function formatShort(x: number): string {
   return x.toFixed(decimals)
 }
 
-/** Mean and half its confidence interval: "6.08", "0.42". `size`: of the unit to show them in. */
+/**
+ * Formats a mean and half its confidence interval, as in ["6.08", "0.42"]. `size` is the unit's size, such as 1000 for
+ * kB.
+ */
 export function formatMean(
   mean: number,
   half: number | null,

@@ -1,7 +1,7 @@
 /** Formats the speed at which a sweep advances. */
 import { durationText, plural } from '../util/format'
 
-/** "12 runs/s", or "20 s per run" if a run takes more than a second. */
+/** Formats a rate as "12 runs/s", or as "20 s per run" if a run takes more than a second. */
 export const paceText = (runsPerSecond: number): string =>
   runsPerSecond >= 1
     ? `${plural(Math.round(runsPerSecond), 'run')}/s`

@@ -47,7 +47,7 @@ export interface Cell {
 /** Below this delivery ratio, what is measured of deliveries says little about the others. */
 const ENOUGH = 0.9
 
-/** The axes that this kind of chart uses. */
+/** Returns the keys of the axes that the view uses as x, series and facet. An unused role is an empty string. */
 export function rolesOf(view: View): { x: string; series: string; facet: string } {
   const along = view.chart === 'histogram' || view.chart === 'ecdf' ? '' : view.x
   const series = view.series === along ? '' : view.series
@@ -101,7 +101,10 @@ export function assignAxis(view: View, role: 'x' | 'series' | 'facet', key: stri
 /** More lines than these are hard to tell apart. */
 const MOST_LINES = 6
 
-/** The initial chart: the longest numeric axis along x, the compared axis as series; if it is long, the other way round. */
+/**
+ * Returns the initial chart settings: the longest numeric axis along x, and the compared axis as series. A compared axis
+ * with too many values goes along x instead.
+ */
 export function defaultView(
   document: SweepDocument,
   dims: readonly Dimension[],
@@ -143,7 +146,7 @@ export function fixedAxes(view: View, dims: readonly Dimension[]): { dim: Dimens
     .map((dim) => ({ dim, at: Math.min(view.fixed[dim.key] ?? 0, dim.values.length - 1) }))
 }
 
-/** The points that a view shows, along x. */
+/** Returns the points that a view shows, as cells sorted by facet, series and x. */
 export function cellsOf(summary: SweepSummary, dims: readonly Dimension[], view: View): Cell[] {
   const roles = rolesOf(view)
   const held = fixedAxes(view, dims)

@@ -41,7 +41,7 @@ export function usualTraffic(duration_s: number, nodes: number): Record<string, 
   return { publishers, subscribers, rate_per_s: Number(rate.toPrecision(2)), start_s }
 }
 
-/** Ends the traffic before the run, so that the last publications arrive within the run. `varied`: the paths of the axes. */
+/** Ends the traffic before the run ends, so that the last publications can arrive. `varied` has the paths of the axes. */
 export function withTimeToArrive(scenario: Scenario, varied: readonly string[]): Scenario {
   const { duration_s = 0 } = scenario
   const workload = scenario['workload'] as { start_s?: number; end_s?: number | null } | undefined

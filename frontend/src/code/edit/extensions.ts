@@ -75,10 +75,10 @@ export function showMistake(view: EditorView, mistake: Mistake | null, text: str
   view.dispatch({ effects: [setMistake.of(marks), EditorView.scrollIntoView(line.to, { y: 'center' })] })
 }
 
-/** Until another key is pressed, Tab moves the focus instead of indenting. */
+/** Makes Tab move the focus instead of indenting, until another key is pressed. */
 const releaseTab = (view: EditorView): void => view.setTabFocusMode(Number.MAX_SAFE_INTEGER)
 
-/** Tab indents only after a click or another key, so whoever tabs through the page is never caught. */
+/** Tab indents only after a click or another key, so that the editor never traps a user who tabs through the web UI. */
 const tabKey = EditorView.domEventObservers({
   focus: (_, view) => releaseTab(view),
   click: (_, view) => view.setTabFocusMode(false),

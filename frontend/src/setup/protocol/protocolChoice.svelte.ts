@@ -137,7 +137,7 @@ export class ProtocolChoice {
     return this.mayHaveWeakLinks && isSelectable(param)
   }
 
-  /** The parameters of the chosen protocol on another radio; null: on the radio of the base. */
+  /** Returns the parameters of the chosen protocol, adapted to `radio`. Null means the radio of the base scenario. */
   paramsOn(radio: Radio | null): Params {
     const params = { ...this.inheritedBy(this.chosen, radio), ...this.edited }
     for (const param of this.chosen.params) {
@@ -158,7 +158,10 @@ export class ProtocolChoice {
     return withCompanions(keepsRoot ? { root: own['root'] } : {}, taken)
   }
 
-  /** The parameters of a compared run. Those that it shares with `main` keep their values, so that only the protocol differs. */
+  /**
+   * Returns the parameters of a compared run. Parameters that it shares with `main` keep their values, so that only the
+   * protocol differs.
+   */
   rivalOf(main: Scenario, rival: Protocol): Params {
     const edited = this.edits[rival.name] ?? {}
     if (rival.name === main.protocol.name) return this.params

@@ -33,7 +33,7 @@ function stepsOf({ spread, si, fi }: Cell, unit: number): Step[] {
   return q.map((v, i) => ({ from: v * unit, share: (100 * i) / (q.length - 1), s: si, f: fi }))
 }
 
-/** The dots of each series in each facet. */
+/** Groups the dots by series and facet. */
 const samplesOf = (dots: readonly Dot[]) => groupsOf(dots, ({ s, f }) => `${s}/${f}`)
 
 /** A histogram, with each dot inside its bar. */

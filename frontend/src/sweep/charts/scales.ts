@@ -50,7 +50,10 @@ function scaleX({ kind, x: { names, log, extent } }: ChartSpec): Plot.ScaleOptio
   return { ...scale, domain: lo === hi ? [lo - 1, hi + 1] : extent }
 }
 
-/** Ticks at the values if they fit; else automatic. */
+/**
+ * Returns the tick options of an x axis that is `inner` pixels wide. Ticks are at the swept values if those are listed,
+ * thinned out to fit, and automatic otherwise.
+ */
 export function ticksOf({ names, at, log, share }: Scale, inner: number): Plot.AxisXOptions {
   if (names) {
     const every = Math.max(1, Math.ceil((names.length * 34) / inner))

@@ -6,7 +6,7 @@ import type { ChartSpec } from './spec'
 import { styleOf, type ChartTheme } from './style'
 import { svgElement, svgText } from './svg'
 
-/** The names of the lines at their ends, without overlaps. */
+/** Draws the name and last value of each line at its right end, without overlaps. */
 export function endLabels(spec: ChartSpec, theme: ChartTheme, x: number, scale: Plot.Scale): Element[] {
   const ends = groupsOf(spec.means, ({ s }) => s).map((line) => maxBy(line, (mean) => mean.x)!)
   let y = -Infinity
@@ -20,7 +20,7 @@ export function endLabels(spec: ChartSpec, theme: ChartTheme, x: number, scale: 
   })
 }
 
-/** A ring around a dot, with words on the side that has room for them. */
+/** Draws a ring around a dot, with a label on the side that has room for it. */
 export function ring(x: number, y: number, words: string, theme: ChartTheme, { width }: Size): Element[] {
   const { ink, paper } = theme.color
   const circle = svgElement('circle', { cx: x, cy: y, r: 7, fill: 'none', stroke: ink, 'stroke-width': 2 })

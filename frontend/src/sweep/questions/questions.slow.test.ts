@@ -286,7 +286,10 @@ const simulated = starts.filter(({ group, title }) =>
     : ['psvr-fig5', 'a comparison', 'token-ring', 'psvr-walk', 'passenger'].includes(title),
 )
 
-/** Two seeds, and two points: the ends of the axis, or the two smallest networks. All compared protocols remain. */
+/**
+ * Shrinks a sweep to two seeds and two points: the ends of the axis, or the two smallest networks. All compared
+ * protocols remain.
+ */
 function reduced(document: SweepDocument): SweepDocument {
   const axis = document.axes[0] as ListAxis
   const ends = axis.path === 'topology.n' ? axis.values.slice(0, 2) : [axis.values[0]!, axis.values.at(-1)!]

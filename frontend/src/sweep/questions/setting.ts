@@ -159,7 +159,7 @@ function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Set
   return { ...setting, scenario: { ...scenario, radio, protocol: choice }, notes: [...notes, note] }
 }
 
-/** The scenario's protocol with only some of its parameters. */
+/** Returns the scenario's protocol setting with only the parameters that `keeps` accepts. */
 function keeping(
   { scenario, protocol }: Pick<Situation, 'scenario' | 'protocol'>,
   keeps: (param: Param) => boolean,

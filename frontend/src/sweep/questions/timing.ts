@@ -58,7 +58,7 @@ function maySelectLinks(scenario: Setting['scenario'], protocols: readonly Proto
   return protocols.some(({ params }) => params.some(({ role }) => role === 'quality_in'))
 }
 
-/** How much longer than by default the protocol's periods are. */
+/** Returns the largest factor by which the protocol's periods exceed their defaults, limited to 1 … MOST_SLOWDOWN. */
 function slowdownOf(choice: Setting['scenario']['protocol'], protocols: readonly Protocol[]): number {
   const factors = (protocols.find(({ name }) => name === choice.name)?.params ?? [])
     .filter(({ unit, role, default: usual }) => unit === 's' && !role && Number(usual) > 0)
