@@ -1,3 +1,4 @@
+<!-- Lays out the whole web UI, and handles its global keys and dropped files. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -47,7 +48,10 @@
       !ui.shows('messages') &&
       !ui.shows('layers'),
   )
-  /** Where a lesson or a poll stands; null: there is none. An exercise's editor needs the height, also on a projector. */
+  /**
+   * The layout class for a lesson or poll; null if there is none. An exercise's editor needs the height, also on a
+   * projector.
+   */
   const column = $derived.by(() => {
     if (!showsRun() || !(ui.lesson || session.poll || session.followedStep)) return null
     if (ui.presenting && !textBeside && !(ui.lesson && ui.source?.editing)) return 'learning-above'
@@ -129,6 +133,7 @@
   /** The focus came by a click, not by keys: then Space pauses instead of clicking again. */
   let clicked = false
 
+  /** Handles keyboard shortcuts, unless the key belongs to a text field or a focused button. */
   function key(e: KeyboardEvent): void {
     if (e.altKey || e.defaultPrevented) return
     if (e.key === 'Escape') return escape()
@@ -141,6 +146,7 @@
     if (pressKey(e)) e.preventDefault()
   }
 
+  /** Closes the topmost dialog, mode, selection or panel. */
   function escape(): void {
     if (ui.palette) ui.closePalette()
     else if (ui.code) ui.code = null
@@ -157,7 +163,10 @@
     else ui.present(false)
   }
 
-  /** In full screen the browser takes Escape for itself. If that was meant for a dialog, Present goes on in the window. */
+  /**
+   * Handles the end of full screen, where the browser takes Escape for itself. If the key was meant for a dialog, Present
+   * goes on in the window.
+   */
   function leftFullScreen(): void {
     if (ui.presenting && (ui.palette || ui.code || ui.asking || ui.keys)) escape()
     else ui.present(false)
@@ -172,8 +181,10 @@
     stage?.placeAtSelection()
   }
 
+  /** Returns whether a drag carries files. */
   const files = (e: DragEvent): boolean => e.dataTransfer?.types.includes('Files') ?? false
 
+  /** Opens a file that was dropped on the window. */
   function dropped(e: DragEvent): void {
     dragging = 0
     const file = e.dataTransfer?.files[0]

@@ -1,4 +1,4 @@
-<!-- What stands beside the run, or above it on a projector: a lesson, an exercise, the presenter's step, or a poll. -->
+<!-- Shows a lesson, an exercise, the presenter's step or a poll beside the run, or above it on a projector. -->
 <script lang="ts">
   import Followed from '../hall/Followed.svelte'
   import Poll from '../hall/Poll.svelte'

@@ -1,4 +1,4 @@
-<!-- In place of the top bar, when the page is inside another one. -->
+<!-- Replaces the top bar when the web UI is embedded in another web page. -->
 <script lang="ts">
   import Help from './Help.svelte'
   import Icon from '../ui/Icon.svelte'

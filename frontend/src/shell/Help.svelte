@@ -1,4 +1,4 @@
-<!-- The button that opens the palette at its page Help. -->
+<!-- Shows the button that opens the Help page of the palette. -->
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -1,4 +1,4 @@
-<!-- On a small screen: what the header shows directly on larger screens, and the tabs of the drawer. -->
+<!-- Shows the menu of a small screen, with the header's buttons and the tabs of the drawer. -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

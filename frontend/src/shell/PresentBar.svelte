@@ -1,4 +1,4 @@
-<!-- The controls of Present. Back and Next walk through a lesson and a poll, and otherwise through the run. -->
+<!-- Shows the controls of Present. Back and Next step through a lesson and a poll, and otherwise through the run. -->
 <script lang="ts">
   import { pollAction } from '../hall/poll'
   import { current } from '../lessons/lesson.svelte.js'
@@ -34,6 +34,7 @@
   const canWalk = (back: boolean): boolean =>
     !refusal && (!lesson || (back ? lesson.canGoBack : lesson.canAdvance))
 
+  /** Goes one step back or forward in the poll, the lesson or the run. */
   function walk(back: boolean): void {
     const action = !back && pollAction()
     if (action) action.does()
@@ -45,6 +46,7 @@
   /** The focus came by Tab, so the arrow keys belong to the focused element, such as a picture. */
   let tabbed = false
 
+  /** Handles the keys of a presenter's clicker. */
   function key(e: KeyboardEvent): void {
     tabbed ||= e.key === 'Tab'
     const back = CLICKER[e.key]

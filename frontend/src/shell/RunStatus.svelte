@@ -1,4 +1,4 @@
-<!-- What the header adds for a run that is watched, copied, replayed from a link or compared. -->
+<!-- Shows the header's status and buttons for a run that is watched, copied, replayed from a link or compared. -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

@@ -1,4 +1,4 @@
-<!-- The button that opens the ways to share a run. They are loaded when they are needed. -->
+<!-- Shows the Share button, and loads its panel on demand. -->
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'

@@ -1,4 +1,4 @@
-<!-- The header of a testbed, whose network and protocol only its operator's command line can choose. -->
+<!-- Shows the header of a testbed, whose network and protocol only its operator's command line can choose. -->
 <script lang="ts">
   import DocsLink from '../ui/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -1,4 +1,4 @@
-<!-- The header: the three views, the sentence that opens the set-up panel, and what can be done with the run. -->
+<!-- Shows the header: the three views, the sentence that opens the set-up panel, and the actions on the run. -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -224,7 +224,7 @@
       padding-right: 10px;
     }
   }
-  /* The way to a copy and back needs the room. The menu leads to the set-up panel. */
+  /* The buttons that lead to a copy and back need the room. The menu leads to the set-up panel. */
   @media (max-width: 640px) {
     .in-class :global(.pick) {
       display: none;

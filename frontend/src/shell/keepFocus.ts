@@ -4,7 +4,7 @@ const PICTURES = '.pictures [data-picture]'
 
 const isGone = (element: Element): boolean => !element.isConnected || element.closest('[hidden]') !== null
 
-/** The elements that may take the focus that was lost inside `ancestor`; null: the next ancestor decides. */
+/** Returns the elements that may take the focus that was lost inside `ancestor`, or null if the next ancestor decides. */
 function successorsIn(ancestor: HTMLElement): Iterable<HTMLElement> | null {
   if (isGone(ancestor)) return null
   if (ancestor.matches('.popover')) return ancestor.querySelectorAll<HTMLElement>(':scope > button')
@@ -22,6 +22,7 @@ export function keepFocus(view: () => string | null): () => void {
   let path: HTMLElement[] = []
   let isNewView = false
 
+  /** Focuses the first suitable element if the focus was lost or a new view has opened. */
   function restore(): void {
     const [last] = path
     const isLost = last && isGone(last)

@@ -1,4 +1,4 @@
-/** Panels that are loaded when somebody opens them. */
+/** Loads panels on demand, when the user opens them. */
 
 /** Loads the actions before the first click needs them, so that they also open while the server is unreachable. */
 export function preloadActions(): void {
@@ -16,7 +16,7 @@ export const loadDrawer = () => import('../inspector/Drawer.svelte')
 
 export const loadDraw = () => import('../draw/Draw.svelte')
 
-/** Sweeps need a server. A page without one does not contain them. */
+/** Loads the sweep view. A build without a server leaves it out, because sweeps need a server. */
 export const loadSweep =
   import.meta.env.MODE === 'page'
     ? () => Promise.reject(new Error('sweeps need a Ringcast server'))

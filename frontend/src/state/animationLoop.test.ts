@@ -1,3 +1,5 @@
+/** Tests how the animation loop handles errors. */
+
 import { afterEach, expect, it, vi } from 'vitest'
 import { onTick } from './animationLoop'
 
@@ -5,7 +7,7 @@ vi.mock('../run/run.svelte', () => ({ run: { tick: () => undefined } }))
 vi.mock('../run/session.svelte', () => ({ session: { clock: { tick: (wall: number) => wall } } }))
 afterEach(() => void vi.unstubAllGlobals())
 
-it('goes on calling a tick that has thrown, and reports each series of errors once', () => {
+it('the loop keeps calling a callback that has thrown, and reports each series of errors once', () => {
   const frames: FrameRequestCallback[] = []
   const reported: Error[] = []
   vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame))

@@ -1,4 +1,4 @@
-/** The animation loop of the page. */
+/** Runs the web UI's animation loop. */
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 
@@ -9,6 +9,7 @@ const ticks = new Set<Tick>()
 const failing = new WeakSet<Tick>()
 let running = false
 
+/** Advances the clock and calls every registered callback, once per animation frame. */
 function frame(wall: number): void {
   if (!ticks.size) {
     running = false

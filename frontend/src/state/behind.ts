@@ -1,9 +1,9 @@
-/** Whether a track has yet to reach the moment that the main track shows. */
+/** Decides whether a track has yet to reach the moment that the main track shows. */
 import type { RunState } from '../wire/messages.gen'
 
 type Moment = Pick<RunState, 't' | 'replaying' | 'playing' | 'speed' | 'hurrying'>
 
-/** Tracks report one after the other, so while they play their times differ by up to so many real seconds. */
+/** Tracks report one after the other, so while they run their times differ by up to this many real seconds. */
 const REPORTS_APART_S = 1
 
 export function isBehind(track: Moment | null, main: Moment | null): boolean {

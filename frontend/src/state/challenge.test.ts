@@ -1,3 +1,5 @@
+/** Tests the storage of the best results of lessons. */
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { keep, solved } from './challenge'
 
@@ -12,11 +14,11 @@ beforeEach(() => {
 })
 afterEach(() => void vi.unstubAllGlobals())
 
-it('keeps the result of a lesson without a goal', () => {
+it('a stored result is found for a lesson without rules', () => {
   expect(solved({ name: 'rule', rules: '' })).toBe('37 duplicates')
 })
 
-it('shows a result only under the rules that judged it', () => {
+it('a stored result counts only under the rules that judged it', () => {
   const lesson = { name: 'rule', rules: 'a1' }
   expect(solved(lesson)).toBe('')
   keep(lesson, { value: 50, text: '50 sends' }, true)

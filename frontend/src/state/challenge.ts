@@ -1,4 +1,4 @@
-/** The best results of this browser, by lesson. A result counts only under the rules that judged it. */
+/** Stores the best result of each lesson in the browser. A result counts only under the rules that judged it. */
 import { inBrowser, readJson, saveText } from '../util/storage'
 import type { LessonTitle, Result } from '../wire/messages.gen'
 
@@ -6,7 +6,7 @@ type Rules = Pick<LessonTitle, 'name' | 'rules'>
 
 const key = ({ name, rules }: Rules): string => `ringcast.challenge.${name}${rules && `.${rules}`}`
 
-/** The own best result in words; empty: not solved yet. */
+/** Returns the text of the user's best result, or '' if the lesson is not solved yet. */
 export const solved = (lesson: Rules): string => ownBest(lesson)?.text ?? ''
 
 export function ownBest(lesson: Rules): Pick<Result, 'value' | 'text'> | null {
@@ -20,7 +20,7 @@ function isResult(value: unknown): value is Pick<Result, 'value' | 'text'> {
   return typeof number === 'number' && typeof text === 'string'
 }
 
-/** Keeps a result if it is better than the one before. */
+/** Stores a result if it is better than the stored result. */
 export function keep(
   lesson: Rules,
   { value, text }: Pick<Result, 'value' | 'text'>,

@@ -1,4 +1,4 @@
-/** The tracks of the session: `run`, and those compared with it, each with a connection of its own. */
+/** Manages the tracks of the session: the main `run`, and the compared runs, each with its own connection. */
 import { untrack } from 'svelte'
 import { onTick } from './animationLoop'
 import { headlineOf, headlineText, type Headline } from '../run/measures/headline'
@@ -16,7 +16,7 @@ const LANES_MS = 100
 /** A comparison opens with its metrics only if each run keeps this width beside the drawer, px. */
 const [LEGIBLE, DRAWER] = [480, 360]
 
-/** The same node or link in another track. Nodes have the same numbers everywhere; links follow from the radio. */
+/** Returns the same selection in another track. Nodes have the same indices everywhere, but links depend on the radio. */
 function translate(selection: Selection, from: Run, to: Run): Selection {
   if (from === to || !selection || 'node' in selection) return selection
   const link = sameLink(selection.link, from.world, to.world)
@@ -26,21 +26,21 @@ function translate(selection: Selection, from: Run, to: Run): Selection {
 class Comparison {
   private chosen = $state.raw(run)
   private others = $state.raw<Run[]>([])
-  /** A run has got another history. */
+  /** Whether a run's history was replaced, so that the lanes must be rebuilt. */
   private renewed = false
 
-  /** A single run is a list of one. */
+  /** All tracks, beginning with the main run. */
   readonly runs = $derived([run, ...this.others])
   readonly titles = $derived(titlesOf(this.runs))
   readonly compares = $derived(this.others.length > 0)
   /** The track that the cards, the drawer and Why? are about. */
   readonly inspected = $derived(this.runs.includes(this.chosen) ? this.chosen : run)
-  /** The tracks that the server still plays up to the moment of the session. */
+  /** The tracks that the server is still simulating up to the session's time. */
   readonly behind = $derived(
     this.runs.filter((one) => !this.problemOf(one) && isBehind(one.state, run.state)),
   )
 
-  /** Why a track has stopped; empty: it has not. */
+  /** Returns why a track has stopped, or '' if it has not. */
   problemOf(shown: Run): string {
     return session.compared.find(({ id }) => id === shown.session)?.problem ?? ''
   }
@@ -58,13 +58,13 @@ class Comparison {
     this.chosen = shown
   }
 
-  /** Selects a node or link of one track in all that have it, and inspects it in that one. */
+  /** Selects a node or link of the track `shown` in every track that has it, and inspects `shown`. */
   select(selection: Selection, shown = this.inspected): void {
     this.chosen = shown
     for (const one of this.runs) one.select(translate(selection, shown, one))
   }
 
-  /** Keeps the other tracks in step with `run`. Called while the page is set up. */
+  /** Keeps the other tracks in step with `run`. Call it while the app is set up. */
   start(): void {
     $effect(() => {
       const { compared } = session
@@ -133,7 +133,7 @@ class Comparison {
     }
   }
 
-  /** Each run as a lane, marked by its headline. */
+  /** Returns the label of each run's lane, with the symbol of its headline. */
   private labels(): Lane[] {
     return this.runs.map((one, k) => {
       const { session: id, summary } = one

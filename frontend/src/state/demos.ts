@@ -8,7 +8,7 @@ import { api, asProblem } from '../wire/api'
 import type { Demo, GalleryCard, NewSession } from '../wire/messages.gen'
 import { opening } from './open.svelte'
 
-/** Learn covers the story line, so it shows the error itself. */
+/** Shows an error as a notice, or within Learn, which covers the story line. */
 function report(error: unknown): void {
   if (ui.lesson === 'all') learn.problem = asProblem(error)
   else notices.showError('The run could not be started', asProblem(error))
@@ -36,6 +36,7 @@ export const playExample = ({ name, title, description }: GalleryCard): Promise<
 export const playDemo = ({ scenario, from_s, look_for }: Demo): Promise<void> =>
   play({ scenario, from_s }, String(scenario.name), look_for)
 
+/** Fetches and opens one of a protocol's two demos. */
 export async function playDemoOf(protocol: string, which: 'show' | 'break_it'): Promise<void> {
   try {
     const demo = (await api.demos(protocol))[which]

@@ -1,4 +1,4 @@
-/** An edited run ends with the page. What is needed to repeat it is kept in the tab, so that a reload can offer that. */
+/** Saves a run of edited code in the tab's storage, so that the user can repeat it after a reload, which ends the run. */
 import type { Scenario } from '../run/scenario'
 import { inTab, readJson, saveText } from '../util/storage'
 
@@ -18,7 +18,7 @@ export function keepEditedRun(kept: EditedRun | null): void {
   saveText(inTab, KEY, kept && JSON.stringify(kept))
 }
 
-/** The run that was shown before this page was loaded. It is returned only once. */
+/** Returns the edited run that was shown before the reload, and removes it from the storage. */
 export function takeEditedRun(): EditedRun | null {
   const kept = readJson(inTab, KEY) as Partial<EditedRun> | null
   keepEditedRun(null)

@@ -1,15 +1,15 @@
-/** The exercises of the server, and which of them this browser has solved. */
+/** Fetches the server's exercises, and remembers which of them were solved in this browser. */
 import { plural } from '../util/format'
 import { json, part } from '../wire/api'
 import type { Exercise, ExerciseTitle } from '../wire/messages.gen'
 import { keep, solved } from './challenge'
 
-/** Begins the origin of an exercise's draft. */
+/** The prefix of the origin of an exercise's draft. */
 export const EXERCISE = 'exercise:'
 
 export const allExercises = (): Promise<ExerciseTitle[]> => json('/api/exercises')
 
-/** The exercise that a draft belongs to; null: none. Raises ApiError. */
+/** Fetches the exercise that a draft's origin names, or returns null for another origin. Raises ApiError. */
 export async function exerciseOf(origin: string): Promise<Exercise | null> {
   return origin.startsWith(EXERCISE) ? json(`/api/exercises/${part(origin.slice(EXERCISE.length))}`) : null
 }
@@ -17,12 +17,13 @@ export async function exerciseOf(origin: string): Promise<Exercise | null> {
 class SolvedExercises {
   private changes = $state(0)
 
-  /** The fewest messages that have solved it, in words; empty: it is not solved. */
+  /** Returns the best result in words, such as "12 messages", or '' if the exercise is not solved. */
   best(exercise: ExerciseTitle): string {
     void this.changes
     return solved(exercise)
   }
 
+  /** Records that an exercise was solved with this many messages. */
   note(exercise: ExerciseTitle, messages: number): void {
     keep(exercise, { value: messages, text: plural(messages, 'message') }, true)
     this.changes++

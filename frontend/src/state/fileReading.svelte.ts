@@ -1,4 +1,4 @@
-/** How a file is read: its beginning as the server saw it, and the format and columns that the user chose. */
+/** Holds the state of reading a network file: the server's preview, the chosen format and columns, and the result. */
 import { ApiError, asProblem } from '../wire/api'
 import type { FileChoice } from '../wire/api'
 import type { FileCandidate, FilePreview, Problem, UploadedNetwork } from '../wire/messages.gen'
@@ -10,10 +10,10 @@ export class FileReading {
   problem = $state.raw<Problem | null>(null)
   /** The ways to read an ambiguous file. They stay after a choice, so that the user can compare the results. */
   candidates = $state.raw<FileCandidate[]>([])
-  /** Counts questions, so that a slow answer does not replace a later one. */
+  /** Counts requests, so that a slow answer does not replace a later answer. */
   private asked = 0
 
-  /** `ask`: has the server read the file. */
+  /** `ask` makes the server read the file with the given choice. */
   constructor(private readonly ask: (choice: FileChoice) => Promise<UploadedNetwork>) {}
 
   /** Whether the user's choice is this candidate. */
@@ -23,7 +23,7 @@ export class FileReading {
     return isSameTable && format === choice.format && columns.join() === choice.columns.join()
   }
 
-  /** Reads the file in this way. */
+  /** Has the server read the file with this choice, and stores the network or the problem. */
   async read(choice: FileChoice = this.choice): Promise<void> {
     const question = ++this.asked
     this.choice = choice
@@ -45,7 +45,7 @@ export class FileReading {
   }
 }
 
-/** The engine's remedies name options of the command line; the page has fields for them. */
+/** Rewords an error's remedy so that it names the form's fields instead of command-line options. */
 function withoutOptions(problem: Problem, isQuestion: boolean): Problem {
   if (isQuestion) return { ...problem, allowed: 'one of the readings below' }
   const allowed = problem.allowed.startsWith('--format ')

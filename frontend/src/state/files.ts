@@ -1,7 +1,7 @@
-/** Files that the page saves. */
+/** Saves files from the web UI as downloads. */
 import { run } from '../run/run.svelte'
 
-/** Named after the run: `first-visit-scenario.json`. */
+/** Returns a file name that begins with the run's name, such as `first-visit-scenario.json`. */
 export function fileName(kind: string): string {
   const name = (run.scenario?.name ?? '').replace(/[^\w-]+/g, '-').replace(/^-+|-+$/g, '')
   return `${name.toLowerCase() || 'run'}-${kind}`

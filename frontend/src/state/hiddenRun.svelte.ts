@@ -1,3 +1,5 @@
+/** Pauses the run while another view covers it. */
+
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 

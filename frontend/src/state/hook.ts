@@ -1,5 +1,5 @@
 /**
- * `window.ringcast`: a small read-only view of the run, for tests and for the curious at the console.
+ * Exposes `window.ringcast`, a small read-only view of the run for tests and for the console of the browser.
  *
  *     ringcast.protocol, ringcast.radio, ringcast.dropped, ringcast.delivery, ringcast.recovery
  *     ringcast.t, ringcast.digest, ringcast.session, ringcast.layers, ringcast.phase, ringcast.selected
@@ -21,7 +21,7 @@ import { session } from '../run/session.svelte'
 
 let onStage: (() => Picture | undefined) | null = null
 
-/** Called by the main stage while it is there, with the picture that it shows. */
+/** Registers the main stage's picture, from which nodes get their screen positions. Returns a function to unregister. */
 export function exposePlaces(find: () => Picture | undefined): () => void {
   onStage = find
   return () => {
@@ -29,6 +29,7 @@ export function exposePlaces(find: () => Picture | undefined): () => void {
   }
 }
 
+/** Returns a node's position in the viewport, in pixels, or null if it is not drawn. */
 function screenOf(node: number): { x: number; y: number } | null {
   const picture = onStage?.()
   const at = picture?.screenOf(node)
@@ -43,7 +44,7 @@ export const pictures = new Map<
   Run
 >()
 
-/** The pictures that can be seen, each with its run and its corner in the viewport. */
+/** Returns the visible pictures, each with its run and its top left corner in the viewport. */
 const visiblePictures = () =>
   [...pictures].flatMap(([picture, of]) => {
     const { element } = picture
@@ -54,7 +55,7 @@ const visiblePictures = () =>
 
 let timeX: ((t: number) => number) | null = null
 
-/** Called by the timeline while it is there: where a virtual time is on the screen, px from the left. */
+/** Registers the timeline's mapping from virtual time to pixels from the left. Returns a function to unregister. */
 export function exposeTimes(find: (t: number) => number): () => void {
   timeX = find
   return () => {
@@ -63,7 +64,7 @@ export function exposeTimes(find: (t: number) => number): () => void {
 }
 
 const view = {
-  /** Virtual time of the latest frame, and the one drawn. */
+  /** The virtual time of the latest frame. `drawn` is the time that the pictures show. */
   get t() {
     return run.model.state.t
   },
@@ -74,7 +75,7 @@ const view = {
   get drawn() {
     return session.clock.now
   },
-  /** How far the run is, while a moment of its past is shown. */
+  /** The latest simulated time while a past moment is shown; otherwise null. */
   get present() {
     return run.state?.present ?? null
   },
@@ -106,7 +107,7 @@ const view = {
   get layers() {
     return (run.summary?.layers ?? []).map(({ name, wrong, since }) => ({ name, wrong, since }))
   },
-  /** What it runs: protocol, kind of radio, and what each command of the document does. */
+  /** The name of the protocol. */
   get protocol() {
     return run.protocol?.name ?? null
   },
@@ -116,14 +117,14 @@ const view = {
   get commands() {
     return run.events.map((event) => event.do)
   },
-  /** Messages lost, by reason; and how many losses were streamed and can still be drawn. */
+  /** The lost messages by reason. `bursts` counts the losses that were streamed and can still be drawn. */
   get dropped() {
     return { ...run.state?.dropped }
   },
   get bursts() {
     return run.model.flights.losses.size
   },
-  /** Of those expected to get the publications of the last minute. */
+  /** The delivery counts of the publications of the last minute. */
   get delivery() {
     return typeof run.delivery === 'object' ? { ...run.delivery } : null
   },
@@ -212,6 +213,7 @@ declare global {
   }
 }
 
+/** Defines `window.ringcast`. */
 export function expose(): void {
   Object.defineProperty(window, 'ringcast', { value: Object.freeze(view), configurable: true })
 }

@@ -1,6 +1,7 @@
 /**
- * The first minute: a visitor sees a publication, switches off a node on its route, and sees the others heal and the next
- * publication take another route. Then a network of six nodes unfolds into its ring. Only the visitor moves it on.
+ * Holds the state of the introduction. A visitor sees a publication, switches off a node on its route, and sees the
+ * network heal and the next publication take another route. Then a network of six nodes unfolds into its ring. Only the
+ * visitor advances the chapters.
  */
 import type { Hop } from './route'
 import { inBrowser, saveText } from '../util/storage'
@@ -38,7 +39,7 @@ class Introduction {
   after = $state.raw<Routed | null>(null)
   /** How far the six nodes have unfolded into their ring, from 0 to 1. */
   unfolded = $state(1)
-  /** Where the visitor holds the unfolding; null: it plays by itself. */
+  /** How far the visitor has dragged the unfolding; null while it is animated. */
   held = $state<number | null>(null)
 
   /** Starts, unless this browser has seen it and it is not asked for `again`. */

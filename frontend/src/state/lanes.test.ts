@@ -1,3 +1,5 @@
+/** Tests the timeline's lanes for compared runs. */
+
 import { expect, test } from 'vitest'
 import { createCurves, pushSample } from '../run/model'
 import type { Curves } from '../run/model'
@@ -9,7 +11,7 @@ function curves(samples: readonly [t: number, ...wrong: number[]][]): Curves {
   return made
 }
 
-test('each run has a lane with all of its layers, as far as all runs have got', () => {
+test('each lane sums its run’s wrong variables, up to the time that all runs have reached', () => {
   const [a, b] = [
     curves([
       [1, 2, 3],

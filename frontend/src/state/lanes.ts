@@ -1,14 +1,14 @@
-/** One lane of the time line for each compared run: how many variables were wrong in all of its layers together. */
+/** Builds one lane of the timeline for each compared run, with the wrong variables of all its layers together. */
 import { createCurves } from '../run/model'
 import type { Curves } from '../run/model'
 import { addSample } from '../run/frames'
 
-/** Nobody waits for a run that is further behind than this: it is being replayed, or has stopped. */
+/** The lanes do not wait for a run that is further behind than this, because it is being replayed or has stopped. */
 const MOST_BEHIND_S = 5
 
 const endOf = ({ t, size }: Curves): number => t[size - 1] ?? -1
 
-/** The index of the latest sample up to `time`; -1: none. */
+/** Returns the index of the latest sample up to `time`, or -1. */
 function indexAt({ t, size }: Curves, time: number): number {
   let index = size - 1
   while (index >= 0 && t[index]! > time) index--
@@ -17,7 +17,7 @@ function indexAt({ t, size }: Curves, time: number): number {
 
 export class RunLanes {
   readonly curves: Curves
-  /** By run: how far it was at the latest update. */
+  /** The time that each run had reached at the latest update. */
   private ends: number[] = []
 
   constructor(
@@ -27,7 +27,7 @@ export class RunLanes {
     this.curves = createCurves(titles)
   }
 
-  /** A run that was left behind has gone on, so its lane is wrong. */
+  /** Whether a run that was left behind has advanced, so that the lanes must be rebuilt. */
   get outdated(): boolean {
     return this.ends.some((end, k) => end < endOf(this.curves) && endOf(this.runs[k]!) > end)
   }

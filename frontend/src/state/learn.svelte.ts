@@ -1,8 +1,8 @@
-/** What Learn remembers while it is closed. */
+/** Keeps the state of the Learn view while that view is closed. */
 import { inBrowser, readJson, saveText } from '../util/storage'
 import type { Problem } from '../wire/messages.gen'
 
-/** `isLast`: it was left at its last step. */
+/** The lesson and step that the user left. `isLast` says that it was the lesson's last step. */
 export interface LeftLesson {
   name: string
   step: number

@@ -1,4 +1,4 @@
-/** Runs on a radio that loses what the routers of a map measured. */
+/** Restarts a run on a radio with the link losses that were measured in its network. */
 import { notices } from './notices.svelte'
 import { api, asProblem } from '../wire/api'
 import { opening } from './open.svelte'
@@ -6,13 +6,13 @@ import { radioModels } from '../run/radios'
 import { radioOf } from '../run/scenario'
 import { run } from '../run/run.svelte'
 
-/** Whether the network was measured, and the run loses nothing of it. The losses of a trace apply on every radio. */
+/** Returns whether the network has measured losses that the run ignores. The losses of a trace apply on every radio. */
 export const losesTooLittle = (): boolean =>
   run.world.quality !== null &&
   radioOf(run.scenario).kind === 'ideal' &&
   !(run.scenario && 'trace' in run.scenario.topology)
 
-/** Starts the present run anew on this radio. */
+/** Restarts the present run on the radio with the measured losses. */
 export async function loseAsMeasured(): Promise<void> {
   const { scenario, protocol } = run
   if (!scenario || !protocol) return

@@ -21,6 +21,7 @@ const ACTIONS = ['pointerdown', 'click', 'keydown', 'change', 'drop']
 const base = home + location.search
 const entries = new Entries(history, base, window !== window.top)
 
+/** Returns what the window shows now, as the state of a history entry. */
 function currentPlace(): Place {
   const { lesson } = ui
   return {
@@ -41,7 +42,7 @@ function currentPlace(): Place {
   }
 }
 
-/** The place of an entry that has only an address, because the user has followed a link or typed it. */
+/** Derives the state of a history entry that has only an address, because the user has followed a link or typed it. */
 function placeOfAddress(): Place {
   const address = readAddress(location.pathname, location.hash)
   // The token then leaves the address bar, which a projector may show.
@@ -69,7 +70,7 @@ function placeOfAddress(): Place {
   }
 }
 
-/** Shows the place of the browser's current entry. `loads`: the page has just been loaded. */
+/** Shows the browser's current history entry. `loads` says that the document has just been loaded. */
 function restore(loads: boolean): void {
   const state = (history.state ?? (loads && !embedding ? reloadedPlace() : null)) as Omit<
     Place,
@@ -110,12 +111,12 @@ function restore(loads: boolean): void {
   record()
 }
 
-/** An embedded page keeps its address, from which it starts again. */
+/** Writes the current state to the history. An embedded web UI keeps its address, from which it starts again. */
 function record(): void {
   if (!embedding) entries.record(currentPlace())
 }
 
-/** Says once that the address cannot hold a run. */
+/** Warns once if the run's link is too long for the address bar, and points to Share. */
 function pointToShare(): void {
   let hasSaid = false
   $effect(() => {
@@ -145,7 +146,7 @@ export function tabTitle(): string {
   return [...parts, 'Ringcast'].filter(Boolean).join(' — ')
 }
 
-/** Opens the place of the address, and records places from then on. Called while the page is set up. */
+/** Opens what the address names, and keeps the history up to date from then on. Call it while the app is set up. */
 export function startNavigation(): void {
   untrack(() => restore(true))
   // Following a link that changes only the hash causes this event too.

@@ -1,4 +1,4 @@
-/** The scenario of the next run, derived from the run that is shown. */
+/** Derives the scenario of the next run from the run that is shown. */
 import { fits } from '../run/commands'
 import { withoutExpectation } from '../run/counterexample'
 import { lastingUntil } from '../run/lastingUntil'
@@ -11,7 +11,7 @@ import type { Protocol } from '../wire/messages.gen'
 /** On a larger network, traffic would slow the run down before the user has asked for any. */
 const MOST_NODES_WITH_TRAFFIC = 500
 
-/** The same protocol on another network, without the events of the old one. */
+/** Returns a scenario with the same protocol on another network, without the events of the old network. */
 export function withTopology(topology: Topology, name: string): Scenario {
   const before = run.scenario
   const nodes = new Set(run.protocol?.params.filter((p) => p.kind === 'node').map((p) => p.name))
@@ -31,7 +31,7 @@ export function withTopology(topology: Topology, name: string): Scenario {
   }
 }
 
-/** The same for a built-in or generated network of so many nodes. A small network gets sample traffic. */
+/** Works like `withTopology` for a built-in or generated network of `nodes` nodes. A small network gets sample traffic. */
 export function onNewNetwork(topology: Topology, name: string, nodes: number): Scenario {
   const quiet = withTopology(topology, name)
   if (!nodes || nodes > MOST_NODES_WITH_TRAFFIC) return quiet
@@ -39,7 +39,7 @@ export function onNewNetwork(topology: Topology, name: string, nodes: number): S
   return withTraffic(quiet, { share: Number((subscribersAmong(nodes) / nodes).toPrecision(2)) })
 }
 
-/** The same network under another protocol, other parameters or another seed. */
+/** Returns the present scenario with another protocol, other parameters or another seed; null if there is no run. */
 export function withChange(
   change: Partial<Scenario>,
   keepEvents: boolean,

@@ -1,3 +1,5 @@
+/** Tests the symbol and the description of a node. */
+
 import { expect, it } from 'vitest'
 import { createState, FLAG } from '../run/model'
 import type { Run } from '../run/run.svelte'
@@ -15,11 +17,11 @@ it.each([
   [{ judgedUpTo: 'Tree' }, 'correct up to the layer Tree, higher layers not checked'],
   [{ layers: [] }, 'not checked'],
   [{ checked: false }, 'not checked'],
-])('calls only what was checked correct: %j', (summary, verdict) => {
+])('a node is called correct only as far as it was checked: %j', (summary, verdict) => {
   expect(describeNode(0, pair(summary))).toBe(`a, 0 neighbours, ${verdict}`)
 })
 
-it('draws no root while two nodes of a part claim to be it, like the map', () => {
+it('no root symbol is shown while two nodes of a partition claim to be the root', () => {
   const shown = pair()
   const { flags } = shown.model.state
   flags[0]! |= FLAG.root

@@ -1,4 +1,4 @@
-/** How panels show a node: symbol, description, title. */
+/** Provides the symbol, description and title with which panels show a node. */
 import type { Glyph } from '../run/symbols'
 import type { Hit } from '../canvas/types'
 import { plural } from '../util/format'
@@ -18,7 +18,7 @@ export function glyphOf(v: number, shown = run): Glyph {
   return 'forwards'
 }
 
-/** "R202, 11 neighbours, all correct", for screen readers. */
+/** Describes a node for screen readers, such as "R202, 11 neighbours, all correct". */
 export function describeNode(v: number, shown: Run): string {
   const { world, state } = shown.model
   const name = world.names[v] ?? ''
@@ -32,7 +32,7 @@ export function describeNode(v: number, shown: Run): string {
   return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : `, ${verdictOn(v, shown)}`}`
 }
 
-/** It says nothing in favour of layers that have no judge. */
+/** Says whether a node is correct. Layers that have no judge are not called correct. */
 function verdictOn(v: number, shown: Run): string {
   if (hasFlag(shown.model, v, FLAG.anyWrong)) return 'not correct yet'
   const { summary } = shown
@@ -42,6 +42,6 @@ function verdictOn(v: number, shown: Run): string {
     : 'all correct'
 }
 
-/** "Node a", "Link a–b" */
+/** Returns a title such as "Node a" or "Link a–b". */
 export const titleOf = (target: Hit, shown: Run): string =>
   `${'node' in target ? 'Node' : 'Link'} ${namesAt(shown.world, target).join('–')}`

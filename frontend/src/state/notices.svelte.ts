@@ -1,4 +1,4 @@
-/** Short messages about errors and changes. */
+/** Manages notices, which are short messages about errors and changes. */
 import { untrack } from 'svelte'
 import { session } from '../run/session.svelte'
 import type { Problem } from '../wire/messages.gen'
@@ -30,7 +30,10 @@ class Notices {
     this.add({ title, problem, text: '', action: null })
   }
 
-  /** A notice hides the state of the layers in the story line. It is `brief` unless its button is the only way to the action. */
+  /**
+   * Shows a notice for a few seconds. It hides the state of the layers in the story line, so it is `brief` unless its
+   * button is the only way to the action.
+   */
   show(title: string, text = '', action: Notice['action'] = null, brief = !action): void {
     const id = this.add({ title, problem: null, text, action })
     setTimeout(() => this.dismiss(id), brief ? SHOWN_MS : OFFER_MS)
@@ -72,6 +75,7 @@ class Notices {
     this.list = this.list.filter((notice) => notice.id !== id)
   }
 
+  /** Adds a notice in place of any with the same title, and returns its id. */
   private add(notice: Omit<Notice, 'id' | 'commands'>): number {
     const id = ++this.last
     const added = { ...notice, id, commands: untrack(() => session.commandsGiven) }

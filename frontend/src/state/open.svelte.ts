@@ -60,7 +60,7 @@ class Opening {
   afterwards = $state<Afterwards | null>(null)
   /** The introduction starts again as soon as its run is there. */
   introducing = $state(false)
-  /** Where the presenter's run is, of which this tab has made a copy; null: of none. */
+  /** The address of the presenter's run that this tab has copied; null if it has made no copy. */
   watched = $state(readWatched())
   /** The keys of the runs that Undo goes back to, the latest last. */
   previousRuns = $state.raw<string[]>([])
@@ -68,9 +68,9 @@ class Opening {
   shown = $state.raw<VisitedRun | null>(null)
   /** Play the run when it is connected again. */
   private resumePlaying = false
-  /** The session that is to play up to its shared moment and pause there, once it is connected. */
+  /** The session that is to run up to its shared moment and pause there, once it is connected. */
   private pausesAtMoment = ''
-  /** Somebody has watched a run of this tab. */
+  /** Whether a run of this tab has had an audience. */
   private hasClass = false
   /** Counts the requests for a run, so that a later request overtakes an earlier one. */
   turn = 0
@@ -81,7 +81,7 @@ class Opening {
     return run.edited && this.shown?.key === this.key
   }
 
-  /** The run is connected, and the server has replayed it to the moment that was asked for. */
+  /** Whether the run is connected, and the server has replayed it to the moment that was asked for. */
   get hasArrived(): boolean {
     return this.shown?.key === this.key && run.live && run.welcomed && run.state?.replaying === null
   }
@@ -90,7 +90,7 @@ class Opening {
     return this.shown?.key === key && run.connected
   }
 
-  /** Follows the session and its connection. Called while the page is set up. */
+  /** Reacts to changes of the session and its connection. Call it while the app is set up. */
   watch(): void {
     $effect(() => {
       if (session.diverged) untrack(() => notices.clearDescription())
@@ -111,6 +111,7 @@ class Opening {
     return () => turn === this.turn
   }
 
+  /** Makes `key` the run to be opened. Returns a function that tells whether this request is still the latest. */
   private headFor(key: string, from = ''): () => boolean {
     this.key = key
     this.from = from
@@ -127,7 +128,7 @@ class Opening {
     const known = visitedRuns.get(key)
     const isWanted = this.headFor(key, known?.from ?? from)
     if (this.isShown() || (ofLesson && !(known?.id && run.session))) return
-    // After a reload, the saved session is the latest word on the run that was shown last.
+    // After a reload, the saved session has the newest data about the run that was shown last.
     if (known?.id && (run.session || visitedRuns.latest !== known)) {
       if (this.hasClass) await this.settled()
       if (isWanted()) this.connect(known)
@@ -173,6 +174,7 @@ class Opening {
     }
   }
 
+  /** Sets the obstacle that explains why an address could not be opened. */
   private fail(error: unknown, address: Address): void {
     const problem = asProblem(error)
     const away =
@@ -187,13 +189,14 @@ class Opening {
     }
   }
 
-  /** A server that shows a testbed has no other run. */
+  /** Watches the testbed that a refusal names, because a server that shows a testbed has no other run. */
   private watchTestbed(refusal: Problem): void {
     introduction.chapter = null // not `end`, which would count it as seen
     this.still = null
     void this.show(newRunKey(), addressKey({ kind: 'watch', session: JSON.parse(refusal.value) as string }))
   }
 
+  /** Opens the first example, and begins the introduction unless the web UI is embedded or shows Learn. */
   private async firstVisit(isWanted: () => boolean): Promise<void> {
     this.from = this.link = ''
     this.still = FIRST_NETWORK
@@ -209,7 +212,10 @@ class Opening {
     this.introducing = false
   }
 
-  /** A new session; null: a later request has overtaken it, as while the server was busy. Raises ApiError. */
+  /**
+   * Creates a session, or returns null if a later request has overtaken it, as while the server was busy. Raises
+   * ApiError.
+   */
   private async create(
     asked: NewSession,
     isWanted: () => boolean,
@@ -227,7 +233,10 @@ class Opening {
     }
   }
 
-  /** Viewers are led on through the connection to their session, so the presenter must not leave before it is open. */
+  /**
+   * Waits until the attempt to connect has ended. Viewers are led on through that connection, so the presenter must not
+   * leave before it is open.
+   */
   async settled(): Promise<void> {
     if (run.connected && run.link.state === 'connecting')
       await new Promise<void>((resolve) => this.onSettled.push(resolve))
@@ -271,6 +280,7 @@ class Opening {
     }
   }
 
+  /** Simulates a run again from its link. */
   private replay(link: string, play: boolean): Promise<void> {
     return this.openAsIs(link, { kind: 'none' }, undefined, play)
   }
@@ -308,7 +318,7 @@ class Opening {
       )
   }
 
-  /** Leaves a sweep for one of its runs, plays it to `from_s` and compares its digest. Raises ApiError. */
+  /** Leaves a sweep for one of its runs, simulates that run to `from_s` and compares its digest. Raises ApiError. */
   async beginAt(
     scenario: Scenario,
     from_s: number,
@@ -322,8 +332,8 @@ class Opening {
   }
 
   /**
-   * Starts another run in place of the present one; false: a later request has overtaken it. Raises ApiError, and
-   * then keeps the run. `make` creates its session.
+   * Replaces the present run by a new session that `make` creates. Returns false if a later request has overtaken it.
+   * Raises ApiError, and then keeps the present run.
    */
   async replace(asked: NewSession, make = api.create): Promise<boolean> {
     const isWanted = this.takeTurn()
@@ -349,13 +359,13 @@ class Opening {
     void this.show(key, '')
   }
 
-  /** The sandbox has ended its runs. */
+  /** Forgets the runs of edited code, after the sandbox has ended them. */
   forgetEditedRuns(): void {
     visitedRuns.forgetEdited()
     this.previousRuns = this.previousRuns.filter((key) => visitedRuns.get(key))
   }
 
-  /** The presenter has gone on in another session. For a viewer, that is still the same place. */
+  /** Follows the presenter to another session, without a new history entry. */
   follow(id: string): void {
     if (!this.isShown()) return
     ui.why = null
@@ -363,7 +373,7 @@ class Opening {
     this.connect({ key: this.key, from: this.from, id, token: null })
   }
 
-  /** Copies the watched run, at the same moment. If it can, the copy plays in this browser and costs the server nothing. */
+  /** Copies the watched run, at the same moment. If it can, the copy runs in this browser and costs the server nothing. */
   async copyRun(): Promise<void> {
     const isWanted = this.takeTurn()
     this.busy = true
@@ -388,6 +398,7 @@ class Opening {
     if (note) notices.show(note)
   }
 
+  /** Leaves the run that is shown, remembers `next`, and connects to its session. */
   private connect(next: VisitedRun): void {
     const { key, id, token, from } = next
     const isSame = id === run.session && run.connected && token === session.token
@@ -414,13 +425,13 @@ class Opening {
     if (key !== next.key) this.previousRuns = [...this.previousRuns, key].slice(-MAX_PREVIOUS_RUNS)
     const state = run.live && run.state
     if (!state) return
-    // A class comes along to the presenter's next run.
+    // The audience comes along to the presenter's next run.
     const isWatched = state.viewers > 1
     this.hasClass ||= isWatched
     const leads = this.hasClass && next.token !== null && !run.edited && !isEdited(next.id)
     if (leads) run.send({ type: 'lead', session: next.id })
     if (state.playing && (leads || !isWatched)) session.pause()
-    // Playing on would pass the moment at which the run was to stop.
+    // Resuming would pass the moment at which the run was to stop.
     visitedRuns.update(key, { playing: state.playing && !state.until })
     // The server may delete the session before the user returns.
     if (!embedding && !run.edited && state.replaying === null)
@@ -430,7 +441,7 @@ class Opening {
       )
   }
 
-  /** Lets the run of this session play on, if it is still shown; without a connection, as soon as that is back. */
+  /** Resumes this session's run if it is still shown; without a connection, as soon as the connection is back. */
   resume(id: string): void {
     if (run.session === id) this.resumePlaying = !run.send({ type: 'play' })
   }
@@ -442,7 +453,7 @@ class Opening {
     this.pausesAtMoment = ''
   }
 
-  /** The owner's run has changed, and this link replaces the one that it was opened from. */
+  /** Replaces the link that the owner's run was opened from, after the run has changed. */
   relink(link: string): void {
     const { shown } = this
     if (!shown?.token) return
@@ -452,7 +463,9 @@ class Opening {
     if (this.isShown()) [this.from, this.link] = ['', link]
   }
 
-  /** The server refused the session. */
+  /**
+   * Handles a session that the server has refused: replays the run or starts a new run if possible, or else says why not.
+   */
   private async onClosed(code: number, message: string): Promise<void> {
     const shown = this.isShown() && this.shown
     session.close()

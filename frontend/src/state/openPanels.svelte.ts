@@ -1,4 +1,4 @@
-/** Which panels and menus are open. */
+/** Holds which panels and menus are open. */
 import type { Mark } from '../run/model'
 import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
@@ -6,7 +6,7 @@ import { embedding } from '../util/embedding'
 import { media } from '../util/media.svelte'
 import type { LessonLabel, LessonStep } from '../wire/messages.gen'
 
-/** A command that waits for its place in the picture; node: null for a new one. */
+/** A command that waits for a click on the picture. `node` is null for a new node. */
 export type Placing = { do: CommandName; node: number | null } | null
 
 /** What the stage draws: the map, the protocol's structure such as the ring, or both side by side. */
@@ -81,14 +81,14 @@ class Ui {
   stepStart = $state(0)
   /** The words that the lesson's step writes beside nodes and links. */
   labels = $state.raw<readonly LessonLabel[]>([])
-  /** The presenter writes a question to the hall. */
+  /** Whether the presenter is writing a question to the audience. */
   asking = $state(false)
   /** The viewer's own commands in the words of the story line, which the timeline uses as their labels. */
   ownMarks = $state.raw<readonly OwnMark[]>([])
   /** Counts the clicks on Learn, Play and Code, so that a run that arrives later does not undo them. */
   viewTurn = 0
 
-  /** The number of the publication whose story is told instead of the run. */
+  /** The number of the publication that *Why?* explains in place of the run; null if that view is closed. */
   get why(): number | null {
     return this.explained
   }
@@ -112,6 +112,7 @@ class Ui {
     this.palettePage = null
   }
 
+  /** Enters or leaves Present, and with it full screen. */
   present(on: boolean): void {
     if (on === this.presenting) return
     this.presenting = on
@@ -121,7 +122,7 @@ class Ui {
     else if (document.fullscreenElement) void document.exitFullscreen()
   }
 
-  /** The drawer takes the place of the code, unless the window has room for both. */
+  /** Whether the drawer replaces the code, because the window has no room for both. */
   get hidesCode(): boolean {
     return this.drawer !== null && (!media.wide || this.lesson !== null)
   }
@@ -141,12 +142,14 @@ class Ui {
     this.drawer = this.drawer === tab ? null : tab
   }
 
+  /** Opens or closes the Code view. */
   toggleSource(): void {
     // Code that the drawer hides comes back.
     if (this.source && this.hidesCode) this.drawer = null
     else this.source = this.source ? null : { editing: !embedding && this.why === null }
   }
 
+  /** Makes a command wait for a click on the picture; null cancels it. */
   place(placing: Placing): void {
     this.placing = placing
   }

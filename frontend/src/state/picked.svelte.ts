@@ -1,4 +1,7 @@
-/** Where the user has picked something, so that its card opens there. A picked message is not part of the selection. */
+/**
+ * Remembers where the user has picked something, so that its card opens there. A picked message is not part of the
+ * selection.
+ */
 import type { Picture } from '../canvas/picture'
 import type { Point, Pointed } from '../canvas/types'
 import { run, type Run } from '../run/run.svelte'
@@ -24,7 +27,7 @@ class Picked {
   message = $state.raw<PickedMessage | null>(null)
   /** The message as the pictures address it. */
   pointed = $state.raw<Pointed | null>(null)
-  /** Set while the run is paused only for the message's card. It says how the run was playing. */
+  /** Set while the run is paused only for the message's card. It says how to resume the run. */
   interrupted: { until: Until | null; atPresent: boolean } | null = null
 
   /** Picks the message of `hit`, and pauses the run so that the message stays. Returns false if it cannot stay. */
@@ -43,7 +46,7 @@ class Picked {
     return true
   }
 
-  /** Closes the message's card. If the card had paused the run, the run plays on, unless `resume` is false. */
+  /** Closes the message's card. If the card had paused the run, the run resumes, unless `resume` is false. */
   releaseMessage(resume = true): void {
     const { interrupted } = this
     this.message = this.pointed = this.interrupted = null

@@ -1,4 +1,4 @@
-/** What the pictures of the network and of its ring have in common: they follow the run and the theme. */
+/** Connects the pictures of the network and of its ring to the run, the user's input and the theme. */
 import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
 import type { PictureOptions } from '../canvas/types'
@@ -28,7 +28,7 @@ class Tinting {
 }
 export const tinting = new Tinting()
 
-/** Called by each picture on the main stage while it is there. */
+/** Registers a picture of the main stage for saving. Returns a function to unregister. */
 export function exposeMap(view: ShownMap, of: Run): () => void {
   shownMaps.set(view, of)
   return () => shownMaps.delete(view)
@@ -45,13 +45,15 @@ export function describePicture(host: HTMLElement, id: string, label: string, te
   surface.setAttribute('aria-describedby', text)
 }
 
-/** A lesson's step needs the tree to show how it unfolds. */
+/** Returns whether the tree is drawn. A lesson's step also needs the tree to show how it unfolds. */
 export const showsTree = (): boolean => ui.shows('tree') || ui.shows('unfolding')
 
 /**
+ * Returns the message kinds, each marked as drawn or hidden.
+ *
  * A lesson's step says whether control messages are drawn in flight. A step that counts transmissions without them also
- * hides subscription messages, because they are not counted. Outside lessons, only publications are drawn in the first
- * minute and for a projector, and no messages while the introduction hides them.
+ * hides subscription messages, because they are not counted. Outside lessons, only publications are drawn in the
+ * introduction and for a projector, and no messages while the introduction hides them.
  */
 function shownKinds({ kinds }: Run): MessageKind[] {
   const calm = !ui.parts && (ui.presenting || introduction.chapter !== null)
@@ -89,7 +91,7 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
   }
 }
 
-/** What pointing, picking and the arrow keys do. They do the same in every picture of a run. */
+/** Returns the handlers for hovering, picking and the arrow keys, which are the same in every picture of a run. */
 export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'onHover' | 'onStep'>> => ({
   onPick(hit, at, via) {
     picked.picture = pressed

@@ -1,3 +1,5 @@
+/** Tests the entries and addresses that the web UI writes to the browser's history. */
+
 import { describe, expect, it } from 'vitest'
 import { Entries, addressOf, type Place } from './places'
 import { addressKey, readAddress, readSweepPath } from './url'
@@ -19,7 +21,7 @@ const RUN: Place = {
 }
 const lesson = (name: string, step = 1, result: string | null = null) => ({ name, step, result })
 
-/** Places that a user tells apart. Each has a second form, which differs only in what is no move. */
+/** States that a user tells apart. Each has a second form, whose differences do not count as navigation. */
 const PLACES: Record<string, [Partial<Place>, Partial<Place>]> = {
   introduction: [{ introduction: true }, { run: 'z' }],
   run: [{ from: '#s1.x' }, { from: '', link: 's1.y', view: readView('view=ring&node=a'), editing: true }],
@@ -128,7 +130,7 @@ const NAME_OF = new Map(
   NAMES.flatMap((name) => [false, true].map((varied) => [JSON.stringify(placeOf(name, varied)), name])),
 )
 
-describe('the history', () => {
+describe('the browser history', () => {
   it('has exactly the entries that the user expects, after every sequence of four steps', () => {
     const wrong: string[] = []
     let count = 0
@@ -145,7 +147,7 @@ describe('the history', () => {
     expect(count).toBe(STEPS.length ** 4)
   }, 60_000)
 
-  it('of a host page gets no entry from a frame', () => {
+  it('gets no entry from a web UI inside a frame', () => {
     for (const steps of sequences(2)) {
       const tab = new Tab(true)
       for (const [, apply] of steps) apply(tab, { names: ['introduction'], at: 0 })
@@ -153,7 +155,7 @@ describe('the history', () => {
     }
   })
 
-  it('has an entry for the network editor, until the drawing is played', () => {
+  it('has an entry for the network editor, which the run of the drawing replaces', () => {
     const tab = new Tab()
     for (const place of [RUN, { ...RUN, drawing: true }]) {
       tab.entries.acted()
@@ -181,7 +183,7 @@ describe('the history', () => {
   })
 })
 
-describe('the address of a place', () => {
+describe('the address of a history entry', () => {
   const read = (place: Partial<Place>): URL => new URL(addressOf({ ...RUN, ...place }, '/'), 'http://host')
 
   it.each(['', '#s1.x', '#c1.x.s1.y', '/s/abc', '#watch.abc'])('is the link %j of its run', (from) => {
@@ -189,10 +191,13 @@ describe('the address of a place', () => {
     expect(addressKey(readAddress(pathname, hash))).toBe(from)
   })
 
-  it.each([lesson('leases'), lesson('leases', 12), lesson('leases', 1, 's1.x')])('names %j', (asked) => {
-    const { pathname, hash } = read({ from: '/s/abc', lesson: asked })
-    expect(readAddress(pathname, hash)).toEqual({ kind: 'lesson', ...asked })
-  })
+  it.each([lesson('leases'), lesson('leases', 12), lesson('leases', 1, 's1.x')])(
+    'names the lesson %j',
+    (asked) => {
+      const { pathname, hash } = read({ from: '/s/abc', lesson: asked })
+      expect(readAddress(pathname, hash)).toEqual({ kind: 'lesson', ...asked })
+    },
+  )
 
   const view = readView('view=ring&node=e&then=play')
 

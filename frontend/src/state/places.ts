@@ -1,9 +1,10 @@
 /**
- * The places between which Back and Forward move, and when a change of place becomes an entry of the browser's history.
+ * Decides when a change of the web UI becomes an entry of the browser's history, and which address the entry gets.
  *
- * The web UI reports its place after every change. The first move after an action of the user adds an entry, and every
- * other change replaces the current entry. An action with several effects therefore adds one entry, and nothing that
- * happens automatically after Back can remove the entries ahead or make the user press Back twice.
+ * A `Place` is what the window shows, and the web UI reports it after every change. The first navigation after an action
+ * of the user adds an entry, and every other change replaces the current entry. An action with several effects therefore
+ * adds one entry, and nothing that happens automatically after Back can remove the entries ahead or make the user press
+ * Back twice.
  */
 import { publicPath } from '../util/rootPath'
 import type { LessonAsked } from './openPanels.svelte'
@@ -36,7 +37,7 @@ export interface Place {
   chart: string
 }
 
-/** The path and hash of a place. `home` is the address of the page without a run. */
+/** Returns the path and hash for a `Place`. `home` is the address of the web UI without a run. */
 export function addressOf(place: Place, home: string): string {
   const { sweep, chart, lesson, from, link, view, introduction } = place
   if (sweep) return publicPath(sweep.id === null ? '/sweep' : `/sweep/${sweep.id}${chart && `#${chart}`}`)
@@ -56,7 +57,10 @@ export function isTooLong({ link, view }: Place, home: string): boolean {
   return withView(`${origin}${home}#${link}`, view).length > LONGEST_ADDRESS
 }
 
-/** What a user would call the place. Lessons and the introduction start runs of their own, and so does each edit. */
+/**
+ * Returns a key that differs between two states if a user would call the change a navigation. Lessons, the introduction
+ * and each edit start runs of their own, so those runs do not count.
+ */
 function nameOf({ sweep, lesson, introduction, edited, run, why, drawing }: Place): string {
   if (sweep) return JSON.stringify([sweep.id, drawing])
   if (lesson && lesson !== 'all') return JSON.stringify([lesson.name, lesson.step, why, drawing])
@@ -64,7 +68,7 @@ function nameOf({ sweep, lesson, introduction, edited, run, why, drawing }: Plac
 }
 
 export class Entries {
-  /** The place of the current entry; null: it has only an address so far. */
+  /** The state of the current entry; null if it has only an address so far. */
   private current: Place | null = null
   private mayPush = false
 
@@ -75,21 +79,22 @@ export class Entries {
     private readonly framed: boolean,
   ) {}
 
-  /** The user has clicked, pressed a key or dropped a file. */
+  /** Allows a new entry, because the user has clicked, pressed a key or dropped a file. */
   acted(): void {
     this.mayPush = !this.framed
   }
 
-  /** The browser has gone to an entry with this place. */
+  /** Notes that the browser has gone to an entry with this state. */
   arrived(place: Place | null): void {
     this.current = place
     this.mayPush = false
   }
 
+  /** Adds a history entry for this state if the user has navigated, and otherwise replaces the current entry. */
   record(place: Place): void {
     const { current } = this
     if (JSON.stringify(place) === JSON.stringify(current)) return
-    // A drawing that is played gives its entry to its run.
+    // The run that starts from a drawing takes over the drawing's entry.
     if (current?.drawing && current.run !== place.run) this.mayPush = false
     const pushes = this.mayPush && current !== null && nameOf(current) !== nameOf(place)
     try {

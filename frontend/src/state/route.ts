@@ -1,11 +1,11 @@
-/** The way of one publication through the network, and how two ways differ. */
+/** Finds the route of one publication through the network, and the difference between two routes. */
 import { flightSlot } from '../run/model'
 import type { Flights } from '../run/model'
 
 /** Sender and receiver. */
 export type Hop = readonly [number, number]
 
-/** The hops of a publication that the page has seen, in the order of sending. */
+/** Returns the hops of a publication that the web UI has seen, in the order of sending. */
 export function routeOf(flights: Flights, publication: number): Hop[] {
   const hops: Hop[] = []
   for (let i = 0; i < flights.size; i++) {

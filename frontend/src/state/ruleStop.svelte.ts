@@ -1,8 +1,10 @@
-/** The rule at which a step or a breakpoint has stopped the run. The story line tells it instead of the run's story. */
+/**
+ * Holds the rule at which a step or a breakpoint has stopped the run. The story line shows it instead of the run's story.
+ */
 import type { RuleCall } from '../wire/messages.gen'
 
 class RuleStop {
-  /** `line`: of the breakpoint; undefined: a step has led here. */
+  /** `line` is the source line of the breakpoint, or undefined after a step. */
   shown = $state.raw<{ call: RuleCall; line: number | undefined } | null>(null)
 }
 

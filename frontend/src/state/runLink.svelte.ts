@@ -1,7 +1,7 @@
 /**
  * Keeps a link to the owner's run up to date, for the address bar and for a replay after the session has ended.
  *
- * A run is deterministic, so a link stays true while the run merely plays on. A new link is therefore needed only after
+ * A run is deterministic, so a link stays true while the run merely continues. A new link is therefore needed only after
  * a command, a pause, a jump or a change of the comparison. A run that was opened from a link keeps that link until then.
  */
 import { untrack } from 'svelte'
@@ -16,7 +16,7 @@ import { visitedRuns } from './visitedRuns'
 const REST_MS = 200
 /** A long link takes the server long to make, so the run has to rest longer. */
 const CHARACTERS_PER_MS = 200
-/** A run in the page ends with the page. A reload loses at most so much of its time. */
+/** A run inside the browser ends with a reload, which loses at most this much of its progress. */
 const KEEP_EVERY_MS = 5_000
 
 /** Whether the link that the run was opened from still describes it. */
@@ -37,6 +37,7 @@ function noteAfterwards(): void {
   opening.afterwards = plays === playsByItself ? null : plays ? 'play' : 'pause'
 }
 
+/** Stores a link to the current moment, so that a reload can resume a run inside the browser. */
 async function keepTime(): Promise<void> {
   const key = opening.key
   const link = await api.link(run.session, true).catch(() => null)
@@ -44,7 +45,7 @@ async function keepTime(): Promise<void> {
     visitedRuns.update(key, { link: link.fragment, playing: true })
 }
 
-/** Called while the page is set up. */
+/** Requests a new link whenever the owner's run has changed. Call it while the app is set up. */
 export function followRun(): void {
   // The link to an edited run needs the code, which only Share adds. A testbed cannot be replayed.
   const isOwn = $derived(opening.hasArrived && session.owner && !run.edited && !run.real)

@@ -17,6 +17,7 @@ function selectedIds(): string[] {
   return selection ? idsAt(world, selection) : []
 }
 
+/** Returns the selection for one node id or for the ids of a link's two ends; null if the run lacks it. */
 function selectionOf(ids: readonly string[]): Selection {
   const [a = -1, b] = ids.map((id) => run.indexOf(id))
   if (b === undefined) return a < 0 ? null : { node: a }
@@ -32,7 +33,7 @@ export const shownView = (): View => ({
   afterwards: opening.afterwards,
 })
 
-/** The view for a link from Share, which leads up to the moment shown. */
+/** Returns the view for a link from Share, which leads up to the moment shown. */
 export const sharedView = (): View => ({ ...shownView(), afterwards: run.state?.playing ? null : 'pause' })
 
 export function restoreView(view: View): void {
@@ -44,7 +45,7 @@ export function restoreView(view: View): void {
   opening.afterwards = view.afterwards
 }
 
-/** Called while the page is set up. */
+/** Applies a restored view's selection once its run has arrived. Call it while the app is set up. */
 export function followView(): void {
   $effect(() => {
     const view = waiting
@@ -57,7 +58,10 @@ export function followView(): void {
   })
 }
 
-/** Called while the page is set up. `isCramped`: this screen has no room for two pictures. */
+/**
+ * Reports the presenter's pictures and selection, and applies them for viewers who follow. Call it while the app is set
+ * up. `isCramped` tells whether this screen has no room for two pictures.
+ */
 export function followPresenter(isCramped: () => boolean): void {
   const { presenterMap } = session
   $effect(() => presenterMap.report({ pane: ui.pane, selected: selectedIds() }))

@@ -1,6 +1,6 @@
-/** Whether the page shows a run or a sweep. */
+/** Holds whether the web UI shows a run or a sweep. */
 class SweepPage {
-  /** `id` null: a new sweep; null: a run. */
+  /** The sweep that is shown, whose `id` is null for a new sweep. It is null while a run is shown. */
   sweep = $state.raw<{ id: string | null } | null>(null)
   /** The settings of the chart, which are the hash of the address. For a new sweep, 'form' means that the form is unfolded. */
   chart = $state('')

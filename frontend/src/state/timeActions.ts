@@ -1,4 +1,7 @@
-/** The actions that lead through time. `palette/timeCommands.ts` gives them their labels and keys. */
+/**
+ * Implements the time controls, such as speed, steps and undo. `palette/timeCommands.ts` gives them their labels and
+ * keys.
+ */
 import { capitalise, momentText } from '../util/format'
 import { comparison } from './comparison.svelte'
 import { notices } from './notices.svelte'
@@ -12,13 +15,14 @@ export const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
 /** For "Replay slowly". */
 const SLOW = 0.2
 
-/** Why this viewer cannot control the run; empty: the viewer can. */
+/** Returns why this viewer cannot control the run, or '' if the viewer can. */
 export function controlRefusal(): string {
   if (!run.welcomed) return 'The run is not connected yet'
   if (!session.owner) return 'Only the person who started this run can do that'
   return run.live ? '' : 'The server does not answer'
 }
 
+/** Changes the speed by `step` entries of SPEEDS. A negative step slows the run down. */
 export function faster(step: number): void {
   const now = run.state?.speed ?? 1
   const at = SPEEDS.findIndex((speed) => speed >= now * 0.99)
@@ -31,15 +35,17 @@ const NAMES: Record<Target, string> = {
   miss: 'missed delivery',
 }
 
+/** Shows the previous (-1) or next (1) fault, publication or miss, or says that there is none. */
 export function jump(target: Target, way: -1 | 1): void {
   if (!session.jump(target, way))
     notices.show(`There is no ${way < 0 ? 'earlier' : 'later'} ${NAMES[target]}`)
 }
 
-/** What undo takes back: the latest command or fork, or the whole run for the one before; null: nothing. */
+/** Returns what Undo takes back: the latest command or fork, the whole run for the previous run, or nothing (null). */
 export const undoes = (): 'command' | 'run' | null =>
   (run.state?.undoable ?? 0) > 0 ? 'command' : opening.previousRuns.length ? 'run' : null
 
+/** Undoes, redoes or forks, and shows an error titled `refused` if the server refuses. */
 async function go(type: 'undo' | 'redo' | 'fork', refused: string): Promise<void> {
   const outcome = await session.go(type)
   if (!outcome.ok) notices.showError(refused, outcome.problem)
@@ -60,7 +66,7 @@ export function replaySlowly(): void {
   })
 }
 
-/** Shows an earlier moment, and what followed. */
+/** Goes back to time `t`, and runs on from there. */
 export function replayFrom(t: number): void {
   session.withShownCode(() => {
     session.seek(t)
@@ -70,7 +76,7 @@ export function replayFrom(t: number): void {
 
 type Sought = Pick<Find, 'sends' | 'node'>
 
-/** The messages that the pictures draw. A protocol without publications and subscriptions steps over all its messages. */
+/** Returns the message types that a step looks for: those that the pictures draw, or all if none is drawn. */
 function drawnMessages(): Sought {
   const { protocol, shownMessages } = comparison.inspected
   const all = protocol?.messages.filter(({ shape }) => shape !== 'local') ?? []
@@ -92,7 +98,7 @@ export function stepOver(messages: () => Sought): () => void {
   }
 }
 
-/** What a step of the time controls passes over. */
+/** Returns whether a step of the time controls passes over a rule or a message. */
 export const stepUnit = (): 'rule' | 'message' => (session.stepRule ? 'rule' : 'message')
 
 /** Pauses right after the next or the previous rule or message. Presses during a search are carried out after it. */
@@ -103,11 +109,13 @@ export function stepTime(back: boolean, unit = stepUnit()): void {
     void takeSteps().finally(() => (waitingSteps.length = 0))
 }
 
+/** Carries out the waiting steps in order, until one fails. */
 async function takeSteps(): Promise<void> {
   // oxlint-disable-next-line no-await-in-loop -- each search begins where the last one has ended
   while (await waitingSteps[0]?.()) waitingSteps.shift()
 }
 
+/** Goes to the next or previous message. Shows a notice and returns false if there is none. */
 async function stepMessage(back: boolean): Promise<boolean> {
   if (session.otherCode && !(await session.otherCode.load())) return false
   const outcome = await session.find({
@@ -121,7 +129,7 @@ async function stepMessage(back: boolean): Promise<boolean> {
   return false
 }
 
-/** What a run can play until. */
+/** Returns the conditions at which the user can make the run pause. */
 export function untilChoices(): Until[] {
   const until = (what: Until['what'], name = ''): Until => ({ type: 'until', what, name })
   const node = run.world.ids[run.node]
@@ -132,6 +140,7 @@ export function untilChoices(): Until[] {
   ]
 }
 
+/** Words a condition for pausing, such as "a delivery is missed". */
 export function untilText({ what, name, t }: Pick<Until, 'what' | 'name' | 't'>): string {
   if (what === 'time') return momentText(t ?? 0)
   if (what === 'miss') return 'a delivery is missed'

@@ -1,3 +1,5 @@
+/** Tests the titles of compared runs. */
+
 import { expect, test } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
 import { titlesOf } from './titles'
@@ -15,7 +17,7 @@ const described = (protocol: Protocol, params = {}, radio = {}): Described => ({
   scenario: { version: 1, topology: { kind: 'line' }, protocol: { name: protocol.name, params }, radio },
 })
 
-test('runs are called by what differs', () => {
+test('compared runs are titled by their protocol and by the settings that differ', () => {
   expect(titlesOf([described(PSVR), described(FLOODING)])).toEqual(['PSVR', 'Flooding'])
   expect(titlesOf([described(PSVR), described(PSVR, { lease_s: 5 }), described(FLOODING)])).toEqual([
     'PSVR (lease 10 s)',

@@ -1,4 +1,4 @@
-/** What compared runs are called: by their protocol, and where two have the same, by what else differs. */
+/** Titles compared runs by their protocol, and by what else differs if two runs have the same protocol. */
 import { capitalise } from '../util/format'
 import { radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
@@ -13,7 +13,7 @@ const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.str
 
 const macOf = (radio: Radio): string => (radio['mac'] === 'ieee802.15.4' ? 'IEEE 802.15.4' : 'simple CSMA')
 
-/** The settings of a radio that differ from those of the others: "Loss 0.1". */
+/** Words the radio settings that differ from those of the other runs, such as "loss 0.1". */
 function settings(run: Described, others: readonly Described[]): string[] {
   const radio = radioOf(run.scenario)
   const differing = Object.entries(radio).filter(([name, value]) =>
@@ -25,6 +25,7 @@ function settings(run: Described, others: readonly Described[]): string[] {
   return differing.map(([name, value]) => `${name.replace(/_s$/, '').replaceAll('_', ' ')} ${String(value)}`)
 }
 
+/** Words the protocol parameters that differ from those of the other runs, such as "lease 5 s". */
 function parameters({ protocol, scenario }: Described, others: readonly Described[]): string[] {
   const value = (of: Scenario | null, name: string, initial: unknown): unknown =>
     of?.protocol.params?.[name] ?? initial

@@ -1,4 +1,4 @@
-/** The network or scenario file that the user has chosen or dropped. */
+/** Reads the network or scenario file that the user has chosen or dropped. */
 import { run } from '../run/run.svelte'
 import type { Scenario } from '../run/scenario'
 import { api, asProblem } from '../wire/api'
@@ -11,7 +11,7 @@ import { ui } from './openPanels.svelte'
 /** Reads networks from files. */
 class Upload {
   file = $state('')
-  /** Of a network file. */
+  /** The state of reading the file, if it is a network file. */
   reading = $state.raw<FileReading | null>(null)
   busy = $state(false)
   private scenarioProblem = $state.raw<Problem | null>(null)
@@ -58,7 +58,7 @@ class Upload {
   }
 }
 
-/** A file does not say whether it was written for automatic link selection, so the user is told about it. */
+/** Tells the user if links are selected automatically, because a file does not say whether it was written for that. */
 async function tellSelection(): Promise<void> {
   await opening.settled()
   if (!run.welcomed || !Object.keys(run.selected).length) return
@@ -69,7 +69,9 @@ async function tellSelection(): Promise<void> {
   })
 }
 
-/** A scenario document is JSON with a protocol; the server reads all other files. */
+/**
+ * Returns the scenario in a JSON file with a protocol and a topology, or null for any other file, which the server reads.
+ */
 async function scenarioIn(file: File): Promise<Scenario | null> {
   if (!/json$/i.test(file.name) || file.size > 5_000_000) return null
   try {

@@ -1,3 +1,5 @@
+/** Tests the parsing of addresses, and the saved session of a tab. */
+
 import { describe, expect, it } from 'vitest'
 import { addressKey, saveSession, readAddress, readSavedSession, readSweepPath } from './url'
 
@@ -32,14 +34,14 @@ describe('an address', () => {
     expect(readAddress('/', '')).toEqual({ kind: 'none' })
   })
 
-  it('is told apart from others by its key', () => {
+  it('has a key that differs from the keys of other addresses', () => {
     const keys = ['#s1.a', '#s1.b', '#watch.a', ''].map((hash) => addressKey(readAddress('/', hash)))
     expect(new Set(keys).size).toBe(4)
   })
 })
 
-describe('the session of a reload', () => {
-  it('comes back', () => {
+describe('the session saved for a reload', () => {
+  it('is read back until it is removed', () => {
     const tab = storage()
     saveSession({ id: '2', token: 'y', from: '#s1.a' }, () => tab)
     expect(readSavedSession(() => tab)).toEqual({ id: '2', token: 'y', from: '#s1.a' })
@@ -59,7 +61,7 @@ describe('the session of a reload', () => {
   })
 })
 
-describe('the place of a sweep', () => {
+describe('the path of a sweep', () => {
   it.each([
     ['/sweep', { id: null }],
     ['/sweep/', { id: null }],
@@ -69,5 +71,5 @@ describe('the place of a sweep', () => {
     ['/sweeps', null],
     ['/sweep/a/b', null],
     ['/sweep/<b>', null],
-  ])('%s', (path, place) => expect(readSweepPath(path)).toEqual(place))
+  ])('is recognised or rejected in %s', (path, place) => expect(readSweepPath(path)).toEqual(place))
 })

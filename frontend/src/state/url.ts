@@ -39,10 +39,10 @@ export function readAddress(pathname: string, hash: string): Address {
 /** The hash of the gallery. It names no run, so `readAddress` finds none in it. */
 export const LEARN = '#learn'
 
-/** Where others watch a session live. */
+/** Returns the address at which others watch a session live. */
 export const watchPath = (session: string): string => publicPath(`/#watch.${session}`)
 
-/** `/sweep` (a new sweep) or `/sweep/<id>` (a result); null: the page shows a run. */
+/** Parses `/sweep` (a new sweep) or `/sweep/<id>` (a result). Returns null for any other path. */
 export function readSweepPath(pathname: string): { id: string | null } | null {
   const found = /^\/sweep(?:\/([\w-]{1,100}))?\/?$/.exec(serverPath(pathname))
   return found && { id: found[1] ?? null }
@@ -97,7 +97,7 @@ function isSavedSession(value: unknown): value is SavedSession {
   return typeof id === 'string' && typeof token === 'string' && typeof from === 'string'
 }
 
-/** An edited run is not saved: a reload resumes the run before it, and runs no code. */
+/** Saves the session for a reload. An edited run is not saved, so a reload resumes the run before it and runs no code. */
 export function saveSession(saved: SavedSession | null, store = storage): void {
   if (saved && isEdited(saved.id)) {
     const before = readSavedSession(store)
@@ -108,7 +108,7 @@ export function saveSession(saved: SavedSession | null, store = storage): void {
 
 const WATCHED = 'ringcast.watched'
 
-/** Where this tab watched a run before it made a copy; null: nowhere. */
+/** Returns the address at which this tab watched a run before it made a copy, or null. */
 export function readWatched(): string | null {
   return readText(inTab, WATCHED)
 }
@@ -117,5 +117,8 @@ export function saveWatched(path: string): void {
   saveText(inTab, WATCHED, path)
 }
 
-/** null: its sessions end with the page, or it is embedded, and all frames of a tab would share one. */
+/**
+ * Returns the tab's storage. Returns null if sessions end with a reload, or if the web UI is embedded, because all frames
+ * of a tab would share one storage.
+ */
 const storage: Store = () => (inPage || embedding ? null : inTab())

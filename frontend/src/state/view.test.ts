@@ -1,3 +1,5 @@
+/** Tests the view parameters of an address. */
+
 import { describe, expect, it } from 'vitest'
 import { readView, withView, type View } from './view'
 
@@ -31,7 +33,7 @@ describe('the view in an address', () => {
     }
   })
 
-  it('ignores what it does not know', () => {
+  it('ignores unknown parameters and values', () => {
     expect(readView('#s1.x&view=constructor&drawer=%zz&link=a&then=stop&timeline=0&later=1')).toEqual(PLAIN)
   })
 })

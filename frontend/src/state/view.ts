@@ -1,5 +1,5 @@
 /**
- * How a run is shown, and how an address says so: `#s1.…&view=ring&node=e&drawer=events&timeline=open&then=pause`.
+ * Reads and writes how a run is shown in an address: `#s1.…&view=ring&node=e&drawer=events&timeline=open&then=pause`.
  *
  * The parameters follow the link instead of being part of it, so the link keeps its format and its checksum. Unknown
  * parameters and values are ignored.
@@ -15,7 +15,7 @@ export interface View {
   selected: string[]
   drawer: DrawerTab | null
   timeline: boolean
-  /** null: as the link says. A shared moment plays on, and every other link pauses. */
+  /** With null, the link decides: a shared moment runs on, and every other link pauses. */
   afterwards: Afterwards | null
 }
 

@@ -1,4 +1,4 @@
-/** The three views between which the header leads. */
+/** Switches between the three views of the header: Learn, Play and Code. */
 import { introduction } from './introduction.svelte'
 import { ui } from './openPanels.svelte'
 import { sweepPage } from './sweepPage.svelte'
@@ -6,16 +6,18 @@ import { sweepPage } from './sweepPage.svelte'
 export const VIEWS = ['Learn', 'Play', 'Code'] as const
 export type ViewName = (typeof VIEWS)[number]
 
-/** The code that a lesson's step shows is a part of that lesson. */
+/** Returns whether the Code view shows the code of a lesson's step, which counts as part of that lesson. */
 const showsStepCode = (): boolean => Boolean(ui.lesson && ui.parts && ui.source && !ui.source.editing)
 
-/** null: a sweep is shown. */
+/** Returns the view that is shown, or null while a sweep is shown. */
 export function currentView(): ViewName | null {
   if (sweepPage.sweep) return null
   return ui.source && !showsStepCode() ? 'Code' : ui.lesson ? 'Learn' : 'Play'
 }
 
-/** The code opens beside a lesson, so Learn first leads back to that lesson, and then to the gallery. */
+/**
+ * Switches to a view. The code opens beside a lesson, so Learn first leads back to that lesson, and then to the gallery.
+ */
 export function showView(view: ViewName): void {
   const isLessonInFront = currentView() === 'Learn' && ui.why === null
   ui.viewTurn++

@@ -1,3 +1,5 @@
+/** Tests the storage of the runs that a tab has shown. */
+
 import { describe, expect, it } from 'vitest'
 import { VisitedRuns, afterExpiry } from './visitedRuns'
 

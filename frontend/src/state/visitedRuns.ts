@@ -1,5 +1,5 @@
 /**
- * The runs that this tab has shown, so that Back and Forward can return to them.
+ * Remembers the runs that this tab has shown, so that Back and Forward can return to them.
  *
  * A history entry names its run by a key, which stays the same when the run is replayed in a new session.
  */
@@ -8,7 +8,9 @@ import { inTab, readJson, saveText, type Store } from '../util/storage'
 import { inPage } from '../wire/connection'
 import { isEdited } from '../wire/diversion.svelte'
 
-/** Where a link leads: to time `t`, with so many compared runs. It plays from `from_s`; null: it waits at `t`. */
+/**
+ * Where a link leads: to time `t`, with this many compared runs. It runs from `from_s`, or waits at `t` if that is null.
+ */
 export interface Opened {
   t: number
   from_s: number | null
@@ -25,13 +27,13 @@ export interface VisitedRun {
   from: string
   /** Where `from` leads. */
   opened?: Opened | undefined
-  /** It was playing when it was left, or when `link` was made. */
+  /** Whether the run was running when it was left, or when `link` was made. */
   playing?: boolean
   /** Replays it up to its latest change, or to the moment when it was left. */
   link?: string | undefined
 }
 
-/** Says what takes the place of a run whose session has expired. */
+/** Returns a sentence about what has replaced a run whose session has expired. */
 export const afterExpiry = ({ link }: Partial<VisitedRun> = {}): string =>
   link ? 'It was simulated again, with everything that you did.' : 'A new run has started.'
 
@@ -79,7 +81,7 @@ export class VisitedRuns {
     this.runs = this.runs.filter(({ id }) => !isEdited(id))
   }
 
-  /** Sessions in the page or in the sandbox end with the page, and a reload runs no edited code. */
+  /** Stores the runs without edited runs, which a reload must not execute, and without sessions that end with a reload. */
   private save(runs: VisitedRun[]): void {
     this.runs = runs
     const stored = runs

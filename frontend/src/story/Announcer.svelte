@@ -1,4 +1,7 @@
-<!-- Lets a screen reader hear the story: each turn once, no routine publications, and never in quick succession. -->
+<!--
+  Announces the story to screen readers: each turning point once, no routine publications, and never in quick
+  succession.
+-->
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { announcements } from './announcements'

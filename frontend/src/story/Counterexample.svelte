@@ -10,7 +10,7 @@
   import type { Verdict, VerdictAnswer } from '../wire/messages.gen'
   import Note from './Note.svelte'
 
-  /** The longest time that the way to the failure takes on the screen, and how much of the run *Again* repeats. */
+  /** The most real seconds that the run takes to reach the failure, and how many virtual seconds *Again* repeats. */
   const [WATCH_S, AGAIN_S] = [4, 3]
 
   const id = run.session
@@ -21,13 +21,14 @@
   let speed: number | null = null
   let hasStarted = false
 
-  /** Pauses exactly at the failure, because the run cannot continue past an error. */
+  /** Runs up to the failure and pauses exactly there, because the run cannot continue past an error. */
   function runTo({ t }: Verdict, from: number): void {
     speed ??= run.state?.speed ?? 1
     session.speed(Math.max(speed, SPEEDS.find((one) => one >= (t - from) / WATCH_S) ?? 100))
     session.playUntil('time', '', t)
   }
 
+  /** Repeats the last seconds before the failure, including the latest publication. */
   function again(found: Verdict): void {
     const published = run.publications.findLast(({ t }) => t <= found.t)?.t ?? Infinity
     const from = Math.max(0, Math.min(found.t - AGAIN_S, published - 1))
@@ -46,6 +47,7 @@
     }
   })
 
+  /** Fetches the checker's verdict. If the owner's unchanged run was running, takes it to the time of the failure. */
   async function explain(): Promise<void> {
     const isOurs = (): boolean => run.session === id
     const leads = session.owner && !session.diverged && run.state?.playing
@@ -64,6 +66,7 @@
     else if (now > found.t) session.seek(found.t)
   }
 
+  /** Handles *Show me* and *Again*: runs to the failure, or starts again if the editor has other code. */
   function show(found: Verdict): void {
     if (session.otherCode) session.start()
     else if (isShown) again(found)

@@ -73,6 +73,7 @@
     })
   }
 
+  /** Returns the boxes that a button must not cover: the middles of links, and other buttons. */
   function obstacles(): Box[] {
     const links =
       shown.world.m > MOST_LINKS ? [] : Array.from(shown.world.from, (_, link) => view.anchorOf({ link }))
@@ -82,7 +83,10 @@
     ]
   }
 
-  /** A button keeps its side for as long as that is free. It avoids an open card if it can, so that the card can stay. */
+  /**
+   * Chooses a side of its node for each button. A button keeps its side for as long as that is free. It avoids an open
+   * card if it can, so that the card can stay.
+   */
   function arrange(): void {
     const [before, taken, spots] = [sides, obstacles(), view.spots()]
     const cards = boxesOf(document.querySelectorAll('.card.floating'))
@@ -125,6 +129,7 @@
     }
   })
 
+  /** Opens *Why?* for the missed publication. */
   function explain({ publication }: Missed): void {
     comparison.inspect(shown)
     ui.why = publication

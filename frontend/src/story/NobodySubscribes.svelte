@@ -1,4 +1,4 @@
-<!-- Shown until somebody subscribes. Offers to let random nodes subscribe. -->
+<!-- Says that nobody has subscribed yet, and offers to let random nodes subscribe. -->
 <script lang="ts">
   import { subscribeSome } from '../commands/actions'
   import { plural } from '../util/format'

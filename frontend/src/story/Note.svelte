@@ -1,4 +1,6 @@
-<!-- What the second line of the story says. Text that does not fit, and the details, are behind the button *More*. -->
+<!--
+  Shows a note in the second line of the story. Text that does not fit, and the details, are behind the button *More*.
+-->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import type { HTMLAttributes } from 'svelte/elements'

@@ -1,4 +1,4 @@
-<!-- The hint for placing a node, and the latest notice. -->
+<!-- Shows the hint for placing a node, or else the latest notice. -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -16,6 +16,7 @@
 
   const closed = (title: string): string => (/[.!?…:]$/.test(title) ? title : `${title}.`)
 
+  /** Dismisses a notice and runs the action of its button. */
   function accept({ id, action }: Notice): void {
     notices.dismiss(id)
     action?.run()

@@ -1,4 +1,4 @@
-<!-- What one should know about the run on the server's disk: that it was set back, or that it is not being saved. -->
+<!-- Tells the user if the run was set back after a server crash, or is not being saved to the server's disk. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { momentText } from '../util/format'

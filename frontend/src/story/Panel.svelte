@@ -1,4 +1,4 @@
-<!-- A button in the story line, and the panel that it opens above everything else. -->
+<!-- Shows a button in the story line, and the panel that it opens above everything else. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
 
@@ -15,6 +15,7 @@
   let trigger: HTMLButtonElement
   let panel: HTMLElement
 
+  /** Positions the panel below its button and within the window. */
   function place({ newState }: ToggleEvent): void {
     open = newState === 'open'
     const { left, bottom } = trigger.getBoundingClientRect()

@@ -1,4 +1,4 @@
-<!-- Shown while the connection is lost or refused, with the reason and the time of the next try. -->
+<!-- Says that the connection is lost or refused, with the reason and the time of the next try. -->
 <script lang="ts">
   import { capitalise } from '../util/format'
   import { run } from '../run/run.svelte'

@@ -1,4 +1,4 @@
-<!-- Words in which short names of nodes look like the nodes on the map. -->
+<!-- Shows a sentence in which short names of nodes look like the nodes on the map. -->
 <script lang="ts">
   import { FLAG } from '../run/model'
   import { drawnRoots } from '../run/roots'
@@ -10,6 +10,7 @@
   /** Only a small network has names inside its nodes. */
   const [MOST_NODES, MOST_LETTERS] = [40, 2]
 
+  /** Returns the CSS classes for a node's roles as subscriber and root. */
   function roleOf(id: string): string[] {
     void run.summary // The model is not reactive. The summary follows it.
     const v = run.indexOf(id)

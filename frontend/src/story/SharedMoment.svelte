@@ -1,4 +1,4 @@
-<!-- The question of whoever shared this moment. -->
+<!-- Shows the time of a shared moment, and the question that was shared with it. -->
 <script lang="ts">
   import { momentText } from '../util/format'
   import { session } from '../run/session.svelte'

@@ -1,6 +1,6 @@
 <!--
-  The story line: one sentence about the run, and a second line with the state of the layers. Notices and hints take the
-  place of that state while they last, so the row never changes its height.
+  Shows the story line: one sentence about the run, and a second line with the state of the layers. Notices and hints
+  replace that state while they last, so the row never changes its height.
 -->
 <script lang="ts">
   import type { Comparing } from '../compare/firstDifference.svelte'
@@ -33,7 +33,7 @@
 
   let comparing = $state.raw<Comparing | null>(null)
   const latest = watchStory(() => (comparison.compares ? comparing : null))
-  /** Changing words would move a button away from under the pointer. */
+  /** The story that is frozen while the pointer is on a button, because changing words would move the button away. */
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
   /** Only the debugger needs these words, so the first screen does not load them. */
@@ -63,11 +63,13 @@
   let hasWarned = false
   const warns = $derived((hasWarned ||= Boolean(run.state?.warnings.length)))
 
+  /** Lets the frozen story change again. */
   function release(): void {
     clearTimeout(timer)
     held = null
   }
 
+  /** Freezes the story for a moment while the pointer moves over one of its buttons. */
   function aim({ target, movementX, movementY }: PointerEvent): void {
     if (!movementX && !movementY) return
     if (!(target instanceof Element) || !target.closest('button')) return release()
@@ -76,6 +78,7 @@
     timer = setTimeout(release, AIM_MS)
   }
 
+  /** Follows a link of the story: opens *Why?*, or seeks a time. */
   function follow(link: Link | undefined): void {
     if (!link) return
     if ('publication' in link) {

@@ -1,4 +1,4 @@
-<!-- The warnings about the run. Each is shown once as a notice, and stays behind a button. -->
+<!-- Shows each warning about the run once as a notice, and keeps all warnings behind a button. -->
 <script lang="ts" module>
   // The row is mounted again after *Why?* or a sweep, which must not repeat the warnings.
   let said = new Set<string>()

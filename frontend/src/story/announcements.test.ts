@@ -1,9 +1,11 @@
+/** Tests the timing of announcements for screen readers. */
+
 import { afterEach, expect, it, vi } from 'vitest'
 import { announcements } from './announcements'
 
 afterEach(() => void vi.useRealTimers())
 
-it('withdraws a sentence when its turn ends, even if nothing is announced after it', () => {
+it('an announcement is withdrawn when it is outdated, even if nothing follows it', () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
   let held = ''
   const announce = announcements((text) => (held = text))

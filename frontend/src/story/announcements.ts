@@ -1,9 +1,9 @@
-/** Decides what the live region holds: each turn of the story once, and never a turn that is over. */
+/** Decides what the ARIA live region announces: each turning point of the story once, and never an outdated one. */
 
 /** The delay lets a burst of commands, or the answer to *Why?*, complete the sentence. */
 const [DELAY_MS, APART_MS] = [700, 4000]
 
-/** Returns a function that begins a turn, and whose result ends that turn. A turn with an empty key is not announced. */
+/** Returns a function that schedules an announcement, and whose result withdraws it. An empty key announces nothing. */
 export function announcements(show: (text: string) => void): (key: string, text: () => string) => () => void {
   let spokenAt = -Infinity
   return (key, text) => {

@@ -16,13 +16,16 @@ const APART_MS = 4000
 /** Watchers ask one after the other, and after the owner, so that the server answers them from its cache. */
 const PER_VIEWER_MS = 60
 
-// These outlive the story line, which makes way for the page *Why?*.
+// These outlive the story line, which makes way for the *Why?* view.
 let answers = $state.raw<ReadonlyMap<number, Why>>(new Map())
 const asked = new Set<string>()
 let askedAt = -Infinity
 let askedOn = ''
 
-/** Does not wait for a busy server, and shows no error. null: there is no answer, for example after an undo. */
+/**
+ * Fetches the explanation of a publication, without waiting for a busy server or showing an error. Returns null if there
+ * is no answer, for example after an undo.
+ */
 async function fetchWhy(id: string, number: number): Promise<Why | null> {
   const path = `/api/sessions/${part(id)}/publications/${number}/why?background=true`
   return request(path, {})
@@ -30,7 +33,9 @@ async function fetchWhy(id: string, number: number): Promise<Why | null> {
     .catch(() => null)
 }
 
-/** The answers so far, by publication. `wanted` is the publication to ask about. Called while a component is set up. */
+/**
+ * Asks about the publication `wanted`, and returns a getter for all answers so far. Call it while a component is set up.
+ */
 export function askWhy(wanted: () => number | undefined): () => ReadonlyMap<number, Why> {
   /** On another branch, the same number is another publication. */
   const branch = $derived(`${run.session} ${session.branches.id}`)

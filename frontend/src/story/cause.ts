@@ -1,4 +1,4 @@
-/** Whether the server's explanation of a missed publication names a command as the cause. */
+/** Decides whether the server's explanation of a missed publication names a command as the cause. */
 import type { ScenarioEvent } from '../run/scenario'
 import type { Why, WhyRow } from '../wire/messages.gen'
 import type { Deed } from './deeds'
@@ -6,6 +6,7 @@ import type { Deed } from './deeds'
 const lostHop = (row: WhyRow, why: Why): Why['hops'][number] | undefined =>
   row.kind === 'lost' ? why.hops[row.way.at(-1) ?? -1] : undefined
 
+/** Returns whether the explanation of one subscriber's miss points to this command. */
 function causes(event: ScenarioEvent, row: WhyRow, why: Why): boolean {
   const hop = lostHop(row, why)
   const wasLost = (outcome: string): boolean =>
@@ -35,7 +36,7 @@ function causes(event: ScenarioEvent, row: WhyRow, why: Why): boolean {
   }
 }
 
-/** Whether a command takes back what `event` did. */
+/** Returns whether the command `other` reverses the second command. */
 function undoes(other: ScenarioEvent, { do: name, link, node }: ScenarioEvent): boolean {
   if (link) {
     const isSameLink = link.every((id) => other.link?.includes(id))
@@ -45,7 +46,10 @@ function undoes(other: ScenarioEvent, { do: name, link, node }: ScenarioEvent): 
   return name === 'fail-node' && other.do === 'restore-node' && [node, '*', undefined].includes(other.node)
 }
 
-/** The latest deed up to the time `now` that made all these subscribers miss the publication, without its other commands. */
+/**
+ * Returns the latest deed up to `now` that made all these subscribers miss the publication, reduced to the commands that
+ * did.
+ */
 export function causeOfMiss(
   why: Why | undefined,
   missed: readonly string[],

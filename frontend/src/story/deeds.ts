@@ -1,4 +1,4 @@
-/** What was done to a run, by the user or by its scenario, as clauses in the past tense. */
+/** Groups a run's commands into deeds, such as the commands of one click, and words them as clauses in the past tense. */
 import { COMMANDS, effectOf, valueOf } from '../run/commands'
 import type { Effect } from '../run/model'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
@@ -86,13 +86,14 @@ function areAlike(a: ScenarioEvent, b: ScenarioEvent): boolean {
   return a.do === b.do && isSingle(a) && isSingle(b) && rest(a) === rest(b)
 }
 
+/** Returns whether `event` is the last command of a *Restore everything that failed* that began with `first`. */
 const endsRestoring = (first: ScenarioEvent, event: ScenarioEvent): boolean =>
   first.do === 'restore-node' && first.node !== undefined && event.do === 'restore-all'
 
 const belongsTo = (first: ScenarioEvent, event: ScenarioEvent): boolean =>
   areAlike(first, event) || endsRestoring(first, event)
 
-/** The commands that change anything, in the order of time. The viewer gave those from the index `firstOwn` on. */
+/** Groups the commands that change anything into deeds, by time. The viewer gave those from the index `firstOwn` on. */
 export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Deed[] {
   const deeds: (Deed & { events: ScenarioEvent[] })[] = []
   const changes = events
@@ -122,7 +123,7 @@ export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Dee
   return deeds
 }
 
-/** Several deeds of one author that one clause can tell, such as two subscriptions; null: they differ too much. */
+/** Merges deeds of one author that fit one clause, such as two subscriptions. Returns null if they differ too much. */
 function asOneDeed([first, ...later]: readonly Deed[]): Deed | null {
   const last = later.at(-1)
   const events = later.flatMap((deed) => deed.events)
@@ -131,6 +132,7 @@ function asOneDeed([first, ...later]: readonly Deed[]): Deed | null {
   return { ...first, t: last.t, events: [...first.events, ...events] }
 }
 
+/** Words the nodes that a deed is about, or returns null if it names none. */
 function whoOf({ events }: Deed, name: Name): string | Words | null {
   const [first] = events
   if (first.node === '*') return 'every node'
@@ -144,6 +146,7 @@ function whoOf({ events }: Deed, name: Name): string | Words | null {
 export const linkText = (ends: readonly string[], name: Name, oneway = false): string =>
   ends.map(name).join(oneway ? '→' : '–')
 
+/** Returns the words for a {field} of a clause, or null if the deed has no single value for it. */
 function fieldOf(deed: Deed, field: string, name: Name): string | Words | null {
   const [event] = deed.events
   switch (field) {
@@ -174,7 +177,7 @@ function fieldOf(deed: Deed, field: string, name: Name): string | Words | null {
   }
 }
 
-/** "you cut e–c", or "the link e–c failed". */
+/** Words a deed as a clause, such as "you cut e–c" or "the link e–c failed". */
 export function clauseOf(deed: Deed, name: Name, you = 'you '): Words {
   const [first] = deed.events
   const [own, scripted] = deed.events.some((event) => endsRestoring(first, event))
@@ -198,7 +201,7 @@ export const ownMarks = (deeds: readonly Deed[], name: Name): OwnMark[] =>
       label: capitalise(plainText(clauseOf(deed, name))),
     }))
 
-/** All these deeds in their order, as in "you cut e–c, then switched off node r"; null: there are none, or too many. */
+/** Words all these deeds in order, as in "you cut e–c, then switched off node r". Returns null for none or too many. */
 export function clausesOf(deeds: readonly Deed[], name: Name): Words | null {
   const all = asOneDeed(deeds)
   if (all) return clauseOf(all, name)

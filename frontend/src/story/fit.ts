@@ -21,7 +21,7 @@ export function onReflow(element: HTMLElement, frame: HTMLElement, measure: () =
 const SCALES = [1, 0.9, 0.8, 0.7, 0.62]
 const SMALLEST_PX = 12
 
-/** Makes the type of the main sentence as large as leaves room for the second line, and tells that how many lines it has. */
+/** Gives the main sentence the largest font that leaves room for the second line, and sets `--lines` to that room. */
 export function fitSentence(main: HTMLElement): (() => void) | undefined {
   const row = main.parentElement
   if (!row) return undefined

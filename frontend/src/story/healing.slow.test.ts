@@ -1,4 +1,4 @@
-/** The story of real runs of every protocol after every kind of fault, against what becomes of these runs. */
+/** Checks the story of real runs of every protocol after every kind of fault against the outcome of these runs. */
 import { describe, expect, it } from 'vitest'
 import type { Scenario, ScenarioEvent } from '../run/scenario'
 import { printedBy } from '../util/pythonFixture'
@@ -59,19 +59,22 @@ describe('after each kind of fault', () => {
     expect(seen.filter(({ of, word }) => titles.has(of) && /Damaged|Still wrong/.test(word))).toEqual([])
   })
 
-  it.each(['simple-routing', 'phoenix', 'sf', 'sb renewal=never'])('%s says why it stays wrong', (title) => {
-    const stuck = seen.filter(
-      ({ of, heals, topic }) => of === title && !heals && !['correct', 'partitions'].includes(topic),
-    )
-    expect(stuck.length).toBeGreaterThan(4)
-    for (const { text } of stuck) expect(text).toMatch(/does not promise to repair that\. .*\w/)
-  })
+  it.each(['simple-routing', 'phoenix', 'sf', 'sb renewal=never'])(
+    'for %s, the story says why the state stays wrong',
+    (title) => {
+      const stuck = seen.filter(
+        ({ of, heals, topic }) => of === title && !heals && !['correct', 'partitions'].includes(topic),
+      )
+      expect(stuck.length).toBeGreaterThan(4)
+      for (const { text } of stuck) expect(text).toMatch(/does not promise to repair that\. .*\w/)
+    },
+  )
 
-  it('"healed" is said of runs that are correct without a promise', () => {
+  it('the second line says "has healed" only of runs that are correct', () => {
     const healed = seen.filter(({ text }) => text.includes('has healed'))
     expect(new Set(healed.map(({ isCorrect }) => isCorrect))).toEqual(new Set([true]))
   })
 
-  it('nobody has anything to notice after a corruption', () =>
+  it('the story never speaks of nodes noticing a corruption', () =>
     expect(seen.filter(({ kind, text }) => kind === 'corruption' && text.includes('noticed'))).toEqual([]))
 })

@@ -2,8 +2,8 @@
 import type { ScenarioEvent } from '../run/scenario'
 
 /**
- * The returned function gets the commands of a run in the order of time, and tells whether each was in vain. It knows only
- * the failures that a command names, so in case of doubt a command counts as effective.
+ * Returns a function that takes the commands of a run in the order of time, and tells whether each had no effect. It
+ * knows only the failures that a command names, so in case of doubt a command counts as effective.
  */
 export function followFailures(): (event: ScenarioEvent) => boolean {
   const [off, cut] = [new Set<string>(), new Set<string>()]

@@ -1,3 +1,5 @@
+/** Tests the marks of subscribers that have missed a publication, and the placement of their labels. */
+
 import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
@@ -29,7 +31,7 @@ it('keeps a mark for a minute, and then until a later publication has arrived', 
   expect(missedSubscribers(publications, 21, 15).map(({ id }) => id)).toEqual(['b'])
 })
 
-it('knows of subscribers that are switched off, from the commands or from the publications', () => {
+it('subscriptions are detected from commands or publications, even of failed nodes', () => {
   const nobody = { ...published(1, 10, []), expected: [], out_of_reach: [] }
   expect(hasSubscriptions([{ do: 'fail-node', node: 'h' }], [nobody])).toBe(false)
   expect(hasSubscriptions([{ do: 'subscribe', t: 1, node: 'h' }], [])).toBe(true)
@@ -38,7 +40,7 @@ it('knows of subscribers that are switched off, from the commands or from the pu
 
 const boxOf = (node: { x: number; y: number; r: number }) => boxAround(node, node.r)
 
-it('puts a label below its node, or where it covers nothing, and leaves it there', () => {
+it('a label goes below its node or to another free side, and keeps a side that is free', () => {
   const [node, size, picture] = [
     { x: 100, y: 100, r: 10 },
     { width: 80, height: 20 },

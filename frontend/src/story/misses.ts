@@ -1,11 +1,11 @@
-/** Who has missed which publication. */
+/** Finds the subscribers that have missed publications. */
 import { WINDOW_S } from '../run/measures/deliveryRatio'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Publication } from '../wire/messages.gen'
 
 const known = new WeakMap<Publication, string[]>()
 
-/** The expected subscribers that will never get it. */
+/** Returns the expected subscribers that will never receive this publication. */
 export function missedBy(p: Publication): string[] {
   let missed = known.get(p)
   if (!missed) {
@@ -39,8 +39,9 @@ export interface Missed {
 }
 
 /**
- * A miss stays marked for a minute, and beyond that until the subscriber has received a later publication. A miss
- * before `startedAt`, the end of the start-up, does not get that minute. The subscribers with the latest misses come first.
+ * Returns the subscribers to mark, those with the latest misses first. A miss stays marked for a minute, and beyond that
+ * until the subscriber has received a later publication. A miss before `startedAt`, the end of the start-up, does not get
+ * that minute.
  */
 export function missedSubscribers(publications: readonly Publication[], t: number, startedAt = 0): Missed[] {
   const found = new Map<string, Missed>()

@@ -35,7 +35,7 @@ export function boxOnSide(node: Anchor, side: number, { width, height }: Size, p
   return boxAround({ x, y: node.y + dy * (reach + height / 2) }, width / 2, height / 2)
 }
 
-/** The first side on which a label covers nothing, beginning with the side that it has; -1: there is none. */
+/** Returns the first side on which a label covers nothing, beginning with its `present` side, or -1. */
 export function freeSide(
   node: Anchor,
   size: Size,

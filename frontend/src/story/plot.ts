@@ -1,13 +1,14 @@
 /**
- * Chooses what a run that is under way is about.
+ * Chooses which event of a run the story's main sentence reports.
  *
- * Theory of operation. A run has a few kinds of turning point: a deed, the healing after it, a publication of the viewer's,
- * and a missed publication. The latest turning point is told. Of several misses in a row the first is told, so that the
- * sentence stays while they go on. Other publications are routine. They are told only when the latest turning point is over
- * and has been on the screen for a while. A publication that was the viewer's last action outranks the healing around it.
+ * Theory of operation. A run has a few kinds of turning point: a deed (a group of commands), the healing after it, a
+ * publication of the viewer's, and a missed publication. The latest turning point is told. Of several misses in a row the
+ * first is told, so that the sentence stays while they go on. Other publications are routine. They are told only when the
+ * latest turning point is over and has been on the screen for a while. A publication that was the viewer's last action
+ * outranks the healing around it.
  *
- * A sentence that puts deeds beside a healing or a miss suggests a cause. It therefore names every deed since the state was
- * last correct, or none of them. Only the server's explanation can single one deed out.
+ * A sentence that puts deeds beside a healing or a miss suggests a cause. It therefore names every deed since the state
+ * was last correct, or none of them. Only the server's explanation can single one deed out.
  */
 import { WINDOW_S } from '../run/measures/deliveryRatio'
 import { isWrong } from '../run/measures/headline'
@@ -38,13 +39,15 @@ export const seconds = (s: number): string => Object.values(elapsedTime(s)).join
 /** When the start-up ended, if nothing has gone wrong since; otherwise 0. */
 export const startedAt = ({ stopwatch }: Summary): number => (stopwatch.start ? 0 : (stopwatch.stop ?? 0))
 
-/** An own command may arrive before the frame that shows its time. */
+/** Returns the time up to which deeds count. The viewer's command may arrive before the frame that shows its time. */
 const nowOf = ({ facts, playback, deeds }: Scene): number =>
   playback.present === null
     ? Math.max(facts.summary.t, deeds.findLast(({ own }) => own)?.t ?? 0)
     : facts.summary.t + 1e-6
 
-/** The latest deed. What the scenario does to set a run up is part of the start-up, and what it does in vain is no news. */
+/**
+ * Returns the latest deed, except the scenario's set-up, which is part of the start-up, and its commands without effect.
+ */
 export function latestDeed(scene: Scene): Deed | undefined {
   if (scene.facts.hunting) return undefined
   const now = nowOf(scene)
@@ -59,13 +62,13 @@ const endOf = ({ t, events }: Deed): number => t + (events[0].duration_s ?? 0)
 const deedsBetween = ({ deeds }: Scene, since: number, until: number): Deed[] =>
   deeds.filter((deed) => deed.t <= until && endOf(deed) + 1e-6 >= since && (deed.own || !deed.inVain))
 
-/** The viewer's publication, if the viewer has done nothing after it and the scenario has not either. */
+/** Returns the viewer's publication, unless the viewer or the scenario has done something after it. */
 export function lastPublished(scene: Scene, deed: Deed | undefined): Publication | undefined {
   const mine = scene.publications.find(({ number }) => number === scene.ownPublication)
   return mine && (!deed || (mine.t >= deed.t && !deed.followsPublishing)) ? mine : undefined
 }
 
-/** A storm or a loss burst that has not ended yet. */
+/** Returns a fault storm or loss burst that has not ended yet, with its end. */
 export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefined {
   const now = nowOf(scene)
   const deed = scene.facts.hunting
@@ -78,7 +81,10 @@ export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefin
 const isEarlierMiss = ({ pictured, publications }: Scene, p: Publication): boolean =>
   missedBy(p).length > 0 && (pictured ?? publications.at(-1)?.number ?? 0) > p.number
 
-/** "An earlier publication" alone would suggest that the latest arrived. A cause of the earlier miss does not cover it. */
+/**
+ * Adds that the latest publication was missed too, if it was. "An earlier publication" alone would suggest that the
+ * latest arrived, and a cause of the earlier miss does not cover it.
+ */
 function withLatestMiss(scene: Scene, p: Publication, words: Words): Words {
   const latest = scene.publications.at(-1)
   return latest && isEarlierMiss(scene, p) && missedBy(latest).length
@@ -86,6 +92,7 @@ function withLatestMiss(scene: Scene, p: Publication, words: Words): Words {
     : words
 }
 
+/** Words the outcome of a publication as a clause. */
 function outcomeClause(scene: Scene, p: Publication): Words {
   const { name, ownPublication, subscribes, deeds } = scene
   const earlier = isEarlierMiss(scene, p)
@@ -95,6 +102,7 @@ function outcomeClause(scene: Scene, p: Publication): Words {
   return publicationClause(p, name, { own: p.number === ownPublication, earlier, bySubscriber })
 }
 
+/** Returns the sentence about a publication's outcome, with a link to its explanation. */
 function ofPublication(scene: Scene, p: Publication): Told {
   const own = p.number === scene.ownPublication
   const { missed, onItsWay } = outcomeOf(p)
@@ -108,7 +116,10 @@ function ofPublication(scene: Scene, p: Publication): Told {
   }
 }
 
-/** The deeds from which the network had not recovered when `p` was published; empty if they are all old news. */
+/**
+ * Returns the deeds from which the network had not recovered when `p` was published, or none if no fault or fresh change
+ * is among them.
+ */
 function suspects(scene: Scene, p: Publication): Deed[] {
   const { cause, start, stop, spreadingSince } = scene.facts.summary.stopwatch
   const isUnhealed = cause !== null && p.t <= (stop ?? Infinity)
@@ -119,7 +130,10 @@ function suspects(scene: Scene, p: Publication): Deed[] {
   return deeds.some(matters) ? deeds : []
 }
 
-/** Says "so" only if the server's explanation names the deed. Otherwise the deed and the miss are two statements. */
+/**
+ * Returns the sentence about a missed publication and the deeds before it. It says "so" only if the server's explanation
+ * names the deed. Otherwise the deed and the miss are two statements.
+ */
 function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   const told = ofPublication(scene, p)
   if (!deed) return told
@@ -138,8 +152,9 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
 }
 
 /**
- * When the layers became correct after the latest deed, and the sentence about that. The stopwatch also counts what the engine
- * does by itself, such as the end of a burst or the arrival of mobile nodes. The sentence names only deeds.
+ * Returns when the layers became correct after the latest deed, and the sentence about that, or null. The stopwatch also
+ * counts what the engine does by itself, such as the end of a burst or the arrival of mobile nodes. The sentence names
+ * only deeds.
  */
 function healing(scene: Scene, latest: Deed | undefined): { at: number; told: Told } | null {
   const { summary, outlook, hunting, measuring } = scene.facts
@@ -169,7 +184,7 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
   return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}`, helped: last !== first } }
 }
 
-/** The misses that followed the time `since`. */
+/** Returns the sentence about publications that were missed after the time `since`, or null if there is no recent miss. */
 function missesSince(scene: Scene, since: number, deed: Deed | undefined): Told | null {
   const { publications, facts } = scene
   const missed = publications.filter((p) => p.t >= since && missedBy(p).length)
@@ -190,7 +205,7 @@ function missesSince(scene: Scene, since: number, deed: Deed | undefined): Told 
   }
 }
 
-/** A deed, with the loss of a publication that was in flight then. */
+/** Returns the sentence about a deed, including the loss of a publication in flight if the deed caused it. */
 function ofDeed(scene: Scene, deed: Deed): Told {
   const told = { words: sentence(clauseOf(deed, scene.name)), key: `deed ${deed.from} ${deed.events[0].do}` }
   const p = scene.publications.findLast(
@@ -201,7 +216,7 @@ function ofDeed(scene: Scene, deed: Deed): Told {
   return cause && deed.events.includes(cause.events[0]) ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
 }
 
-/** null: nothing has happened yet. */
+/** Returns the sentence about the event that matters most now, or null if nothing has happened yet. */
 export function plotOf(scene: Scene): Told | null {
   const { publications, facts, playback } = scene
   const deed = latestDeed(scene)
@@ -215,7 +230,7 @@ export function plotOf(scene: Scene): Told | null {
   if (mine) {
     const { missed, onItsWay } = outcomeOf(mine)
     const at = Object.values(mine.delivered).reduce((last, { t }) => Math.max(last, t), mine.t)
-    // Whoever holds or delivers a message wants to know when the publication has arrived.
+    // A user who holds or delivers a message wants to know when the publication has arrived.
     const isAwaited = deed?.events[0].do.endsWith('-message') && at > deed.t && !missed && !onItsWay
     if (lastPublished(scene, deed) || (isAwaited && at >= (turn?.at ?? 0))) {
       const told = missed ? ofMiss(scene, mine, deed) : ofPublication(scene, mine)

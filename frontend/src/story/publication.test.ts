@@ -1,9 +1,11 @@
+/** Tests the wording of a publication's outcome. */
+
 import { describe, expect, it } from 'vitest'
 import type { Publication } from '../wire/messages.gen'
 import { publicationClause, publicationDetails } from './publication'
 import { plainText } from './words'
 
-describe('a publication', () => {
+describe('the text about a publication', () => {
   const published = (got: number, of: number, more: Partial<Publication> = {}): Publication => ({
     type: 'publication',
     id: 'p5',
@@ -44,20 +46,20 @@ describe('a publication', () => {
     [published(3, 3, { duplicates: 1, final: false }), 'it has caused 1 duplicate delivery so far'],
     [published(0, 0), 'it had no subscriber'],
     [published(0, 0, { out_of_reach: ['a'] }), 'it had no subscriber in reach'],
-  ])('is told by its outcome (%#)', (p, text) => expect(told(p)).toBe(text))
+  ])('states its outcome (%#)', (p, text) => expect(told(p)).toBe(text))
 
-  it('names the subscribers that failed while it was on its way', () => {
+  it('counts the subscribers that failed while it was in transit', () => {
     const p = published(1, 3, { on_its_way: ['n1', 'n2', 'x'], final: false })
     expect(details(p, 'n0', 'x')).toEqual([])
     expect(details(p, 'n1', 'n2')).toEqual(['2 subscribers failed before the publication arrived.'])
   })
 
-  it('tells what is kept from what is missed', () => {
+  it('distinguishes kept deliveries from missed deliveries', () => {
     const p = published(1, 3, { kept: ['n1'], final: false })
     expect([told(p), ...details(p)]).toEqual(['n2 missed it', 'The publication is kept for 1 subscriber.'])
   })
 
-  it('counts the subscribers that were out of reach apart', () => {
+  it('counts the subscribers that were out of reach separately', () => {
     const p = published(2, 1, { out_of_reach: ['n1'] })
     expect([told(p), ...details(p)]).toEqual([
       'it reached its only subscriber in reach with 38 transmissions',

@@ -1,4 +1,4 @@
-/** What has become of a publication. A count that may still grow is in the present perfect, or says "so far". */
+/** Words the outcome of a publication. A count that may still grow is in the present perfect, or says "so far". */
 import { isTraced, outcomeOf, soFar } from '../run/measures/outcome'
 import { count, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
@@ -22,6 +22,7 @@ interface Circumstances {
   bySubscriber?: boolean
 }
 
+/** Words the outcome of a publication as a clause, such as "node a missed the publication from node r". */
 export function publicationClause(
   p: Publication,
   name: Name,
@@ -52,7 +53,7 @@ export function publicationClause(
   return onItsWay ? say`${it} is on its way` : say`${it} is kept for ${subscribers(kept)}`
 }
 
-/** What the clause leaves out, as sentences. `hasFailed` tells whether a node is switched off now. */
+/** Returns sentences with the details that the clause leaves out. `hasFailed` tells whether a node is switched off now. */
 export function publicationDetails(p: Publication, hasFailed: (id: string) => boolean): string[] {
   const { arrived, kept } = outcomeOf(p)
   const failed = outcomeOf({ ...p, on_its_way: p.on_its_way.filter(hasFailed) }).onItsWay

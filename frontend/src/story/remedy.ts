@@ -1,4 +1,4 @@
-/** The button beside the warnings of a run. */
+/** Provides the buttons beside a run's warnings, which open the form that can remove their cause. */
 import { ui } from '../state/openPanels.svelte'
 import { causeOf } from '../util/format'
 

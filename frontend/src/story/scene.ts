@@ -1,4 +1,4 @@
-/** What the story of a run is told from, and what it consists of. */
+/** Declares the input of the story line (`Scene`) and its output (`Story`). */
 import type { Comparing } from '../compare/firstDifference.svelte'
 import type { Facts, Topic } from '../run/measures/headline'
 import type { Glyph } from '../run/symbols'
@@ -11,7 +11,7 @@ export interface Scene {
   topic: Topic
   protocol: Pick<Protocol, 'overlays' | 'services'>
   name: Name
-  /** Also those that lie in the future. */
+  /** All deeds, including those that lie in the future. */
   deeds: readonly Deed[]
   /** The latest publications as they stand at the moment shown, the oldest first. */
   publications: readonly Publication[]

@@ -1,4 +1,4 @@
-/** For tests: scenes from what the server sends, and the rules that every sentence of the story must obey. */
+/** Builds scenes for tests from what the server sends, and checks the grammar of the story's sentences. */
 import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { factsOf, headlineOf, type Facts } from '../run/measures/headline'
@@ -55,7 +55,7 @@ export interface Moment {
   reached?: Reached
 }
 
-/** The viewer gave the commands from `firstOwn` on. */
+/** Builds the scene at one moment of a recorded run. The viewer gave the commands from `firstOwn` on. */
 export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity): Scene {
   const { scenario, protocol, layers, samples } = recorded
   const { t, ids, columns, publications = [] } = moment
@@ -110,7 +110,7 @@ const FAULTS: Record<string, RegExp> = {
   'uses another name for a term': /\b(sends|report|router|last message)\b/,
 }
 
-/** What is ungrammatical in these sentences; empty: nothing. */
+/** Returns the grammatical errors in these sentences. */
 export function faultsOfText(text: string): string[] {
   return text.split(/(?<=\.) (?=[A-Z\d])/).flatMap((one) => {
     const broken = Object.entries(FAULTS).flatMap(([fault, pattern]) => (pattern.test(one) ? [fault] : []))
@@ -120,7 +120,7 @@ export function faultsOfText(text: string): string[] {
   })
 }
 
-/** The details are left out, because they quote the server. */
+/** Returns the grammatical errors of a story. Its details are left out, because they quote the server. */
 export const faultsOf = (story: Story): string[] => [
   ...faultsOfText(mainText(story)),
   ...(story.status.text ? faultsOfText(story.status.text) : []),

@@ -1,4 +1,4 @@
-/** The story after every sequence of up to three actions, given in one pause or several seconds apart. */
+/** Tests the story after every sequence of up to three actions, given in one pause or several seconds apart. */
 import { describe, expect, it } from 'vitest'
 import { quietFacts } from '../run/measures/headlineFixture'
 import { causeOf } from '../run/measures/history'
@@ -60,6 +60,7 @@ interface Course {
   own?: boolean
 }
 
+/** Builds the scene that follows these actions, with the given timing. */
 function sceneAfter(
   actions: Action[],
   { apart, heals, shown, arrives = true, routine, own = true }: Course,
@@ -150,7 +151,7 @@ describe.each([0, 3])('actions %d s apart', (apart) => {
       }
   })
 
-  it('lead to the same event in a copy of the run if there was a fault', () => {
+  it('lead to the same story in a copy of the run if there was a fault', () => {
     for (const actions of WITHOUT_PUBLISHING.filter(([first]) => first?.event.do.startsWith('fail')))
       for (const shown of [8, 20, 40]) {
         const [original, copy] = [true, false].map(
@@ -161,7 +162,7 @@ describe.each([0, 3])('actions %d s apart', (apart) => {
   })
 })
 
-it('tells three actions of one pause in one sentence, and counts more', () => {
+it('the story names three actions of one pause in one sentence, and only counts more', () => {
   const after = (...chosen: number[]): string =>
     mainText(
       tell(
@@ -185,7 +186,7 @@ it('does not name an old subscription beside a miss on a radio that loses messag
   }
 })
 
-it('says "other" if the publisher subscribes, or did when it published', () => {
+it('the story says "other subscriber" if the publisher subscribes, or did when it published', () => {
   const scene = sceneAfter([PUBLISH], { apart: 0, heals: 0, shown: 2 })
   const subscribing = { ...scene, subscribes: (id: string) => id === 'd' }
   expect(mainText(tell(scene))).toContain('its only subscriber')

@@ -1,4 +1,4 @@
-/** The second line of the story: the state of the layers, and whether the protocol promises to correct them. */
+/** Words the second line of the story: the state of the layers, and whether the protocol promises to correct them. */
 import { isWrong, wordWhileWrong } from '../run/measures/headline'
 import type { Part, Summary } from '../run/measures/summary'
 import { andList, count, momentText, plural } from '../util/format'
@@ -24,10 +24,10 @@ const are = (k: number): string => (k === 1 ? 'is' : 'are')
 const nodesHave = (k: number): string => `${plural(k, 'node')} ${have(k)}`
 const joined = (...sentences: (string | false)[]): string => sentences.filter(Boolean).join(' ')
 const builds = ({ protocol }: Scene, overlay: string): boolean => protocol.overlays[overlay] !== undefined
-/** A tree of brokers with clients does not span the network. */
+/** Returns whether the protocol builds a spanning tree. A tree of brokers with clients does not span the network. */
 const hasTree = (scene: Scene): boolean => builds(scene, 'tree') && !builds(scene, 'brokers')
 
-/** Wrong nodes need not know that they are, so this does not say what they do about it. */
+/** Says which nodes are wrong, and in what. Wrong nodes need not know it, so this does not say what they do about it. */
 function whoIsWrong(scene: Scene): string {
   const { summary: s, outlook } = scene.facts
   const isStarting = s.stopwatch.phase === 'growing'
@@ -64,6 +64,7 @@ function whoIsWrong(scene: Scene): string {
   return `${nodesHave(s.wrong)} wrong values${where}${andList(wrong.map(({ title }) => title))}.`
 }
 
+/** Returns the second line while variables are wrong: for how long, at which nodes, and whether healing is in doubt. */
 function whileWrong(scene: Scene): State {
   const { summary: s, outlook } = scene.facts
   const word = wordWhileWrong(scene.facts, scene.topic)
@@ -86,7 +87,7 @@ function whileWrong(scene: Scene): State {
   }
 }
 
-/** Empty if there were no deliveries to count. */
+/** Says how many deliveries of the last minute have arrived, or returns '' if there were none to count. */
 function deliveryShare({ facts: { delivery } }: Scene): string {
   if (typeof delivery === 'string') return ''
   const { reached, expected } = delivery
@@ -100,6 +101,7 @@ function deliveryShare({ facts: { delivery } }: Scene): string {
   return `${share} deliveries of the last minute ${have(reached)} arrived.`
 }
 
+/** Returns the second line while all checked layers are correct. */
 function whileCorrect(scene: Scene, main: Told): State {
   const { summary: s, outlook } = scene.facts
   // Only the headline decides whether the state deserves a tick.
@@ -125,13 +127,17 @@ function whileCorrect(scene: Scene, main: Told): State {
   return { glyph, text: joined(isBrief ? `The tree now uses ${andList(links)}.` : correct, isLucky && luck) }
 }
 
-/** A command of the viewer arrives before the frame that shows its effect, which has the same time or a later one. */
+/**
+ * Returns whether the state is older than the viewer's latest command. A command arrives before the frame that shows its
+ * effect, which has the same time or a later one.
+ */
 function isOutdated(scene: Scene): boolean {
   const [deed, { t }] = [latestDeed(scene), scene.facts.summary]
   if (!deed?.own || scene.playback.present !== null) return false
   return scene.playback.playing && deed.t > t + (isWrong(scene.facts) ? 1e-6 : -1e-6)
 }
 
+/** Returns the part of the second line that describes the state of the layers. */
 function stateOf(scene: Scene, main: Told): State {
   const { summary: s, hunting, moving, byQuality } = scene.facts
   if (hunting)
@@ -167,6 +173,7 @@ function partitionText({ size, wrong, since }: Part): string {
   return `A partition of ${plural(size, 'node')} ${state}.`
 }
 
+/** Describes the partitions or isolated nodes. The text is empty for a connected network. */
 function partitionsOf({ parts, stopwatch, checked }: Summary): Pick<Status, 'text' | 'details'> {
   if (parts.length < 2) return { text: '', details: [] }
   const isolated = parts.filter(({ size }) => size === 1).length
@@ -186,7 +193,9 @@ function partitionsOf({ parts, stopwatch, checked }: Summary): Pick<Status, 'tex
   }
 }
 
-/** The publications that wait for a subscriber. Empty if there is none besides the one that `main` tells. */
+/**
+ * Says how many publications are kept for subscribers, or returns '' if there is none besides the one that `main` tells.
+ */
 function keptText(scene: Scene, main: Told): string {
   const { publications, facts, name } = scene
   const kept = publications.filter((p) => p.kept.length)
@@ -204,7 +213,7 @@ function keptText(scene: Scene, main: Told): string {
   return `${mayBeMore ? 'At least ' : ''}${plural(kept.length, 'publication')} ${are(kept.length)} kept for ${who}.`
 }
 
-/** Names assumed routing and fallback floods. */
+/** Returns sentences that point out idealised routing, and a fallback to flooding. */
 function routingOf({ routing: { flooded, travel }, facts, publications }: Scene): string[] {
   const isIdealised =
     facts.outlook?.damage.includes('links') && Object.values(travel).some(({ underlay }) => underlay > 0)
@@ -217,7 +226,7 @@ function routingOf({ routing: { flooded, travel }, facts, publications }: Scene)
   ].filter((text) => typeof text === 'string')
 }
 
-/** `main` is the sentence above, which this line does not repeat. */
+/** Returns the whole second line of the story. `main` is the sentence above, which this line does not repeat. */
 export function statusOf(scene: Scene, main: Told): Status {
   const { summary, hunting, missed, ended } = scene.facts
   const { glyph, lead = '', text, details = [] } = stateOf(scene, main)

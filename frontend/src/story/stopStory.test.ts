@@ -1,3 +1,5 @@
+/** Tests the story line of a run that has stopped at a rule. */
+
 import { expect, test } from 'vitest'
 import { plainText } from './words'
 import type { RuleCall } from '../wire/messages.gen'
@@ -21,7 +23,7 @@ test.each([
   expect(plainText(stopStory(call, String, 17, false).main.words)).toBe(expected)
 })
 
-test('the second line tells a breakpoint from a step, and leads back from the past', () => {
+test('the second line distinguishes a breakpoint from a step, and links back to the present', () => {
   expect(stopStory(got('PUB', {}), String, 17, false).status).toMatchObject({
     text: 'The run stopped after the rule that reached your breakpoint in line 17.',
     link: undefined,

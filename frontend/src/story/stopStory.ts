@@ -1,10 +1,13 @@
-/** What the story line says when a step or a breakpoint has stopped the run at a rule. */
+/** Words the story line when a step or a breakpoint has stopped the run at a rule. */
 import type { Story } from './scene'
 import { nodeWords, say, sentence, type Name } from './words'
 import type { MessageValue, RuleCall } from '../wire/messages.gen'
 import { callText } from '../code/calls'
 
-/** The declared style has the number of a publication in a field of that name, and a class prints it as `p3`. */
+/**
+ * Returns the number of the publication in a message. The declared style has it in a field named `publication`, and a
+ * class prints it as `p3`.
+ */
 function publicationIn(message: MessageValue | null): string | undefined {
   const numbers = message?.fields.map(({ name, value }) =>
     (name === 'publication' ? /^([1-9]\d*)$/ : /^p(\d+)$/).exec(value),
@@ -12,7 +15,10 @@ function publicationIn(message: MessageValue | null): string | undefined {
   return numbers?.find((match) => match)?.[1]
 }
 
-/** `line`: of the breakpoint at which the run has stopped. `canReturn`: the owner is looking at the past. */
+/**
+ * Returns the story of a rule call. `line` is the breakpoint's source line. `canReturn` says that the owner is looking at
+ * the past.
+ */
 export function stopStory(call: RuleCall, name: Name, line: number | undefined, canReturn: boolean): Story {
   const { node, cause, sender, message, rule } = call
   const number = publicationIn(message)

@@ -1,3 +1,5 @@
+/** Tests the sentences of the story line. */
+
 import { describe, expect, it } from 'vitest'
 import { withOwnLabels } from '../playback/eventMarks'
 import { COMMANDS, marks } from '../run/commands'
@@ -68,7 +70,7 @@ const afterCut = (more: Partial<Scene> = {}, facts = factsAt(33.5, HEALING, { mi
 const said = (scene: Scene): string => mainText(tell(scene))
 
 describe('a missed publication', () => {
-  it('follows from the cut only when the explanation says so', () => {
+  it('is blamed on a cut link only when the server’s explanation says so', () => {
     const story = tell(afterCut({ answers: lostAt('e', 'c', 'dead-link') }))
     expect(mainText(story)).toBe('You cut e–c, so node a missed the publication from node r.')
     expect(statusText(story)).toBe('Healing for 2.0 s. Nodes e and c have not noticed the cut yet.')
@@ -80,7 +82,7 @@ describe('a missed publication', () => {
     ['there is no explanation', new Map()],
     ['the radio lost it on that link', lostAt('e', 'c', 'loss')],
     ['it was lost on another link', lostAt('e', 'd', 'dead-link')],
-  ])('is a statement of its own if %s', (_, answers) => {
+  ])('gets a sentence separate from the cut if %s', (_, answers) => {
     const story = tell(afterCut({ answers }))
     expect(mainText(story)).toBe('You cut e–c. Node a missed the publication from node r.')
     expect(story.main.asks).toBe(2)
@@ -93,7 +95,7 @@ describe('a missed publication', () => {
     )
   })
 
-  it('names the earlier of two cuts if that was the cause', () => {
+  it('is blamed on the earlier of two cuts if that was the cause', () => {
     const deeds = deedsOf(
       [
         { ...CUT, t: 29 },
@@ -104,7 +106,7 @@ describe('a missed publication', () => {
     expect(said(afterCut({ deeds, answers: lostAt('c', 'e', 'dead-link') }))).toMatch(/^You cut e–c, so/)
   })
 
-  it('follows only from those commands of one pause that the explanation names', () => {
+  it('is blamed only on those commands of one pause that the explanation names', () => {
     const deeds = deedsOf(
       ['G', 'Q'].map((node) => ({ do: 'fail-node', t: 31.5, node }) as const),
       0,
@@ -142,7 +144,7 @@ describe('a missed publication', () => {
     expect(after(3)).toBe('You switched off node a.')
   })
 
-  it('follows from a message that was dropped in flight', () => {
+  it('is blamed on a command that dropped its message in flight', () => {
     const deeds = deedsOf([{ do: 'drop-message', t: 32.5, message: 'PUB', from: 'e', to: 'c' }], 0)
     const scene = afterCut({ deeds }, factsAt(33, STARTED, { missed: 1 }))
     expect(tell(scene).main.asks).toBe(2)
@@ -151,7 +153,7 @@ describe('a missed publication', () => {
     )
   })
 
-  it('stays while later publications travel, arrive or are missed too', () => {
+  it('stays in the story while later publications travel, arrive or are missed too', () => {
     const travelling = published(3, 33.3, 'd', [], { on_its_way: ['a', 'b'], final: false })
     const after = (p: Publication): string => said(afterCut({ publications: [MISSED, p] }))
     const earlier = 'You cut e–c. Node a missed an earlier publication from node r.'
@@ -174,7 +176,7 @@ describe('a missed publication', () => {
     )
   })
 
-  it('gives way to the viewer’s own publication as soon as that is on its way', () => {
+  it('is replaced by the viewer’s own publication as soon as that is in transit', () => {
     const after = (got: string[], on_its_way: string[]): string => {
       const mine = published(3, 33.3, 'd', got, { on_its_way, final: false })
       return said(afterCut({ publications: [MISSED, mine], ownPublication: 3 }))
@@ -183,7 +185,7 @@ describe('a missed publication', () => {
     expect(after(['b'], ['a'])).toBe('Your publication from node d has reached 1 of 2 subscribers.')
   })
 
-  it('gives way to the outcome of the viewer’s own publication, and is still counted', () => {
+  it('is replaced by the outcome of the viewer’s own publication, but is still counted', () => {
     const story = tell(
       afterCut({ publications: [MISSED, published(3, 32.4, 'd', ['a', 'b'])], ownPublication: 3 }),
     )
@@ -194,7 +196,7 @@ describe('a missed publication', () => {
   })
 })
 
-it('tells the healing, and lets only much later publications replace it', () => {
+it('the story reports a healing until a much later publication replaces it', () => {
   const at = (t: number, speed = 1): Scene =>
     afterCut(
       {
@@ -211,7 +213,7 @@ it('tells the healing, and lets only much later publications replace it', () => 
   expect(tell(at(100))).toMatchObject({ main: { key: '' }, status: { text: 'All 6 nodes are correct.' } })
 })
 
-it('tells the publication that a scripted subscription has prepared, even if the run pauses after it', () => {
+it('the story reports the publication after a scripted subscription, even if the run then pauses', () => {
   const deeds = deedsOf([{ do: 'subscribe', t: 22, node: 'a', channel: 'news' }], 1)
   const spread: Reading = { ...HEALED, cause: { ...cause, t: 22, effect: 'change' }, start: 22, stop: 23.9 }
   const at = (publications: Publication[]): string =>
@@ -220,7 +222,7 @@ it('tells the publication that a scripted subscription has prepared, even if the
   expect(at([WHOLE])).toMatch(/^The publication from node d reached/)
 })
 
-it('tells alike commands of the scenario together with their healing', () => {
+it('the story names the scenario’s similar commands together with their healing', () => {
   const events = ['a', 'b'].map((node, k) => ({ do: 'subscribe', t: 22 + k, node, channel: 'news' }) as const)
   const watch: Reading = {
     ...HEALED,
@@ -239,7 +241,7 @@ it('tells alike commands of the scenario together with their healing', () => {
   )
 })
 
-describe('the healing names only what the timeline shows', () => {
+describe('the sentence about a healing', () => {
   const outlook: Outlook = { ...PROMISED, state: 'unpromised' }
   const healed = (events: ScenarioEvent[], firstOwn: number, t = 31.5) =>
     tell(
@@ -250,7 +252,7 @@ describe('the healing names only what the timeline shows', () => {
   const corrupt = (node: string, field: string) =>
     ({ do: 'corrupt', t: 31.5, node, layer: 'tree', field }) as const
 
-  it('takes corruptions of one moment for one fault', () => {
+  it('treats corruptions at the same time as one fault', () => {
     const story = healed([corrupt('n5', 'own'), corrupt('n5', 'behind')], 2)
     expect(mainText(story)).toBe('The network healed 22.4 s after a fault corrupted the tree layer of n5.')
     expect(story.status.text).toContain('It has healed, although')
@@ -280,7 +282,7 @@ describe('the healing names only what the timeline shows', () => {
     ),
   )
 
-  it('tells the last command, and who waits, when mobile nodes have arrived', () => {
+  it('gives way to the last command and the kept publications when mobile nodes have arrived', () => {
     const arrived: Reading = { ...HEALED, cause: { ...cause, t: 34, effect: 'change' }, start: 34, stop: 34 }
     const parts = [3, 2].map((size) => ({ size, wrong: 0, since: null }))
     const waiting = { expected: [], out_of_reach: ['s'], kept: ['s'], final: false }
@@ -301,14 +303,14 @@ it('gives the start of a healing that began before the latest command', () => {
   expect([mainText(story), story.status.lead]).toEqual(['You corrupted every node.', 'Healing since 0:31.'])
 })
 
-it('does not describe the state before a command that has just been given', () => {
+it('the second line hides a state that is older than the latest command', () => {
   for (const t of [31.4, 31.5])
     expect(statusText(tell(afterCut({ publications: [] }, factsAt(t, STARTED))))).toBe(
       'The layers are being checked.',
     )
 })
 
-it('tells in their order what the viewer does to a publication while the run is paused', () => {
+it('the story follows the viewer’s commands on a publication in order while the run is paused', () => {
   const publish: ScenarioEvent = { do: 'publish', t: 40, node: 'f' }
   const message = { t: 40, message: 'PUB', from: 'f', to: 'd' }
   const hold: ScenarioEvent = { ...message, do: 'delay-message', by_s: 60 }
@@ -329,7 +331,7 @@ it.each([
   [2, 2, 'Both deliveries of the last minute have arrived.'],
   [3, 3, 'All 3 deliveries of the last minute have arrived.'],
   [1, 3, '1 of 3 deliveries of the last minute has arrived.'],
-])('tells the share of %d in %d deliveries', (reached, expected, text) => {
+])('the second line words that %d of %d deliveries have arrived', (reached, expected, text) => {
   const delivery = { publications: 1, expected, reached, onItsWay: 0, kept: 0 }
   const facts = factsAt(60, { ...STARTED, phase: 'unjudged', stop: null }, { delivery })
   expect(tell(sceneWith(facts)).status.text).toContain(text)
@@ -347,13 +349,13 @@ describe('a command of the scenario', () => {
   const after = (scripted: ScenarioEvent, ...own: ScenarioEvent[]): string =>
     said(sceneWith(factsAt(76, HEALED), { deeds: deedsOf([{ ...scripted, t: 60 }, ...own], 1) }))
 
-  it('is not told if it hits what is already out of service', () => {
+  it('is not reported if its node or link has already failed', () => {
     expect(after(CUT, OFF)).toBe('The network healed 22.4 s after you switched off node e.')
     expect(after(OFF, OFF)).toBe('The network healed 22.4 s after you switched off node e.')
     expect(after({ ...CUT, link: ['c', 'e'] }, CUT)).toBe('The network healed 22.4 s after you cut e–c.')
   })
 
-  it('is told if its target works', () => {
+  it('is reported if its node or link was working', () => {
     expect(after(CUT, OFF, { do: 'restore-node', t: 40, node: 'e' })).toBe('The link e–c failed.')
     expect(after(CUT, CUT, { do: 'restore-all', t: 40 })).toBe('The link e–c failed.')
     expect(after(CUT, { ...CUT, oneway: true })).toBe('The link e–c failed.')
@@ -369,7 +371,7 @@ it('says "you" only of the viewer’s own commands', () => {
   expect(`${mainText(watched)} ${statusText(watched)}`).not.toMatch(/you|branch/i)
 })
 
-it('gives nothing away about a hidden fault', () => {
+it('the story reveals nothing about a hidden fault', () => {
   const deeds = deedsOf([{ do: 'plant', t: 31.5, fault: 'one-way-link', where: ['e', 'c'] }, CUT], 0)
   const parts = [4, 2].map((size) => ({ size, wrong: 1, since: null }))
   for (const watch of [HEALING, HEALED])
@@ -381,7 +383,7 @@ it('gives nothing away about a hidden fault', () => {
     }
 })
 
-it('keeps the partitions, the reason of the outlook and the routing within reach', () => {
+it('the second line and its details give the partitions, the reason for doubt and the routing', () => {
   const parts = [
     { size: 4, wrong: 2, since: null },
     { size: 2, wrong: 0, since: 32 },
@@ -459,7 +461,7 @@ describe('a command', () => {
     )
   })
 
-  it('is told together with the other commands of its click', () => {
+  it('is reported together with the other commands of the same click', () => {
     const events = ['a', 'b', 'c'].map(
       (node, k) => ({ do: 'subscribe', t: 5 + k / 10, node, channel: 'x' }) as const,
     )
@@ -468,7 +470,7 @@ describe('a command', () => {
   })
 })
 
-it('is grammatical in every state of a run', () => {
+it('the story is grammatical in every state of a run', () => {
   const watches = [
     STARTED,
     HEALING,
@@ -532,7 +534,7 @@ it('the timeline says "you" only of the viewer’s commands', () => {
   expect(labelled.map(({ label }) => label)).toEqual(['e – d fails', 'You cut e–c'])
 })
 
-it('stopping mobile nodes has no effect while they stand', () => {
+it('halting mobile nodes has no effect if they are already halted', () => {
   const events = (['halt', 'halt', 'go', 'halt'] as const).map((name, k) => ({ do: name, t: 10 * k + 10 }))
   expect(deedsOf(events, Infinity).map(({ inVain }) => inVain)).toEqual([false, true, false, false])
 })

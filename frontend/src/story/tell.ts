@@ -1,4 +1,6 @@
-/** The story of a run: one sentence about what the user last did or what went wrong, and a line about the layers. */
+/**
+ * Composes the story of a run: one sentence about what the user last did or what went wrong, and a line about the layers.
+ */
 import type { Comparing } from '../compare/firstDifference.svelte'
 import { isWrong } from '../run/measures/headline'
 import { capitalise, count, momentText } from '../util/format'
@@ -12,7 +14,7 @@ const told = (key: string, clause: string): Told => ({ key, words: sentence(clau
 const noted = (glyph: Status['glyph'], text: string): Status => ({ glyph, lead: '', text, details: [] })
 const asSentence = (text: string): string => capitalise(text) + (/[.!?…]$/.test(text) ? '' : '.')
 
-/** What there is to say while nothing has happened. */
+/** Returns the main sentence while no command or publication has happened. */
 function beginning({ facts, topic, playback, protocol }: Scene): Told {
   const { summary, byQuality, moving, ended } = facts
   const { phase, stop, start } = summary.stopwatch
@@ -37,7 +39,7 @@ function beginning({ facts, topic, playback, protocol }: Scene): Told {
   return told('ready', playback.playing ? 'the network is running' : 'the run is paused')
 }
 
-/** The sentence about the moment shown. */
+/** Returns the main sentence about the moment shown. */
 function mainOf(scene: Scene): Told {
   const { storm, failure, summary, hunting } = scene.facts
   if (storm)
@@ -57,6 +59,7 @@ function mainOf(scene: Scene): Told {
   return plot ?? beginning(scene)
 }
 
+/** Returns the story while a past moment is shown. `present` is the latest simulated time. */
 function inThePast(scene: Scene, present: number): Story {
   const { owner, facts } = scene
   const ago = present - facts.summary.t
@@ -77,6 +80,7 @@ function inThePast(scene: Scene, present: number): Story {
   return { main, status: { ...state, glyph, text, link: then.link } }
 }
 
+/** Returns the story of a comparison: the viewer's last action, and where the runs first differ. */
 function compared(scene: Scene, { t, behind, text }: Comparing): Story {
   const deed = latestDeed(scene)
   const mine = lastPublished(scene, deed)
@@ -99,6 +103,7 @@ function compared(scene: Scene, { t, behind, text }: Comparing): Story {
   }
 }
 
+/** Returns both lines of the story for a scene. */
 export function tell(scene: Scene): Story {
   const { facts, playback, comparing } = scene
   if (scene.disconnected)

@@ -1,4 +1,6 @@
-/** No sentence about a publication contradicts the report of the finished run: all protocols, at random moments. */
+/**
+ * Checks that no sentence about a publication contradicts the finished run's report, for all protocols at random moments.
+ */
 import { expect, it } from 'vitest'
 import { folded, textOf } from '../run/measures/eventLog'
 import { DeliveryRatio, WINDOW_S } from '../run/measures/deliveryRatio'
@@ -32,7 +34,7 @@ interface Case {
 const cases = printedBy('tests.backend.live.deliveries_at_moments') as Case[]
 const NAMES = { name: (id: string) => id, world: { ids: [], names: [] }, events: [], protocol: null }
 
-/** The figures of the report; `had`: the expected subscribers that had it by time t. */
+/** Returns a publication's counts from the report. `had` counts the expected subscribers that had it by time t. */
 function factsOf(end: Reported, t: number) {
   const times = end.expected.flatMap((id) => end.delivered[id]?.t ?? [])
   const [due, got, all] = [end.expected.length, times.length, Object.keys(end.delivered).length]
@@ -77,7 +79,10 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
   [/No subscriber was in reach|had no subscriber in reach/, (f) => f.due === 0 && f.out_of_reach.length > 0],
 ]
 
-/** A number that no claim reads counts as false, so a new wording needs a claim. */
+/**
+ * Returns whether every claim in a text holds. A number that no claim reads counts as false, so a new wording needs a
+ * claim.
+ */
 function isTrue(text: string, facts: Facts): boolean {
   let rest = text.replaceAll(/\bp\d+|(?<=\d),(?=\d)/g, '')
   for (const [wording, holds] of CLAIMS) {
@@ -88,13 +93,16 @@ function isTrue(text: string, facts: Facts): boolean {
   return !/\d/.test(rest)
 }
 
-/** The names of the nodes are numbers, which would be taken for claims. */
+/**
+ * Returns the story's sentences about a publication, with every node named x, because numeric names would look like
+ * claims.
+ */
 const sentencesOf = (p: Publication): string[] => [
   plainText(sentence(publicationClause(p, () => 'x'))),
   ...publicationDetails(p, () => false),
 ]
 
-/** What the page says at a moment, each with the id of its publication. */
+/** Yields every text that the web UI shows at a moment, each with the id of its publication. */
 function* said({ publications, completions, answers }: Moment): Generator<[string, string]> {
   for (const p of publications) {
     for (const text of sentencesOf(p)) yield [p.id, text]
@@ -106,6 +114,7 @@ function* said({ publications, completions, answers }: Moment): Generator<[strin
   for (const why of answers) yield [why.id, question(why)]
 }
 
+/** Returns the texts that contradict the final report. `told` can alter each moment first. */
 function contradictions({ title, moments, report }: Case, told = (moment: Moment) => moment): string[] {
   const endOf = (id: string): Reported => report.find((p) => p.id === id) as Reported
   return moments.map(told).flatMap((moment) => {
@@ -121,7 +130,7 @@ function contradictions({ title, moments, report }: Case, told = (moment: Moment
   })
 }
 
-it.each(cases)('says nothing that the report contradicts: $title', (one) => {
+it.each(cases)('no text contradicts the final report: $title', (one) => {
   expect(contradictions(one)).toEqual([])
 })
 
@@ -132,7 +141,7 @@ it('tells every publication in grammatical sentences', () => {
   expect([...new Set(told)].flatMap(faultsOfText)).toEqual([])
 })
 
-it('counts no delivery as lost that the report has', () => {
+it('the delivery ratio counts no delivery as missed that the final report lists as arrived', () => {
   let counted = 0
   for (const { title, moments, report } of cases) {
     const followed = new DeliveryRatio()
@@ -154,7 +163,7 @@ it('counts no delivery as lost that the report has', () => {
   expect(counted).toBeGreaterThan(100)
 })
 
-it('has met final and pending wordings', () => {
+it('the recorded runs cover both final and pending wordings', () => {
   const texts = cases.flatMap(({ moments }) => moments.flatMap((moment) => [...said(moment)])).join('\n')
   for (const words of [
     'subscribers with',
@@ -167,7 +176,7 @@ it('has met final and pending wordings', () => {
     expect(texts).toContain(words)
 })
 
-it('catches a page that waits five seconds', () => {
+it('the check detects texts that treat deliveries as final after five seconds', () => {
   const impatient = (moment: Moment): Moment => ({
     ...moment,
     publications: moment.publications.map((p) =>

@@ -1,4 +1,4 @@
-/** The story at moments of real runs and of all examples, against their documents and their final reports. */
+/** Checks the story at moments of real runs and of all examples against their scenarios and their final reports. */
 import { describe, expect, it } from 'vitest'
 import { headlineOf } from '../run/measures/headline'
 import { count } from '../util/format'
@@ -18,6 +18,7 @@ interface Case extends Recorded {
 
 const cases = printedBy('tests.backend.live.stories_at_moments') as Case[]
 
+/** Returns the headline and the story that the web UI shows at this moment. */
 function pageAt(one: Case, moment: Moment) {
   const scene = { ...sceneAt(one, moment), answers: new Map(one.answers) }
   const [story, { delivery }] = [tell(scene), scene.facts]
@@ -41,12 +42,12 @@ const wordsOf = (title: string, from: number, to: number): string[] => [
 ]
 
 describe.each(cases)('$title', ({ title, lost, report }) => {
-  it('is grammatical, and never says "you" of the scenario', () => {
+  it('the story is grammatical, and never says "you" of the scenario', () => {
     expect([...new Set(seen.get(title)!.flatMap(({ story }) => faultsOf(story)))]).toEqual([])
     expect(seen.get(title)!.filter(({ main }) => /\byou/i.test(main))).toEqual([])
   })
 
-  it('agrees with the report', () => {
+  it('the story agrees with the final report', () => {
     for (const { t, main, story } of seen.get(title)!) {
       const end = report.find(({ id }) => id === story.main.about?.id)
       const missed = end?.expected.filter((id) => !end.delivered[id]) ?? []
@@ -70,7 +71,7 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
     }
   })
 
-  it('has no tick beside a miss', () => {
+  it('the story shows no tick for "correct" while a delivery is missed', () => {
     for (const { t, topic, showsMiss, ticked } of seen.get(title)!) {
       const isMissed = showsMiss || lost.some((at) => t > at + 1 && t < at + 60)
       expect([t, ticked, isMissed && topic === 'correct']).toEqual([t, topic === 'correct', false])
@@ -81,7 +82,7 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
 describe.each(['psvr', 'psvr2', 'flooding', 'shen'])('%s', (title) => {
   // The top layer of flooding has no judge.
   const calm = title === 'flooding' ? 'Neighbourhood correct' : 'All correct'
-  it('follows the document', () => {
+  it('the headline follows the faults and repairs of the scenario', () => {
     expect(wordsOf(title, 44, 49)).toEqual([calm])
     expect(wordsOf(title, 90, 110)).toEqual(['Delivery missed'])
     expect(wordsOf(title, 110, 120)).toEqual([calm])
@@ -99,7 +100,7 @@ it.each(['psvr', 'psvr2', 'shen'])(
   },
 )
 
-it('says that links are measured, and never calls a connected network split meanwhile', () => {
+it('the headline says that links are measured, and reports no partitions meanwhile', () => {
   const words = wordsOf('quality', 0, 60)
   expect([words[0], words.at(-1)]).toEqual(['Measuring links', 'All correct'])
   expect(seen.get('quality')!.findLast(({ t }) => t < 60)?.detail).toBe('after the start')
@@ -107,7 +108,7 @@ it('says that links are measured, and never calls a connected network split mean
   expect(words.filter((word) => /Isolated|Partitions/.test(word))).toEqual([])
 })
 
-it('is never green in a failing run of the checker', () => {
+it('the headline is never "All correct" in a counterexample that fails', () => {
   const words = wordsOf('counterexample', 0, Infinity)
   expect(words).toContain('Counterexample')
   expect(words).not.toContain('All correct')

@@ -10,10 +10,10 @@ import { deedsOf, ownMarks } from './deeds'
 import type { Story } from './scene'
 import { tell } from './tell'
 
-/** How long the outcome of a routine publication stays, and how long one that never arrives can keep the line. */
+/** How long a routine publication's outcome is shown, and how long a publication that never arrives can be shown. */
 const [READ_MS, LONGEST_MS] = [3000, 10_000]
 
-/** The publication to tell, which later publications replace only after it could be read. */
+/** Returns a getter for the publication to report. A later publication replaces it only after there was time to read. */
 function followPublications(): () => number | null {
   let followed = $state<number | null>(null)
   let [since, travelledAt] = [0, 0]
@@ -34,7 +34,7 @@ function followPublications(): () => number | null {
   return () => run.shownPublication ?? followed
 }
 
-/** The links that the latest healing has added to the tree, if the tree before it was seen. */
+/** Returns a getter for the links that the latest healing has added to the tree, if the earlier tree was seen. */
 function followTree(): () => string[][] {
   let added = $state.raw<string[][]>([])
   let before: { of: string; start: number; parent: Int32Array } | null = null
@@ -66,7 +66,7 @@ function followTree(): () => string[][] {
 
 const has = (id: string, flag: number): boolean => hasFlag(run.model, run.indexOf(id), flag)
 
-/** The story of the run; null: no run has opened yet. Called while a component is set up. */
+/** Returns a getter for the story, which gives null until a run has opened. Call it while a component is set up. */
 export function watchStory(comparing: () => Comparing | null): () => Story | null {
   const [followed, newTreeLinks] = [followPublications(), followTree()]
   const answers = askWhy(() => story?.main.asks)

@@ -1,4 +1,6 @@
-/** Sentences in which the names of nodes stay apart from the other words, so that they can be drawn like the nodes. */
+/**
+ * Builds sentences in which the names of nodes stay apart from the other words, so that they can be drawn like the nodes.
+ */
 import { capitalise } from '../util/format'
 
 export interface NamedNode {
@@ -14,12 +16,15 @@ export type Words = readonly (string | NamedNode)[]
 /** Turns the id of a node into its name. */
 export type Name = (id: string) => string
 
-/** A single letter could be read as an article, and a number as a count or a position. */
+/**
+ * Returns whether a name needs "node" before it. A letter could be read as an article, and a number as a count or
+ * position.
+ */
 const needsNoun = (name: string): boolean => /^(.|\d+)$/u.test(name)
 
 export const nodeWords = (id: string, name: Name): Words => nodeList([id], name)
 
-/** "node a", "nodes a and b", or "R6 and R9". */
+/** Words a list of nodes: "node a", "nodes a and b", or "R6 and R9". */
 export function nodeList(ids: readonly string[], name: Name): Words {
   const leads = ids.length > 1
   const noun = ids.map(name).some(needsNoun) ? (leads ? 'nodes ' : 'node ') : ''
@@ -29,11 +34,11 @@ export function nodeList(ids: readonly string[], name: Name): Words {
   })
 }
 
-/** A template whose values may be words. */
+/** Builds `Words` from a template literal, whose values may be strings or `Words`. */
 export const say = (texts: TemplateStringsArray, ...values: (string | Words)[]): Words =>
   texts.flatMap((text, k) => [text, values[k] ?? ''].flat()).filter((part) => part !== '')
 
-/** Begins with a capital and ends with a full stop. A name keeps its case, so it gets a noun before it. */
+/** Capitalises a clause and adds a full stop. A name keeps its case, so it gets a noun before it. */
 export function sentence(clause: string | Words): Words {
   const [first = '', ...rest] = say`${clause}`
   return [

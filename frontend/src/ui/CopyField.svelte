@@ -1,4 +1,4 @@
-<!-- A link to copy. It is shown as text, since pages over plain http have no clipboard. -->
+<!-- Shows a link with a button to copy it. The link is shown as text, since pages over plain http have no clipboard. -->
 <script lang="ts">
   import { copyText } from '../util/clipboard'
   import Icon from './Icon.svelte'
@@ -9,9 +9,9 @@
     testid?: string
     /** Copy it when it is first shown. */
     atOnce?: boolean
-    /** It is what the panel is for. */
+    /** Copying is the panel's main action. */
     primary?: boolean
-    /** Another link is on its way. */
+    /** A new link is being fetched, so the button is disabled. */
     waits?: boolean
     /** Called when the link is copied, with the button or by hand. */
     oncopy?: () => void

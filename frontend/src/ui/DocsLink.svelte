@@ -1,4 +1,4 @@
-<!-- A link to the documentation. A copy of the page without any says where it is. -->
+<!-- Links to the documentation. A copy of the web UI without documentation says where to find it. -->
 <script lang="ts">
   import { docsAddress } from '../wire/api'
 

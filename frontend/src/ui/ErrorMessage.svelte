@@ -1,4 +1,7 @@
-<!-- An error: first what is wrong and what is allowed, then the path and the value as written. Without a problem it shows nothing. -->
+<!--
+  Shows an error: first what is wrong and what is allowed, then the path and the value as written. Without a problem it
+  shows nothing.
+-->
 <script lang="ts">
   import { capitalise } from '../util/format'
   import type { Problem } from '../wire/messages.gen'

@@ -1,4 +1,4 @@
-<!-- A field for a file, chosen or dropped. -->
+<!-- Lets the user choose or drop a file. -->
 <script lang="ts">
   import Icon from './Icon.svelte'
 

@@ -1,3 +1,4 @@
+<!-- Shows one of the pictures' symbols as an icon. -->
 <script lang="ts">
   import { glyphSvg } from '../canvas/glyphs'
   import type { Glyph } from '../run/symbols'
@@ -5,5 +6,5 @@
   let { name, size = 16 }: { name: Glyph; size?: number } = $props()
 </script>
 
-<!-- A symbol of the pictures. Its markup is built from constants. -->
+<!-- The markup is built from constants. -->
 {@html glyphSvg(name, size)}

@@ -1,3 +1,4 @@
+<!-- Shows one of the web UI's icons as an inline SVG. -->
 <script lang="ts" module>
   const PATHS = {
     chevron: '<path d="m4 6 4 4 4-4"/>',

@@ -1,4 +1,4 @@
-<!-- A sentence of a lesson or a verdict, with its bold words and code. -->
+<!-- Shows a sentence of a lesson or a verdict, with its bold words and code. -->
 <script lang="ts">
   import { pieces } from './prose'
 

@@ -1,4 +1,4 @@
-<!-- How many nodes, which share of them, or their ids. -->
+<!-- Lets the user choose nodes by count, by share or by ids. -->
 <script lang="ts">
   import type { Chosen } from '../wire/schema'
 
@@ -28,6 +28,7 @@
         : String(chosen ?? ''),
   )
 
+  /** Parses the field's text in the given unit. Returns null if a number is needed and the text is none. */
   function read(text: string, as: Unit): Chosen | null {
     if (as === 'ids') {
       const ids = text.split(/[\s,]+/).filter(Boolean)

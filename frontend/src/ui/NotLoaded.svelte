@@ -1,4 +1,4 @@
-<!-- Stands in for a part of the page whose script could not be loaded. -->
+<!-- Stands in for a part of the web UI whose script could not be loaded. -->
 <script lang="ts">
   const reload = (): void => location.reload()
 </script>

@@ -1,4 +1,4 @@
-<!-- A number field with its range, or with what is wrong. -->
+<!-- Shows a number field with its allowed range, or with its error. -->
 <script lang="ts">
   import { checkNumber, rangeOf } from '../util/numberRange'
 

@@ -1,4 +1,4 @@
-<!-- Who set what a node shows, a fact or an entry of its routing table, and what had caused that. -->
+<!-- Says which rule set a node's variable or routing entry, and what triggered that rule. -->
 <script lang="ts">
   import { clock } from '../util/format'
   import { run } from '../run/run.svelte'
@@ -7,13 +7,13 @@
   interface Props {
     session?: string
     node: string
-    /** Of a fact. */
+    /** The layer and label of the variable. */
     layer?: string
     fact?: string
-    /** Instead of a fact. */
+    /** The key and channel of a routing entry, instead of a variable. */
     entry?: number
     channel?: string
-    /** When it showed that; by default at the moment that the run shows. */
+    /** The time at which the node had that value; by default the moment that the run shows. */
     t?: number
   }
   let { session = run.session, node, layer, fact, entry, channel, t }: Props = $props()

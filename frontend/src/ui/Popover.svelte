@@ -1,4 +1,4 @@
-<!-- A button and the panel it opens. Escape, a click elsewhere or Tab out of it closes the panel. -->
+<!-- Shows a button and the panel that it opens. Escape, a click elsewhere or Tab out of it closes the panel. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { tick } from 'svelte'
@@ -39,6 +39,7 @@
   /** Where a floating panel lies on the screen, as CSS. */
   let place = $state('')
 
+  /** Positions a floating panel below or above its button, whichever has more room. */
   function float(): void {
     const box = trigger?.getBoundingClientRect()
     place = ''
@@ -51,7 +52,7 @@
     place = `position: fixed; inset: auto; left: ${left}px; ${vertical};`
   }
 
-  /** Moves a panel to the left that would leave the screen on the right. One that opens upwards scrolls. */
+  /** Moves a panel left if it would leave the screen on the right, and limits the height of a panel that opens upwards. */
   function keepOnScreen(element: HTMLElement): void {
     const beyond = element.getBoundingClientRect().right - (document.documentElement.clientWidth - 8)
     if (beyond > 0) element.style.marginLeft = `${-beyond}px`
@@ -67,7 +68,7 @@
     panel?.focus()
   }
 
-  /** `back`: the focus returns to the button. */
+  /** Closes the panel. With `back`, the focus returns to the button. */
   export function close(back: boolean): void {
     if (!open) return
     open = false

@@ -1,4 +1,4 @@
-<!-- A number, or the least and the largest of a range. -->
+<!-- Lets the user enter a number, or the lower and upper end of a range. -->
 <script lang="ts">
   import { numberOf } from '../util/forms'
 
@@ -12,6 +12,7 @@
   let { id, title, value, wrong, onset }: Props = $props()
   const ends = $derived((Array.isArray(value) ? value : [value, null]) as [number | null, number | null])
 
+  /** Reports a range if both ends are given, and otherwise a single number or null. */
   function set(least: number | null, most: number | null): void {
     onset(least === null || most === null ? (least ?? most) : [least, most])
   }

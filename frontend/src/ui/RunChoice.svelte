@@ -1,4 +1,4 @@
-<!-- In a comparison: tells which track a panel shows, and chooses another. -->
+<!-- Shows which compared run a panel is about, and lets the user choose another. -->
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
 </script>

@@ -1,4 +1,4 @@
-<!-- The form for a part of a document, built from its schema. -->
+<!-- Shows the form for a part of a document, built from its schema. -->
 <script lang="ts">
   import { capitalise } from '../util/format'
   import { numberOf } from '../util/forms'

@@ -1,4 +1,4 @@
-<!-- Beside an address for others: a warning if they cannot open it. -->
+<!-- Warns if others cannot open an address that is offered for sharing. -->
 <script lang="ts">
   import Warning from './Warning.svelte'
   import { inPage } from '../wire/connection'

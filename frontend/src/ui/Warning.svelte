@@ -1,4 +1,4 @@
-<!-- A warning about settings that are allowed but may surprise. -->
+<!-- Shows a warning about settings that are allowed but may surprise. -->
 <script lang="ts">
   import GlyphIcon from './GlyphIcon.svelte'
 

@@ -1,4 +1,4 @@
-<!-- Holds back a panel that reads the run once, until the run is there. Another run gets a new panel. -->
+<!-- Shows a panel that reads the run only once, as soon as the run has opened. Another run gets a new panel. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { run } from '../run/run.svelte'

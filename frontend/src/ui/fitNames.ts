@@ -1,3 +1,5 @@
+/** Hides secondary text in a bar until the names in it fit. */
+
 import type { Attachment } from 'svelte/attachments'
 
 /** How many levels of secondary text the bar can leave out. */
@@ -14,6 +16,7 @@ const isClipped = (name: Element): boolean =>
  * name does not even fit on the lines that it may wrap to.
  */
 export const fitNames: Attachment<HTMLElement> = (bar) => {
+  /** Measures the names, and updates both attributes. */
   function fit(): void {
     const names = [...bar.querySelectorAll('.pick .nm')]
     bar.toggleAttribute('data-clipped', false)

@@ -1,3 +1,5 @@
+/** Tests the parsing of bold words and code in lessons. */
+
 import { expect, test } from 'vitest'
 import { pieces } from './prose'
 
@@ -11,7 +13,7 @@ test('bold and code are told apart, and everything else is text', () => {
   ])
 })
 
-test('markup that is no Markdown of ours stays as it is written', () => {
+test('HTML and unmatched Markdown stay plain text', () => {
   const text = '<img src=x onerror=alert(1)> 2 * 3 ** 4 `'
   expect(pieces(text)).toEqual([{ kind: 'text', text }])
 })

@@ -1,9 +1,10 @@
-/** The little Markdown that lessons need: **bold** and `code`. */
+/** Parses the little Markdown that lessons need: **bold** and `code`. */
 export interface Piece {
   kind: 'text' | 'bold' | 'code'
   text: string
 }
 
+/** Splits a paragraph into plain text, bold text and code. */
 export function pieces(paragraph: string): Piece[] {
   return paragraph
     .split(/(\*\*[^*]+\*\*|`[^`]+`)/)

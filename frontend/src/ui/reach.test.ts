@@ -1,3 +1,5 @@
+/** Tests the warning about addresses that others cannot open. */
+
 import { expect, it } from 'vitest'
 import { whyUnreachable } from './reach'
 
@@ -8,11 +10,14 @@ it.each([...OWN, '[::ffff:127.0.0.1]'])('others cannot open %s', (host) => {
   expect(whyUnreachable(`https://${host}/page/`, true)).toMatch(/^Only this computer .*share from there/)
 })
 
-it.each(['file:///home/a/ringcast.html#s1.x', '#s1.x', ''])('nor a file: "%s"', (address) => {
-  expect(whyUnreachable(address, true)).toContain('Send them the file')
-})
+it.each(['file:///home/a/ringcast.html#s1.x', '#s1.x', ''])(
+  'others cannot open the local file "%s"',
+  (address) => {
+    expect(whyUnreachable(address, true)).toContain('Send them the file')
+  },
+)
 
 it.each(['192.168.1.5', 'localhost.example', '127.0.0.1.example', 'mylocalhost', '[fd00::1]'])(
-  'they can open %s',
+  'others can open %s',
   (host) => expect(whyUnreachable(`http://${host}:8000/`, false)).toBeNull(),
 )

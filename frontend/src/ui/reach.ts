@@ -1,7 +1,10 @@
-/** Whether others can open an address that the page offers them. */
+/** Decides whether others can open an address that the web UI offers for sharing. */
 import { isLoopback } from '../wire/api'
 
-/** Why others cannot open the address, and what to do; null: they can. `inPage`: the page runs without a server. */
+/**
+ * Returns why others cannot open the address and what to do, or null if they can. `inPage` means that the simulator runs
+ * in the browser.
+ */
 export function whyUnreachable(address: string, inPage: boolean): string | null {
   if (!/^https?:/.test(address))
     return (

@@ -1,4 +1,4 @@
-/** A rectangle whose sides are parallel to the axes. */
+/** Describes a rectangle whose sides are parallel to the axes. */
 export interface Box {
   left: number
   top: number

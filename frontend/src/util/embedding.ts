@@ -1,4 +1,4 @@
-/** How the page looks inside another one, as its address says: `?embed=overlay,timeline&theme=dark&play=0`. */
+/** Reads and writes the options of an embedded web UI: `?embed=overlay,timeline&theme=dark&play=0`. */
 
 export type ThemeName = 'light' | 'dark'
 
@@ -20,7 +20,7 @@ export interface Embedding {
 
 const isPanel = (name: string): name is Panel => Object.hasOwn(PANELS, name)
 
-/** null: the page stands alone. */
+/** Parses the embedding options of a query string. Returns null if the web UI is not embedded. */
 export function readEmbedding(search: string): Embedding | null {
   const { embed, theme, play } = Object.fromEntries(new URLSearchParams(search))
   if (embed === undefined) return null

@@ -1,3 +1,5 @@
+/** Tests the formatting of numbers, times and warnings. */
+
 import { expect, it } from 'vitest'
 import {
   causeOf,
@@ -29,7 +31,7 @@ it('writes times without ever rounding up to 60', () => {
   ])
 })
 
-it('writes numbers as people do', () => {
+it('formats plurals, speed factors and lists of names', () => {
   expect(plural(1, 'node')).toBe('1 node')
   expect(plural(12345, 'node')).toBe('12,345 nodes')
   expect([times(0.1), times(1), times(100)]).toEqual(['0.1×', '1×', '100×'])
@@ -47,7 +49,7 @@ it('says 100 % only where nothing is missing', () => {
   ]).toEqual(['100 %', '99.9 %', '99.9 %', '97 %', '0 %'])
 })
 
-it('calls parameters in warnings as the page does', () => {
+it('replaces parameter names in warnings by their titles', () => {
   const params = [{ name: 'hello_s', title: 'Hello period' }]
   expect(warningText('hello_s = 2 s is long for hello_said', params)).toBe(
     'Hello period = 2 s is long for hello_said.',

@@ -1,6 +1,9 @@
 /** Formats numbers, times and lists. */
 
-/** 01:24.620, hours only when there are some. Fewer decimals are cut off, so that a past time is never ahead of the clock. */
+/**
+ * Formats a time as 01:24.620, with hours only if needed. It rounds down, so that a past time is never ahead of the
+ * clock.
+ */
 export function clock(t: number, decimals = 3): string {
   const unit = 10 ** decimals
   const all = Math.max(0, Math.floor((Math.round(t * 1000) * unit) / 1000))
@@ -11,22 +14,22 @@ export function clock(t: number, decimals = 3): string {
   return `${hours ? `${hours}:` : ''}${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}${fraction}`
 }
 
-/** 33.5 s, then 10:00.0 from ten minutes on, and 1:00:00 from one hour on. Like the clock, it never rounds up. */
+/** Formats a time as 33.5 s, from ten minutes on as 10:00.0, and from one hour on as 1:00:00. It never rounds up. */
 export function secondsText(t: number): string {
   const tenths = Math.max(0, Math.floor(Math.round(t * 1000) / 100))
   return tenths < 6000 ? `${(tenths / 10).toFixed(1)} s` : clock(t, tenths < 36_000 ? 1 : 0)
 }
 
-/** 1:24, as people say it. */
+/** Formats a time in whole seconds, such as 1:24. */
 export const momentText = (t: number): string => clock(Math.floor(t), 0).replace(/^0/, '')
 
-/** Value and unit for the stopwatch: 3.4 s, 84.6 s, 171 s, 12 min, 3.1 h. */
+/** Returns the value and unit for the stopwatch: 3.4 s, 84.6 s, 171 s, 12 min, 3.1 h. */
 export function elapsedTime(s: number): { value: string; unit: string } {
   const [value = '', unit = 's'] = s < 99.95 ? [Math.max(0, s).toFixed(1)] : durationText(s).split(' ')
   return { value, unit }
 }
 
-/** 3.4 s, 85 s, 12 min, 3.1 h */
+/** Formats a duration as 3.4 s, 85 s, 12 min or 3.1 h. */
 export function durationText(s: number): string {
   if (s < 10) return `${s.toFixed(1)} s`
   if (s < 600) return `${Math.round(s)} s`
@@ -36,36 +39,36 @@ export function durationText(s: number): string {
 
 const grouped = new Intl.NumberFormat('en-GB')
 
-/** 12,345 */
+/** Rounds a number and groups its digits, as in 12,345. */
 export const count = (n: number): string => grouped.format(Math.round(n))
 
 /** Makes the first letter a capital. */
 export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** 97 %, 99.6 %; 100 % only when nothing is missing. */
+/** Formats a share as 97 % or 99.6 %, and as 100 % only when nothing is missing. */
 export function percentOf(part: number, all: number): string {
   const percent = (100 * part) / all
   return part === all ? '100 %' : `${Math.min(99.9, percent).toFixed(percent < 99 ? 0 : 1)} %`
 }
 
-/** "1 node", "12 nodes" */
+/** Formats a count with its noun: "1 node", "12 nodes". */
 export const plural = (n: number, one: string, more = `${one}s`): string =>
   `${count(n)} ${n === 1 ? one : more}`
 
-/** 0.1×, 1×, 100× */
+/** Formats a factor as 0.1×, 1× or 100×. */
 export const times = (x: number): string => `${x < 1 ? x.toFixed(1) : Math.round(x * 10) / 10}×`
 
-/** "a, b and c" */
+/** Joins names as "a, b and c". */
 export const andList = (names: readonly string[]): string =>
   names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : (names[0] ?? '')
 
-/** "a, b and 3 more" */
+/** Joins names, and shortens a long list to "a, b and 3 more". */
 export function nameList(names: readonly string[], most = 2): string {
   if (names.length <= most + 1) return names.join(', ')
   return `${names.slice(0, most).join(', ')} and ${names.length - most} more`
 }
 
-/** A warning of the server's as a sentence, with parameters called as on the page: "Hello timeout = 2.1 s leaves …" */
+/** Turns a server's warning into a sentence with the parameters' titles: "Hello timeout = 2.1 s leaves …" */
 export function warningText(text: string, params: readonly { name: string; title: string }[]): string {
   // Other warnings may use the name of a parameter as an ordinary word, as in "FIFO channels".
   const meant = causeOf(text) === 'protocol' ? params : []
@@ -74,7 +77,7 @@ export function warningText(text: string, params: readonly { name: string; title
   return capitalise(named) + (/[.!?…]$/.test(named) ? '' : '.')
 }
 
-/** The settings that a warning of the server's is about; null: it is about a command, the workload or a trace. */
+/** Returns the settings that a server's warning is about, or null if it is about a command, the workload or a trace. */
 export function causeOf(warning: string): 'protocol' | 'radio' | null {
   if (warning.includes('this radio reorders')) return 'radio'
   return /events\[\d+\]|workload\.\w|topology\.trace|a command has reordered/.test(warning)
@@ -82,6 +85,6 @@ export function causeOf(warning: string): 'protocol' | 'radio' | null {
     : 'protocol'
 }
 
-/** "2nd", "11th", "23rd" */
+/** Formats an ordinal number: "2nd", "11th", "23rd". */
 export const ordinal = (k: number): string =>
   `${k}${(Math.floor(k / 10) % 10 !== 1 && ['', 'st', 'nd', 'rd'][k % 10]) || 'th'}`

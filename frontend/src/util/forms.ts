@@ -1,6 +1,6 @@
-/** What the forms share. */
+/** Provides event helpers for forms. */
 
-/** A handler for `onsubmit` that acts in the page, and loads no other. */
+/** Returns a handler for `onsubmit` that calls `action` instead of submitting the form. */
 export function submit(action: () => unknown): (event: SubmitEvent) => void {
   return (event) => {
     event.preventDefault()
@@ -8,7 +8,7 @@ export function submit(action: () => unknown): (event: SubmitEvent) => void {
   }
 }
 
-/** The value of the number field that an event comes from; null: not a number. */
+/** Returns the value of the number field that an event comes from, or null if it is not a number. */
 export function numberOf(event: Event): number | null {
   const { valueAsNumber } = event.currentTarget as HTMLInputElement
   return Number.isFinite(valueAsNumber) ? valueAsNumber : null

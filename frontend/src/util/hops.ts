@@ -1,4 +1,4 @@
-/** Distances in a network whose nodes are numbered from 0. */
+/** Computes neighbours and hop distances in a network whose nodes are numbered from 0. */
 
 /** The neighbours of each of `n` nodes. */
 export function peersOf(n: number, links: Iterable<readonly [number, number]>): number[][] {
@@ -10,7 +10,7 @@ export function peersOf(n: number, links: Iterable<readonly [number, number]>): 
   return peers
 }
 
-/** Breadth-first search: the distance of each reachable node, the nearest first. */
+/** Returns the hop distance of each reachable node, the nearest first, by breadth-first search. */
 export function hopsFrom(start: number, peers: readonly (readonly number[])[]): Map<number, number> {
   const hops = new Map([[start, 0]])
   for (const [v, distance] of hops)

@@ -1,12 +1,12 @@
-/** Operations on lists that arrays do not offer. */
+/** Provides operations on lists that arrays do not offer. */
 
-/** 0, 1, …, n − 1 */
+/** Returns 0, 1, …, n − 1. */
 export const range = (n: number): number[] => Array.from({ length: n }, (_, i) => i)
 
 export const sumBy = <T>(items: readonly T[], term: (item: T) => number): number =>
   items.reduce((sum, item) => sum + term(item), 0)
 
-/** In ascending order of the key. Items with equal keys keep their order. */
+/** Returns a copy sorted by ascending key. Items with equal keys keep their order. */
 export const sortBy = <T>(items: readonly T[], key: (item: T) => number): T[] =>
   items.toSorted((a, b) => key(a) - key(b))
 
@@ -21,7 +21,7 @@ export const maxBy = <T>(items: readonly T[], key: (item: T) => number): T | und
 /** A list with at least one item. */
 export type Group<T> = [T, ...T[]]
 
-/** The items that have the same key, in the order in which the keys first occur. */
+/** Groups the items by key, in the order in which the keys first occur. */
 export function groupsOf<T>(items: readonly T[], key: (item: T) => unknown): Group<T>[] {
   // Map.groupBy would exclude phones with a Safari before 17.4.
   const groups = new Map<unknown, Group<T>>()

@@ -1,6 +1,6 @@
 import { embedding } from './embedding'
 
-/** The sizes that the page adapts to. */
+/** Tracks the classes of screen size that the web UI adapts to. */
 class Media {
   phone = $state(false)
   /** A phone, an upright tablet or an embedded page. A projector of 1024×768 is not compact. */

@@ -1,7 +1,9 @@
+/** Tests the validation of numbers in forms. */
+
 import { expect, it } from 'vitest'
 import { checkNumber, rangeOf } from './numberRange'
 
-it('says what is wrong with a number', () => {
+it('checkNumber says why a value is not allowed', () => {
   const range = { lo: 1, hi: 20_000, integer: true }
   expect(checkNumber(range, 20)).toBeNull()
   expect(checkNumber(range, 20_001)).toBe('allowed: 1 to 20,000')

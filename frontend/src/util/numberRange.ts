@@ -1,4 +1,4 @@
-/** The range of a number that a form asks for, and what is wrong with a value. */
+/** Declares the range of a number that a form asks for, and validates values against it. */
 export interface NumberRange {
   lo: number
   hi: number
@@ -7,13 +7,13 @@ export interface NumberRange {
   integer?: boolean
 }
 
-/** Beyond this, JavaScript no longer tells whole numbers apart. */
+/** The range of seeds. Beyond it, JavaScript no longer tells whole numbers apart. */
 export const SEED: NumberRange = { lo: 0, hi: 2 ** 53 - 1, integer: true }
 
-/** Of a radio, m. */
+/** The allowed range of a radio, in metres. */
 export const RADIO_RANGE: NumberRange = { lo: 0.1, hi: 100_000 }
 
-/** What is wrong with a value; null: nothing. */
+/** Returns what is wrong with a value, or null if it is allowed. */
 export function checkNumber(range: NumberRange, value: unknown): string | null {
   const { lo, hi, open, integer } = range
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'a number is needed'
@@ -22,7 +22,7 @@ export function checkNumber(range: NumberRange, value: unknown): string | null {
   return null
 }
 
-/** "0 to 1", "above 0 to 1,000" */
+/** Words a range, such as "0 to 1" or "above 0 to 1,000". */
 export function rangeOf({ lo, hi, open }: NumberRange): string {
   if (!Number.isFinite(hi)) return Number.isFinite(lo) ? `${plain(lo)} or more` : 'any number'
   return `${open ? 'above ' : ''}${plain(lo)} to ${plain(hi)}`

@@ -1,12 +1,12 @@
-/** The folder of the host that the server is reached at: `ringcast serve --root-path`. Every address goes through here. */
+/** Applies the path prefix of `ringcast serve --root-path`. Every address goes through this module. */
 
-/** Without a slash at its end; empty: the host's root. The server writes it into the page. */
+/** The prefix without a trailing slash; empty at the host's root. The server writes it into the HTML. */
 export const rootPath =
   globalThis.document?.querySelector<HTMLMetaElement>('meta[name="ringcast-root-path"]')?.content ?? ''
 
-/** A path of the server, such as `/api/health`, as the browser must ask for it. */
+/** Adds the prefix to a path of the server, such as `/api/health`. */
 export const publicPath = (path: string): string => rootPath + path
 
-/** The server's path for a path in the browser. */
+/** Removes the prefix from a path in the browser. */
 export const serverPath = (pathname: string): string =>
   pathname.startsWith(`${rootPath}/`) ? pathname.slice(rootPath.length) : pathname

@@ -1,13 +1,13 @@
-/** Values that the browser keeps. Its storage may be forbidden or full; then nothing is kept. */
+/** Reads and writes the browser's storage. If the storage is forbidden or full, nothing is kept. */
 import { rootPath } from './rootPath'
 
-/** A function, because even naming a forbidden storage throws. null: none. */
+/** Returns a storage or null. It is a function, because even naming a forbidden storage throws. */
 export type Store = () => Storage | null
 
 export const inBrowser: Store = () => localStorage
 export const inTab: Store = () => sessionStorage
 
-/** Servers at several root paths of a host share its storage. Each has keys of its own, but for the visitor's habits. */
+/** Keys that all servers of a host share. Other keys get the root path appended, because the host has only one storage. */
 const SHARED = ['ringcast.theme', 'ringcast.introduced']
 const own = (key: string): string => (SHARED.includes(key) ? key : key + rootPath)
 
@@ -19,7 +19,7 @@ export function readText(store: Store, key: string): string | null {
   }
 }
 
-/** null: there is none, or it is not JSON. */
+/** Returns the parsed value, or null if there is none or it is not JSON. */
 export function readJson(store: Store, key: string): unknown {
   try {
     return JSON.parse(readText(store, key) ?? 'null')
@@ -28,7 +28,7 @@ export function readJson(store: Store, key: string): unknown {
   }
 }
 
-/** null removes the key. */
+/** Stores a text, or removes the key if `text` is null. */
 export function saveText(store: Store, key: string, text: string | null): void {
   try {
     if (text === null) store()?.removeItem(own(key))

@@ -1,10 +1,11 @@
-/** Light or dark: as chosen on the page, else as the system says. */
+/** Holds the light or dark theme: the user's choice, or else the system's preference. */
 import { embedding, type ThemeName } from './embedding'
 import { inBrowser, readText, saveText } from './storage'
 
 const KEY = 'ringcast.theme'
 const system = matchMedia('(prefers-color-scheme: dark)')
 
+/** Returns the theme that the user chose earlier, or null. */
 function stored(): ThemeName | null {
   const value = readText(inBrowser, KEY)
   return value === 'light' || value === 'dark' ? value : null
@@ -31,7 +32,7 @@ class Theme {
 
 export const theme = new Theme()
 
-/** Puts the theme on the page, before anything that reads colours from it. */
+/** Sets the theme on the document. Call it before anything reads colours from the document. */
 export function applyTheme(): void {
   document.documentElement.dataset.theme = theme.name
   const colour = theme.name === 'dark' ? '#161a21' : '#ffffff'

@@ -1,3 +1,5 @@
+/** Tests the formatting of quantities with SI prefixes. */
+
 import { expect, test } from 'vitest'
 import { quantityText } from './units'
 
@@ -12,4 +14,4 @@ test.each([
   [0.000_032, 's', '32 µs'],
   [2500, 's', '2,500 s'],
   [2500, 'm', '2,500 m'],
-])('%d %s are %s', (value, unit, text) => expect(quantityText(value, unit)).toBe(text))
+])('%d %s is formatted as %s', (value, unit, text) => expect(quantityText(value, unit)).toBe(text))

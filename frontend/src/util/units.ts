@@ -1,6 +1,6 @@
-/** Bytes, joules and seconds with the prefix that suits their size. */
+/** Formats bytes, joules and seconds with the prefix that suits their size. */
 
-/** `size`: of one such unit, in the plain unit. */
+/** A unit with a prefix. `size` is its value in the base unit. */
 export interface Unit {
   name: string
   size: number
@@ -13,7 +13,7 @@ const PREFIXED: Readonly<Record<string, [number, string[]]>> = {
   s: [-6, ['µs', 'ms', 's']],
 }
 
-/** The largest unit in which the value, at three digits, is at least 1. Other units, and 0, stay as they are. */
+/** Returns the largest unit in which the value, at three digits, is at least 1. Other units, and 0, get no prefix. */
 export function unitFor(value: number, plain: string): Unit {
   const [exponent, names] = PREFIXED[plain] ?? [0, [plain]]
   if (!value || !Number.isFinite(value)) return { name: plain, size: 1 }
@@ -23,7 +23,7 @@ export function unitFor(value: number, plain: string): Unit {
 
 const digits = new Intl.NumberFormat('en-GB', { maximumSignificantDigits: 3 })
 
-/** 640 B, 12.3 kB, 4.5 mJ */
+/** Formats a value in the base unit `plain` as 640 B, 12.3 kB or 4.5 mJ. */
 export function quantityText(value: number, plain: string): string {
   const { name, size } = unitFor(value, plain)
   return `${digits.format(value / size)} ${name}`

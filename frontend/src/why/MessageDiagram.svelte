@@ -1,4 +1,7 @@
-<!-- A row a node, time to the right, an arrow a message. Hover, focus or a tap lights all that led to it. -->
+<!--
+  Draws a sequence diagram with a row for each node and an arrow for each message. Hover, focus or a tap highlights the
+  messages that led to a message.
+-->
 <script lang="ts">
   import { plural } from '../util/format'
   import type { MessageHop } from '../wire/messages.gen'
@@ -30,11 +33,13 @@
     pathOf(arrows.filter(({ hop: k }) => wanted(hops[k] as MessageHop, k)))
   const chosen = $derived(shown === null ? undefined : hops[shown])
 
+  /** Returns the index of the message whose arrow is near the pointer, or null. */
   function arrowAt(e: MouseEvent): number | null {
     const box = (e.currentTarget as Element).getBoundingClientRect()
     return nearest(arrows, e.clientX - box.left, e.clientY - box.top)?.hop ?? null
   }
 
+  /** Selects another message with the arrow keys, and scrolls it into view. */
   function key(e: KeyboardEvent & { currentTarget: HTMLElement }): void {
     const found = step(hops, hop, e.key)
     if (found === null) return

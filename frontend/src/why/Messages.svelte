@@ -1,4 +1,4 @@
-<!-- The message diagram of the publication, or of a layer in the second after it. -->
+<!-- Shows the message diagram of the publication, or of a layer in the second after the publication. -->
 <script lang="ts">
   import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'

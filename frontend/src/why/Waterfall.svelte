@@ -1,4 +1,4 @@
-<!-- A row a subscriber, a bar a hop: solid where it is a message of its own, pale where a row above has it too. -->
+<!-- Draws a row for each subscriber with a bar for each hop. A bar is pale if a row above has the same hop. -->
 <script lang="ts">
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import type { Why } from '../wire/messages.gen'

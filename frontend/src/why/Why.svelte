@@ -1,4 +1,6 @@
-<!-- How a publication reached its subscribers, and why some missed it: the answer of the server, with map and ring. -->
+<!--
+  Shows the server's explanation of how a publication reached its subscribers and why some missed it, with map and ring.
+-->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import { reading } from '../code/reading.svelte'
@@ -56,6 +58,7 @@
     let gone = false
     why = null
     problem = ''
+    /** Fetches the explanation, and leaves the view if the publication no longer exists. */
     async function ask(): Promise<void> {
       try {
         const answer = await patiently(
@@ -93,7 +96,7 @@
   const faults = $derived(why && faultsBefore(run.scenario?.events ?? [], why.t, run))
   const lit = $derived(hop === null ? undefined : why?.hops[hop])
   const chosen = $derived(why?.rows[row])
-  /** The entry that decided the lit hop; of a missed subscriber the one that its reason names. */
+  /** The routing entry that decided the highlighted hop, or the entry that the reason for a miss names. */
   const entry = $derived<WhyEntry | null>(
     (chosen && hop === (chosen.way.at(-1) ?? null) ? chosen.entry : null) ?? lit?.entry ?? null,
   )
@@ -116,7 +119,7 @@
     return () => (reading.pointed = null)
   })
 
-  /** A row whose way has this hop, if there is one. */
+  /** Selects a hop, and a subscriber whose route contains it, if there is one. */
   function pickHop(one: number): void {
     const own = why?.rows.findIndex(({ way }) => way.includes(one)) ?? -1
     pick(chosen?.way.includes(one) || own < 0 ? row : own, one)

@@ -1,4 +1,4 @@
-<!-- The network at the time of one publication, with its routes; the chosen row and hop are lit. -->
+<!-- Draws the network at the time of one publication with its routes, and highlights the chosen subscriber and hop. -->
 <script lang="ts">
   import { fanOut } from '../run/fanOut'
   import { range, sortBy } from '../util/lists'
@@ -59,7 +59,10 @@
       (id) => typeof id === 'string',
     ),
   )
-  /** Each name stands diagonally above its node, clear of the links of a line or grid, but below a name that is there already. */
+  /**
+   * Each name stands diagonally above its node, clear of the links of a line or grid, but below a name that is there
+   * already.
+   */
   const labels = $derived.by(() => {
     const found: { id: string; x: number; y: number; before: boolean }[] = []
     for (const id of sortBy(named, (node) => place(node)[1])) {

@@ -1,4 +1,4 @@
-<!-- The ring with the hops of one publication, from position to position. -->
+<!-- Draws the ring with the hops of one publication, from position to position. -->
 <script lang="ts">
   import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
   import { numberedPositions } from './ringNumbers'
@@ -16,7 +16,7 @@
     const angle = (2 * Math.PI * p) / length
     return [r * Math.sin(angle), -r * Math.cos(angle)]
   }
-  /** A curve that bends towards the middle, more for short hops, so that these can be seen. */
+  /** Returns the SVG path of these hops. Each curve bends towards the middle, so that short hops can be seen. */
   function curve(hops: readonly WhyHop[]): string {
     return hops
       .flatMap((one) => (one.positions ? [one.positions as [number, number]] : []))

@@ -1,3 +1,5 @@
+/** Tests the layout and navigation of the message diagram. */
+
 import { expect, test } from 'vitest'
 import type { MessageHop } from '../wire/messages.gen'
 import { arrowsOf, causes, isLost, nearest, nodesOf, step } from './diagram'

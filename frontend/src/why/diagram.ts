@@ -1,10 +1,10 @@
-/** The message diagram: a row a node, time to the right, an arrow a message. */
+/** Lays out the message diagram, which has a row for each node, time to the right, and an arrow for each message. */
 import { distanceToSegment } from '../canvas/grid'
 import { minBy, range, sortBy } from '../util/lists'
 import type { MessageHop } from '../wire/messages.gen'
 
 export interface Arrow {
-  /** Its place in the list of messages. */
+  /** The index of its message. */
   hop: number
   from: readonly [number, number]
   to: readonly [number, number]
@@ -14,10 +14,10 @@ const ARRIVED: ReadonlySet<string> = new Set(['delivered', 'duplicate', 'passed-
 
 export const isLost = ({ outcome }: MessageHop): boolean => !ARRIVED.has(outcome)
 
-/** The places of the messages by the time they were sent. */
+/** Returns the indices of the messages in the order of sending. */
 const bySending = (hops: readonly MessageHop[]): number[] => sortBy(range(hops.length), (k) => hops[k]!.start)
 
-/** The nodes that take part, each below the one that it heard first, so that arrows are short. */
+/** Returns the nodes that take part, each below the node that it heard first, so that arrows are short. */
 export function nodesOf(hops: readonly MessageHop[]): string[] {
   const below = new Map<string, string[]>()
   const first: string[] = []
@@ -39,14 +39,14 @@ export function nodesOf(hops: readonly MessageHop[]): string[] {
   return found
 }
 
-/** A message and all that led to it, the first one first. */
+/** Returns the indices of a message and of all messages that led to it, the earliest first. */
 export function causes(hops: readonly MessageHop[], hop: number | null): number[] {
   const found: number[] = []
   for (let k = hop; k !== null; k = hops[k]?.parent ?? null) found.unshift(k)
   return found
 }
 
-/** Where the arrows are; `x` and `y` place a time and a node. A message to all that is on its way has none. */
+/** Returns the arrows. `x` and `y` map a time and a node to coordinates. A broadcast in transit has no arrow. */
 export function arrowsOf(
   hops: readonly MessageHop[],
   x: (t: number) => number,
@@ -59,7 +59,7 @@ export function arrowsOf(
   )
 }
 
-/** The arrow closest to a point, if it is as close as this. */
+/** Returns the arrow closest to a point, or null if none is within `most` pixels. */
 export function nearest(arrows: readonly Arrow[], px: number, py: number, most = 12): Arrow | null {
   const distance = ({ from, to }: Arrow): number => distanceToSegment(px, py, ...from, ...to)
   const best = minBy(arrows, distance)
@@ -80,7 +80,7 @@ export function pathOf(arrows: readonly Arrow[]): string {
     .join('')
 }
 
-/** The message that an arrow key leads to: the next or previous one, what caused this one, or what it caused. */
+/** Returns the message that an arrow key leads to: the next or previous message, its cause, or its first effect. */
 export function step(hops: readonly MessageHop[], hop: number | null, key: string): number | null {
   const order = bySending(hops)
   if (hop === null) return order[0] ?? null

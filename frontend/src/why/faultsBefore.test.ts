@@ -1,3 +1,5 @@
+/** Tests the wording of the faults before a publication. */
+
 import { expect, it } from 'vitest'
 import type { ScenarioEvent } from '../run/scenario'
 import { faultsBefore } from './faultsBefore'

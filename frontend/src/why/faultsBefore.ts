@@ -7,8 +7,8 @@ import { durationText } from '../util/format'
 const RECENT_S = 60
 
 /**
- * "2.0 s after x failed"; empty: there was no fault in the minute before `t`. Several faults are only counted, because
- * naming the latest would suggest that it was the cause.
+ * Returns a text such as "2.0 s after x failed", or '' if there was no fault in the minute before `t`. Several faults are
+ * only counted, because naming the latest would suggest that it was the cause.
  */
 export function faultsBefore(events: readonly ScenarioEvent[], t: number, names: Names): string {
   const faults = events

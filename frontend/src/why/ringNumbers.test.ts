@@ -1,3 +1,5 @@
+/** Tests which ring positions get a number. */
+
 import { expect, test } from 'vitest'
 import { numberedPositions } from './ringNumbers'
 

@@ -1,10 +1,12 @@
-/** The positions that are numbered on the ring of an explanation. */
+/** Chooses the positions that are numbered on the ring of an explanation. */
 import { tickStep } from '../canvas/overlay/positions'
 
 /** A ring of up to so many positions has room for every number. */
 const ALL = 24
 
-/** Numbers keep their distance from the 0 and from the positions in `taken`, which have labels of their own. */
+/**
+ * Returns the positions to number. They keep their distance from 0 and from the positions in `taken`, which have labels.
+ */
 export function numberedPositions(length: number, taken: readonly number[]): number[] {
   const step = length <= ALL ? 1 : tickStep(length)
   const isClear = (p: number, q: number): boolean =>

@@ -1,3 +1,5 @@
+/** Tests the bars, the scale and the heading of the waterfall chart. */
+
 import { expect, test } from 'vitest'
 import { barsOf, duration, question, seconds, ticks } from './waterfall'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
@@ -72,12 +74,12 @@ test('short times are given in milliseconds', () => {
   ])
 })
 
-test('the question says how many missed it', () => {
+test('the heading says how many subscribers missed the publication', () => {
   expect(question(why)).toBe('Why did 1 of 2 miss it?')
   expect(question({ ...why, rows: [row('c', 0.2, [0, 1])], expected: 1 })).toBe('How it reached 1 node')
 })
 
-test('who may still get it has not missed it', () => {
+test('the heading does not count pending deliveries as missed', () => {
   const asked = (...states: WhyRow['state'][]): string =>
     question({ ...why, rows: states.map((state) => ({ ...row('d', null, []), state })) })
   expect(asked('on-its-way', 'kept')).toBe('It is still on its way to 1 of 2')

@@ -1,8 +1,10 @@
-/** The rows of the waterfall: what became of a publication, subscriber by subscriber. */
+/** Computes the waterfall chart, which shows the route of a publication to each subscriber. */
 import { plural } from '../util/format'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 
-/** A hop in a row. `own`: no row above has it, so that such bars are messages; times are seconds after publishing. */
+/**
+ * A hop in a row. `own` says that no row above has it, so such bars count messages. Times are seconds after publishing.
+ */
 export interface Bar {
   hop: number
   start: number
@@ -12,7 +14,7 @@ export interface Bar {
 
 export const missed = (row: WhyRow): boolean => row.state === 'missed'
 
-/** When it arrived, or else its state. */
+/** Returns a subscriber's delay, or else the state of its delivery. */
 export const rowText = ({ t, state }: WhyRow): string =>
   t === null ? state.replaceAll('-', ' ') : seconds(t)
 
@@ -20,6 +22,7 @@ export const rowText = ({ t, state }: WhyRow): string =>
 export const hopsTo = (why: Why, rows: readonly WhyRow[]): WhyHop[] =>
   [...new Set(rows.flatMap(({ way }) => way))].map((k) => why.hops[k]!)
 
+/** Returns the bars of each subscriber's row. */
 export function barsOf(why: Why): Bar[][] {
   const known = new Set<number>()
   return why.rows.map(({ way }) =>
@@ -49,7 +52,7 @@ export function ticks(end: number): { t: number; label: string }[] {
   }))
 }
 
-/** The question that the page answers. */
+/** Returns the heading of the *Why?* view, such as "Why did 1 of 2 miss it?" */
 export function question(why: Why): string {
   const inState = (state: WhyRow['state']): number => why.rows.filter((row) => row.state === state).length
   const [lost, coming, kept] = [inState('missed'), inState('on-its-way'), inState('kept')]
@@ -62,7 +65,7 @@ export function question(why: Why): string {
   return why.out_of_reach ? 'No subscriber was in reach' : 'Nobody had subscribed'
 }
 
-/** 0.36 s, or 4.5 ms where all is fast. */
+/** Formats a delay as 0.36 s, or below 10 ms as 4.5 ms. */
 export const seconds = (t: number): string =>
   t > 0 && t < 0.01
     ? `${Number((1000 * t).toPrecision(2))} ms`

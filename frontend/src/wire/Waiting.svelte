@@ -1,4 +1,4 @@
-<!-- Says that the page waits for a busy server. -->
+<!-- Says that the web UI is waiting for a busy server. -->
 <script lang="ts" module>
   export interface Wait {
     /** What the server said. */

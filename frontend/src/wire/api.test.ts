@@ -1,3 +1,5 @@
+/** Tests the client of the HTTP API. */
+
 import { describe, expect, it, vi } from 'vitest'
 import { ApiError, api, asProblem, playsHere, publicOrigin } from './api'
 
@@ -11,8 +13,8 @@ async function refusal(): Promise<ApiError> {
   return error
 }
 
-describe('a refusal', () => {
-  it('says where, what and what instead', async () => {
+describe('a failed request', () => {
+  it('reports the path, the value and what is allowed', async () => {
     const error = { path: 'events[2].link', value: '"q"', allowed: 'r, e, c', message: 'unknown node' }
     answer(422, JSON.stringify({ error }))
     const refused = await refusal()
@@ -21,14 +23,14 @@ describe('a refusal', () => {
   })
 
   it.each(['', '<html>', '{}', '{"error":"x"}', '{"detail":"Not Found"}'])(
-    'without a readable reason it still has words: %s',
+    'reports the status if the body is no error document: %s',
     async (body) => {
       answer(502, body)
       expect((await refusal()).problem.message).toContain('502')
     },
   )
 
-  it('comes without a server, too', async () => {
+  it('has status 0 and a message if the server does not answer', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')))
     const refused = await refusal()
     expect(refused.status).toBe(0)
@@ -37,7 +39,7 @@ describe('a refusal', () => {
 })
 
 describe('lists', () => {
-  it('are asked for once, and again after a failure', async () => {
+  it('are fetched once, and again after a failure', async () => {
     const fetch = vi
       .fn<() => Promise<Response>>()
       .mockRejectedValueOnce(new TypeError('down'))
@@ -53,7 +55,7 @@ describe('lists', () => {
 describe('the address for others', () => {
   const opened = (url: string): Promise<string> => publicOrigin(new URL(url))
 
-  it('is the machine’s own on its network where the page was opened as localhost', async () => {
+  it('is the server’s LAN address if the web UI was opened at localhost', async () => {
     const lan_url = 'http://192.168.1.5:8000'
     vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ lan_url })))
     for (const url of ['http://localhost:8000', 'http://127.0.0.1:8000', 'http://[::1]:8000'])
@@ -68,7 +70,7 @@ describe('the address for others', () => {
   })
 })
 
-it('a copy plays in this browser if the server is another computer that has the page for it', async () => {
+it('a copy runs in the browser only for a small network and a remote server with the standalone file', async () => {
   const plays = (hostname: string, nodes: number, page_file: boolean): Promise<boolean> => {
     vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ page_file })))
     return playsHere(nodes, new URL(`http://${hostname}:8000`))
@@ -79,7 +81,7 @@ it('a copy plays in this browser if the server is another computer that has the 
   expect(await plays('localhost', 210, true)).toBe(false)
 })
 
-it('anything thrown becomes words', () => {
+it('any thrown value becomes a problem with a message', () => {
   expect(asProblem(new Error('no room')).message).toBe('no room')
   expect(asProblem(7).message).not.toBe('')
 })

@@ -1,4 +1,4 @@
-/** The HTTP API. All errors are ApiErrors with a Problem to show. */
+/** Calls the server's HTTP API. All errors are ApiErrors with a Problem to show. */
 import { inPage, publishedDocs, request as ask } from './connection'
 import { diversion } from './diversion.svelte'
 import { publicPath } from '../util/rootPath'
@@ -53,7 +53,7 @@ export class ApiError extends Error {
   constructor(
     readonly status: number,
     readonly problem: Problem,
-    /** Of a file that was refused. */
+    /** The preview of a file that was refused. */
     readonly preview: FilePreview | null = null,
   ) {
     super(problem.message)
@@ -82,8 +82,10 @@ function isProblem(value: unknown): value is ErrorBody {
 }
 
 /**
- * Repeats a request after `Retry-After`: on 429, since the server has then done nothing, and on 503 if `isWanted` is
- * given. That is for requests that may be repeated, and ends the repeats by returning false.
+ * Sends a request, and throws ApiError if it fails.
+ *
+ * It repeats the request after `Retry-After`: on 429, since the server has then done nothing, and on 503 if `isWanted` is
+ * given. Pass `isWanted` only for requests that may be repeated; it ends the repeats by returning false.
  */
 export async function request(
   path: string,
@@ -114,7 +116,10 @@ export async function request(
   throw error
 }
 
-/** Types of bodies are generated from backend/http/bodies.py. The socket checks the version. */
+/**
+ * Sends a request and returns its JSON body, unchecked. The types come from backend/http/bodies.py, and the socket checks
+ * the version.
+ */
 export async function json<T>(path: string, options: RequestInit = {}, isWanted?: () => boolean): Promise<T> {
   return (await (await request(path, options, isWanted)).json()) as T
 }
@@ -129,7 +134,7 @@ export const post = (body: unknown): RequestInit => ({
 
 const lists = new Map<string, Promise<unknown>>()
 
-/** Caches lists, which do not change while the server runs. */
+/** Fetches a path once and caches the result, for data that does not change while the server runs. */
 function once<T>(path: string): Promise<T> {
   const known = lists.get(path)
   if (known) return known as Promise<T>
@@ -155,14 +160,16 @@ export async function patiently<T>(question: () => Promise<T>, isWanted = always
   }
 }
 
-/** The origin for links: other computers cannot open `localhost`, but the machine's network address. */
+/**
+ * Returns the origin for shared links. Other computers cannot open `localhost`, so it becomes the server's LAN address.
+ */
 export async function publicOrigin(page: Pick<Location, 'hostname' | 'origin'> = location): Promise<string> {
   const { hostname, origin } = page
   const lan = isLoopback(hostname) && (await api.health()).lan_url
   return lan ? new URL(lan).origin : origin
 }
 
-/** The address of the documentation; empty: this copy of the page has none. A server says itself if it is not built yet. */
+/** Returns the address of the documentation, or '' if this copy has none. A server says itself if it is not built yet. */
 export function docsAddress(): string {
   if (!inPage) return publicPath('/docs/')
   return (
@@ -171,12 +178,12 @@ export function docsAddress(): string {
   )
 }
 
-/** The page of this server whose runs play in the browser. */
+/** The path of this server's web UI that simulates in the browser. */
 export const OWN_PAGE = publicPath('/page/')
 
 const MOST_NODES_HERE = 5_000
 
-/** Whether a run of so many nodes can play in this browser, and the server is another computer. */
+/** Returns whether to simulate this many nodes in the browser: the server must be remote and offer that web UI. */
 export async function playsHere(
   nodes: number,
   { hostname }: Pick<Location, 'hostname'> = location,
@@ -184,7 +191,10 @@ export async function playsHere(
   return !isLoopback(hostname) && nodes <= MOST_NODES_HERE && (await api.health()).page_file
 }
 
-/** The page of one version, which stays when a newer one is published at `address`; null: none can play so many nodes. */
+/**
+ * Returns the address of one version's web UI, which stays when a newer one is published at `address`. Returns null if
+ * the server has no such web UI, or the network is too large for a browser.
+ */
 export async function pinnedPage(address: string, version: string, nodes: number): Promise<string | null> {
   if (!inPage && (nodes > MOST_NODES_HERE || !(await api.health()).page_file)) return null
   return new URL(`${inPage ? '' : OWN_PAGE}${version}.html`, address).href
@@ -208,7 +218,7 @@ export interface FileChoice {
 export const api = {
   health: () => json<Health>('/api/health'),
   serverProtocols: () => once<Protocol[]>('/api/protocols'),
-  /** In an edited run, with the edited one. */
+  /** Returns the server's protocols, and the edited protocol during an edited run. */
   protocols: async (): Promise<Protocol[]> => {
     const edited = diversion.protocols()
     return [...(await api.serverProtocols()).filter(({ name }) => name !== edited[0]?.name), ...edited]
@@ -216,7 +226,7 @@ export const api = {
   demos: (protocol: string) => once<Demos>(`/api/protocols/${part(protocol)}/demos`),
   formats: () => once<NetworkFormat[]>('/api/formats'),
   networks: () => once<CatalogueEntry[]>('/api/networks'),
-  /** Where the nodes and links of a network are that ships with the product. */
+  /** Returns the coordinates and links of a built-in network. */
   network: async (name: string): Promise<StaticNetwork> => {
     const { topology } = await json<BuiltinNetwork>(`/api/networks/${part(name)}`)
     const { nodes, links } = topology as unknown as {
@@ -244,17 +254,17 @@ export const api = {
   gallery: () => once<Gallery>('/api/gallery'),
   lessons: () => once<LessonTitle[]>('/api/lessons'),
   lesson: (name: string) => once<Lesson>(`/api/lessons/${part(name)}`),
-  /** How a session does in the challenge of a lesson, or the run of a link. */
+  /** Returns a session's result in the challenge of a lesson. `judgeLink` does the same for the run of a link. */
   judge: (id: string, lesson: string) => json<Result>(`/api/sessions/${part(id)}/lessons/${part(lesson)}`),
   judgeLink: (lesson: string, fragment: string) =>
     json<Result>(`/api/lessons/${part(lesson)}/results`, post({ fragment })),
   create: (asked: NewSession, isWanted = always) => json<Created>('/api/sessions', post(asked), isWanted),
   why: (id: string, publication: number) =>
     json<Why>(`/api/sessions/${part(id)}/publications/${publication}/why`),
-  /** What the nodes said in one layer in the second after t. */
+  /** Returns the messages of one layer in the second after t. */
   layerMessages: (id: string, layer: string, t: number) =>
     json<LayerMessages>(`/api/sessions/${part(id)}/layers/${part(layer)}/messages?t=${t}`),
-  /** Who set a fact or a routing entry of a node. */
+  /** Returns which rule set a variable or a routing entry of a node. */
   origin: (id: string, node: string, asked: Record<string, string | number | undefined>) => {
     const given = Object.entries(asked).flatMap(([name, value]) =>
       value === undefined ? [] : [`${name}=${part(value)}`],
@@ -268,7 +278,7 @@ export const api = {
   report: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/report`),
   scenario: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/scenario`),
   unlink: (fragment: string) => json<Unlinked>('/api/unlink', post({ fragment }), always),
-  /** A link to the last moment of a link, which plays from shortly before it. */
+  /** Returns a link to the last moment of a link, which starts running shortly before that moment. */
   moment: (fragment: string, question: string) =>
     json<SharedLink>('/api/moments', post({ fragment, question })),
   shorten: (fragment: string) => json<ShortLink>('/api/links', post({ fragment })),

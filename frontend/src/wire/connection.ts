@@ -1,33 +1,34 @@
-/** Reaches the server: over the network, or in the page itself if that has brought its server along. */
+/** Connects to the server, either over the network or inside the browser if the web UI has its own server. */
 import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { readBundle } from '../pageServer/bundle'
 import { engine } from '../pageServer/engine.svelte'
 import { publicPath } from '../util/rootPath'
 import { diversion } from './diversion.svelte'
 
-/** The page runs without a server elsewhere: `vite build frontend --mode page`. */
+/** Whether the server runs inside the browser: `vite build frontend --mode page`. */
 export const inPage = import.meta.env.MODE === 'page'
 
-/** The address of the page without a run. */
+/** The address of the web UI without a run. */
 export const home = inPage ? location.pathname : publicPath('/')
 
 let server: PageServer | null = null
+/** Returns the server inside the browser, and starts it on first use. */
 function pageServer(): PageServer {
   // The condition keeps this server out of the script that a real server delivers.
   if (!inPage) throw new Error('this page has no server of its own')
   return (server ??= new PageServer(readBundle(document), (start) => (engine.start = start)))
 }
 
-/** The run that the page was made with, as a link; empty: none. */
+/** Returns the link to the run that this HTML file was made with, or ''. */
 export const sharedRun = (): string => (inPage ? pageServer().bundle.run : '')
-/** Where others open this page; empty: nowhere, it lies on this computer. */
+/** Returns the address at which others open this web UI, or '' if it is a local file. */
 export const pageAddress = (): string =>
   pageServer().bundle.address || (location.protocol === 'file:' ? '' : location.origin + location.pathname)
 
-/** The documentation that was published with this page; empty: none. */
+/** Returns the address of the documentation that was published with this web UI, or ''. */
 export const publishedDocs = (): string => pageServer().bundle.docs
 
-/** The licences of the programs in the page. */
+/** Returns the licences of the bundled programs. */
 export const licences = (): string => pageServer().bundle.licences
 
 /** `fetch` for a path of the server. */

@@ -1,8 +1,8 @@
-/** Runs of edited code play in the sandbox, which is loaded on demand and then takes their requests: see docs/adr/0014. */
+/** Diverts the requests for runs of edited code to the sandbox, which is loaded on demand: see docs/adr/0014. */
 import type { SocketLike } from '../pageServer/pageServer'
 import type { Protocol } from './messages.gen'
 
-/** The page puts this before every id that comes from the sandbox. No id of a server begins with it. */
+/** The prefix of every id that comes from the sandbox. No id of a server begins with it. */
 export const EDITED = 'edited.'
 
 export const isEdited = (session: string): boolean => session.startsWith(EDITED)
@@ -17,7 +17,7 @@ export interface Diversion {
 class Diverted {
   /** Not reactive: no request is repeated because the sandbox has started. */
   to: Diversion | null = null
-  /** Those that the present run can have besides the server's. */
+  /** Returns the protocols that the present run has besides the server's. */
   protocols = $state.raw((): Protocol[] => [])
 }
 

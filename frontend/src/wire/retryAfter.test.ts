@@ -1,3 +1,5 @@
+/** Tests the pause before a refused request is repeated. */
+
 import { expect, it } from 'vitest'
 import { pauseMs } from './retryAfter'
 

@@ -1,3 +1,5 @@
+/** Tests the form fields that are derived from a JSON schema. */
+
 import { describe, expect, it } from 'vitest'
 import { rangeOf } from '../util/numberRange'
 import { changed, checkField, countChosen, fieldsOf, titleOf, valuesOf, variants } from './schema'
@@ -46,7 +48,7 @@ describe('a form from a schema', () => {
     expect(variants(schema, property).map(({ name }) => name)).toEqual(['work', 'quiet'])
   })
 
-  it('has a field for all that can be asked for, in the order of the schema', () => {
+  it('has a field for each number, flag and choice, in the order of the schema', () => {
     expect(quiet?.about).toBe('Nothing is lost.')
     expect(fields.map((f) => [f.name, f.kind])).toEqual([
       ['delay_s', 'number'],
@@ -57,13 +59,13 @@ describe('a form from a schema', () => {
     expect(field('acks')).toMatchObject({ title: 'Acknowledgements', help: 'Acknowledge unicast frames.' })
   })
 
-  it('tells units from names', () => {
+  it('splits a property name into a title and a unit', () => {
     expect(titleOf('carrier_sense_dbm')).toEqual({ title: 'Carrier sense', unit: 'dBm' })
     expect(titleOf('rate_per_s')).toEqual({ title: 'Rate', unit: '/s' })
     expect(titleOf('exponent')).toEqual({ title: 'Exponent', unit: '' })
   })
 
-  it('names ranges, and values outside them', () => {
+  it('words ranges, and rejects values outside them', () => {
     expect(rangeOf(field('rate_per_s'))).toBe('above 0 to 1,000')
     expect(checkField(field('rate_per_s'), 0)).toBe('allowed: above 0 to 1,000')
     expect(checkField(field('rate_per_s'), 0.5)).toBeNull()
@@ -80,7 +82,7 @@ describe('a form from a schema', () => {
     expect(checkField(field('publishers'), { share: 2 })).not.toBeNull()
   })
 
-  it('takes nodes by their ids, or by how these begin', () => {
+  it('takes nodes by their ids or by a prefix', () => {
     expect([['a', 'b'], 'b*', '*'].map((ids) => checkField(field('publishers'), ids))).toEqual([
       null,
       null,
@@ -107,7 +109,7 @@ describe('a form from a schema', () => {
     ])
   })
 
-  it('writes what is not the default into a document', () => {
+  it('writes only values that differ from the defaults into a document', () => {
     const values = valuesOf(fields, { delay_s: 0.2 })
     expect(values).toEqual({ delay_s: 0.2, acks: true, order: 'fifo', retries: 3 })
     expect(changed(fields, values)).toEqual({ delay_s: 0.2 })

@@ -101,7 +101,7 @@ const NAMED: Record<string, { title: string; unit: string }> = {
   zipf: { title: 'Zipf exponent', unit: '' },
 }
 
-/** `carrier_sense_dbm` as "Carrier sense" and "dBm". */
+/** Splits a property name into a title and a unit: `carrier_sense_dbm` gives "Carrier sense" and "dBm". */
 export function titleOf(name: string): { title: string; unit: string } {
   const named = NAMED[name]
   if (named) return named
@@ -116,6 +116,7 @@ export function fieldsOf(object: Schema | undefined): SchemaField[] {
   return Object.entries(object?.properties ?? {}).flatMap(([name, schema]) => fieldOf(name, schema) ?? [])
 }
 
+/** Returns the form field for a property, or null if it is a constant or a form cannot ask for it. */
 function fieldOf(name: string, declared: Schema): SchemaField | null {
   const branches = declared.anyOf?.filter((s) => s.type !== 'null') ?? [declared]
   const schema = { ...declared, ...branches[0] }
@@ -138,6 +139,7 @@ function fieldOf(name: string, declared: Schema): SchemaField | null {
   }
 }
 
+/** Returns the kind of input for a property with these `anyOf` branches, or null if no input fits. */
 function kindOf(schema: Schema, branches: Schema[]): SchemaField['kind'] | null {
   if (branches.length > 1) {
     if (branches[0]?.type === 'integer') return 'nodes'
@@ -188,7 +190,7 @@ export function allValid(fields: readonly SchemaField[], values: Record<string, 
   return fields.every((field) => checkField(field, values[field.name]) === null)
 }
 
-/** What is wrong with a value; null: nothing. */
+/** Returns what is wrong with a field's value, or null if it is allowed. */
 export function checkField(field: SchemaField, value: unknown): string | null {
   if (field.kind === 'flag' || field.kind === 'choice') return null
   if (value === null || value === undefined) return field.optional ? null : 'a number is needed'
@@ -202,6 +204,7 @@ export function checkField(field: SchemaField, value: unknown): string | null {
   return checkNumber(field, value)
 }
 
+/** Returns what is wrong with a choice of nodes by prefix, ids or share, or null. */
 function checkChosen(value: Exclude<Chosen, number>): string | null {
   if (typeof value === 'string') return value.endsWith('*') ? null : 'ids, or a prefix such as b*'
   if (!('share' in value)) return value.length ? null : 'ids, or a prefix such as b*'
@@ -223,7 +226,7 @@ export function valuesOf(
   return Object.fromEntries(fields.map((field) => [field.name, given[field.name] ?? field.start ?? null]))
 }
 
-/** The values that a document needs: neither default nor empty. */
+/** Returns the values that a document needs, which are those that are neither default nor empty. */
 export function changed(
   fields: readonly SchemaField[],
   values: Record<string, unknown>,

@@ -1,4 +1,4 @@
-/** A scenario schema as the server writes it, with a few of its networks and radios; for tests. */
+/** Provides tests with a scenario schema as the server writes it, with a few of its networks and radios. */
 import type { Schema } from './schema'
 
 const integer = (lo: number, hi = 20_000): Schema => ({ type: 'integer', minimum: lo, maximum: hi })

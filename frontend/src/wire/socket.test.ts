@@ -1,3 +1,5 @@
+/** Tests the WebSocket connection to a session, with a fake socket. */
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Socket } from './socket'
 import type { SocketLike } from '../pageServer/pageServer'
@@ -70,7 +72,7 @@ describe('a connection', () => {
     socket.close()
   })
 
-  it('tries again, more and more slowly, at most 12 s apart', () => {
+  it('reconnects with growing pauses of at most 12 s', () => {
     const socket = connect()
     const pauses: number[] = []
     for (let i = 0; i < 12; i++) {
@@ -87,7 +89,7 @@ describe('a connection', () => {
     socket.close()
   })
 
-  it('tries at once when asked', () => {
+  it('reconnects at once on request', () => {
     const socket = connect()
     last().onclose?.(closed())
     socket.retryNow()
@@ -97,7 +99,7 @@ describe('a connection', () => {
     socket.close()
   })
 
-  it('notices silence', () => {
+  it('pings, and reconnects if the server stays silent', () => {
     const socket = connect()
     last().say({ type: 'welcome' })
     vi.advanceTimersByTime(4_000)
@@ -107,7 +109,7 @@ describe('a connection', () => {
     socket.close()
   })
 
-  it.each(['{', '[]', '7', '{"type":3}'])('begins afresh after nonsense: %s', (text) => {
+  it.each(['{', '[]', '7', '{"type":3}'])('reconnects after the invalid message %s', (text) => {
     const socket = connect()
     last().say({ type: 'welcome' })
     last().say(text)
@@ -123,7 +125,7 @@ describe('a connection', () => {
     expect(links.at(-1)).toEqual({ state: 'closed', code: 4004, message: 'No such session.' })
   })
 
-  it('ignores what an abandoned connection still says', () => {
+  it('ignores frames from a socket that it has abandoned', () => {
     const socket = connect()
     const old = last()
     old.say({ type: 'welcome' })

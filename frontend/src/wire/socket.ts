@@ -1,8 +1,8 @@
 /**
- * The connection to a session.
+ * Maintains the WebSocket connection to a session.
  *
- * Reconnects after 0.5, 1, 2, 4 … 10 s, as long as the page is open. The server then sends the complete state.
- * Commands fail while offline: queued ones would take effect at a time nobody chose.
+ * It reconnects after 0.5, 1, 2, 4 … 10 s, as long as the web UI is open. The server then sends the complete state.
+ * Commands fail while offline, because queued commands would take effect at a time that nobody chose.
  */
 import { inPage, openSocket } from './connection'
 import { EDITED } from './diversion.svelte'
@@ -126,6 +126,7 @@ export class Socket {
     } else if (message.type !== 'pong') this.events.message(message)
   }
 
+  /** Pings the server, or reconnects if it has been silent for too long. */
   private checkConnection(): void {
     if (this.retryTimer !== null) return
     // The sandbox has its own watchdog.
@@ -146,6 +147,7 @@ export class Socket {
     }
   }
 
+  /** Reconnects after a pause that doubles with each try, with some jitter. */
   private scheduleRetry(): void {
     const pause = Math.min(10_000, 500 * 2 ** this.tries) * (0.8 + 0.4 * Math.random())
     this.tries++
@@ -162,6 +164,7 @@ export class Socket {
   }
 }
 
+/** Parses a text message of the server. Returns null unless it is JSON with a type. */
 function parse(data: unknown): ServerMessage | null {
   if (typeof data !== 'string') return null
   try {
