@@ -52,6 +52,7 @@ export class PageServer {
     })
   }
 
+  /** Opens a connection that behaves like a WebSocket. `filter` may change or drop what the connection receives. */
   open(path: string, filter: SocketFilter = (_, data) => data): SocketLike {
     const id = ++this.last
     const socket = new PageSocket(
@@ -98,7 +99,7 @@ export class PageServer {
   }
 }
 
-/** A connection to the server inside the page. */
+/** A connection to the server inside the browser. */
 class PageSocket implements SocketLike {
   binaryType: BinaryType = 'arraybuffer'
   readyState: SocketLike['readyState'] = 0

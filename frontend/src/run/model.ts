@@ -313,7 +313,7 @@ export function originOf(
   return origin
 }
 
-/** Slot of the i-th entry, oldest first. */
+/** Returns the index in the ring buffer of the i-th entry, counted from the oldest. */
 export function flightSlot(f: Pick<Flights, 'head' | 'size' | 'capacity'>, i: number): number {
   return (f.head - f.size + i + f.capacity) % f.capacity
 }

@@ -10,13 +10,13 @@ type View = Omit<Looked, 'type'>
 const USUAL: View = { box: null, pane: null, selected: [], lesson: null }
 /** The least time between two updates to the audience. */
 const PAUSE_MS = 200
-/** How long a watcher keeps the step when the presenter leads to a new run, which knows of no lesson at first. */
+/** How long a viewer keeps the lesson's step after the presenter has moved to a new run, which has no lesson at first. */
 const LEAD_MS = 2000
 
 export class PresenterMap {
-  /** For a watcher: the latest view of the presenter. */
+  /** For a viewer: the latest view of the presenter. */
   seen = $state.raw(USUAL)
-  /** The map of this watcher shows the same. */
+  /** Whether this viewer's map follows the presenter's map. */
   follows = $state(true)
   /** For the presenter: the view to report. */
   private own = USUAL
@@ -35,7 +35,7 @@ export class PresenterMap {
     this.report({ box: box && [box.left, box.top, box.right, box.bottom] })
   }
 
-  /** Tells the watchers soon what has changed. */
+  /** Sends a change of the presenter's view to the audience, after a short delay. */
   report(change: Partial<View>): void {
     this.own = { ...this.own, ...change }
     if (this.timer !== undefined) return

@@ -48,7 +48,7 @@ export interface Viewer {
   deliver?(node: number, publication: number): void
 }
 
-/** The id of a track, and the owner's token; null: a watcher. */
+/** The id of a track, and the owner's token, which is null for other viewers. */
 export type TrackAddress = { id: string; token: string | null }
 
 /** Gets what the server sends before the run does. `again`: the same session welcomes after a lost connection. */

@@ -47,7 +47,7 @@ class Session {
   private shown = { present: 0, jumps: 0 }
 
   token = $state<string | null>(null)
-  /** false: a watcher. */
+  /** Whether this viewer controls the session. */
   owner = $state(true)
   engine = $state('')
   /** The time at which the server found the run after it had been killed; null: all is there. */
@@ -58,13 +58,13 @@ class Session {
   branches = $state.raw<Branches>({ type: 'branches', id: 0, name: '', others: [] })
   /** The runs that the server simulates beside the main run. */
   compared = $state.raw<ComparedInfo[]>([])
-  /** Lanes of the time line for all of them, instead of the layers of this run. */
+  /** The timeline's lanes for the compared runs, which replace the lanes for the layers of the main run. */
   lanes = $state.raw<{ curves: Curves; labels: () => Lane[] } | null>(null)
-  /** Where they first differ from it, for the time line. */
+  /** The timeline's mark at the first difference between the compared runs. */
   difference = $state.raw<Mark | null>(null)
   /** Where the owner points, in the network's coordinates. */
   spotlight = $state.raw<{ x: number; y: number } | null>(null)
-  /** The presenter's question to all watchers. */
+  /** The presenter's question to the audience. */
   poll = $state.raw<Poll | null>(null)
   /** The run was changed, so it is no longer the one of its link. */
   diverged = $state(false)
@@ -97,7 +97,7 @@ class Session {
     return this.poll !== null && this.poll.asked.about !== 'option'
   }
 
-  /** For a watcher: the step of a lesson that the presenter shows. */
+  /** For a viewer: the step of a lesson that the presenter shows. */
   get followedStep(): ShownStep | null {
     return this.owner ? null : this.presenterMap.seen.lesson
   }
@@ -134,7 +134,7 @@ class Session {
     if (run.state?.playing) this.pause()
     else this.start()
   }
-  /** What every play button does: it runs the code that the user sees. */
+  /** Handles every *Play* button: runs the code that the user sees. */
   start(): void {
     if (this.otherCode) this.otherCode.run()
     else if (this.runsStep) this.runsStep()
@@ -223,6 +223,10 @@ class Session {
 
   // ── What the server says ──────────────────────────────────────────────────────────────────────
 
+  /**
+   * Takes the role, the branches and the clock from the welcome message. `again` means a reconnection to the same
+   * session.
+   */
   private welcome(message: Welcome, again: boolean): void {
     this.owner = message.role === 'owner'
     this.engine = message.engine

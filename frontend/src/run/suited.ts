@@ -14,7 +14,7 @@ export interface Catalogue {
   models: readonly Variant[]
 }
 
-/** The parameters after these changes. Values at their default are left out. */
+/** Returns the parameters with the changes that suit a radio. Values at their default are left out. */
 export function withCompanions(params: Params, changes: readonly Companion[]): Params {
   const next = { ...params }
   for (const { param, to } of changes) {

@@ -1,4 +1,4 @@
-/** Reads the view from the web UI, shows a view again, and lets watchers follow the presenter's view. */
+/** Reads the view from the web UI, restores a view, and lets the audience follow the presenter's view. */
 import { untrack } from 'svelte'
 import { linkBetween } from '../canvas/failures'
 import { idsAt } from '../run/model'

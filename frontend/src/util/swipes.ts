@@ -1,3 +1,5 @@
+/** Stops the browser from treating swipes over an element as scrolling. */
+
 /** A finger that has moved fewer pixels than this may still be tapping. */
 const TAP_PX = 10
 

@@ -25,7 +25,7 @@ export interface SocketEvents {
 }
 
 const OPEN = 1
-/** Without an answer to pings for this time the connection is dead. A server in the page may only be busy. */
+/** Without an answer to pings for this time the connection is dead. A server inside the browser may only be busy. */
 const SILENCE_MS = inPage ? Infinity : 12_000
 const PING_MS = 4_000
 /** `bye` codes after which reconnecting cannot help. */
