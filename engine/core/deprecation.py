@@ -20,8 +20,17 @@ DECLARATIONS = "engine.compat.declarations"
 
 
 def deprecated(old: str, new: str, depth: int = 1) -> None:
-    """Issue a DeprecationWarning that points `depth` calls above the function that calls this function."""
-    warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=2 + depth)
+    """Issue a DeprecationWarning that points `depth` calls above the function that calls this function.
+
+    The warning recommends `new`, unless `new` is in a private module, which may change without a forward.
+    """
+    advice = "it has no public replacement" if _is_private(new) else f"use {new}"
+    warnings.warn(f"{old} is deprecated; {advice}", DeprecationWarning, stacklevel=2 + depth)
+
+
+def _is_private(name: str) -> bool:
+    """Return whether a part of this dotted name, after the top-level package, begins with an underscore."""
+    return "._" in name
 
 
 class Moved:

@@ -129,8 +129,9 @@ def test_run_view_is_a_deprecated_alias_of_run_simulation():
 def test_an_old_module_warns_and_is_documented(name):
     sys.modules.pop(name, None)
     refusals = [AssertionError] if name.endswith("windows_loop") and sys.platform != "win32" else []
-    with pytest.deprecated_call(match=f"{name} is deprecated"), suppress(*refusals):
+    with pytest.deprecated_call(match=f"{name} is deprecated") as caught, suppress(*refusals):
         import_module(name)
+    assert "._" not in str(caught[0].message) + moved_modules.reference(), "a private module is recommended"
     page = (ROOT / "docs" / "compatibility.md").read_text("utf-8")
     assert f"`{name}`" in page.replace("<!-- generated: moved-modules -->", moved_modules.reference())
 
