@@ -61,7 +61,7 @@ class Storm(Command):
     crashes_per_s: Rate = Field(default=0.0, description="a node fails and runs again after a while")
     corruptions_per_s: Rate = Field(default=0.0, description="every variable of one node gets a random value")
     joins_per_s: Rate = Field(default=0.0, description="a new node joins next to an existing node")
-    leaves_per_s: Rate = Field(default=0.0, description="a node is removed permanently")
+    leaves_per_s: Rate = Field(default=0.0, description="a node fails, and the storm never restores it")
     churn_per_s: Rate = Field(default=0.0, description="a subscription ends, and another node takes it up")
     repair_s: Annotated[float, Number(0.001, 10_000, "seconds")] = Field(
         default=5.0, description="mean time until a failed node or link recovers"
