@@ -1,6 +1,7 @@
-"""Write the TypeScript in frontend/src/wire that follows from Python: messages.gen.ts has the messages, API bodies and
-frame constants, commands.gen.ts and metrics.gen.ts the declarations of all commands and metrics. With
-shapes.gen.ts the web UI checks what comes out of the sandbox.
+"""Generates the TypeScript in frontend/src/wire from the Python declarations.
+
+messages.gen.ts has the messages, API bodies and frame constants. commands.gen.ts and metrics.gen.ts declare all commands
+and metrics. The web UI uses shapes.gen.ts to check what comes out of the sandbox.
 
     python -m tools.gen_wire
 

@@ -1,4 +1,4 @@
-"""Writes the lock files anew.
+"""Regenerates the lock files of the Python and npm packages.
 
 The Python locks carry the hashes of every platform's files and no host, so that any mirror can serve them;
 package-lock.json likewise, by a setting in .npmrc.

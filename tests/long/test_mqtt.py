@@ -1,4 +1,4 @@
-"""Mosquitto's own clients across a mesh of `ringcast node --interface --mqtt`, in network namespaces.
+"""Tests Mosquitto's own clients across a mesh of `ringcast node --interface --mqtt`, in network namespaces.
 
 0 - 1 - 2 - 3 - 4       The brokers are on hosts 0 and 4, which are four hops apart on either route.
  \\            /

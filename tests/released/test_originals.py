@@ -1,4 +1,4 @@
-"""backend/originals has every text that a patch in a link can refer to, now and after the source has changed."""
+"""Tests that backend/originals has every text that a patch in a link can refer to, also after the source changes."""
 
 import gzip
 import zlib

@@ -1,4 +1,4 @@
-"""Key files, datagrams and testbed reports of released versions. All sockets are on loopback.
+"""Tests that the key files, datagrams and testbed reports of released versions still work. All sockets are on loopback.
 
 A version's `peer.py` reads and writes its frames without Ringcast's code.
 """

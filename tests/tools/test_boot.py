@@ -1,4 +1,4 @@
-"""./run chooses a Python for which every locked package has a wheel, and a locale in which it works."""
+"""Tests that ./run chooses a Python for which every locked package has a wheel, and a locale in which it works."""
 
 import subprocess
 import sys

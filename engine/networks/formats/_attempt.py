@@ -39,7 +39,7 @@ class Reading(NamedTuple):
     doubt: ScenarioError | None = None
 
     def doubted(self, header: int, doubt: ScenarioError) -> "Reading":
-        """The same reading with this header line, where other lines may be the header, too."""
+        """Return this reading with the given header line, as doubtful at best because another line may be the header."""
         return self._replace(fit=min(self.fit, Fit.DOUBTFUL), header=header, doubt=self.doubt or doubt)
 
 

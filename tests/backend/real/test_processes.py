@@ -1,4 +1,4 @@
-"""Real sockets and processes, on loopback. The tests wait for states, so they pass on a loaded machine."""
+"""Tests nodes with real sockets and processes on loopback. The tests wait for states, so they pass under load."""
 
 import asyncio
 import json

@@ -5,11 +5,19 @@ other lines, and `readings` lists every format and assignment of columns that fi
 then compares these readings, and asks the user if they differ. The set of rules is closed: a new misreading is answered
 with that question and `--columns`, and not with another rule.
 
+To find a rule, start from the step that it belongs to:
+
+- Cells: `rows`, with `_delimiters` and `_arrows`.
+- Header and data: `table` and `header`, with `_column_names`, `_header_levels` and `_extra_rows`.
+- Readings: `readings`, which calls `_by_header` for known column names, `_by_unknown_header` for other names, and
+  `_by_values` for a table without a header. Each `Reading` has a `Fit`, which says how strong its evidence is.
+
 The examples in the docstrings give one line of a file in each argument. `table`, `rows` and `content` parse these lines,
 `ends` takes two of their columns as `Ends`, and `show` prints the format, fit and columns of readings.
 tests/engine/networks/test_rule_examples.py defines these helpers and runs the examples.
 
 In names, `titles` are column names, `divider` is the delimiter, and a `place` is a latitude with a longitude.
+`is_placed` and `places_or_links` refer to positions of any kind. The "ends" of a link are its two nodes.
 """
 
 from collections.abc import Callable
