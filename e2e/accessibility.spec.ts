@@ -1,3 +1,4 @@
+/** Checks the views of the web UI for accessibility violations with axe. */
 import type { Page } from '@playwright/test'
 import { checkInBothThemes, violations } from './axe.ts'
 import { test } from './fixtures.ts'
@@ -23,7 +24,7 @@ import { compareWith, openLearn } from './setup.ts'
 import { whyLink } from './story.ts'
 import { layersButton, openTimeline, pause } from './time.ts'
 
-/** By name: what to do to see it. */
+/** The steps that open each view, by the name of the view. */
 const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
   run: async () => undefined,
   events: (page) => showView(page, 'Events'),
@@ -134,7 +135,7 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
   },
 }
 
-test('no view has anything that axe finds wrong @slow', async ({ page }) => {
+test('axe finds no accessibility violation in any view @slow', async ({ page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openMesh(page)
@@ -151,7 +152,7 @@ test('no view has anything that axe finds wrong @slow', async ({ page }) => {
   }
 })
 
-test('nor has the preview of a file @slow', async ({ page }) => {
+test('axe finds no accessibility violation in the preview of a file @slow', async ({ page }) => {
   await openMesh(page)
   await openNetworks(page)
   await page.getByRole('button', { name: 'Open a file' }).click()
@@ -163,7 +164,7 @@ test('nor has the preview of a file @slow', async ({ page }) => {
   await checkInBothThemes(page, 'preview')
 })
 
-test('nor has a phone @slow', async ({ page }) => {
+test('axe finds no accessibility violation on a phone @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openMesh(page)
   await pause(page)
@@ -187,7 +188,7 @@ test('nor has a phone @slow', async ({ page }) => {
 
 test.describe('for newcomers', () => {
   test.use({ newcomer: true })
-  test('the introduction is as good @slow', async ({ page }) => {
+  test('axe finds no accessibility violation in the introduction @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await expect(page.getByRole('button', { name: 'Switch this node off' })).toBeVisible()

@@ -1,4 +1,4 @@
-/** The address bar holds the run and the view. */
+/** Tests that the URL in the address bar reproduces the run and the view. */
 import type { Page } from '@playwright/test'
 import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
@@ -7,6 +7,7 @@ import { openSession, showView, switchOff, until, watcherOf } from './page.ts'
 import { choosePane, expectPane } from './stage.ts'
 import { layersButton, openTimeline, pause, play } from './time.ts'
 
+/** Returns the time, digest, commands, playback state and selection that the page shows. */
 const momentOf = (page: Page) =>
   page.evaluate(() => {
     const { t, digest, commands, playing, selected } = window.ringcast
@@ -14,6 +15,7 @@ const momentOf = (page: Page) =>
   })
 type Moment = Awaited<ReturnType<typeof momentOf>>
 
+/** Waits until the page is connected and shows this moment. */
 async function shows(page: Page, moment: Moment): Promise<void> {
   await live(page)
   await expect.poll(() => momentOf(page)).toEqual(moment)
@@ -28,7 +30,7 @@ test('the address reproduces the run and the view @slow', async ({ page, context
   const friend = await context.newPage()
   await page.bringToFront()
 
-  await test.step('a link stays while its run only plays, and gives way to one with a command', async () => {
+  await test.step('the URL keeps its link while the run advances, and gets a new link after a command', async () => {
     await play(page)
     await expect(page).toHaveURL(`${opened}&then=play`)
     await switchOff(page, 'K')

@@ -1,8 +1,8 @@
-/** The link that the web UI keeps of its run. */
+/** Waits for the link to the run that the web UI stores in the browser history. */
 import type { Page } from '@playwright/test'
 import { until } from './page.ts'
 
-/** Waits until the history entry has a link to the paused moment. Every other link of the run was made while it played. */
+/** Waits until the history entry has a link to the paused moment. All other links were made while the run advanced. */
 export const isRecorded = (page: Page): Promise<void> =>
   until(page, () => {
     const { link } = history.state as { link: string }

@@ -1,4 +1,4 @@
-/** Checks a page with axe. */
+/** Checks a page for accessibility violations with axe. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import type { Page } from '@playwright/test'
@@ -13,7 +13,7 @@ declare const axe: { run: (options: object) => Promise<{ violations: Violation[]
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** What axe finds wrong on the page, each as its rule and the elements. */
+/** Returns the accessibility violations on the page, each as the id of the rule and the HTML of the element. */
 export async function violations(page: Page, options = {}): Promise<string[]> {
   // What fades in has less contrast until it is there.
   await page.evaluate(async () => {

@@ -23,7 +23,7 @@ const CACHE = resolve(import.meta.dirname, '../.cache')
 /** Stands for this machine on a network. The browser maps it to loopback. */
 export const LAN_HOST = 'lecturer.test'
 
-/** The same everywhere: no sandbox, since CI often runs as root; no graphics card; no host but loopback. */
+/** Chromium's flags on every machine: no sandbox, since CI often runs as root; no graphics card; no host but loopback. */
 export const ARGUMENTS = [
   '--no-sandbox',
   '--disable-gpu',
@@ -58,7 +58,7 @@ export async function findBrowser(): Promise<Browser> {
   )
 }
 
-/** The first of these browsers that is installed. */
+/** Returns the path of the first of these browsers that is on the PATH and starts. */
 export function findOnPath(names: readonly string[]): string | undefined {
   const folders = (process.env.PATH ?? '').split(delimiter)
   const found = names.flatMap((name) => folders.map((folder) => join(folder, name))).filter(existsSync)
@@ -66,10 +66,12 @@ export function findOnPath(names: readonly string[]): string | undefined {
   return found.find((executablePath) => answers({ executablePath }))
 }
 
+/** Returns whether the browser starts and exits successfully with `--version`. */
 function answers({ executablePath, env }: Browser): boolean {
   return spawnSync(executablePath, ['--version'], { env, timeout: 20_000 }).status === 0
 }
 
+/** Returns the Chromium of the npm package, and unpacks it into the cache on first use. */
 async function unpacked(): Promise<Browser> {
   const inside = createRequire(import.meta.url).resolve('@sparticuz/chromium')
   const root = join(inside, '../..')
@@ -87,7 +89,7 @@ async function unpacked(): Promise<Browser> {
   }
 }
 
-/** The package's own settings look for its fonts elsewhere, and without any font a page with a button crashes. */
+/** Returns a fonts.conf. The package's own file looks elsewhere, and without any font a page with a button crashes. */
 function fontSettings(folder: string): string {
   const folders = [join(folder, 'fonts'), '/usr/share/fonts', '/usr/local/share/fonts']
   return `<?xml version="1.0"?>
@@ -103,7 +105,7 @@ function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
 }
 
-/** Unpack beside the place and move it there, so that an interrupted try leaves nothing half done. */
+/** Unpacks into a temporary folder and renames it, so that an interrupted attempt leaves no partial folder. */
 async function unpack(root: string, folder: string): Promise<void> {
   const beside = `${folder}.${process.pid}`
   const before = process.env.TMPDIR

@@ -1,4 +1,4 @@
-/** The cards of nodes, links and messages, and the drawer. */
+/** Tests the cards of nodes, links and messages, and the drawer. */
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
@@ -69,6 +69,7 @@ async function expectBeside(page: Page, picture: string, id: string): Promise<vo
   await expect.poll(look).toEqual({ isInside: true, isBeside: true })
 }
 
+/** Steps the paused run forward by this many seconds, and waits until each second is drawn. */
 async function runTo(page: Page, seconds: number): Promise<void> {
   const from = await page.evaluate(() => window.ringcast.t)
   for (let second = 1; second <= seconds; second++) {
@@ -78,7 +79,7 @@ async function runTo(page: Page, seconds: number): Promise<void> {
 }
 
 /**
- * While the run plays, the link's line takes the click, so a message is clicked so many pixels beside that line. The
+ * Unless the run is paused, the link's line takes the click, so a message is clicked so many pixels beside that line. The
  * link reaches 8 px, and the message 10 px.
  */
 const BESIDE_LINE = 9
@@ -99,7 +100,7 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow',
   await openSession(page, RING)
   await runTo(page, 14)
 
-  await test.step('in the picture that was clicked, also after a zoom', async () => {
+  await test.step('the card opens in the picture that was clicked, and stays there after a zoom', async () => {
     await rested(page)
     const seat = await page.evaluate(() =>
       window.ringcast.drawnNodes().find(({ picture, id }) => picture === 'overlay' && id === '2'),
@@ -180,7 +181,7 @@ test('a click on a message offers Drop, Hold and Deliver now @slow', async ({ pa
     await watcher.close()
   })
 
-  await test.step('Hold delays it, and Details finds it in the list', async () => {
+  await test.step('Hold delays the message, and Details finds it in the list', async () => {
     await clickMessage(page, '0', '1')
     await expect(card(page)).toHaveAccessibleName('PUB from 0 to 1')
     await expect(card(page)).toContainText(/due in 0\.5 s.*hops\s1/s)

@@ -1,3 +1,4 @@
+/** Tests clients that attach to routers and subscribe by attributes. */
 import { readFileSync } from 'node:fs'
 import { test } from './fixtures.ts'
 import {

@@ -1,4 +1,4 @@
-/** The Code view: reading, the marks of a step, the rule of a hop, and the lines of a lesson. */
+/** Tests the Code view: reading the source, and the lines that it marks for a step, a hop or a lesson. */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
@@ -33,7 +33,7 @@ const LINE = {
 const viewOf = (page: Page): Locator => page.getByRole('region', { name: 'Code', exact: true })
 const marksOf = (page: Page): Locator => viewOf(page).locator('.cm-ran')
 
-/** The lines of a function in the repository. */
+/** Returns the trimmed source lines of a Python function in the repository. */
 function linesOf(file: string, name: string): string[] {
   const text = readFileSync(resolve(import.meta.dirname, '..', file), 'utf8')
   const [body = ''] = text.slice(text.indexOf(`def ${name}(`)).split('\n\n\n')
@@ -63,7 +63,9 @@ async function boxOf(locator: Locator): Promise<{ x: number; y: number; width: n
   return box
 }
 
-test('read the rules, step through them, and find the one that sent a hop @slow', async ({ page }) => {
+test('the Code view shows the rules, steps through them, and finds the rule that sent a hop @slow', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await openSession(page, LINE)
   const [view, marks] = [viewOf(page), marksOf(page)]
@@ -134,7 +136,7 @@ test('read the rules, step through them, and find the one that sent a hop @slow'
   await expect(marks).toHaveText(['net.broadcast(v, Pub(m.channel, m.publication, 1))'])
 })
 
-test('the code is that of the compared run that is inspected @slow', async ({ page }) => {
+test('the Code view shows the protocol of the selected run in a comparison @slow', async ({ page }) => {
   await openSession(page, { ...LINE, compare: [{ protocol: { name: 'psvr' } }] })
   await page.keyboard.press('v')
   const view = viewOf(page)
@@ -188,7 +190,7 @@ test('a lesson marks its function only, and fits with code and map on every scre
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('one reads and steps, and long lines wrap @slow', async ({ page }) => {
+  test('the Code view steps through the rules and wraps long lines @slow', async ({ page }) => {
     await openSession(page, LINE)
     await goTo(page, 'Code')
     await stepTo(page, `Node ${MIDDLE} got PUB from a.`)

@@ -1,4 +1,4 @@
-/** Two protocols side by side: a fault hits both, one clock leads both, and a link brings both to a friend. */
+/** Tests comparisons, in which several runs share their faults, their clock and their link. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
@@ -31,7 +31,7 @@ interface Report {
   scenario: { protocol: { name: string }; events: { do: string; link?: string[] }[] }
 }
 
-/** What the server knows of the compared run, or of the session's own. */
+/** Fetches the report of the session's first run, or of a compared run if `suffix` is, for example, ".1". */
 async function report(page: Page, suffix = ''): Promise<Report> {
   const id = await page.evaluate(() => window.ringcast.session)
   return (await (await page.request.get(`/api/sessions/${id}${suffix}/report`)).json()) as Report
@@ -47,7 +47,10 @@ const longestLink = (page: Page): Promise<readonly [string, string]> =>
     return window.ringcast.links.toSorted((a, b) => length(b) - length(a))[0]!
   })
 
-test('compare two protocols and fail a link in both', async ({ page, context }) => {
+test('a link failure applies to both compared runs, and the comparison can be shared', async ({
+  page,
+  context,
+}) => {
   await openMesh(page)
   await grown(page)
   await compareWith(page, 'Flooding')
@@ -64,7 +67,7 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
     .toMatchObject({ do: 'fail-link', link })
   expect((await report(page)).scenario.events.at(-1)).toMatchObject({ do: 'fail-link', link })
 
-  // One heals sooner than the other; that can be looked at.
+  // One run heals sooner than the other, and the story line leads to that moment.
   await speed(page, 10)
   await expect(sentence(page)).toContainText('The runs first differ', { timeout: 30_000 })
   await page.keyboard.press('Escape') // shows no longer the link
@@ -91,14 +94,16 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   await friend.getByRole('button', { name: 'End comparison' }).click()
   await expect(friend.getByTestId('comparison')).toHaveCount(0)
 
-  // Who watches sees the same, and cannot end it.
+  // A viewer sees the same comparison, and cannot end it.
   const watched = await page.evaluate(() => window.ringcast.session)
   await friend.goto(`/#watch.${watched}`)
   await expect(friend.getByTestId('comparison').getByRole('heading')).toHaveText(['PSVR', 'Flooding'])
   await expect(friend.getByRole('button', { name: 'End comparison' })).toHaveCount(0)
 })
 
-test('each compared run tells why, and what its nodes know @slow', async ({ page }) => {
+test('each compared run explains its publications and shows the state of its nodes @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   await speed(page, 20)
   await until(page, () => window.ringcast.t > 25)
@@ -120,7 +125,7 @@ test('each compared run tells why, and what its nodes know @slow', async ({ page
   await inspector.getByRole('button', { name: 'Flooding' }).click()
   await expect(inspector).toContainText(/publications seen/i)
 
-  // A tablet has room for the top bar and its panels, and shows the figures.
+  // A tablet has room for the top bar and its panels, and shows the metrics.
   await page.setViewportSize({ width: 700, height: 1000 })
   await expect(page.getByRole('button', { name: 'Share' })).toBeInViewport({ ratio: 1 })
   await fromMenu(page, 'Metrics')
@@ -128,7 +133,9 @@ test('each compared run tells why, and what its nodes know @slow', async ({ page
   await expect(await openCondition(page, 'Radio')).toBeInViewport({ ratio: 1 })
 })
 
-test('the plus compares parameters and radios, and loses no other change @slow', async ({ page }) => {
+test('the Compare button adds runs with other parameters or radios, and keeps other changes @slow', async ({
+  page,
+}) => {
   await openSession(page, { ...TWO_TRACKS, protocol: { name: 'psvr' }, compare: [] })
   const plus = (title: string) => page.getByRole('button', { name: `Compare with ${title}`, exact: true })
   const titles = page.getByTestId('compared').getByRole('heading')
@@ -165,7 +172,7 @@ test('the plus compares parameters and radios, and loses no other change @slow',
     await expect(titles).toHaveCount(0)
   })
 
-  await test.step('a radio that does not suit the network has a way out', async () => {
+  await test.step('a radio that does not suit the network offers a random network instead', async () => {
     const panel = await openCondition(page, 'Radio')
     await plus('Simple CSMA').click()
     await expect(panel.getByRole('alert')).toContainText(/Simple CSMA cannot be compared here.*in metres/s)
@@ -263,7 +270,7 @@ const FOUR_TRACKS = {
   events: [{ t: 0, do: 'subscribe', node: '2', channel: 'news' }],
 }
 
-test('four runs fit the table, the projector and a phone @slow', async ({ page }) => {
+test('four compared runs fit the metrics table, Present mode and a phone @slow', async ({ page }) => {
   await openSession(page, FOUR_TRACKS)
   await showView(page, 'Metrics')
   const columns = page.getByTestId('figures').getByRole('columnheader')

@@ -1,4 +1,4 @@
-/** The Code view as a debugger, the play buttons beside the editor, and counterexamples. */
+/** Tests the Code view as a debugger, the time controls beside the editor, and counterexamples. */
 import type { Locator, Page } from '@playwright/test'
 import {
   PYTHON_MS,
@@ -62,7 +62,7 @@ async function clickLineNumber(page: Page, text: string): Promise<void> {
   await page.mouse.click((gutter?.x ?? 0) + 24, (row?.y ?? 0) + 8)
 }
 
-test('the line that sends the first PUB is in the menu of the file, and Play stops at breakpoints @slow', async ({
+test('the file menu jumps to the line that sends the first PUB, and Play stops at breakpoints @slow', async ({
   page,
 }) => {
   await page.goto('/')
@@ -204,7 +204,7 @@ test.describe('with Python', () => {
     await newRun(page, () => page.keyboard.press('Space'))
     await expect(page.getByLabel('Printed by the code')).toContainText('second')
 
-    // Refused code pauses the earlier run, and the note stays. Without the mistake, Play starts a new run.
+    // Refused code pauses the earlier run, and the note stays. Without the error, Play starts a new run.
     await append('; (')
     expect(await page.evaluate(() => window.ringcast.playing)).toBe(true)
     await button(page, 'Run').click()

@@ -1,9 +1,10 @@
+/** Tests the prepared runs that demonstrate a protocol or break it. */
 import { test } from './fixtures.ts'
 import { expect, live, newRun, until } from './page.ts'
 import { openForm } from './palette.ts'
 import { entry, seePsvr, selectProtocol } from './setup.ts'
 
-test('PSVR is shown as published, and another protocol explains itself and breaks @static @slow', async ({
+test('Show me opens PSVR as published, and Break it makes another protocol miss a delivery @static @slow', async ({
   page,
 }) => {
   await page.goto('/')

@@ -1,4 +1,4 @@
-/** The documentation site: from a server, from a static host, and from the disk. */
+/** Tests the documentation site on a server, on a static host and from the disk. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect } from './page.ts'
@@ -19,7 +19,9 @@ async function findAndRun(page: Page): Promise<void> {
   expect([...hosts].filter((host) => host && host !== '127.0.0.1')).toEqual([])
 }
 
-test('the page links to the documentation, where systems run @static @slow', async ({ page }) => {
+test('the web UI links to the documentation, whose pages run their protocols @static @slow', async ({
+  page,
+}) => {
   await page.goto('/')
   await page.getByRole('button', { name: 'Actions and search' }).click()
   await palette(page).getByRole('button', { name: 'Help' }).click()
@@ -28,7 +30,10 @@ test('the page links to the documentation, where systems run @static @slow', asy
   await findAndRun(page)
 })
 
-test('search and runs work from the disk @slow', async ({ page, staticHost }) => {
+test('search and embedded runs work in documentation that is opened from the disk @slow', async ({
+  page,
+  staticHost,
+}) => {
   await page.goto(new URL('docs/index.html', staticHost.file).href)
   await findAndRun(page)
 })

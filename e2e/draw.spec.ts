@@ -1,3 +1,4 @@
+/** Tests the network editor with a mouse, a keyboard and a touch screen. */
 import { readFileSync } from 'node:fs'
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
@@ -39,7 +40,7 @@ async function middleOf(what: Locator): Promise<Point> {
 }
 
 test(
-  'Fig. 5 is drawn in at most 15 gestures, then played, shared, saved and swept @slow',
+  'Fig. 5 is drawn in at most 15 gestures, then run, shared, saved and swept @slow',
   { tag: '@static' },
   async ({ page, context, withoutServer }) => {
     // Each click, drag and key from the first screen to the run, as the browser sees them.
@@ -189,7 +190,7 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a finger draws, moves, renames and deletes @slow', async ({ page }) => {
+  test('touch gestures draw, move and rename nodes, and delete a link @slow', async ({ page }) => {
     await openMesh(page)
     await conditions(page).tap()
     await page.getByRole('button', { name: 'New network' }).tap()

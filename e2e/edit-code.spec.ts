@@ -1,4 +1,4 @@
-/** Editing a protocol: its runs, mistakes, drafts, file and link. */
+/** Tests editing a protocol: runs, errors, drafts, the downloaded file and the shared link. */
 import { execFile } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
@@ -37,7 +37,7 @@ const RULE = /^def on_pub\(.*\n(?: +""".*"""\n)?/m
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 
-/** PSVR's copy, and a function that puts a statement at the top of its rule for publications. */
+/** Returns PSVR's editable source, a function that inserts a statement at the top of `on_pub`, and that line's number. */
 async function psvr(
   page: Page,
 ): Promise<{ text: string; line: number; adding: (statement: string) => string }> {
@@ -46,6 +46,7 @@ async function psvr(
   return { text, adding, line: adding('HERE').split('\n').indexOf('    HERE') + 1 }
 }
 
+/** Saves the download that `start` triggers in this folder, and returns its path. */
 async function download(page: Page, start: () => Promise<void>, folder: string): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent('download'), start()])
   const path = resolve(folder, file.suggestedFilename())
@@ -55,7 +56,7 @@ async function download(page: Page, start: () => Promise<void>, folder: string):
 
 test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//] })
 
-test('a change is run, found again by Back, mended, compared, downloaded and shared @slow', async ({
+test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow', async ({
   page,
   context,
 }, info) => {
@@ -79,7 +80,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     await expect(codeField(page)).toContainText('# my edit')
   })
 
-  await test.step('advice shows its code as code, and a check leaves the editor its room', async () => {
+  await test.step('an error message formats its code, and the result of a check leaves room for the editor', async () => {
     const { text } = (await (await page.request.get('/api/protocols/flooding/editable')).json()) as {
       text: string
     }
@@ -109,7 +110,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     ['print(hops)', /hops/],
     ['while True: pass', /loop/i],
   ] as const)
-    await test.step(`"${statement}" stands at its line`, async () => {
+    await test.step(`"${statement}" is reported at its source line`, async () => {
       await writeCode(page, adding(statement))
       await page.keyboard.press('Control+Enter')
       await expect(page.getByTestId('mistake')).toContainText(says, { timeout: 30_000 })
@@ -119,7 +120,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     })
   await checkInBothThemes(page, 'the editor')
 
-  await test.step('the same scenario plays, beside the original', async () => {
+  await test.step('the edited protocol runs the same scenario beside the original', async () => {
     await writeCode(page, changed)
     await newRun(page, () => page.keyboard.press('Meta+Enter'))
     await expect(page.getByTestId('mistake')).toBeHidden()
@@ -144,7 +145,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
   const link = await page.getByTestId('share-url').inputValue()
   expect(link).toMatch(/\/#c1\.[\w-]{1,450}\.s1\.[\w-]+&then=pause$/)
 
-  await test.step('the command line gives the digest of the page', async () => {
+  await test.step('the command line gives the same digest as the web UI', async () => {
     await button(page, 'Cite').click()
     const cited = await page.getByTestId('bibtex').inputValue()
     const [, digest, end_s = ''] = /Digest (\w+) .*until ([\d.]+) -\{\}-plugin my-psvr\.py/.exec(cited) ?? []

@@ -1,3 +1,4 @@
+/** Tests adding and removing the links and nodes of a run. */
 import { test } from './fixtures.ts'
 import {
   card,
@@ -33,6 +34,7 @@ const links = (page: Page): Promise<string[]> =>
 
 const ROW = ['a–b', 'b–c', 'c–d', 'd–e']
 
+/** Returns the screen position of a node once the camera has stopped. */
 async function at(page: Page, id: string): Promise<{ x: number; y: number }> {
   await rested(page)
   const { screen } = await node(page, id)
@@ -40,12 +42,13 @@ async function at(page: Page, id: string): Promise<{ x: number; y: number }> {
   return screen
 }
 
+/** Returns the screen position halfway between two nodes. */
 async function middle(page: Page, a: string, b: string): Promise<{ x: number; y: number }> {
   const [one, two] = [await at(page, a), await at(page, b)]
   return { x: (one.x + two.x) / 2, y: (one.y + two.y) / 2 }
 }
 
-test('links are added and removed by pointer and keys, and undone, where they follow from a range @slow', async ({
+test('links of a range-based network are added and removed by pointer and keys, and undone @slow', async ({
   page,
 }) => {
   await openSession(page, MOTES)
@@ -78,7 +81,7 @@ test('links are added and removed by pointer and keys, and undone, where they fo
   await expect.poll(() => links(page)).toEqual(ROW)
 })
 
-test('a removed node is gone until that is undone @slow', async ({ page }) => {
+test('a removed node disappears with its links, and Undo restores them @slow', async ({ page }) => {
   await openSession(page, MOTES)
   const b = await at(page, 'b')
   await page.mouse.click(b.x, b.y)

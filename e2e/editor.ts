@@ -1,4 +1,4 @@
-/** The protocol editor, and the Python that it starts in the browser. */
+/** Operates the protocol editor, and waits for the Python that it starts in the browser. */
 import type { BrowserContext, Locator, Page } from '@playwright/test'
 import { expect, live } from './page.ts'
 
@@ -50,7 +50,7 @@ export async function writeCode(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text)
 }
 
-/** On a projector and on a phone, the text of the code has more than half of the height of the Code view. */
+/** Expects that the code has more than half of the Code view's height, on a projector and on a phone. */
 export async function expectRoomForCode(page: Page, when: string): Promise<void> {
   const before = page.viewportSize()
   const share = (view: HTMLElement): number =>

@@ -1,4 +1,4 @@
-/** A run inside another page. */
+/** Tests a run that is embedded in another web page. */
 import { writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
@@ -12,7 +12,7 @@ async function openSlide(page: Page, html: string): Promise<void> {
   await page.goto(pathToFileURL(file).href)
 }
 
-test('the code shows the same moment in a slide, with the chosen panels @slow', async ({ page }) => {
+test('the embed code shows the same moment in a slide, with the chosen panels @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.keyboard.press('Space')

@@ -1,4 +1,4 @@
-/** An exercise, solved as a student would. */
+/** Tests solving the programming exercises as a student would. */
 import { readFileSync } from 'node:fs'
 import { PYTHON_MS, codeField, fileButton, fileMenu, withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
@@ -130,7 +130,7 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   await expect((await showDetails(page)).getByRole('table')).toBeVisible()
 })
 
-test('a declared draft is checked beside its run, and a reload keeps the protocol of the exercise @slow', async ({
+test('a draft in the declared style is checked during its run, and a reload keeps its original @slow', async ({
   page,
 }) => {
   test.setTimeout(400_000) // Python starts twice

@@ -1,8 +1,11 @@
+/** Tests the metrics table of a comparison. */
 import { test } from './fixtures.ts'
 import { expect, openMesh, showView, until } from './page.ts'
 import { compareWith } from './setup.ts'
 
-test('a comparison has figures, and a sweep that tells whether it is always so @slow', async ({ page }) => {
+test('a comparison shows its metrics, and offers a sweep of the same runs with other seeds @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   await compareWith(page, 'Flooding')
   await expect(page.getByTestId('comparison')).toBeVisible()
@@ -10,7 +13,7 @@ test('a comparison has figures, and a sweep that tells whether it is always so @
   const figures = page.getByTestId('figures')
   await expect(figures.getByRole('columnheader')).toHaveText(['PSVR', 'Flooding'])
   await until(page, () => window.ringcast.t > 5)
-  // PSVR has a ring to keep up, and flooding only neighbours.
+  // PSVR must maintain a ring, and flooding only its neighbours.
   const upkeep = figures.getByRole('row', { name: /^Control overhead per second/ }).getByRole('cell')
   await expect(upkeep.nth(1).locator('b')).toHaveText(/^\d+/)
   await expect(upkeep.nth(0).locator('b')).toHaveCount(0)
@@ -20,6 +23,6 @@ test('a comparison has figures, and a sweep that tells whether it is always so @
   await expect(page.getByText('The compared runs with other seeds')).toBeVisible()
   await expect(page.getByRole('region', { name: 'Compare' })).toContainText('PSVR, Flooding')
   await expect(page.getByTestId('sweep-runs')).toHaveText('60 runs')
-  // The server has nothing against it.
+  // The server accepts the sweep.
   await expect(page.getByText(/^2 × 30 seeds, compiled/)).toBeVisible({ timeout: 60_000 })
 })

@@ -1,3 +1,4 @@
+/** Tests choosing the format and the columns of an ambiguous file. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, openCondition, openMesh, openNetworks, setupPanel } from './page.ts'
@@ -5,7 +6,7 @@ import { startButton, startRun } from './setup.ts'
 
 test.use({ expectedErrors: [/422/] })
 
-/** BonnMotion that fits with three numbers a place (9 s in all) and with four (50 s). */
+/** A BonnMotion trace that is valid with three numbers per waypoint (9 s in all) and with four (50 s). */
 const BOTH_SIZES = '0 10 20 1 5 30 4 2 50 9 60 3\n'
 
 async function openFile(page: Page, name: string, text: string): Promise<Locator> {
@@ -16,7 +17,7 @@ async function openFile(page: Page, name: string, text: string): Promise<Locator
   return setupPanel(page)
 }
 
-test('an unclear file shows its first lines, and a choice of the format settles it @slow', async ({
+test('an ambiguous file shows its first lines, and opens once its format is chosen @slow', async ({
   page,
 }) => {
   const panel = await openFile(page, 'walk.movements', BOTH_SIZES)
@@ -35,7 +36,9 @@ test('an unclear file shows its first lines, and a choice of the format settles 
   await expect(startButton(page)).toBeDisabled()
 })
 
-test('an ambiguous table offers its readings, and each shows its network @slow', async ({ page }) => {
+test('an ambiguous table offers several interpretations, and previews the network of each @slow', async ({
+  page,
+}) => {
   const panel = await openFile(page, 'rooms.csv', 'V1,V2\nkitchen,hall\nhall,attic\nhall,porch\n')
   await expect(panel).toContainText('rooms.csv: how should it be read?')
   const readings = panel.getByRole('group', { name: 'Ways to read this file' }).getByRole('button')
@@ -48,7 +51,7 @@ test('an ambiguous table offers its readings, and each shows its network @slow',
   await expect(readings.first()).toContainText('header in line 1, source = V1, target = V2, 3 rows')
 })
 
-test('a chosen reading decides the role of every column @slow', async ({ page }) => {
+test('the chosen interpretation of a table sets the role of every column @slow', async ({ page }) => {
   const panel = await openFile(page, 'spans.csv', 'a,b,from,to\n1,2,10,20\n2,3,15,26\n3,1,30,40\n')
   await panel.getByRole('button', { name: /^3 nodes and 3 links(?! over time)/ }).click()
   await expect(panel.getByTestId('network-facts')).toContainText('3 nodes, 3 links')
@@ -58,7 +61,9 @@ test('a chosen reading decides the role of every column @slow', async ({ page })
 })
 
 for (const [measure, roles] of Object.entries({ pdr: ['pdr', '-'], loss: ['-', 'loss'] }))
-  test(`the menus show that a chosen reading uses the column ${measure} @slow`, async ({ page }) => {
+  test(`the column menus show that the chosen interpretation uses the column ${measure} @slow`, async ({
+    page,
+  }) => {
     const panel = await openFile(page, 'both.csv', 'source,target,pdr,loss\na,b,0.7,0.2\nb,c,0.6,0.1\n')
     await panel
       .getByRole('button', { name: new RegExp(`^3 nodes and 2 links.*${measure} = ${measure}`) })
@@ -69,7 +74,7 @@ for (const [measure, roles] of Object.entries({ pdr: ['pdr', '-'], loss: ['-', '
       await expect(panel.getByRole('combobox', { name: `Column ${k + 3}` })).toHaveValue(role)
   })
 
-test('the columns of a table can be named @slow', async ({ page }) => {
+test('the user can assign a role to each column of a table @slow', async ({ page }) => {
   const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
   await panel.getByText('Say which column is which').click()
   for (const [k, role] of ['x', 'id', 'y'].entries())
@@ -81,7 +86,9 @@ test('the columns of a table can be named @slow', async ({ page }) => {
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['barn', 'well', 'gate'])
 })
 
-test('recorded paths arrive in any encoding, with notes and the same choice @slow', async ({ page }) => {
+test('an ambiguous UTF-16 movement file offers a choice of formats, and shows import notes @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   const panel = await openCondition(page, 'Movement')
   await panel.getByRole('button', { name: /Recorded paths/ }).click()

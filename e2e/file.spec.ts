@@ -1,3 +1,4 @@
+/** Tests opening network, movement and scenario files. */
 import { test } from './fixtures.ts'
 import { conditions, expect, newRun, openMesh, openNetworks, setupPanel, until } from './page.ts'
 import { startRun } from './setup.ts'
@@ -36,7 +37,7 @@ const WRONG = [
   ],
 ] as const
 
-test('a wrong file is answered with what is wrong, and the run is untouched @slow', async ({ page }) => {
+test('an invalid file gets an error message, and the current run continues @slow', async ({ page }) => {
   for (const [name, content, says] of WRONG) {
     const before = await page.evaluate(() => ({ session: window.ringcast.session, t: window.ringcast.t }))
     await page
@@ -85,7 +86,9 @@ test('a movement file gives nodes that move, and its range can be changed first 
   await expect(conditions(page)).toContainText('nodes move')
 })
 
-test('a map with qualities loses what was measured, one click away @slow', async ({ page }) => {
+test('a map with link qualities can be run with its measured loss and only its largest partition @slow', async ({
+  page,
+}) => {
   const links = [
     { source: 'a', target: 'b', source_tq: 0.4, target_tq: 0.9 },
     { source: 'b', target: 'c', source_tq: 1, target_tq: 1 },

@@ -1,5 +1,5 @@
 /**
- * The journeys tagged `@firefox`, in the system's Firefox. Playwright drives it over WebDriver BiDi, so it needs no patched build.
+ * Runs the tests tagged `@firefox` in the system's Firefox. Playwright uses WebDriver BiDi, so no patched build is needed.
  * tests/long/test_firefox.py runs this.
  */
 import { defineConfig } from '@playwright/test'
@@ -11,7 +11,7 @@ import { freePort } from './server.ts'
 const executablePath = findOnPath(['firefox-esr', 'firefox'])
 if (!executablePath) throw new Error('No Firefox found on the PATH. Install one: apt install firefox-esr')
 
-/** Playwright switches off more of them. */
+/** These preferences disable Firefox's background services. Playwright disables further services itself. */
 const NO_SERVICES = {
   'app.normandy.enabled': false,
   'app.update.auto': false,

@@ -1,3 +1,4 @@
+/** Tests the first screen and the introduction that a new visitor sees. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { ifLong } from './long.ts'
@@ -14,7 +15,7 @@ const MOST_CONTROLS = { newcomer: 4, returning: 18 }
 
 const controls = async (page: Page): Promise<number> => (await visibleControls(page)).length
 
-/** The same holds for script, in bytes without compression: new code on the first screen must make room for itself. */
+/** The limit on the first screen's script, in uncompressed bytes. New code there must replace other code. */
 const MOST_SCRIPT = { newcomer: 418_361, returning: 418_361 }
 
 const without = (all: Set<string>, some: Set<string>): Set<string> =>
@@ -28,7 +29,7 @@ interface Reported {
   messages: number
 }
 
-/** The node that failed, and the publications of one publisher before and after, as the server tells them. */
+/** Fetches the failed node, and the routes of one publisher's publications before and after the failure. */
 async function aroundTheFault(page: Page) {
   const session = await page.evaluate(() => window.ringcast.session)
   const ask = async <T>(path: string): Promise<T> =>
@@ -42,6 +43,7 @@ async function aroundTheFault(page: Page) {
   const earlier = publications.findLast(({ t, node }) => node === again?.node && t < (fault?.t ?? 0))
   if (!fault || !again || !earlier) throw new Error('the report lacks the fault or a publication')
 
+  /** Returns the nodes and links that a publication crossed, and the subscribers that it reached. */
   async function sends({ id, delivered, messages }: Reported) {
     const { hops } = await ask<{ hops: { sender: string; receiver: string }[] }>(
       `publications/${id.slice(1)}/why`,
@@ -57,7 +59,7 @@ async function aroundTheFault(page: Page) {
   return { failed: fault.node, before: await sends(earlier), after: await sends(again) }
 }
 
-test('a first visit shows a living network at once @slow', async ({ page }) => {
+test('a first visit immediately shows a running network @slow', async ({ page }) => {
   await page.goto('/')
   const opened = await page.evaluate(() => performance.now())
   await live(page)
@@ -94,7 +96,7 @@ for (const visitor of ['newcomer', 'returning'] as const)
   })
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test(`until the run is there, the page waits in its own colours: ${colorScheme} @slow`, async ({
+  test(`the loading screen has the background colour of the theme: ${colorScheme} @slow`, async ({
     page,
   }) => {
     await page.emulateMedia({ colorScheme })
@@ -174,7 +176,7 @@ test.describe('the first minute', () => {
     await expect(page.getByRole('button', { name: 'Share' })).toBeVisible()
     await until(page, () => window.ringcast.playing)
 
-    // Once is enough.
+    // The introduction does not appear again.
     await page.reload()
     await live(page)
     await expect(speeds).toBeVisible()
@@ -197,7 +199,9 @@ test.describe('the first minute', () => {
     }
   })
 
-  test('whoever wants to sees the network grow from nothing @slow', async ({ page }) => {
+  test('the introduction offers to show the start-up of the network, which ends legitimate @slow', async ({
+    page,
+  }) => {
     await page.goto('/')
     await live(page)
     await newRun(page, () => page.getByRole('button', { name: 'Watch it grow from nothing' }).click())

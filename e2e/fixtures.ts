@@ -1,5 +1,5 @@
 /**
- * What every browser test starts from: `import { expect, test } from './fixtures.ts'`.
+ * Provides the fixtures of every browser test: `import { expect, test } from './fixtures.ts'`.
  *
  * A test gets a page whose relative addresses go to a real server, shared by the tests of one worker. It fails when
  * the page logs an error that it did not announce, or when the server prints a traceback.
@@ -11,11 +11,12 @@ import { Server } from './server.ts'
 import { startStaticHost } from './staticHost.ts'
 import type { StaticHost } from './staticHost.ts'
 
-/** Between two pictures: without a graphics card, painting sixty a second would take most of the machine. */
+/** The time between two painted frames. Without a graphics card, 60 frames a second would take most of the CPU. */
 const PAINT_MS = 100
 
 const WITHOUT_SPARK = { RINGCAST_MASTER: 'none' }
 
+/** Replaces `requestAnimationFrame` in the page with a timer that fires every `every` milliseconds. */
 function paintSeldom(every: number): void {
   window.requestAnimationFrame = (paint) =>
     window.setTimeout(() => paint(performance.now()), every - (performance.now() % every))
@@ -30,7 +31,7 @@ function skipIntroduction(): void {
   }
 }
 
-/** Opening the code downloads Python and starts it, which takes 10 s of CPU time. This download never ends. */
+/** Makes the download of Python hang. Opening the code would otherwise start Python, which takes 10 s of CPU time. */
 function withholdPython(): void {
   const { fetch } = window
   window.fetch = (resource, options) =>
@@ -44,7 +45,7 @@ interface PerTest {
   ownServer: Server
   /** Errors in the browser's console that belong to the test: `test.use({ expectedErrors: [/WebSocket/] })`. */
   expectedErrors: RegExp[]
-  /** The browser has never been here: the page introduces itself. */
+  /** Whether this is the browser's first visit, so that the web UI shows its introduction. */
   newcomer: boolean
   /** The test runs edited code, so the Code view may start Python: `test.use({ python: true })`. */
   python: boolean
@@ -53,11 +54,11 @@ interface PerTest {
 
 export interface PerWorker {
   server: Server
-  /** The page without a server, on a static host and as a file. */
+  /** The web UI without a server, on a static host and as the standalone HTML file. */
   staticHost: StaticHost
-  /** The page comes from a static host. */
+  /** Whether the web UI is loaded from a static host. */
   withoutServer: boolean
-  /** Where the page comes from. */
+  /** The URL from which the web UI is loaded. */
   home: string
 }
 

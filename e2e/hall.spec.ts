@@ -1,4 +1,4 @@
-/** A lecturer and a class: questions to everybody, and hidden faults. */
+/** Tests a presenter with an audience: polls, lessons and hidden faults. */
 import type { Locator, Page } from '@playwright/test'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { test } from './fixtures.ts'
@@ -22,7 +22,7 @@ import { status, story } from './story.ts'
 
 const poll = (page: Page): Locator => page.getByRole('region', { name: 'Question for the audience' })
 
-test('the hall chooses a link, and the presenter cuts it @slow', async ({ page }) => {
+test('the audience votes for a link, and the presenter cuts it @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   await student.setViewportSize({ width: 390, height: 844 })
@@ -147,7 +147,7 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
   await expect(story(student)).toBeVisible()
 })
 
-test('a student finds the fault that a link hides @slow', async ({ page, context }) => {
+test('a student finds the hidden fault in a shared run @slow', async ({ page, context }) => {
   await openMesh(page)
   await grown(page)
   await clickNode(page, 'G')

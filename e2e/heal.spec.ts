@@ -1,3 +1,4 @@
+/** Tests that the web UI shows faults and the healing that follows. */
 import { test } from './fixtures.ts'
 import {
   clickNode,
@@ -17,7 +18,7 @@ import { expectHealed, sentence, status, story, undo } from './story.ts'
 import { pause, play } from './time.ts'
 
 test(
-  'a node switched off on the canvas turns layers wrong, and they heal @slow',
+  'switching a node off on the map makes layers incorrect, and they heal @slow',
   { tag: '@static' },
   async ({ page }) => {
     await page.goto('/')
@@ -65,7 +66,7 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
     await legitimate(page)
   })
 
-  await test.step('a cut network is judged part by part', async () => {
+  await test.step('each partition of a split network is judged separately', async () => {
     await pause(page)
     await runCommand(page, 'Partition the network')
     await expect(status(page)).toContainText(/The network has \d+ partitions/)

@@ -1,4 +1,4 @@
-/** Back and Forward. frontend/src/state/places.test.ts checks the rules for entries over all short sequences. */
+/** Tests Back and Forward. frontend/src/state/places.test.ts checks the rules for entries over all short sequences. */
 import { writeFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import type { Locator, Page } from '@playwright/test'
@@ -10,6 +10,7 @@ import { goTo, goToStep, openLearn, openSweepPage } from './setup.ts'
 import { sentence, story, undo, whyLink } from './story.ts'
 import { clickMark, pause, play } from './time.ts'
 
+/** Returns a scenario with this name: five nodes in a line, whose link 2–3 fails before the publication. */
 const line = (name: string) => ({
   version: 1,
   name,
@@ -26,6 +27,7 @@ const line = (name: string) => ({
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 const entries = (page: Page): Promise<number> => page.evaluate(() => history.length)
 const sessionOf = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
+/** Waits until the page is connected to the session with this id. */
 const shows = (page: Page, id: string): Promise<unknown> =>
   page.waitForFunction((wanted) => window.ringcast?.live && window.ringcast.session === wanted, id)
 
@@ -61,7 +63,7 @@ async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unk
 test.describe('Back to Why? in another branch', () => {
   test.use({ expectedErrors: [/status of 4\d\d.*\/why/] })
 
-  test('leads to the run if the publication is gone or is another one @slow', async ({ page }) => {
+  test('shows the run instead if the publication was undone or replaced @slow', async ({ page }) => {
     await openSession(page, { ...line('A line'), events: line('').events.slice(0, 2) })
     await play(page)
     await until(page, () => window.ringcast.t > 0.5)
@@ -134,7 +136,7 @@ test('a run whose session the server has deleted is replayed @slow', async ({ pa
   await expect(page.getByText('It was simulated again')).toBeVisible()
 })
 
-test('a reload keeps the place and the session if the address changes meanwhile @slow', async ({ page }) => {
+test('a reload keeps the view and the session if the URL changes meanwhile @slow', async ({ page }) => {
   await openSession(page, line('A line'))
   await play(page)
   const isAsLeft = await leaveWithFault(page, '1')
@@ -205,7 +207,7 @@ test(
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
 
-  test('visits every kind of place, and finds each again by Back, Forward, jumps and reloads @slow', async ({
+  test('visits every kind of view, and finds each again by Back, Forward, jumps and reloads @slow', async ({
     page,
     ownServer,
   }) => {
@@ -238,7 +240,7 @@ test.describe('a newcomer', () => {
       await expect.poll(visible, { intervals: [50] }).toEqual(wanted)
     }
 
-    /** Notes the place that the latest action has led to, which must have added exactly one entry. */
+    /** Records and checks the view that the latest action opened, which must have added exactly one history entry. */
     async function arrive(
       title: RegExp,
       wanted: Mark[],
@@ -246,7 +248,7 @@ test.describe('a newcomer', () => {
       isPaused = false,
     ): Promise<void> {
       await showsOnly(wanted)
-      // A run that plays gets a later link whenever it is shown again. A paused run keeps its link and its view.
+      // An unpaused run gets a later link whenever it is shown again. A paused run keeps its link and its view.
       const address = (): string => (isPaused ? page.url() : page.url().replace(/#s1\..*/, ''))
       const url = address()
       const check = async (): Promise<void> => {
@@ -309,6 +311,7 @@ test.describe('a newcomer', () => {
     await arrive(/^Exercise/, ['exercise', 'code'])
 
     let at = places.length - 1
+    /** Goes to the history entry with index `to`, or reloads if it is the current entry, and checks its view. */
     async function visit(to: number, how: string): Promise<void> {
       await test.step(`${how} from ${places[at]?.name} to ${places[to]?.name}`, async () => {
         await (to === at ? page.reload() : go(page, to - at))
@@ -318,7 +321,7 @@ test.describe('a newcomer', () => {
     }
     while (at > 0) await visit(at - 1, 'Back')
     while (at < places.length - 1) await visit(at + 1, 'Forward')
-    // Jumps combine places that are not neighbours. The stride reaches every place, as it is coprime to their number.
+    // Jumps combine entries that are not adjacent. The stride reaches every entry, as it is coprime to their number.
     expect(places).toHaveLength(14)
     for (const _ of places) {
       await visit((at + 5) % places.length, 'a jump')

@@ -1,4 +1,4 @@
-/** The list of messages in flight, and the lesson in which a student reorders two of them. */
+/** Tests the list of messages in flight, and the lesson in which a student reorders two messages. */
 import type { Locator, Page } from '@playwright/test'
 import { codeField } from './editor.ts'
 import { test } from './fixtures.ts'
@@ -27,6 +27,7 @@ const button = (page: Page, name: string): Locator => page.getByRole('button', {
 const list = (page: Page): Locator => page.getByRole('region', { name: 'Messages in flight' })
 const rows = (page: Page): Locator => list(page).getByRole('listitem')
 
+/** Opens the scenario and the list, and steps forward until both publications are in flight. */
 async function pauseAtBoth(page: Page, scenario: object = LINE): Promise<void> {
   await openSession(page, scenario)
   await showView(page, 'In flight')
@@ -71,7 +72,9 @@ test('a student holds, drops and delivers single copies, and undoes that @slow',
   await expect(rows(page)).toHaveCount(1)
 })
 
-test('a watcher and a compared run have a list without actions @slow', async ({ page }) => {
+test('the list of messages in flight is read-only for a viewer and for a compared run @slow', async ({
+  page,
+}) => {
   await pauseAtBoth(page, { ...LINE, compare: [{ radio: { kind: 'ideal', delay_s: 2 } }] })
   const watcher = await watcherOf(page)
   await showView(watcher, 'In flight')
@@ -86,13 +89,13 @@ test('a watcher and a compared run have a list without actions @slow', async ({ 
   await expect(rows(page).getByRole('button')).toHaveCount(0)
 })
 
-test('a shared medium says why it has no list @slow', async ({ page }) => {
+test('a radio with a shared medium explains why it lists no messages in flight @slow', async ({ page }) => {
   await openSession(page, { ...LINE, radio: { kind: 'unit-disk' } })
   await page.keyboard.press('h')
   await expect(list(page)).toContainText('the shared channel decides when a message arrives')
 })
 
-test('the list covers nothing, alone and beside the code @slow', async ({ page }) => {
+test('the list of messages in flight covers nothing, alone and beside the code @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await seePsvr(page)

@@ -1,4 +1,4 @@
-/** The introduction, step by step with Enter alone: its terms, its focus, and what lies over the map. */
+/** Tests the introduction with Enter alone: its terms, its focus, and what covers the map. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, live, node, rested } from './page.ts'
@@ -74,7 +74,7 @@ const visibleText = (page: Page): Promise<string> =>
     return texts.join(' ')
   })
 
-/** The drawn nodes that lie under one of these elements. */
+/** Counts the drawn nodes that lie under an element that matches this selector. */
 const nodesUnder = (page: Page, selector: string): Promise<number> =>
   page.evaluate((wanted) => {
     const boxes = [...document.querySelectorAll(wanted)].map((element) => element.getBoundingClientRect())

@@ -1,3 +1,4 @@
+/** Tests operating the web UI with the keyboard, and the movement of the focus. */
 import { test } from './fixtures.ts'
 import { card, conditions, drawer, expect, grown, newRun, openMesh, rested, until } from './page.ts'
 import { palette, searchField } from './palette.ts'
@@ -5,7 +6,7 @@ import { startButton } from './setup.ts'
 import { choosePane, showPane } from './stage.ts'
 import { layersButton } from './time.ts'
 
-test('everything a pointer can do, the keyboard can @slow', async ({ page }) => {
+test('the keyboard selects nodes, runs their actions and controls the time @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
 
@@ -92,11 +93,11 @@ test('a node is moved without a pointer @slow', async ({ page }) => {
   await page.keyboard.press('ArrowUp')
   await page.waitForFunction((id) => window.ringcast.selected !== id, moved)
   const target = await page.evaluate(() => window.ringcast.selected ?? '')
-  await rested(page) // beside it is so many pixels of the picture there is at that moment
+  await rested(page) // the offset from the target is in pixels, so the camera must have stopped
   await page.keyboard.press('Enter')
   await expect(page.getByText('Click where')).toBeHidden()
   await until(page, () => window.ringcast.commands.includes('move-node'))
-  // It lies beside the node that was walked to, to the right of it and below.
+  // It lies beside the node that the arrow keys selected, to the right of it and below.
   await page.waitForFunction(
     (ids) => {
       const [a, b] = ids.map((id) => window.ringcast.node(id)?.screen)
@@ -106,7 +107,9 @@ test('a node is moved without a pointer @slow', async ({ page }) => {
   )
 })
 
-test('a node is found by its name, and arrow keys say where they lead @slow', async ({ page }) => {
+test('a node is found by its name, and arrow keys announce the node that they select @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   await page.keyboard.press('/')
   await searchField(page).fill('g')
@@ -161,7 +164,9 @@ test('the focus moves on when the focused element is removed or hidden @slow', a
   })
 })
 
-test('a picture that gets the focus during a swap passes it on @slow', async ({ page }) => {
+test('a picture that is focused during a change of pictures passes the focus to its successor @slow', async ({
+  page,
+}) => {
   // The swap cannot end until its code has loaded.
   let release = (): void => undefined
   const held = new Promise<void>((resolve) => (release = resolve))

@@ -1,4 +1,4 @@
-/** A browser reports the size of an element with its next frame, and input can come earlier. Here, no report comes. */
+/** Tests input that comes before the browser reports an element's size with its next frame. Here, no report comes. */
 import { test } from './fixtures.ts'
 import { expect, openMesh, openNetworks } from './page.ts'
 import { openTimeline, slider } from './time.ts'

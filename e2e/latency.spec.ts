@@ -1,3 +1,4 @@
+/** Measures the time from a click to the changed picture. */
 import { test } from './fixtures.ts'
 import { MEASURING } from './measuring.ts'
 import { clickNode, clickable, expect, grown, menuItem } from './page.ts'
@@ -5,7 +6,9 @@ import { clickNode, clickable, expect, grown, menuItem } from './page.ts'
 const CLICKS = MEASURING ? 50 : 6
 const ALLOWED_MS = 150
 
-test('a click is visible in the picture @slow', async ({ page }) => {
+test('each click that switches a node off or on repaints it, within the limit when measuring @slow', async ({
+  page,
+}) => {
   test.setTimeout(180_000)
   await page.goto('/')
   await grown(page)

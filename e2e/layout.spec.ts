@@ -1,4 +1,4 @@
-/** In every view and at every size, no control, caption or drawn node is covered or cut off, and none that is needed is missing. */
+/** Tests that no control, caption or drawn node is covered, cut off or missing, in every view and at every size. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
@@ -47,6 +47,7 @@ import {
 } from './uncovered.ts'
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
+/** Returns the ids and screen positions of all drawn nodes as one string, for comparison. */
 const nodesOn = (page: Page): Promise<string> =>
   page.evaluate(() =>
     window.ringcast
@@ -66,6 +67,7 @@ async function openFigure(page: Page): Promise<void> {
   await pause(page)
 }
 
+/** Adds a compared run for each protocol, and waits until all runs have caught up. */
 async function compareAll(page: Page, protocols: string[]): Promise<void> {
   for (const [k, title] of protocols.entries()) {
     await compareWith(page, title)
@@ -127,7 +129,7 @@ test.beforeEach(async ({ page }) => {
   })
 })
 
-test('the check finds planted faults, and allows scrolling and opened menus @slow', async ({ page }) => {
+test('the layout check finds planted faults, and allows scrolling and open menus @slow', async ({ page }) => {
   await openFigure(page)
   await rested(page)
   await expect.poll(() => coveredOrCut(page)).toEqual([])
@@ -194,7 +196,7 @@ test('the check finds planted faults, and allows scrolling and opened menus @slo
 test.describe('a newcomer', () => {
   test.use({ newcomer: true, viewport: { width: 1024, height: 768 } })
 
-  test('sees every step of the introduction uncovered @slow', async ({ page }) => {
+  test('sees nothing covered or cut off in any step of the introduction @slow', async ({ page }) => {
     await page.goto('/')
     const call = page.getByRole('button', { name: /^Switch .* off/ })
     await expect(call).toBeEnabled()
@@ -219,7 +221,9 @@ test.describe('a newcomer', () => {
   })
 })
 
-test('a run on Leipzig has few controls and most of the window, and is uncovered @slow', async ({ page }) => {
+test('a run on Leipzig has few controls, fills most of the window, and has nothing covered @slow', async ({
+  page,
+}) => {
   await page.goto('/')
   await live(page)
   await until(page, () => window.ringcast.publications.length > 0)
@@ -257,7 +261,9 @@ test('a run on Leipzig has few controls and most of the window, and is uncovered
   await expectUncovered(page, 'Present on a phone', [[390, 844]], [button(page, 'Exit')])
 })
 
-test('captions, selections, Present and the code are uncovered @slow', async ({ page }) => {
+test('nothing is covered with a caption, a selection, Present mode or the Code view @slow', async ({
+  page,
+}) => {
   await openFigure(page)
   await expectBothUncovered(page, 'a caption')
   await clickBetween(page, ['e', 'c'])
@@ -296,7 +302,9 @@ test('captions, selections, Present and the code are uncovered @slow', async ({ 
   ])
 })
 
-test('long names and a warning are uncovered, and do not follow into a lesson @slow', async ({ page }) => {
+test('long names and a warning are not covered, and a lesson closes the code and the warning @slow', async ({
+  page,
+}) => {
   await openSession(page, {
     version: 1,
     topology: { kind: 'geometric', n: 20, range_m: 300, side_m: 600 },
@@ -327,7 +335,9 @@ test('long names and a warning are uncovered, and do not follow into a lesson @s
   expect(await page.getByText('This run has a warning').count()).toBe(0)
 })
 
-test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {
+test('nothing is covered in a past moment, with the events or totals open, or with a hint @slow', async ({
+  page,
+}) => {
   await openFigure(page)
   await showView(page, 'Events')
   await page.keyboard.press('j')
@@ -349,7 +359,7 @@ test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {
   await expectBothUncovered(page, 'a hint beside a tree')
 })
 
-test('comparisons of two and four runs are uncovered @slow', async ({ page }) => {
+test('nothing is covered in comparisons of two and four runs @slow', async ({ page }) => {
   await openFigure(page)
   for (const [k, title] of ['Flooding', 'RingPS', 'Shen'].entries()) {
     await compareWith(page, title)
@@ -368,7 +378,7 @@ test('comparisons of two and four runs are uncovered @slow', async ({ page }) =>
   await expectPresented(page, 'a comparison', [paneSwitch(page), page.getByTestId('compared').last()])
 })
 
-test('four runs with mobile nodes are uncovered, with their brokers and their routes @slow', async ({
+test('nothing is covered in four runs with mobile nodes, their brokers and their routes @slow', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
@@ -406,9 +416,7 @@ test('the ring of one of four runs is legible beside the code @slow', async ({ p
   }
 })
 
-test('the story line stays beside the code, and the ring has the room of the stage @slow', async ({
-  page,
-}) => {
+test('the story line stays visible beside the code, and the ring stays large @slow', async ({ page }) => {
   await openFigure(page)
   await page.keyboard.press('v')
   await expect(button(page, 'Check')).toBeVisible()
@@ -430,7 +438,7 @@ test('the story line stays beside the code, and the ring has the room of the sta
   }
 })
 
-test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
+test('nothing is covered in a lesson, also with its code @slow', async ({ page }) => {
   await page.goto('/#lesson.leases')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
   await expectSteady(page, 'B')
@@ -461,7 +469,9 @@ async function textsOf(page: Page): Promise<Locator[]> {
   return step.locator('h2, .text > p, label').filter({ visible: true }).all()
 }
 
-test('lessons are uncovered in Present: with a poll, a challenge and messages @slow', async ({ page }) => {
+test('nothing is covered in a presented lesson with a poll, a challenge or messages in flight @slow', async ({
+  page,
+}) => {
   await page.goto('/#lesson.why-a-ring.3')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
   await button(page, 'Present').click()
@@ -486,7 +496,7 @@ test('lessons are uncovered in Present: with a poll, a challenge and messages @s
   await expectPresented(page, 'the messages in flight', [...(await textsOf(page)), ...challenge, hold])
 })
 
-test('an exercise is uncovered @slow', async ({ page }) => {
+test('nothing is covered in an exercise @slow', async ({ page }) => {
   await page.goto('/#lesson.mend-the-rule')
   await expect(page.getByTestId('editor').locator('.cm-content')).toBeVisible({ timeout: 60_000 })
   const needs = [button(page, 'Check'), page.locator('.cm-editor')]
@@ -498,7 +508,7 @@ test('an exercise is uncovered @slow', async ({ page }) => {
   ])
 })
 
-test('the form and the result of a sweep are uncovered @slow', async ({ page }) => {
+test('nothing is covered in the form and the result of a sweep @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await openSweepPage(page)
@@ -551,7 +561,7 @@ test('a viewer switches the pictures, and finds the digest with the totals @slow
   await expect(viewer.getByTestId('events')).toHaveText(/^[\d,]+ events/)
 })
 
-test('the switch, the legend and Fit appear only where they have a use @slow', async ({ page }) => {
+test('the picture switch, legend entries and Fit appear only where they apply @slow', async ({ page }) => {
   const open = (name: string): Promise<void> =>
     openSession(page, {
       version: 1,

@@ -1,4 +1,4 @@
-/** Learn: the gallery of lessons, exercises, protocols and examples. */
+/** Tests Learn, the gallery of lessons, exercises, protocols and examples. */
 import { test } from './fixtures.ts'
 import { conditions, drawer, expect, live, newRun, showView, until } from './page.ts'
 import { goTo, learnCard, openLearn, openLesson, viewLink } from './setup.ts'
@@ -41,7 +41,7 @@ test.describe('a newcomer', () => {
   })
 })
 
-test('Learn reports a missing lesson, continues the lesson that was left, and stays in front of a late run @slow', async ({
+test('Learn reports a missing lesson, resumes a lesson, and stays open when a run loads late @slow', async ({
   page,
 }) => {
   await page.goto('/#lesson.nonsense')

@@ -1,4 +1,4 @@
-/** Every lesson, played to its end as a student would: with one wrong prediction, and its challenge solved. */
+/** Tests completing the lessons as a student would, with one wrong prediction and a solved challenge. */
 import { readdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Locator } from '@playwright/test'
@@ -15,7 +15,7 @@ const NAMES = readdirSync(FOLDER)
   .filter((file) => file.endsWith('.md'))
   .map((file) => file.replace(/^\d+-|\.md$/g, ''))
 
-/** Plays the rest of the step fast; it may be over by then. */
+/** Runs the lesson's step to its end, and presses Faster unless the step is already over. */
 async function run(panel: Locator): Promise<void> {
   await panel.getByRole('button', { name: 'Run it' }).click()
   const faster = panel.getByRole('button', { name: 'Faster' })
@@ -32,39 +32,43 @@ test.describe('lessons', () => {
   test.setTimeout(300_000)
 
   for (const name of CHOSEN)
-    test(`${name} @slow`, { tag: name === 'shortcuts' ? '@static' : [] }, async ({ page }) => {
-      const { steps, challenge } = (await (await page.request.get(`/api/lessons/${name}`)).json()) as Lesson
-      await page.goto(`/#lesson.${name}`)
-      const panel = page.getByRole('complementary', { name: 'Lessons' })
-      let guesses = 0
-      for (const { title, start, end, prediction, after } of steps.slice(0, -1)) {
-        await expect(panel.getByRole('heading', { name: title, exact: true })).toBeVisible({
-          timeout: 120_000, // a page without a server starts Python first
-        })
-        if (prediction) {
-          // The first one is wrong.
-          const guess = (prediction.right + (guesses++ ? 0 : 1)) % prediction.options.length
-          await panel.getByRole('radio').nth(guess).check()
+    test(
+      `the lesson ${name} can be completed, and its solution solves the challenge @slow`,
+      { tag: name === 'shortcuts' ? '@static' : [] },
+      async ({ page }) => {
+        const { steps, challenge } = (await (await page.request.get(`/api/lessons/${name}`)).json()) as Lesson
+        await page.goto(`/#lesson.${name}`)
+        const panel = page.getByRole('complementary', { name: 'Lessons' })
+        let guesses = 0
+        for (const { title, start, end, prediction, after } of steps.slice(0, -1)) {
+          await expect(panel.getByRole('heading', { name: title, exact: true })).toBeVisible({
+            timeout: 120_000, // a page without a server starts Python first
+          })
+          if (prediction) {
+            // The first one is wrong.
+            const guess = (prediction.right + (guesses++ ? 0 : 1)) % prediction.options.length
+            await panel.getByRole('radio').nth(guess).check()
+          }
+          if (end > start) await run(panel)
+          if (prediction)
+            await expect(panel.getByTestId('prediction')).toContainText(
+              guesses > 1 ? 'You were right' : 'Not quite',
+            )
+          for (const text of after)
+            await expect(panel.getByText(text.replace(/\*\*|`/g, ''), { exact: true })).toBeVisible()
+          await panel.getByRole('button', { name: 'Next', exact: true }).click()
         }
-        if (end > start) await run(panel)
-        if (prediction)
-          await expect(panel.getByTestId('prediction')).toContainText(
-            guesses > 1 ? 'You were right' : 'Not quite',
-          )
-        for (const text of after)
-          await expect(panel.getByText(text.replace(/\*\*|`/g, ''), { exact: true })).toBeVisible()
-        await panel.getByRole('button', { name: 'Next', exact: true }).click()
-      }
-      expect(guesses, 'the lesson asks for predictions').toBeGreaterThan(0)
+        expect(guesses, 'the lesson asks for predictions').toBeGreaterThan(0)
 
-      const judged = panel.getByTestId('challenge')
-      await judged.getByRole('button', { name: 'Show a solution' }).click()
-      await expect(judged).toHaveAttribute('data-state', 'solved', { timeout: 90_000 })
-      await expect(judged).toContainText(`That is one solution: ${challenge?.best.text}`)
-      if (!challenge?.reorders)
-        for (const text of steps.at(-1)!.after)
-          await expect(judged).toContainText(text.replace(/\*\*|`/g, ''))
-    })
+        const judged = panel.getByTestId('challenge')
+        await judged.getByRole('button', { name: 'Show a solution' }).click()
+        await expect(judged).toHaveAttribute('data-state', 'solved', { timeout: 90_000 })
+        await expect(judged).toContainText(`That is one solution: ${challenge?.best.text}`)
+        if (!challenge?.reorders)
+          for (const text of steps.at(-1)!.after)
+            await expect(judged).toContainText(text.replace(/\*\*|`/g, ''))
+      },
+    )
 
   test('a student solves a challenge, and shares the result', async ({ page, context }) => {
     await page.goto('/')

@@ -1,4 +1,4 @@
-/** What a visitor sees of a server's limits: waiting for it, and its key for sweeps. */
+/** Tests how the web UI handles a server's limits: waiting for a free slot, and the key for sweeps. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from './fixtures.ts'
@@ -7,7 +7,7 @@ import { openSweepPage } from './setup.ts'
 
 test.use({ expectedErrors: [/status of (403|429|503)/] })
 
-test('the page waits for a busy server and tries again, until it is told to stop @slow', async ({ page }) => {
+test('the web UI retries a busy server until the user stops waiting @slow', async ({ page }) => {
   let refusal: { status: number; after: string } | null = { status: 429, after: '1' }
   await page.route('/api/sessions', (route) => {
     if (!refusal) return route.continue()
@@ -34,7 +34,7 @@ test('the page waits for a busy server and tries again, until it is told to stop
   await expect(waiting).toBeHidden()
 })
 
-test('the page says why the server refuses its socket, and connects when there is room @slow', async ({
+test('the web UI says why the server refuses its WebSocket, and connects when there is room @slow', async ({
   page,
 }) => {
   let isFull = true
@@ -51,7 +51,10 @@ test('the page says why the server refuses its socket, and connects when there i
   await expect(banner).toBeHidden()
 })
 
-test('the page asks once for the key for sweeps @slow', async ({ page, ownServer }) => {
+test('the web UI asks for the sweep key, and remembers it after a reload @slow', async ({
+  page,
+  ownServer,
+}) => {
   const key = 'correct-horse-battery'
   const file = join(ownServer.data, 'key')
   await writeFile(file, `${key}\n`)

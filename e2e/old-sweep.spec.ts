@@ -1,4 +1,4 @@
-/** A sweep that version 2.0.1 played, on a server of this version. */
+/** Tests opening a sweep that version 2.0.1 ran on a server of this version. */
 import { test } from './fixtures.ts'
 import { expect, live } from './page.ts'
 import { RELEASED_SWEEP as ID } from './server.ts'

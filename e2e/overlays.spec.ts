@@ -1,9 +1,10 @@
+/** Tests the picture of the structure that each protocol builds. */
 import { test } from './fixtures.ts'
 import { expect, until } from './page.ts'
 import { openExampleFile } from './pictures.ts'
 import { play } from './time.ts'
 
-/** What each protocol builds; null: nothing that could be drawn. */
+/** Each example with the title of its protocol's structure, or null if there is no structure to draw. */
 const EXAMPLES = [
   ['rows-meet-columns', 'Zones'],
   ['hash-ring', 'Chord circle'],
@@ -12,7 +13,7 @@ const EXAMPLES = [
   ['flood', null],
 ] as const
 
-test('beside the network stands what the protocol builds @slow', async ({ page }) => {
+test('the structure that the protocol builds is drawn beside the network @slow', async ({ page }) => {
   for (const [name, title] of EXAMPLES) {
     await openExampleFile(page, name)
     const picture = page.locator('[data-picture=overlay]')

@@ -1,4 +1,4 @@
-/** What the journeys share: the page's read-only view of its run (`window.ringcast`), and pointing at nodes. */
+/** Provides the helpers that the browser tests share: reading the run through `window.ringcast`, and clicking nodes. */
 import type { Locator, Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
 
@@ -75,18 +75,19 @@ declare global {
   }
 }
 
-/** Waits until the page says so; `what` reads the view. */
+/** Waits until `what` returns true. It is evaluated in the page, so it can read `window.ringcast`. */
 export async function until(page: Page, what: () => boolean, timeout = 60_000): Promise<void> {
   await page.waitForFunction(what, undefined, { timeout, polling: 'raf' })
 }
 
-/** A page that brings its server along needs some seconds to start it, and more on a busy machine. */
+/** Waits until the page is connected to a run. Starting the engine in the browser takes seconds, or more under load. */
 export const live = (page: Page): Promise<void> => until(page, () => window.ringcast?.live === true, 180_000)
 
+/** Waits until all layers of the run are legitimate. */
 export const legitimate = (page: Page): Promise<void> =>
   until(page, () => window.ringcast.phase === 'legitimate', 60_000)
 
-/** Plays the growth fast, then goes on at the usual speed. */
+/** Runs the start-up at high speed until all layers are legitimate, then returns to normal speed. */
 export async function grown(page: Page): Promise<void> {
   await live(page)
   await speed(page, 20)
@@ -94,13 +95,14 @@ export async function grown(page: Page): Promise<void> {
   await speed(page, 1)
 }
 
+/** Returns the state of a node as the page shows it, and throws if there is no such node. */
 export async function node(page: Page, id: string): Promise<NodeView> {
   const found = await page.evaluate((wanted) => window.ringcast.node(wanted), id)
   if (!found) throw new Error(`no node ${id}`)
   return found
 }
 
-/** Does what starts a new run, and waits for it; the session it replaced. */
+/** Calls `start`, waits for the new run that it opens, and returns the id of the replaced session. */
 export async function newRun(page: Page, start: () => Promise<void>): Promise<string> {
   const before = await page.evaluate(() => window.ringcast.session)
   await start()
@@ -108,7 +110,7 @@ export async function newRun(page: Page, start: () => Promise<void>): Promise<st
   return before
 }
 
-/** Seventeen nodes, three that listen: for what has nothing to do with the size of a network. */
+/** A scenario with 17 nodes and three subscribers, for tests that do not depend on the size of the network. */
 export const MESH = {
   version: 1,
   name: 'A small mesh',
@@ -124,13 +126,13 @@ export const MESH = {
   duration_s: 600,
 }
 
-/** Opens the small mesh by a link, and plays it. */
+/** Opens the small mesh by a link, and presses Play. */
 export async function openMesh(page: Page, url = ''): Promise<void> {
   await openSession(page, MESH, url)
   await page.getByRole('button', { name: 'Play' }).click()
 }
 
-/** Another tab that watches the run of this one. */
+/** Opens and returns another tab that watches this tab's session. */
 export async function watcherOf(page: Page): Promise<Page> {
   const watcher = await page.context().newPage()
   await watcher.goto(`/#watch.${await page.evaluate(() => window.ringcast.session)}`)
@@ -138,7 +140,7 @@ export async function watcherOf(page: Page): Promise<Page> {
   return watcher
 }
 
-/** A server on loopback has no address for others. tests/backend/http/test_addresses.py tests how it finds one. */
+/** Fakes the LAN address that a loopback server lacks. tests/backend/http/test_addresses.py tests finding a real one. */
 export async function serveClass(page: Page, lan_url: string): Promise<void> {
   const health = (await (await page.request.get('/api/health')).json()) as object
   await page.route('/api/health', (route) => route.fulfill({ json: { ...health, lan_url } }))
@@ -147,6 +149,7 @@ export async function serveClass(page: Page, lan_url: string): Promise<void> {
 /** The paths of links by their scenarios. Making a link costs a session, and many tests open the same scenario. */
 const paths = new Map<string, string>()
 
+/** Creates a session for the scenario, and returns the URL path of its link. */
 async function linkTo(page: Page, scenario: object, url: string): Promise<string> {
   const made = await page.request.post(`${url}/api/sessions`, { data: { scenario } })
   const { id } = (await made.json()) as { id: string }
@@ -198,7 +201,7 @@ export async function openScenario(page: Page, scenario: Record<string, unknown>
   )
 }
 
-/** A chosen speed. */
+/** Selects the simulation speed. */
 export async function speed(page: Page, value: number): Promise<void> {
   await page.getByRole('combobox', { name: 'Speed' }).selectOption(String(value))
 }
@@ -220,8 +223,8 @@ export async function rested(page: Page): Promise<void> {
 }
 
 /**
- * An inner node that can be clicked: up, not the root, with children, in the open so that the pointer hits it and
- * nothing lies above it.
+ * Returns the id of a live node that has children and is neither the root nor a subscriber. No other node is near it and
+ * nothing lies above it, so a click hits it.
  */
 export async function clickable(page: Page, skip: readonly string[] = []): Promise<string> {
   await rested(page)
@@ -296,7 +299,7 @@ export async function clickBetween(
   await page.mouse.click(x, y)
 }
 
-/** Colours on the network's node layer around a node: how many pixels differ from the ground. */
+/** Counts the pixels that are not transparent on the map's canvas of nodes. */
 export async function painted(page: Page): Promise<number> {
   return page.evaluate(() => {
     const canvas = document.querySelector<HTMLCanvasElement>(
@@ -342,7 +345,7 @@ export async function closeDrawer(page: Page): Promise<void> {
   await expect(drawer(page)).toHaveCount(0)
 }
 
-/** A card follows its subject until the pointer rests on it, so the pointer goes there first. */
+/** Clicks an action on the card. The card moves until the pointer rests on it, so this hovers first. */
 async function clickInCard(page: Page, name: string | RegExp): Promise<void> {
   const item = page.getByTestId('node-menu').getByRole('menuitem', { name })
   await expect(async () => {
@@ -384,7 +387,7 @@ export async function cutLink(page: Page, ends: readonly [string, string], map?:
   await cutSelectedLink(page)
 }
 
-/** The same for a link that the test has selected in another way. */
+/** Fails the selected link, and waits until the run has the command. */
 export async function cutSelectedLink(page: Page): Promise<void> {
   const cuts = (): Promise<number> =>
     page.evaluate(() => window.ringcast.commands.filter((name) => name === 'fail-link').length)

@@ -1,4 +1,4 @@
-/** Actions and search. */
+/** Tests the command palette, Actions and search. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { MESH, card, drawer, expect, openSession, setupPanel, until, watcherOf } from './page.ts'
@@ -109,7 +109,7 @@ test('the palette lists, finds and runs commands, and finds nodes and links @slo
   })
 })
 
-test('what is typed while the palette loads is searched for, and is not taken for keys @slow', async ({
+test('text that is typed while the palette loads is searched for, and triggers no shortcuts @slow', async ({
   page,
 }) => {
   let release = (): void => undefined
@@ -119,7 +119,7 @@ test('what is typed while the palette loads is searched for, and is not taken fo
   await page.keyboard.type('/that w')
   release()
   await expect(searchField(page)).toHaveValue('that w')
-  // T, H, A, Space and W would have presented, opened two panels, played the run and opened a sweep.
+  // T, H, A, Space and W would have presented, opened two panels, resumed the run and opened a sweep.
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(drawer(page)).toHaveCount(0)

@@ -14,6 +14,7 @@ export async function openPalette(page: Page): Promise<Locator> {
   return palette(page)
 }
 
+/** Searches the palette for `text`, and clicks the option with this name. */
 async function choose(page: Page, text: string, name: string | RegExp): Promise<void> {
   await openPalette(page)
   await searchField(page).fill(text)

@@ -1,4 +1,4 @@
-/** Looking at the past, going on from there, and coming back. */
+/** Tests seeking to a past moment, continuing from there, and returning to the present. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
@@ -25,14 +25,14 @@ interface Moment {
 const moment = (page: Page): Promise<Moment> =>
   page.evaluate(() => ({ t: window.ringcast.t, digest: window.ringcast.digest }))
 
-/** Holds the run, and waits until the page shows its last frame. */
+/** Pauses the run, and returns the time and digest at which it paused. */
 async function hold(page: Page): Promise<Moment> {
   await page.keyboard.press('Space')
   await until(page, () => !window.ringcast.playing)
   return moment(page)
 }
 
-/** Waits until the page shows a moment of the past in the given stretch. */
+/** Waits until the page shows a past moment between these two times. */
 const looksBack = (page: Page, from: number, to: number): Promise<unknown> =>
   page.waitForFunction(
     ([least, most]) => {
@@ -42,67 +42,73 @@ const looksBack = (page: Page, from: number, to: number): Promise<unknown> =>
     [from, to] as const,
   )
 
+/** Waits until the page shows the present. */
 const isNow = (page: Page): Promise<void> => until(page, () => window.ringcast.present === null)
 
+/** Waits until the node is switched on, or off if `wanted` is false. */
 const alive = (page: Page, id: string, wanted: boolean): Promise<unknown> =>
   page.waitForFunction(([node, is]) => window.ringcast.node(node)?.alive === is, [id, wanted] as const)
 
-test('drag back, continue from there, and return', { tag: '@firefox' }, async ({ page }) => {
-  await openMesh(page)
-  await grown(page)
-  const victim = await clickable(page)
-  const before = await page.evaluate(() => window.ringcast.t)
-  await switchOff(page, victim)
-  await speed(page, 5)
-  await page.waitForFunction((t) => window.ringcast.t > t + 10, before)
-  const now = await hold(page)
+test(
+  'dragging the playhead shows the past, and continuing there creates a branch to switch from',
+  { tag: '@firefox' },
+  async ({ page }) => {
+    await openMesh(page)
+    await grown(page)
+    const victim = await clickable(page)
+    const before = await page.evaluate(() => window.ringcast.t)
+    await switchOff(page, victim)
+    await speed(page, 5)
+    await page.waitForFunction((t) => window.ringcast.t > t + 10, before)
+    const now = await hold(page)
 
-  const watcher = await watcherOf(page)
+    const watcher = await watcherOf(page)
 
-  // The playhead stands at the present, the right end of what was played.
-  await slider(page).hover()
-  const timeline = await slider(page).boundingBox()
-  if (!timeline) throw new Error('there is no timeline')
-  const pointAt = async (t: number): Promise<void> => {
-    const x = await page.evaluate((time) => window.ringcast.timeX(time) ?? 0, t)
-    await page.mouse.move(x, timeline.y + 42, { steps: 4 })
-  }
-  await pointAt(now.t)
-  await page.mouse.down()
-  await pointAt(now.t - 5)
-  // The scale grows with the drawn time, which may lag. It is final once a moment of the past has been painted.
-  await until(page, () => window.ringcast.present !== null)
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
-  await pointAt(before - 1)
-  await page.mouse.up()
-  await looksBack(page, before - 1.5, before - 0.5)
-  await alive(page, victim, true)
-  await expect(page.getByTestId('moment')).toContainText('in the past')
+    // The playhead is at the present, the right end of the simulated time.
+    await slider(page).hover()
+    const timeline = await slider(page).boundingBox()
+    if (!timeline) throw new Error('there is no timeline')
+    const pointAt = async (t: number): Promise<void> => {
+      const x = await page.evaluate((time) => window.ringcast.timeX(time) ?? 0, t)
+      await page.mouse.move(x, timeline.y + 42, { steps: 4 })
+    }
+    await pointAt(now.t)
+    await page.mouse.down()
+    await pointAt(now.t - 5)
+    // The scale grows with the drawn time, which may lag. It is final once a moment of the past has been painted.
+    await until(page, () => window.ringcast.present !== null)
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+    await pointAt(before - 1)
+    await page.mouse.up()
+    await looksBack(page, before - 1.5, before - 0.5)
+    await alive(page, victim, true)
+    await expect(page.getByTestId('moment')).toContainText('in the past')
 
-  // Everybody sees that moment.
-  const shown = await moment(page)
-  await watcher.waitForFunction((digest) => window.ringcast.digest === digest, shown.digest)
-  await alive(watcher, victim, true)
-  await watcher.close()
+    // Everybody sees that moment.
+    const shown = await moment(page)
+    await watcher.waitForFunction((digest) => window.ringcast.digest === digest, shown.digest)
+    await alive(watcher, victim, true)
+    await watcher.close()
 
-  await runCommand(page, 'Continue from here')
-  await isNow(page)
-  expect(await moment(page)).toEqual(shown)
-  await expect(page.getByText('1 other branch')).toBeVisible()
-  await openTimeline(page)
-  const branches = page.getByRole('list', { name: 'Branches' })
-  await expect(branches.getByRole('listitem')).toHaveCount(1)
+    await runCommand(page, 'Continue from here')
+    await isNow(page)
+    expect(await moment(page)).toEqual(shown)
+    await expect(page.getByText('1 other branch')).toBeVisible()
+    await openTimeline(page)
+    const branches = page.getByRole('list', { name: 'Branches' })
+    await expect(branches.getByRole('listitem')).toHaveCount(1)
 
-  await branches.getByRole('button').click()
-  await page.getByLabel('Name', { exact: true }).fill('One fails')
-  await page.getByLabel('Name', { exact: true }).press('Enter')
-  await page.getByRole('button', { name: 'Switch to this branch' }).click()
-  await page.waitForFunction((digest) => window.ringcast.digest === digest, now.digest)
-  await alive(page, victim, false)
-  await expect(branches.getByRole('listitem')).toHaveCount(0)
-})
+    await branches.getByRole('button').click()
+    await page.getByLabel('Name', { exact: true }).fill('One fails')
+    await page.getByLabel('Name', { exact: true }).press('Enter')
+    await page.getByRole('button', { name: 'Switch to this branch' }).click()
+    await page.waitForFunction((digest) => window.ringcast.digest === digest, now.digest)
+    await alive(page, victim, false)
+    await expect(branches.getByRole('listitem')).toHaveCount(0)
+  },
+)
 
-test('with the keyboard alone: back, on, undo and redo @slow', async ({ page }) => {
+test('the keyboard alone seeks back and forward, undoes and redoes @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.locator('[data-picture=network]').focus()
@@ -141,7 +147,7 @@ test('with the keyboard alone: back, on, undo and redo @slow', async ({ page }) 
   await page.waitForFunction((digest) => window.ringcast.digest === digest, now.digest)
 })
 
-test('play until a layer breaks @slow', async ({ page }) => {
+test('the command Play until pauses the run when the chosen layer breaks @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   const victim = await clickable(page)
@@ -171,7 +177,7 @@ test('the time controls stay in place, and each press counts @slow', async ({ pa
   await until(page, () => window.ringcast.t > 45)
   await speed(page, 1)
 
-  await test.step('J also works while the run plays, and the run plays on afterwards', async () => {
+  await test.step('J also seeks in an unpaused run, which resumes on returning to the present', async () => {
     await slider(page).press('j')
     await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
     await backToNow(page)
@@ -182,7 +188,7 @@ test('the time controls stay in place, and each press counts @slow', async ({ pa
   const { t } = await hold(page)
   await expect(layersButton(page)).toHaveAccessibleName('4 layers correct')
 
-  await test.step('ten seconds at a time', async () => {
+  await test.step('J and L seek by ten seconds', async () => {
     for (let i = 0; i < 3; i++) await page.keyboard.press('j')
     await shows(t - 30)
     await runCommand(page, '10 s back')
@@ -195,7 +201,7 @@ test('the time controls stay in place, and each press counts @slow', async ({ pa
     expect(await places()).toEqual(atStart)
   })
 
-  await test.step('one message at a time', async () => {
+  await test.step('the buttons step by one message', async () => {
     const digests: (string | null)[] = []
     for (let i = 0; i < 3; i++) {
       const { digest } = await moment(page)
@@ -214,7 +220,7 @@ test('the time controls stay in place, and each press counts @slow', async ({ pa
     await isAt(digests[2])
   })
 
-  await test.step('before the first message', async () => {
+  await test.step('stepping back at the start says that there is no earlier message', async () => {
     await runCommand(page, 'The start')
     await shows(0)
     await back.click()

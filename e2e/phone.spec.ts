@@ -1,3 +1,4 @@
+/** Tests the web UI on a phone with a touch screen. */
 import { readFileSync } from 'node:fs'
 import { test } from './fixtures.ts'
 import { card, clickable, expect, grown, live, node, openSession, rested, setupPanel, until } from './page.ts'

@@ -1,4 +1,4 @@
-/** What the map and the structures write and mark, and clicks on messages. */
+/** Tests the labels and marks in the pictures of the map and the structure, and clicks on messages. */
 import { test } from './fixtures.ts'
 import { card, expect, rested, speed, until } from './page.ts'
 import { runCommand } from './palette.ts'
@@ -54,7 +54,7 @@ test('nodes keep their names, and messages carry their type and can be clicked @
     await close()
   })
 
-  await test.step('while the run plays, the same click selects the link', async () => {
+  await test.step('in an unpaused run, the same click selects the link', async () => {
     const { x, y } = (await toC('network'))!
     await speed(page, 0.1)
     await play(page)

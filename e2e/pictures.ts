@@ -1,4 +1,4 @@
-/** The examples' scenarios, and what the pictures draw. */
+/** Opens the example scenarios, and reads what the pictures draw. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { legitimate, openSession } from './page.ts'
@@ -36,7 +36,7 @@ export async function drawnHealed(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 }
 
-/** The texts that a saved copy of a picture has, with their points in the viewport. */
+/** Returns the texts that a saved copy of a picture has, with their positions in the viewport. */
 export const written = (page: Page, name: string): Promise<{ text: string; x: number; y: number }[]> =>
   page.evaluate((wanted) => {
     const picture = window.ringcast.pictures.find(({ element }) => element.dataset.picture === wanted)

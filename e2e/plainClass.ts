@@ -1,4 +1,4 @@
-/** The life of a class in ordinary Python in the editor. It is a step of another test, whose Python has already started. */
+/** Edits, debugs and shares a protocol class in ordinary Python, as a step of a test whose Python has already started. */
 import { execFile } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
@@ -35,7 +35,7 @@ class MyFlood(Protocol):
             self.after(self.wait_s, self.all.flood, p, route, [word for word, _ in route.hops])
 `
 
-/** The editor must be open beside a paused run on a line of three nodes, in which node 1 publishes twice for node 2. */
+/** Runs these steps. The editor must be open beside a paused line of three nodes, where node 1 publishes twice for 2. */
 export async function editPlainClass(page: Page, folder: string): Promise<void> {
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true })
   const said = eventSentence(page)

@@ -1,3 +1,4 @@
+/** Configures the browser tests in Chromium, with a server, on a static host and in the standalone HTML file. */
 import { defineConfig } from '@playwright/test'
 import { ARGUMENTS, findBrowser } from './browser.ts'
 import type { PerWorker } from './fixtures.ts'
@@ -10,9 +11,9 @@ export default defineConfig<object, PerWorker>({
   testDir: '.',
   testMatch: '*.spec.ts',
   outputDir: '../test-results',
-  // Those that measure times don't share the machine.
+  // Tests that measure times don't share the machine.
   workers: MEASURING ? 1 : 2,
-  retries: 0, // one that passes only at times is broken
+  retries: 0, // a test that passes only sometimes is broken
   forbidOnly: !!process.env.CI,
   timeout: 120_000, // a busy machine is slow, not broken
   expect: { timeout: 30_000 },

@@ -1,4 +1,4 @@
-/** A protocol from a file of the user's, on the page. */
+/** Tests a plug-in, which is a protocol from a user's file, in the web UI. */
 import { readFile, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { test } from './fixtures.ts'
@@ -20,7 +20,7 @@ const GRID = {
   duration_s: 60,
 }
 
-/** Starts the server with the template, in which the delivery is this statement. Then it spoils the file. */
+/** Starts the server with the template, whose delivery is replaced by this statement. Then it corrupts the file. */
 async function serve(server: Server, delivery = '$&'): Promise<void> {
   const file = join(server.data, 'mine.py')
   await writeFile(file, (await readFile(TEMPLATE, 'utf8')).replace(/net\.deliver.*/, delivery))
@@ -31,7 +31,11 @@ async function serve(server: Server, delivery = '$&'): Promise<void> {
 
 test.use({ expectedErrors: [/422/] })
 
-test('a plug-in delivers, is compared, and its link names it @slow', async ({ page, ownServer, server }) => {
+test('a plug-in delivers and can be compared, and a server without it names the missing file @slow', async ({
+  page,
+  ownServer,
+  server,
+}) => {
   await serve(ownServer)
   await openSession(page, GRID, ownServer.url)
   await play(page)
@@ -48,7 +52,10 @@ test('a plug-in delivers, is compared, and its link names it @slow', async ({ pa
   await expect(page.getByText('another version')).toBeHidden()
 })
 
-test('a mistake in a rule stops the run, and names its line @slow', async ({ page, ownServer }) => {
+test('an error in a rule stops the run, and is shown with its source line @slow', async ({
+  page,
+  ownServer,
+}) => {
   await serve(ownServer, 'print(hops)')
   await openSession(page, GRID, ownServer.url)
   await play(page)

@@ -1,3 +1,4 @@
+/** Tests Present mode, and viewers who follow the presenter's map. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, node, openMesh, rested, watcherOf } from './page.ts'
@@ -7,7 +8,9 @@ import { sentence } from './story.ts'
 const lightOf = (page: Page): Locator =>
   page.getByRole('region', { name: 'Network' }).getByTestId('spotlight')
 
-test('one key presents: large type, and a light that watchers see, too @slow', async ({ page }) => {
+test('the key T starts Present mode, with large text and a spotlight that viewers also see @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   const watcher = await watcherOf(page)
 

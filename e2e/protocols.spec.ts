@@ -1,3 +1,4 @@
+/** Tests changing the protocol of a run and its parameters. */
 import { test } from './fixtures.ts'
 import { conditions, expect, legitimate, live, newRun, openMesh, speed, until } from './page.ts'
 import { chooseProtocol, openParameters } from './setup.ts'
@@ -25,7 +26,9 @@ for (const [name, title] of [
   })
 }
 
-test('parameters that mislead, or cannot be, are told where they are @slow', async ({ page }) => {
+test('the set-up panel warns about risky parameters, and refuses invalid parameters @slow', async ({
+  page,
+}) => {
   await page.goto('/')
   await live(page)
   const panel = await openParameters(page)

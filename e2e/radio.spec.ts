@@ -1,3 +1,4 @@
+/** Tests choosing and configuring a radio model. */
 import { test } from './fixtures.ts'
 import {
   clickBetween,
@@ -32,7 +33,7 @@ const MOTES = {
 
 test.use({ expectedErrors: [/422/] })
 
-test('a radio that needs metres says so where it was chosen, and the run is untouched @slow', async ({
+test('a radio that needs positions in metres shows an error, and the current run continues @slow', async ({
   page,
 }) => {
   await openMesh(page)
@@ -45,7 +46,7 @@ test('a radio that needs metres says so where it was chosen, and the run is unto
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
 })
 
-test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network connected @slow', async ({
+test('IEEE 802.15.4 offers a random network instead of Leipzig, and keeps that network connected @slow', async ({
   page,
 }) => {
   const leipzig = { ...MOTES, topology: { kind: 'builtin', name: 'leipzig' } }
@@ -90,7 +91,7 @@ test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network conn
   ])
 })
 
-test('a real radio brings its parameters along, loses messages for a reason, and can be undone @slow', async ({
+test('a realistic radio adjusts protocol parameters, reports causes of loss, and can be undone @slow', async ({
   page,
 }) => {
   await openMesh(page)
@@ -125,7 +126,9 @@ test('a real radio brings its parameters along, loses messages for a reason, and
   await until(page, () => window.ringcast.playing)
 })
 
-test('settings are those of the schema, and numbers out of range are named @slow', async ({ page }) => {
+test('the radio form refuses a fractional number of retries, and keeps a valid setting @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
@@ -141,7 +144,9 @@ test('settings are those of the schema, and numbers out of range are named @slow
   await expect(panel.getByLabel(/^Retries/)).toHaveValue('1')
 })
 
-test('the standard hides the settings that it fixes, and has its own defaults @slow', async ({ page }) => {
+test('IEEE 802.15.4 hides the settings that the standard fixes, and has its own defaults @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
@@ -161,7 +166,7 @@ test('the standard hides the settings that it fixes, and has its own defaults @s
   await expect(panel.getByLabel(/^Sensitivity/)).toHaveValue('-95')
 })
 
-test('a link tells how good it is both ways, where that is known @slow', async ({ page }) => {
+test('the details of a link show its measured quality in both directions @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await pause(page)

@@ -1,7 +1,7 @@
 /**
  * Records the README's moving picture: `make picture`. It shows a fault, the healing, and the unfolding of the ring.
  *
- * The page runs on a fake clock, and the server plays only up to the time of each frame. So a slow machine drops none.
+ * The page runs on a fake clock, and the server simulates only up to the time of each frame. So a slow machine drops none.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
@@ -52,6 +52,7 @@ async function record(page: Page, url: string): Promise<void> {
     await page.waitForFunction((goal) => window.ringcast.t > goal - 1e-6 && !window.ringcast.playing, t)
   }
 
+  /** Saves this many screenshots, and advances the run at this speed between them. */
   async function film(frames: number, speed: number): Promise<void> {
     for (let i = 0; i < frames; i++) {
       await page.evaluate(stepTransitions, FRAME_MS)

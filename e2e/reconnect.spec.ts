@@ -1,3 +1,4 @@
+/** Tests that a run survives a server restart and a reload. */
 import { test } from './fixtures.ts'
 import { card, clickNode, clickable, expect, grown, live, openMesh, switchOff, until } from './page.ts'
 import { sentence } from './story.ts'
@@ -73,7 +74,7 @@ test('each tab has a run of its own @slow', async ({ page, context }) => {
   expect(one).not.toBe(two)
 })
 
-test('a session the server no longer knows gives way to a fresh run, in words @slow', async ({ page }) => {
+test('an expired session is replaced by a new run, with a notice @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   // The page saves its session whenever its address changes, so the id is replaced only when the next page begins.

@@ -1,4 +1,4 @@
-/** A link with a patch that version 2.1.0 wrote. */
+/** Loads and runs a link with a patch that version 2.1.0 wrote. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { PYTHON_MS } from './editor.ts'
@@ -7,7 +7,7 @@ import { expect, until } from './page.ts'
 const LINKS = new URL('../tests/released/2.1.0/code-links.json', import.meta.url)
 export const { patch } = JSON.parse(readFileSync(LINKS, 'utf8')) as { patch: { link: string; line: string } }
 
-/** The link has the digest of its author's run, and the page compares it with its own. */
+/** Runs the patch of the open link, and waits until the digest matches the digest that the link stores. */
 export async function runsIdentically(page: Page): Promise<void> {
   const change = page.getByTestId('shared-change').locator('.cm-changedLine')
   await expect(change).toContainText(patch.line, { timeout: PYTHON_MS })

@@ -1,3 +1,4 @@
+/** Tests the picture of the virtual ring and of other structures. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
@@ -21,6 +22,7 @@ import { pause, play } from './time.ts'
 /** Fig. 5 of the paper: the walk around its tree visits these nodes. */
 const WALK = [...'recacedbde']
 
+/** Opens Fig. 5 of the PSVR paper, and runs it until all layers are legitimate. */
 async function openFigure(page: Page): Promise<void> {
   await openExample(page, 'psvr-fig5')
   await speed(page, 20)
@@ -31,7 +33,7 @@ async function openFigure(page: Page): Promise<void> {
 const ids = async (page: Page, picture: string): Promise<string[]> =>
   (await drawn(page, picture)).map(({ id }) => id)
 
-/** The middle of the ring's step from a position to the next, or of a shortcut. */
+/** Returns the screen position of the middle of the ring edge or shortcut between the positions `p` and `q`. */
 async function between(page: Page, p: number, q: number): Promise<[number, number]> {
   const seats = (await drawn(page, 'overlay')).slice(0, WALK.length)
   const [top, bottom, a, b] = [seats[0]!, seats[5]!, seats[p]!, seats[q]!]
@@ -96,7 +98,9 @@ test('the table of a failed node is not judged @slow', async ({ page }) => {
   await expect(inspector.locator('tr.bad, .stale')).toHaveCount(0)
 })
 
-test('a structure without a size is described from its first word @slow', async ({ page }) => {
+test('the accessible description of a structure without a size begins with a word @slow', async ({
+  page,
+}) => {
   await openSession(page, {
     version: 1,
     topology: { kind: 'grid', rows: 3, cols: 3 },
@@ -145,7 +149,7 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
     await hasWalk(WALK.join(''))
   })
 
-  await test.step('so does a failed node', async () => {
+  await test.step('a failed node stays in the picture after the ring has healed without it', async () => {
     await deselect()
     const b = (await drawn(page, 'overlay'))[7]!
     await page.mouse.click(b.x, b.y)
@@ -219,7 +223,7 @@ test('a structure can be saved at the moment at which the network changes @slow'
   expect(after.map((picture) => picture === before)).toEqual([true, true])
 })
 
-test('every structure takes the stage and can be saved, and flooding keeps its map @slow', async ({
+test('every structure can be shown alone and saved as SVG, and flooding keeps its map @slow', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -243,7 +247,7 @@ test('every structure takes the stage and can be saved, and flooding keeps its m
   await expectPane(page, 'network')
 })
 
-test('the links follow their nodes to the end of a glide, however late its last frame comes @slow', async ({
+test('links follow their nodes to the end of an animation, even if its last frame is late @slow', async ({
   page,
 }) => {
   await openExample(page, 'out-of-reach')
@@ -262,7 +266,7 @@ test('the links follow their nodes to the end of a glide, however late its last 
       const layers = picture.element.querySelectorAll<HTMLCanvasElement>('[data-layer^=links]')
       return [...layers].findLast(({ style }) => style.display !== 'none')!.toDataURL()
     }
-    // The nodes change places, so the camera stays where it is.
+    // The nodes swap positions, so the camera stays where it is.
     const { world } = inside
     inside.setWorld({ ...world, x: world.x.toReversed(), y: world.y.toReversed() })
     linksAfter(0)

@@ -1,4 +1,4 @@
-/** Servers below root paths of one host. Its proxy notes every request that belongs to none of them. */
+/** Tests servers below root paths of one host. A proxy records every request that belongs to none of the servers. */
 import { once } from 'node:events'
 import { type IncomingMessage, createServer, request } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
@@ -133,7 +133,7 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   expect(page.url()).toContain(home)
 })
 
-test('a student watches, plays a copy in the browser, and returns @slow', async ({
+test('below a root path, a student watches, runs a copy in the browser, and returns @slow', async ({
   page,
   host,
   ownServer,

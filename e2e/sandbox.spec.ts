@@ -1,4 +1,4 @@
-/** Edited code reaches nothing of the page or its server, and cannot break the page. */
+/** Tests that edited code can reach neither the web UI nor its server, and cannot break the web UI. */
 import { once } from 'node:events'
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
@@ -29,7 +29,7 @@ LAYER = Layer("quiet", state=Quiet, on={Publish: on_publish})
 PROTOCOL = ProtocolSpec("quiet", title="${MARKUP}", layers=(SUBSCRIPTIONS, LAYER))
 `
 
-/** Tries each way out, in a worker that it starts itself: there nothing has been replaced, and only the browser forbids. */
+/** Returns code that tries each network and storage API in a new worker, where only the browser restricts it. */
 const prying = (url: string): string => `
 import js
 from pyodide.ffi import create_proxy
@@ -61,7 +61,7 @@ worker.onmessage = create_proxy(report)
 print("origin", js.origin, "document", hasattr(js, "document"), "${MARKUP}")
 ${PROTOCOL}`
 
-/** Answers a pause with these messages. */
+/** Returns code that answers a pause with these forged messages. */
 const forging = (...messages: object[]): string => `
 import js, json
 from pyodide.ffi import create_proxy
@@ -81,12 +81,14 @@ const python = (page: Page): Locator => page.getByTestId('python')
 const sessionOf = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
 const stored = (page: Page): Promise<string> => page.evaluate(() => JSON.stringify({ ...sessionStorage }))
 
+/** Writes this code into the editor once Python is ready, and presses Ctrl+Enter. */
 async function submit(page: Page, text: string): Promise<void> {
   await pythonReady(page)
   await writeCode(page, text)
   await page.keyboard.press('Control+Enter')
 }
 
+/** Runs this code in the editor, and returns the id of the new session. */
 async function play(page: Page, text: string): Promise<string> {
   const before = await sessionOf(page)
   await submit(page, text)
@@ -95,16 +97,18 @@ async function play(page: Page, text: string): Promise<string> {
   return sessionOf(page)
 }
 
+/** Waits until the page is connected to this session. */
 const shows = (page: Page, session: string): Promise<unknown> =>
   page.waitForFunction((id) => window.ringcast.session === id && window.ringcast.live, session)
 
+/** Expects that the code from `prying` reached nothing, and that its markup is shown as text. */
 async function expectConfined(page: Page): Promise<void> {
   await expect(printed(page)).toContainText(`origin null document False ${MARKUP}`)
   await expect(printed(page)).toContainText('tried 9, open: []')
   await expect(page.locator('#planted')).toHaveCount(0)
 }
 
-/** Stands before a port of this machine, and notes all that it is sent. */
+/** Starts a TCP proxy for a local port, which records everything that the browser sends. */
 async function tap(port: number): Promise<{ url: string; received(): string; close(): void }> {
   let received = ''
   const sockets: Socket[] = []
@@ -126,7 +130,7 @@ async function tap(port: number): Promise<{ url: string; received(): string; clo
   }
 }
 
-/** Notes all that the page says to the sandbox's worker. */
+/** Records in `window.said` every message that the page sends to the sandbox's worker. */
 function notePorts(): void {
   const { postMessage } = MessagePort.prototype
   const said: string[] = []
@@ -161,7 +165,7 @@ test('edited code reaches neither tokens, storage nor the server @firefox @slow'
     await expect(page.locator('iframe')).toHaveAttribute('sandbox', 'allow-scripts')
     await expect(page.getByRole('button', { name: 'Sweep' })).toBeDisabled()
 
-    await test.step('the way back leads into the sandbox, too', async () => {
+    await test.step('Undo returns to the edited run in the sandbox', async () => {
       await openScenario(page, GRID)
       expect(await sessionOf(page)).not.toContain('edited')
       await page.keyboard.press('Control+z')
@@ -224,7 +228,7 @@ async function withhold(page: Page, url: string | RegExp): Promise<() => void> {
   return () => void (missing = false)
 }
 
-test('a server without Python for the browser says so; below a root path it works @slow', async ({
+test('a server without Python for the browser says so, and runs code below a root path once it has it @slow', async ({
   page,
   ownServer,
 }) => {
@@ -277,7 +281,7 @@ test.describe('on a static host', () => {
   })
 })
 
-test('in the one file a released patch runs, and code is confined and can be stopped whatever it does @firefox @slow', async ({
+test('the standalone HTML file runs a released patch, confines code, and stops an endless loop @firefox @slow', async ({
   page,
   server,
   staticHost,

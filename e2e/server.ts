@@ -16,10 +16,11 @@ const STOP_MS = 10_000
 /** The id of a sweep that version 2.0.1 finished. It can be viewed without Spark. */
 export const RELEASED_SWEEP = '5220bb464c5ff1a1'
 
+/** A `ringcast serve` process with its own port and temporary data folder. */
 export class Server {
-  /** All that it has printed, over restarts too. */
+  /** Everything that the server has printed, including before restarts. */
   log = ''
-  /** How it ended when nobody had asked it to; empty while all is well. */
+  /** Describes an unexpected exit of the server, and is empty otherwise. */
   died = ''
   /** Further arguments of `ringcast serve`, from its next start on. */
   flags: string[] = []
@@ -35,12 +36,12 @@ export class Server {
     this.settings = settings
   }
 
-  /** A server that waits for `up()`; `settings` are environment variables. */
+  /** Creates a server that does not start until `up()` is called; `settings` are environment variables. */
   static async create(settings: Record<string, string> = {}): Promise<Server> {
     return new Server(await freePort(), await mkdtemp(join(tmpdir(), 'ringcast-e2e-')), settings)
   }
 
-  /** A running server. */
+  /** Creates a server, starts it, and waits until it answers. */
   static async start(settings: Record<string, string> = {}): Promise<Server> {
     const server = await Server.create(settings)
     await server.up()
@@ -61,7 +62,7 @@ export class Server {
     return cp(join(ROOT, 'tests/released/2.0.1/data/sweeps'), join(this.data, 'sweeps'), { recursive: true })
   }
 
-  /** Start it and wait until it answers. */
+  /** Starts the server, and waits until it answers. */
   async up(): Promise<void> {
     const child = spawn(
       PYTHON,
@@ -96,7 +97,7 @@ export class Server {
     }
   }
 
-  /** Stop it as Ctrl-C would; what it stored stays. */
+  /** Stops the server as Ctrl-C would, and keeps its data. */
   async down(): Promise<void> {
     const child = this.child
     this.child = undefined
@@ -109,7 +110,7 @@ export class Server {
     if (child.signalCode === 'SIGKILL') throw this.failure(`did not stop within ${STOP_MS / 1000} s`)
   }
 
-  /** End it without warning. */
+  /** Kills the server with SIGKILL. */
   async kill(): Promise<void> {
     const child = this.child
     this.child = undefined
@@ -119,7 +120,7 @@ export class Server {
     await ended
   }
 
-  /** The same server, anew: same port, same data. */
+  /** Stops the server, and starts it again with the same port and data. */
   async restart(): Promise<void> {
     await this.down()
     await this.up()
@@ -136,12 +137,13 @@ export class Server {
     }
   }
 
-  /** Stop it and remove what it stored. */
+  /** Stops the server, and deletes its data folder. */
   async dispose(): Promise<void> {
     await this.down()
     await rm(this.data, { recursive: true, force: true })
   }
 
+  /** Returns whether the server's health check succeeds within two seconds. */
   private async answers(): Promise<boolean> {
     try {
       const response = await fetch(`${this.url}/api/health`, { signal: AbortSignal.timeout(2000) })

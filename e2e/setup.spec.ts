@@ -1,3 +1,4 @@
+/** Tests the set-up panel, which chooses the network, protocol, radio, traffic, movement and seed of a run. */
 import { readdir } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
@@ -33,7 +34,7 @@ test.use({ expectedErrors: [/422/] })
 
 test.beforeEach(({ page }) => openMesh(page))
 
-test('a protocol is set up from what it declares, and numbers out of range are named @slow', async ({
+test('the protocol form offers the declared parameters, and refuses values out of range @slow', async ({
   page,
 }) => {
   const panel = await openParameters(page)
@@ -61,7 +62,7 @@ test('another protocol keeps the chosen root @slow', async ({ page }) => {
   expect(await page.evaluate(() => window.ringcast.node('r')?.root)).toBe(true)
 })
 
-test('what only the server can know is refused where it was asked for @slow', async ({ page }) => {
+test('the set-up panel shows the error of the server for an unknown root node @slow', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openParameters(page)
   await panel.getByLabel('Root').fill('nobody')
@@ -94,7 +95,7 @@ test('networks are generated, or taken from the catalogue with a range @slow', a
   await expect(panel.getByLabel('Radio range')).toHaveValue('5')
 })
 
-test('another seed plays the same commands again @slow', async ({ page }) => {
+test('a run with another seed keeps the commands @slow', async ({ page }) => {
   const panel = await openCondition(page, 'Seed')
   await panel.getByRole('spinbutton', { name: 'Seed' }).fill('1234')
   await startRun(page)
@@ -102,7 +103,7 @@ test('another seed plays the same commands again @slow', async ({ page }) => {
   await until(page, () => window.ringcast.nodes().some((id) => window.ringcast.node(id)?.subscriber))
 })
 
-test('a node that is added where links follow from a range is linked to those in range @slow', async ({
+test('a node that is added to a range-based network is linked to the nodes in range @slow', async ({
   page,
 }) => {
   await openScenario(page, {
@@ -184,7 +185,7 @@ test('the changes of all sections go into one run @slow', async ({ page }) => {
     '2',
   ])
 
-  await test.step('the editor, which would lose them, asks first', async () => {
+  await test.step('the network editor asks before it discards the changes', async () => {
     await entry(page, 'New network').click()
     await expect(panel.getByRole('alert')).toContainText('under Protocol, Radio, Traffic and Seed')
   })

@@ -1,4 +1,4 @@
-/** The header, the set-up panel and Learn, as a visitor uses them on any screen. */
+/** Operates the header, the set-up panel and Learn as a visitor would, on any screen size. */
 import type { Locator, Page } from '@playwright/test'
 import { conditions, expect, newRun, openCondition, setupPanel } from './page.ts'
 
@@ -14,7 +14,7 @@ export async function fromMenu(page: Page, name: string): Promise<void> {
 export const viewLink = (page: Page, name: 'Learn' | 'Play' | 'Code'): Locator =>
   page.getByRole('banner').getByRole('link', { name, exact: true })
 
-/** Play closes the lessons, the code and a sweep. */
+/** Switches to a view through the header or its menu. The view Play closes the lessons, the code and a sweep. */
 export const goTo = (page: Page, name: 'Learn' | 'Play' | 'Code'): Promise<void> =>
   hasMenu(page) ? fromMenu(page, name) : viewLink(page, name).click()
 
@@ -51,6 +51,7 @@ export async function openLesson(page: Page, title: string | RegExp): Promise<Lo
   return page.getByRole('complementary', { name: 'Lessons' })
 }
 
+/** Clicks a card in a section of Learn, and waits for its run. */
 async function openPreparedRun(page: Page, section: RegExp, name: string | RegExp): Promise<void> {
   const learn = await openLearn(page)
   const card = await learnCard(page, section, name)

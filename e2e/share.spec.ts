@@ -1,3 +1,4 @@
+/** Tests sharing a run as a link, a live view, a picture, a citation and a file. */
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -21,7 +22,7 @@ import {
 import { startButton, startRun } from './setup.ts'
 import { pause, timeButton } from './time.ts'
 
-test('a shared moment opens shortly before it, with a question, and is the identical run until somebody acts @firefox', async ({
+test('a shared link replays up to its moment, shows its question, and is identical until a command @firefox', async ({
   page,
   context,
 }) => {
@@ -112,7 +113,7 @@ test.describe('a link that cannot be opened', () => {
     ['from a newer version', '/#s9.eJyrVkrLz1eyUkpKLFKq'],
     ['unknown', '/s/0123456789abcdef'],
   ] as const) {
-    test(`${what}: says why and offers a way on @slow`, async ({ page }) => {
+    test(`${what}: shows the reason and offers an example instead @slow`, async ({ page }) => {
       await page.goto(path)
       const obstacle = page.getByTestId('obstacle')
       await expect(obstacle).toContainText('This link cannot be opened')
@@ -124,7 +125,7 @@ test.describe('a link that cannot be opened', () => {
   }
 })
 
-test('what is opened before the run waits for it, and says that only this computer can open its address @slow', async ({
+test('panels that open before the run wait for it, and Share warns about a loopback address @slow', async ({
   page,
   context,
 }) => {
@@ -243,7 +244,9 @@ test('a long link can be shortened, and opens the same run @slow', async ({ page
   await expect(friend).toHaveURL(url)
 })
 
-test('a run becomes a picture, a drawing, a clip and a citation @slow', async ({ page }) => {
+test('a run is exported as SVG, PNG, a video and a citation that reproduces its digest @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   await page.getByRole('button', { name: 'Share' }).click()
   await page.getByLabel('Question about this moment').fill('Where is the <root>?')
@@ -275,7 +278,9 @@ test('a run becomes a picture, a drawing, a clip and a citation @slow', async ({
   expect((JSON.parse(stdout) as { digest: string }).digest).toBe(digest)
 })
 
-test('a link from another engine says so, and runs as it is @slow', async ({ page }) => {
+test('a link from another engine version shows a warning, and can be opened anyway @slow', async ({
+  page,
+}) => {
   const make = [
     'from engine.scenario.share_link import Shared, encode',
     'from engine.scenario.scenario import load_scenario',
@@ -295,7 +300,10 @@ test('a link from another engine says so, and runs as it is @slow', async ({ pag
   await expect(page.getByTestId('different')).toBeVisible()
 })
 
-test('a long run is taken along without a long address @slow', async ({ page, server }) => {
+test('a long run is downloaded as a standalone HTML file without a long request URL @slow', async ({
+  page,
+  server,
+}) => {
   const events = Array.from({ length: 1500 }, (_, k) => ({
     t: 1000 + Math.sqrt(k),
     do: 'subscribe',

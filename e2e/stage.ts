@@ -1,4 +1,4 @@
-/** The switch between the map, the protocol's structure, and both. */
+/** Operates the switch between the map, the protocol's structure, and both. */
 import type { Locator, Page } from '@playwright/test'
 import { expect, rested } from './page.ts'
 

@@ -1,4 +1,4 @@
-/** A new run hurries through its start-up. tests/backend/live/test_hurry.py checks how far, for every protocol. */
+/** Tests that a new run speeds through its start-up. tests/backend/live/test_hurry.py checks this for every protocol. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { MESH, expect, openCondition, openNetworks, openSession, until } from './page.ts'
@@ -25,9 +25,11 @@ function statesOf(page: Page): () => Reported[] {
   return () => states
 }
 
-test('a new protocol, network or file hurries to its first publication @slow', async ({ page }) => {
+test('a run with a new protocol, network or file fast-forwards to its first publication @slow', async ({
+  page,
+}) => {
   const states = statesOf(page)
-  /** The virtual time at which the usual speed has returned. */
+  /** Waits until the fast start-up is over, and returns the virtual time at which normal speed returned. */
   async function hurried(): Promise<number> {
     await until(page, () => !window.ringcast.hurrying && window.ringcast.publications.length > 0, 60_000)
     expect(states()[0]?.hurrying).toBeGreaterThan(1)
@@ -52,7 +54,7 @@ test('a new protocol, network or file hurries to its first publication @slow', a
     await until(page, () => window.ringcast.publications.some(({ delivered }) => delivered > 0))
   })
 
-  await test.step('a file', async () => {
+  await test.step('a network from a file also fast-forwards', async () => {
     await openNetworks(page)
     await page.getByRole('button', { name: 'Open a file' }).click()
     const buffer = Buffer.from('from,to\nLibrary,Cafe\nCafe,Lab\nLab,Library\nLab,Gym\n')

@@ -1,4 +1,4 @@
-/** The page that needs no server, as one file from the disk. */
+/** Tests the standalone HTML file, which runs from the disk without a server. */
 import type { Page } from '@playwright/test'
 import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
@@ -33,7 +33,7 @@ async function opensIdentically(page: Page, url: string): Promise<void> {
   await expect(page.getByTestId('identical')).toBeVisible()
 }
 
-test('one file opens by a double click, keeps its run, and shares links with a server @firefox @slow', async ({
+test('the standalone HTML file opens from the disk, keeps its run, and shares links with a server @firefox @slow', async ({
   page,
   context,
   server,
@@ -60,7 +60,7 @@ test('one file opens by a double click, keeps its run, and shares links with a s
   await page.waitForFunction((same) => window.ringcast.digest === same, digest)
 })
 
-test('a link of a server opens in the file, where a fault heals @firefox @slow', async ({
+test('a link from a server opens in the standalone HTML file, where a fault heals @firefox @slow', async ({
   page,
   server,
   staticHost,
@@ -83,7 +83,11 @@ test('a link of a server opens in the file, where a fault heals @firefox @slow',
   await expectHealed(page)
 })
 
-test('the copy of a student plays in his own browser @slow', async ({ page, context, server }) => {
+test('a student who copies a watched run simulates the copy in the browser @slow', async ({
+  page,
+  context,
+  server,
+}) => {
   const lan = server.lanUrl
   await openMesh(page, server.url)
   const session = await page.evaluate(() => window.ringcast.session)

@@ -1,4 +1,4 @@
-/** A static host with the page that brings its server along. The API is there only for tests, which make their links by it. */
+/** Serves the web UI with its built-in engine from a static host. It forwards the API only so that tests can make links. */
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync } from 'node:fs'
@@ -23,7 +23,7 @@ const TYPES: Record<string, string> = {
 
 export interface StaticHost {
   url: string
-  /** The same page as one file. */
+  /** The URL of the standalone HTML file. */
   file: string
   dispose(): Promise<void>
 }

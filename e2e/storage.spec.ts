@@ -1,4 +1,4 @@
-/** A browser that denies every kind of storage, as in a frame of another site or with cookies blocked. */
+/** Tests a browser that denies every kind of storage, as in a frame of another site or with cookies blocked. */
 import { test } from './fixtures.ts'
 import {
   MESH,
@@ -29,7 +29,9 @@ function denyStorage(): void {
 
 test.beforeEach(({ context }) => context.addInitScript(denyStorage))
 
-test('a challenge is solved, and a run is played, broken and shared @static @slow', async ({ page }) => {
+test('without storage, a challenge is solved, and a run is resumed, given a fault and shared @static @slow', async ({
+  page,
+}) => {
   await page.goto('/') // a first visit
   await live(page)
   await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
@@ -51,7 +53,7 @@ test('a challenge is solved, and a run is played, broken and shared @static @slo
   await expect(page.getByTestId('share-url')).toHaveValue(/^http/)
 })
 
-test('a student votes, makes a copy and goes back to watching @slow', async ({ page }) => {
+test('without storage, a student votes, makes a copy and goes back to watching @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   const errors: Error[] = []
@@ -70,7 +72,10 @@ test('a student votes, makes a copy and goes back to watching @slow', async ({ p
   expect(errors).toEqual([])
 })
 
-test('a sweep belongs to the page that started it, without a cookie @slow', async ({ page, context }) => {
+test('without a cookie, the tab that started a sweep may still resume it @slow', async ({
+  page,
+  context,
+}) => {
   await page.route('/api/sweeps', async (route) => {
     const response = await route.fetch()
     await context.clearCookies()

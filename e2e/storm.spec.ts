@@ -1,3 +1,4 @@
+/** Tests fault storms, bursts of loss and automatic traffic. */
 import { test } from './fixtures.ts'
 import {
   conditions,
@@ -17,9 +18,7 @@ import { entry } from './setup.ts'
 import { story, undo } from './story.ts'
 import { openTimeline, play } from './time.ts'
 
-test('a storm with a seed breaks things, is told line by line, heals, and is undone as one @slow', async ({
-  page,
-}) => {
+test('a seeded fault storm logs each fault, heals, and is undone in one step @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await speed(page, 10)
@@ -55,7 +54,7 @@ test('a storm with a seed breaks things, is told line by line, heals, and is und
   await until(page, () => !window.ringcast.commands.includes('storm'))
 })
 
-test('a burst of losses passes @slow', async ({ page }) => {
+test('a burst of loss drops messages, and its end is logged @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   const menu = await openForm(page, 'Lose messages for a while')
@@ -67,7 +66,7 @@ test('a burst of losses passes @slow', async ({ page }) => {
   await expect(page.getByTestId('log').getByText('a loss burst is over')).toBeVisible()
 })
 
-test('traffic comes by itself, the share it reaches is shown, and falls when everything is lost @slow', async ({
+test('automatic traffic shows its delivery ratio, which falls when all messages are lost @slow', async ({
   page,
 }) => {
   await openMesh(page)

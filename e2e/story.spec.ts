@@ -1,4 +1,4 @@
-/** The story line, and the marks of the subscribers that missed a publication. */
+/** Tests the story line, and the marks of the subscribers that missed a publication. */
 import { readFileSync } from 'node:fs'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
@@ -14,7 +14,7 @@ const { scenario } = JSON.parse(
 
 const CONSEQUENCE = 'so node a missed the publication from node r.'
 
-test('a cut, its consequence and the healing stay in view @slow', async ({ page }) => {
+test('the story line reports a cut link, the missed publication and the healing @slow', async ({ page }) => {
   await openSession(page, scenario)
   await expect(sentence(page)).toHaveText('The run is paused at its start.')
   const map = page.getByRole('application', { name: 'Network', exact: true })
@@ -52,7 +52,7 @@ test('a cut, its consequence and the healing stay in view @slow', async ({ page 
     await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
   })
 
-  await test.step('only the owner has cut the link, also after a reload', async () => {
+  await test.step('only the owner is told "You cut", also after a reload', async () => {
     const watcher = await watcherOf(page)
     await expect(sentence(watcher)).toHaveText(`The link e–c failed, ${CONSEQUENCE}`)
     await expect(story(watcher).getByRole('button', { name: 'Undo' })).toHaveCount(0)

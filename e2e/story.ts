@@ -1,4 +1,4 @@
-/** The story line above the pictures. */
+/** Finds and checks the story line above the pictures. */
 import type { Locator, Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
 

@@ -1,3 +1,4 @@
+/** Tests setting up, running, cancelling and viewing sweeps on Spark. */
 import type { Page } from '@playwright/test'
 import { test as base } from './fixtures.ts'
 import {
@@ -29,7 +30,7 @@ const test = base.extend({
   ],
 })
 
-/** Small enough to be played by the interpreted engine, which needs no compiler. */
+/** Small enough to be simulated by the interpreted engine, which needs no compiler. */
 const SCENARIO = {
   version: 1,
   name: 'Two densities',
@@ -47,7 +48,7 @@ async function ring(page: Page): Promise<{ x: number; y: number }> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
 }
 
-/** Pixels that something is drawn on in the picture of the selected run's network. */
+/** Counts the painted pixels in the picture of the selected run's network. */
 async function inked(page: Page): Promise<number> {
   return page
     .getByTestId('run-network')
@@ -62,7 +63,7 @@ async function inked(page: Page): Promise<number> {
 test.describe('a sweep', () => {
   test.describe.configure({ timeout: 300_000 }) // Spark starts cold
 
-  test('is started, draws itself, and opens the run behind a dot, digest and all @slow', async ({ page }) => {
+  test('runs, draws its chart, and opens the run of a dot with the same digest @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await openScenario(page, SCENARIO)
@@ -182,7 +183,9 @@ test.describe('a sweep', () => {
     await expectUncovered(page, 'the form')
   })
 
-  test('of an imported network gets traffic, and values that go together @slow', async ({ page }) => {
+  test('of an imported network gets traffic, and adjusts parameters that depend on the swept one @slow', async ({
+    page,
+  }) => {
     await page.goto('/')
     await live(page)
     await openScenario(page, { ...SCENARIO, workload: undefined })
@@ -266,7 +269,7 @@ test.describe('a sweep', () => {
     await expect(page.getByRole('columnheader', { name: 'Random' })).toBeVisible()
   })
 
-  test('goes along whole networks and radios that are ticked off a list @slow', async ({ page }) => {
+  test('varies the networks and radios that are ticked in a list @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await openScenario(page, SCENARIO)
@@ -282,7 +285,7 @@ test.describe('a sweep', () => {
     await form.getByRole('button', { name: /^Radio/ }).click()
     await form.getByRole('checkbox', { name: /^IEEE 802.15.4(?! at)/ }).uncheck()
     await expect(page.getByTestId('sweep-runs')).toHaveText('360 runs')
-    // The server has nothing against it.
+    // The server accepts the sweep.
     await expect(page.getByText(/^6 × 60 seeds, compiled/)).toBeVisible({ timeout: 60_000 })
 
     await page.getByRole('button', { name: 'Edit as JSON' }).click()
@@ -310,7 +313,7 @@ test.describe('a sweep', () => {
 test.describe('a sweep that is not there', () => {
   test.use({ expectedErrors: [/404/] })
 
-  test('says so and offers a new one @slow', async ({ page }) => {
+  test('shows an error and leads back to the run @slow', async ({ page }) => {
     await page.goto('/sweep/0123456789abcdef')
     const obstacle = page.getByTestId('sweep-obstacle')
     await expect(obstacle).toContainText('no longer exists')

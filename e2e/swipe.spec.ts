@@ -1,4 +1,4 @@
-/** Chromium discards a tap that follows a quick swipe, unless the element cancels the swipe. See util/swipes.ts. */
+/** Tests taps after a quick swipe, which Chromium discards unless the element cancels the swipe. See util/swipes.ts. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { conditions, expect, live, openMesh } from './page.ts'

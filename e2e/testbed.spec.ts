@@ -1,4 +1,4 @@
-/** `ringcast testbed --serve`: the web UI on real processes. */
+/** Tests the web UI on the real processes of `ringcast testbed --serve`. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join, resolve } from 'node:path'

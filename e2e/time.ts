@@ -1,4 +1,4 @@
-/** The row of time controls, and the timeline that it opens into. */
+/** Operates the row of time controls, and the timeline that it opens into. */
 import type { Locator, Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
 
@@ -7,7 +7,7 @@ export const timeButton = (
   name: 'Play' | 'Pause' | `One ${'message' | 'rule'} ${'back' | 'forward'}`,
 ): Locator => page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name, exact: true })
 
-/** Presses Play. It does not wait for a playing run, because the run may pause again at once. */
+/** Presses Play. It does not wait until the run advances, because the run may pause again at once. */
 export const play = (page: Page): Promise<void> => timeButton(page, 'Play').click()
 
 /** Presses Pause, and waits until the run is paused. */

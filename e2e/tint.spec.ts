@@ -1,4 +1,4 @@
-/** Bytes, air time and energy: on the maps, in the drawer and in the table of a comparison. */
+/** Tests how the use of the radio is shown on the maps, in the drawer and in the table of a comparison. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { clickNode, drawer, expect, openSession, showDetails, showView, speed, until } from './page.ts'

@@ -1,3 +1,4 @@
+/** Tests the web UI with Token ring, a protocol that has no publications. */
 import { test } from './fixtures.ts'
 import {
   card,
@@ -24,12 +25,12 @@ const GRID = {
   duration_s: 3000,
 }
 
-test('another protocol: its layers, its facts, its token, and nothing it does not have @slow', async ({
+test('Token ring shows its layers and its token, and offers no publishing or subscribing @slow', async ({
   page,
 }) => {
   await openSession(page, GRID)
   await play(page)
-  // A command that the next protocol cannot play is left out, the others are kept.
+  // A command that the next protocol does not support is left out, the others are kept.
   await page.getByRole('button', { name: /random nodes?$/ }).click()
   await page.waitForFunction(() => window.ringcast.nodes().some((id) => window.ringcast.node(id)?.subscriber))
 

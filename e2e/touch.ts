@@ -1,4 +1,4 @@
-/** Gestures of a finger, which Playwright does not offer. */
+/** Simulates touch gestures, which Playwright does not offer. */
 import type { Page } from '@playwright/test'
 
 export interface Point {

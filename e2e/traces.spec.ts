@@ -1,7 +1,9 @@
+/** Tests opening a recorded connectivity trace. */
 import { test } from './fixtures.ts'
 import { expect, openMesh, openNetworks } from './page.ts'
 import { startRun } from './setup.ts'
 
+/** Returns the two K7 rows of a link, one for each direction. */
 const row = (time: string, a: number, b: number, channel: number, pdr: number): string =>
   [`${a},${b}`, `${b},${a}`].map((ends) => `2024-03-01T${time},${ends},${channel},-80,${pdr},100\n`).join('')
 

@@ -1,5 +1,5 @@
 /**
- * The property "nothing covers anything": no control, text or drawn node is covered or cut off.
+ * Checks that no control, text or drawn node is covered or cut off.
  *
  * Everything that paints is compared with every control, line of text and node that it overlaps, and the browser's hit
  * test tells which of the two is on top. Content that can be scrolled into view is not cut off. A dialog may cover the
@@ -40,6 +40,7 @@ function findProblems(): string[] {
   const problems = new Set<string>()
 
   const style = (element: Element): CSSStyleDeclaration => getComputedStyle(element)
+  /** Returns the intersection of two boxes. */
   const common = (a: Box, b: Box): Box => ({
     left: Math.max(a.left, b.left),
     top: Math.max(a.top, b.top),
@@ -52,6 +53,7 @@ function findProblems(): string[] {
     const words = (element.getAttribute('aria-label') ?? element.textContent).replace(/\s+/g, ' ').trim()
     return `<${element.localName} ${element.classList[0] ?? ''}> "${words.slice(0, 40)}"`
   }
+  /** Returns whether the element is hidden from everybody but screen readers. */
   const isOnlyAloud = (element: Element | null): boolean =>
     element !== null && (style(element).clipPath === 'inset(50%)' || isOnlyAloud(element.parentElement))
   const isShown = (element: Element): boolean =>
@@ -59,6 +61,7 @@ function findProblems(): string[] {
     !element.closest('.cm-editor *, option') &&
     !isOnlyAloud(element)
 
+  /** Returns whether the element draws an image or a background that could cover something. */
   function paints(element: Element): boolean {
     const { backgroundColor, backgroundImage } = style(element)
     // A large drawing that is hidden from screen readers marks something in the picture below it.
@@ -117,6 +120,7 @@ function findProblems(): string[] {
     return { visible, cutBy }
   }
 
+  /** Returns one part for each rendered line of the element's own text. */
   function linesOf(element: Element): Part[] {
     return [...element.childNodes].flatMap((child) => {
       if (!(child instanceof Text) || !child.data.trim()) return []
@@ -133,7 +137,7 @@ function findProblems(): string[] {
     })
   }
 
-  /** A select shortens its text without any trace in the layout. */
+  /** Returns whether the selected option is wider than the select, which leaves no trace in the layout. */
   function isShortened(select: HTMLSelectElement): boolean {
     const pen = new OffscreenCanvas(1, 1).getContext('2d')
     if (!pen) throw new Error('no canvas')
@@ -202,6 +206,7 @@ function findProblems(): string[] {
 
   const placed = parts.map((part) => Object.assign(part, clip(part)))
   const targets = placed.filter(({ kind }) => kind !== 'surface')
+  /** Returns whether `cover` is allowed to lie over the part. */
   const mayCover = (cover: Element, { element, kind }: Part): boolean =>
     cover.contains(element) ||
     (kind !== 'text' && element.contains(cover)) ||
@@ -307,7 +312,7 @@ export async function expectUncovered(
   await settled(page)
 }
 
-/** Waits until the elements and the drawn nodes have kept their places for three frames. */
+/** Waits until the elements and the drawn nodes have kept their positions for three frames. */
 async function settled(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const look = (): string =>

@@ -1,3 +1,4 @@
+/** Tests runs with mobile nodes. */
 import { test } from './fixtures.ts'
 import { conditions, expect, newRun, node, openCondition, openMesh, rested, speed, until } from './page.ts'
 import { runCommand } from './palette.ts'
@@ -7,7 +8,9 @@ import { play, stepTo } from './time.ts'
 
 const MOVING = 'The layers are not checked while nodes move.'
 
-test('a subscriber walks out of reach and gets what it missed @slow', async ({ page }) => {
+test('a mobile subscriber leaves radio range, and later gets the publications that it missed @slow', async ({
+  page,
+}) => {
   await openExampleFile(page, 'out-of-reach', { duration_s: 90 })
   await expect(page.getByRole('region', { name: 'Brokers over time' })).toBeVisible()
   await stepTo(page, 20)
@@ -30,7 +33,9 @@ test('a subscriber walks out of reach and gets what it missed @slow', async ({ p
   await until(page, () => window.ringcast.publications.slice(0, 10).every(({ delivered }) => delivered === 2))
 })
 
-test('everybody who walks can be stopped, to watch the protocol settle @slow', async ({ page }) => {
+test('stopping all mobile nodes lets the protocol become legitimate, and they can move again @slow', async ({
+  page,
+}) => {
   // Without the example's own commands, which would stop and release the nodes at times of their own.
   await openExampleFile(page, 'psvr-walk', { events: [] })
   await stepTo(page, 6)
@@ -57,7 +62,9 @@ test('everybody who walks can be stopped, to watch the protocol settle @slow', a
 test.describe('the form', () => {
   test.use({ expectedErrors: [/api\/mobility/] })
 
-  test('a form lets nodes walk, and one takes recorded movements @slow', async ({ page }) => {
+  test('the Movement section starts runs with random waypoints and with recorded paths @slow', async ({
+    page,
+  }) => {
     await openMesh(page)
     const panel = await openCondition(page, 'Movement')
     await panel.getByRole('button', { name: /Random waypoint/ }).click()

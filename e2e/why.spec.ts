@@ -1,4 +1,4 @@
-/** Why was this one missed? */
+/** Tests the explanations of why a subscriber missed a publication, and of which message set a variable. */
 import { test } from './fixtures.ts'
 import { clickNode, expect, openSession, rested, showDetails, speed, until } from './page.ts'
 import { whyLink } from './story.ts'
@@ -18,7 +18,7 @@ const LINE = {
   duration_s: 60,
 }
 
-test('why one subscriber missed a publication, and the way to another', async ({ page }) => {
+test('Why? explains a missed delivery, and shows the route to another subscriber', async ({ page }) => {
   await openSession(page, LINE)
   // A run that goes on would heal, and the story line would then tell the healing instead of the miss.
   await stepTo(page, 24)
@@ -61,7 +61,9 @@ test('why one subscriber missed a publication, and the way to another', async ({
   await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
 })
 
-test('who set a fact and a routing entry of a node @slow', async ({ page }) => {
+test('the drawer tells which message set a variable and a routing entry of a node @slow', async ({
+  page,
+}) => {
   await openSession(page, { ...LINE, events: LINE.events.slice(0, 3) })
   await play(page)
   await speed(page, 10)
@@ -84,7 +86,9 @@ test('who set a fact and a routing entry of a node @slow', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('why this one was missed, and the message that was lost @slow', async ({ page }) => {
+  test('Why? explains a missed delivery, and a tap selects a message in its diagram @slow', async ({
+    page,
+  }) => {
     await openSession(page, LINE)
     await stepTo(page, 24)
     await expect(whyLink(page)).toHaveText('Why?')
