@@ -1,4 +1,4 @@
-/** CPU time of the browser's processes: unlike wall-clock time, it hardly depends on what else is running. */
+/** Measures the CPU time of the browser's processes, which hardly depends on what else is running. */
 import type { CDPSession } from '@playwright/test'
 
 /** Milliseconds. `page` includes its workers and frames. */
@@ -7,7 +7,7 @@ export interface Cpu {
   compositor: number
 }
 
-/** Starts a stopwatch, and returns what reads it. A process that has ended meanwhile does not count. */
+/** Starts a stopwatch, and returns a function that reads it. A process that has ended meanwhile does not count. */
 export async function watchCpu(session: CDPSession): Promise<() => Promise<Cpu>> {
   const processes = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo
   const before = new Map((await processes()).map(({ id, cpuTime }) => [id, cpuTime]))

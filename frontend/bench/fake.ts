@@ -1,5 +1,5 @@
 /**
- * A run without a server, for timing the pictures: a real tree and ring on a random graph.
+ * Fakes a run without a server, for timing the pictures: a real tree and ring on a random graph.
  *
  * Only the drawing is under test here: states are computed centrally, the way a legitimate run would end up.
  */
@@ -40,7 +40,7 @@ interface Graph {
   root: number
 }
 
-/** Random points in a rectangle, linked when near: about `degree` links a node. */
+/** Returns a random geometric graph in a rectangle, with about `degree` links per node. */
 export function geometric(n: number, degree: number, seed: number): Graph {
   const next = random(seed)
   const x = Array.from({ length: n }, () => next() * 1000)
@@ -81,16 +81,17 @@ function worldOf(g: Graph): World {
   }
 }
 
-/** The overlay as it should be: breadth-first tree, Euler tour as ring; one for every part of the network. */
+/** The overlay as it should be: breadth-first tree, Euler tour as ring; one for every partition. */
 interface Overlay {
   parent: number[]
   depth: number[]
-  /** Node at each position, per part. */
+  /** Node at each position, per partition. */
   ring: number[][]
   positions: number[][]
   part: number[]
 }
 
+/** Computes the breadth-first tree and the ring of each partition. */
 function overlayOf(g: Graph): Overlay {
   const n = g.x.length
   const adjacent: number[][] = Array.from({ length: n }, () => [])
@@ -183,7 +184,7 @@ export class FakeRun {
     fill(this.state, graph, this.overlay, subscribers)
   }
 
-  /** `count` messages on random links, somewhere along their flights at time 0 and in the air for a while. */
+  /** Puts `count` messages on random links. Each takes `flight` seconds, and is already under way at time 0. */
   scatter(count: number, flight: number): void {
     for (let i = 0; i < count; i++) {
       const k = Math.floor(this.next() * this.world.m)

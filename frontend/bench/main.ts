@@ -1,4 +1,4 @@
-/** The page that measure.ts times: `?n=1000&messages=1000`, with `&walk` for nodes that move. */
+/** Draws the benchmark page that measure.ts times: `?n=1000&messages=1000`, with `&walk` for mobile nodes. */
 import '../src/app.css'
 import './bench.css'
 import { TopologyView } from '../src/canvas/map'
@@ -40,7 +40,7 @@ function tick(wall: number): void {
 }
 requestAnimationFrame(tick)
 
-/** Messages in the air now. */
+/** Counts the messages that are in flight now. */
 function inFlight(): number {
   const now = (performance.now() - began) / 1000
   const { size, start, flight } = run.flights

@@ -1,7 +1,7 @@
 /**
  * Times the pictures in a real browser, and weighs what a visitor loads first: `npm run bench:page`.
  *
- * Prints one line per figure with its limit; exits with 1 when one is missed. After `--`, the names of some parts
+ * Prints one line per result with its limit; exits with 1 when one is missed. After `--`, the names of some parts
  * (pictures, start, editor) choose only these. `--before FILE` also starts an earlier ringcast.html, and prints the ratio.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -27,6 +27,7 @@ const { values: options, positionals } = parseArgs({
 })
 let missed = false
 
+/** Prints a result with its limit, and records whether it exceeds the limit. */
 function report(what: string, value: number, limit: number, unit: string): void {
   missed ||= value > limit
   const verdict = value > limit ? 'MISSED' : 'ok'
@@ -35,7 +36,7 @@ function report(what: string, value: number, limit: number, unit: string): void 
   )
 }
 
-/** Milliseconds between frames while `act` runs. */
+/** Returns the milliseconds between consecutive frames while `act` runs. */
 async function frames(page: Page, act: () => Promise<void>): Promise<number[]> {
   await page.evaluate(() => {
     const times: number[] = []
@@ -81,7 +82,7 @@ async function pan(page: Page, ms: number): Promise<void> {
   await page.mouse.up()
 }
 
-/** Until `count` frames have been painted. */
+/** Waits until `count` frames have been painted. */
 const wait = (page: Page, count: number): Promise<void> =>
   page.evaluate(
     (n) =>
@@ -93,7 +94,7 @@ const wait = (page: Page, count: number): Promise<void> =>
     count,
   )
 
-/** The first example beside flooding, with the real server. */
+/** Measures the frame time of the first example beside flooding, with the real server. */
 async function timeComparison(page: Page, session: CDPSession): Promise<void> {
   const real = await Server.start()
   try {
@@ -125,6 +126,7 @@ function initialScripts(): Buffer[] | null {
     .map((file) => readFileSync(join(root, 'dist', file)))
 }
 
+/** Measures the frame times of several networks, and the time that a seek takes. */
 async function pictures(browser: Browser): Promise<void> {
   const server = await createServer({
     root,
@@ -173,6 +175,7 @@ function medians(times: Timed[]): Timed {
   return { ms: median(times.map(({ ms }) => ms)), cpu: { page: of('page'), compositor: of('compositor') } }
 }
 
+/** Measures the start of the standalone HTML file, and compares it with the file that `--before` names. */
 async function start(browser: Browser): Promise<void> {
   const [starts, earlier]: [Timed[], Timed[]] = [[], []]
   for (let i = 0; i < STARTS; i++) {
@@ -189,6 +192,7 @@ async function start(browser: Browser): Promise<void> {
   note(`before : now = ${ratios[0]}, in CPU of the page ${ratios[1]}`)
 }
 
+/** Measures how long the editor takes to run a change, and to find an error with the checker. */
 async function editor(browser: Browser): Promise<void> {
   const { start: python, runs, checks } = await timeEditor(browser)
   report('Ctrl-Enter to the picture of 12 nodes, slowest', slowest(runs), 1000, 'ms')
@@ -200,6 +204,7 @@ async function editor(browser: Browser): Promise<void> {
 
 const PARTS = new Map(Object.entries({ pictures, start, editor }))
 
+/** Prints a usage error, and exits with status 2. */
 function refuse(message: string): never {
   process.stderr.write(`error: ${message}\n`)
   process.exit(2)

@@ -1,4 +1,4 @@
-/** Times Python in the page: the start of the one file, and the real editor with its sandbox. */
+/** Times Python in the browser: the start of the standalone HTML file, and the editor with its sandbox. */
 import { pathToFileURL } from 'node:url'
 import type { Browser, Page } from '@playwright/test'
 import { openSession } from '../../e2e/page.ts'
@@ -8,7 +8,7 @@ import { watchCpu, type Cpu } from './cpu.ts'
 const VIEWPORT = { width: 1440, height: 900 }
 const TIMEOUT_MS = 180_000
 const EDITS = 5
-/** Twelve nodes. The edited run opens shortly before the publication, so it is played up to there. */
+/** Twelve nodes. The edited run opens shortly before the publication, so it is simulated up to there. */
 const GRID = {
   version: 1,
   topology: { kind: 'grid', rows: 3, cols: 4 },
@@ -19,7 +19,7 @@ const GRID = {
   ],
   duration_s: 600,
 }
-/** One-line mistakes in PSVR: what they do, the right text and the wrong one. */
+/** One-line errors in PSVR: what they do, the right text and the wrong one. */
 const MISTAKES = [
   ['looks for subscribers in other branches', 'in_open(ns, cur if printed else p,', 'in_open(ns, cur,'],
   ['keeps the end point', 'Pub(p, goal, new_ep,', 'Pub(p, goal, ep,'],
@@ -31,7 +31,7 @@ export interface Timed {
   cpu: Cpu
 }
 
-/** From opening the one file until the first example moves, on a first visit. */
+/** Measures the time from opening the standalone HTML file until the first example moves, on a first visit. */
 export async function timeStart(browser: Browser, file: string): Promise<Timed> {
   const page = await browser.newPage({ viewport: VIEWPORT })
   try {
@@ -54,11 +54,11 @@ export interface EditorTimes {
   start: Timed
   /** From Ctrl-Enter to the first picture, for one change after another. */
   runs: Timed[]
-  /** From a click on Check to the smallest failing run, by mistake. */
+  /** From a click on Check to the smallest failing run, for each planted error. */
   checks: Map<string, Timed>
 }
 
-/** Edits PSVR on a server's page. */
+/** Edits PSVR in a server's web UI, and measures the start of Python, each run and each check. */
 export async function timeEditor(browser: Browser): Promise<EditorTimes> {
   const server = await Server.start()
   const page = await browser.newPage({ viewport: VIEWPORT })
@@ -110,6 +110,7 @@ function replaced(text: string, right: string, wrong: string): string {
   return text.replace(right, wrong)
 }
 
+/** Replaces the text in the editor, and waits until it is painted. */
 async function write(page: Page, text: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Your code' }).click()
   await page.keyboard.press('Control+a')
@@ -117,15 +118,15 @@ async function write(page: Page, text: string): Promise<void> {
   await painted(page)
 }
 
-/** A locator would look only every half second. */
+/** Waits for an element by polling every 20 ms, because a locator would look only every half second. */
 const appears = (page: Page, selector: string): Promise<unknown> =>
   page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, { polling: 20 })
 
-/** What a frame paints is on the screen when the next one begins. */
+/** Waits for two frames, because what a frame paints is on the screen when the next frame begins. */
 const painted = (page: Page): Promise<unknown> =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 
-/** Until an edited run other than `before` is on the screen. */
+/** Waits until an edited run other than the session `before` is on the screen. */
 async function picture(page: Page, before: string): Promise<void> {
   await page.waitForFunction((earlier) => {
     const { session, live, frame, replaying, protocol } = window.ringcast

@@ -1,4 +1,4 @@
-/** Times how long the page needs to show another moment of a long run, with the real server. */
+/** Measures how long the web UI needs to show another moment of a long run, with the real server. */
 import type { Browser, Page } from '@playwright/test'
 import { Server } from '../../e2e/server.ts'
 
@@ -6,7 +6,7 @@ const SEEKS = 60
 const LONG_S = 600
 /** How long a button is down in a click. */
 const PRESS_MS = 80
-/** Nobody clicks on the next moment as soon as he sees one. */
+/** The pause between two clicks, in which a user would look at the picture. */
 const LOOK_MS = 300
 
 /** Milliseconds from releasing the pointer to the picture, ascending, for moments all over the first example. */
@@ -47,6 +47,7 @@ export async function timeSeeks(browser: Browser): Promise<number[]> {
   }
 }
 
+/** Returns the x coordinate of a virtual time on the timeline. */
 const xOf = (page: Page, t: number): Promise<number> =>
   page.evaluate((time) => window.ringcast.timeX(time) ?? NaN, t)
 

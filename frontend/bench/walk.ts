@@ -1,4 +1,4 @@
-/** Lets the nodes of a fake run walk: half of them brokers, the others with the nearest broker in reach. */
+/** Moves the nodes of a fake run. Half of them are brokers, and the others attach to the nearest broker in range. */
 import { Attachments } from '../src/run/attachments'
 import { LINK, type Places } from '../src/run/model'
 import { random, type FakeRun } from './fake'
@@ -7,10 +7,10 @@ const [WIDTH, HEIGHT] = [1000, 760]
 const RANGE = 330
 /** Between two states, s, as the server sends them. */
 const STEP = 0.1
-/** In a step. */
+/** The distance that a node moves in one step. */
 const DISTANCE = 8
 
-/** Who was with whom, for the picture beside the network. */
+/** Starts moving the nodes, and returns the history of their brokers for the picture beside the network. */
 export function letWalk(run: FakeRun): Attachments {
   const { world, state } = run
   const next = random(5)

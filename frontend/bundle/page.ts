@@ -1,5 +1,5 @@
 /**
- * Builds ringcast.html, a page that brings its server along: `node frontend/bundle/page.ts WHEELS FILE`.
+ * Builds ringcast.html, the standalone HTML file: `node frontend/bundle/page.ts WHEELS FILE`.
  *
  * WHEELS is a folder with the packages of requirements-page.lock. backend/static_page.py makes a folder for a static
  * host of the file. Pyodide itself compiles the Python, for that must be done by the version that runs it.
@@ -15,26 +15,27 @@ import type { Rolldown } from 'vite'
 const ROOT = join(import.meta.dirname, '..', '..')
 const PYODIDE = join(ROOT, 'node_modules', 'pyodide')
 const LICENCES = join(import.meta.dirname, 'licences')
-/** What a visitor downloads, compressed. */
+/** The limit on the compressed size that a visitor downloads. */
 const BUDGET_MB = 11
-/** A quarter less than gzip. */
+/** These Zstandard settings give a quarter less than gzip. */
 const ZSTD = { params: { [constants.ZSTD_c_compressionLevel]: 19, [constants.ZSTD_c_windowLog]: 25 } }
 
 const [wheels = '', target = ''] = process.argv.slice(2)
 const sizes: [string, number][] = []
 
-/** A file as an address that holds it. */
+/** Returns the content as a data URL, and records its compressed size. */
 function embed(name: string, type: string, content: Uint8Array): string {
   sizes.push([name, gzipSync(content).length])
   return `data:${type};base64,${Buffer.from(content).toString('base64')}`
 }
 
+/** Compresses the content with gzip, and returns its data URL and its compressed size. */
 function pack(name: string, content: Uint8Array): { url: string; bytes: number } {
   const packed = gzipSync(content, { level: 9 })
   return { url: embed(name, 'application/gzip', packed), bytes: packed.length }
 }
 
-/** What Vite makes of one of the builds in vite.config.ts, by file name. */
+/** Runs one of the builds in vite.config.ts, and returns its output by file name. */
 async function bundle(mode: string): Promise<Record<string, string | Uint8Array>> {
   const root = join(ROOT, 'frontend')
   const done = (await build({
@@ -55,7 +56,7 @@ interface Packed {
   licences: string
 }
 
-/** Runs pack_page.py. */
+/** Runs pack_page.py in Pyodide, and returns the packed standard library, server, prepared answers and licences. */
 async function packPython(): Promise<Packed> {
   // Bytecode keeps its lines, and loses the columns that tracebacks underline.
   const python = await loadPyodide({ env: { PYTHONNODEBUGRANGES: '1' } })
@@ -89,7 +90,7 @@ const compressing = promisify(zstdCompress)(archive, { ...ZSTD, chunkSize: archi
 const page = await bundle('page')
 const worker = await bundle('worker')
 const server = await compressing
-/** Of what no package brings its own. */
+/** The licences that no Python package supplies, each with its title and file. */
 const others: [string, string][] = [
   ['Pyodide, with its sources at https://github.com/pyodide/pyodide', join(LICENCES, 'pyodide.txt')],
   ['Python', join(LICENCES, 'python.txt')],
@@ -115,7 +116,7 @@ const contents = JSON.stringify({
 })
 sizes.push(['texts', gzipSync(JSON.stringify(answers) + licences).length])
 const icon = readFileSync(join(ROOT, 'frontend', 'public', 'icon.svg'))
-/** Nothing in a script may look like its end. */
+/** Escapes the sequences that could end an inline script element early. */
 const script = (code: string): string => code.replaceAll(/<(?=!--|\/?script)/gi, '\\x3C')
 const html = text('index.html')
   .replace(/href="[^"]*icon.svg"/, `href="data:image/svg+xml;base64,${icon.toString('base64')}"`)
