@@ -136,6 +136,8 @@ def _node(args: argparse.Namespace) -> int:
         log.warning("the node runs %s; choose the plug-in's protocol with --protocol NAME", PROTOCOL)
     args.protocol = PROTOCOL if args.protocol is None else args.protocol
     broker = None if args.mqtt is None else loopback_address(args.mqtt, "--mqtt", MQTT_PORT)
+    if broker and args.name is None:
+        log.warning("without a fixed --name, the broker misses what is published while this node restarts")
     node = Node(
         listen=args.listen,
         peers=args.peer,

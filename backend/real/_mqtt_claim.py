@@ -39,6 +39,11 @@ class Claimant:
         with suppress(DecodeError, UnicodeError):
             self.found = json.decode(payload, type=Claim)
 
+    @property
+    def has_run_before(self) -> bool:
+        """Whether the claim that was found has this node's name."""
+        return self.found is not None and self.found.name == self._own.name
+
     def renew(self) -> Publication:
         """Return the claim to publish. Raise ScenarioError if an earlier node still uses the broker."""
         own, found = self._own, self.found

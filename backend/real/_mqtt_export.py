@@ -57,6 +57,7 @@ class Exporter:
         self._queued_bytes = self._unacknowledged_bytes = 0
         self._recent: dict[int, Receipt] = {}  # the session's latest messages, by packet id
         self._has_work = asyncio.Event()
+        self.has_serial_ids = False  # the broker uses all other packet ids before it uses an id again
 
     def on_connect(self, connection: Connection, has_session: bool) -> None:
         """Use a new connection, on which a resumed session repeats its unacknowledged messages."""
@@ -157,6 +158,8 @@ class Exporter:
                 self._context.warn("acknowledged early", text)
             self._unacknowledged_bytes -= self._unacknowledged.popleft().cost
             self._connection.acknowledge(receipt.packet_id)
+            if not self.has_serial_ids:  # the next message may have the same id and the same content
+                self._recent.pop(receipt.packet_id, None)
 
     def _awaits_confirmation(self, receipt: Receipt) -> bool:
         return receipt.ticket is not None and not self._node.topics.streams.is_settled(receipt.ticket)

@@ -13,6 +13,8 @@ from backend.real._mqtt_client import Connection, Limits
 from backend.real._mqtt_packets import Publication
 from backend.real._mqtt_retained import RetainedCopies
 from backend.real.node import Node
+from backend.real.topics import check
+from engine.core.errors import ScenarioError
 
 WINDOW = 64
 """The largest number of messages that wait for the broker's acknowledgement."""
@@ -112,6 +114,11 @@ class Importer:
     def _adapt(self, pending: Pending, limits: Limits) -> bool:
         """Fit a message to its expiry and the broker's limits. If that is impossible, drop it and return False."""
         m = pending.message
+        try:
+            check(m.topic, m.payload, m.qos, m.properties)
+        except ScenarioError as error:  # only a faulty node sends such a message
+            self._drop(pending, str(error))
+            return False
         if m.has_expired(self._context.time()):
             self._context.lose(
                 "expired", f"a message on {m.topic[:80]} has expired before the broker took it"

@@ -17,7 +17,7 @@ POLL_AFTER_S = 15.0
 POLL_EVERY_S = 600.0
 """The longest time between two such polls, which also reveal the subscribers that run Ringcast 2.2.0."""
 DISCOVERY_S = 15.0
-"""The time after the start by which a node has heard of the sessions that it can reach."""
+"""The time after its first neighbour by which a node has heard of the sessions that it can reach."""
 FORGET_SESSION_S = 86_400.0
 MOST_SUBSCRIBERS = 4096
 OLD_WINDOW = 16_384
@@ -57,7 +57,7 @@ class Publisher:
         self.store = Store(context)
         self._streams = self.store.streams
         self.sessions: dict[str, Session] = {}
-        self._started_s = context.time()
+        self._alone_s = context.time()  # when the node last had no neighbours
         self._is_closing = False
         self._closing: list[int] = []  # the channels that need a confirmation before the node stops
         self.on_skip: Callable[[int, int], None] = lambda channel, number: None
@@ -88,7 +88,9 @@ class Publisher:
     def announce(self) -> None:
         """Announce the latest number of each stream that is due, and count the losses of sessions."""
         now = self._context.time()
-        self.sessions = {name: x for name, x in self.sessions.items() if now - x.heard_s < FORGET_SESSION_S}
+        if not self._link.neighbours:
+            self._alone_s = now
+        self._forget_silent_sessions()
         for channel, out in self._streams.items():
             self._count_discarded(channel, out)
             out.confirmed = min(self._reachable_positions(channel), default=0)
@@ -99,6 +101,17 @@ class Publisher:
                 part.sender, part.wants_answer, part.is_last = self._link.name, wants_answer, self._is_closing
                 out.polled_s = now if wants_answer else out.polled_s
                 self._send(channel, part)
+
+    def _forget_silent_sessions(self) -> None:
+        """Remove the sessions that have long been silent, and count the parts that they have not confirmed."""
+        for name, session in list(self.sessions.items()):
+            if self._context.time() - session.heard_s < FORGET_SESSION_S:
+                continue
+            del self.sessions[name]
+            channels = session.channels & self._streams.keys()
+            if count := sum(max(0, self._streams[c].goal - session.positions.get(c, 0)) for c in channels):
+                text = f"messages with QoS 1 for {name} may be lost, because it has been silent for a day"
+                self._context.lose("session expired", text, count)
 
     def _wants_answer(self, out: Outgoing) -> bool:
         if self._is_closing or (self.store.bytes >= _store.STORE_BYTES and self.store.is_awaited(out)):
@@ -204,17 +217,18 @@ class Publisher:
         """Return whether the source of a message may forget it.
 
         That is the case when all reachable sessions have confirmed the message. If one subscriber has confirmed it, the
-        others can delay this by at most `KEEP_S`. A node that knows no session has no receipts to wait for.
+        others can delay this by at most `KEEP_S`. A node that knows no session has no receipts to wait for. A node
+        that has only just joined the network may not know all sessions yet, so it waits for `DISCOVERY_S`.
         """
         out, now = self._streams[ticket.channel], self._context.time()
         if ticket.end <= out.first:
             return True
+        if now - self._alone_s <= DISCOVERY_S:
+            return False
         age_s = now - out.published_s(ticket.end - 1)
         if ticket.end <= out.delivered:
             return age_s > KEEP_S or all(x >= ticket.end for x in self._reachable_positions(ticket.channel))
-        if self._subscribed(ticket.channel) or not self._link.neighbours:
-            return False
-        return now - self._started_s > DISCOVERY_S and age_s > 1.0
+        return age_s > 1.0 and not self._subscribed(ticket.channel)
 
     def withdraw(self, ticket: Ticket) -> None:
         """Stop expecting a confirmation for this message and the later messages of its stream."""

@@ -268,8 +268,16 @@ class Subscriber:
         for stream in streams:
             self._ask(stream, always=True)
         self._send_receipts(streams, [] if ends_session else list(self._subscribed_at))
-        if ends_session and self.session:
+        if not self.session:
+            return
+        if ends_session:
             self.session = ""
-            if count := sum(len(x.unsettled) + max(0, x.end - x.next) for x in self._streams.values()):
-                text = "messages with QoS 1 are lost, because the node stops; with a fixed --name it would get them again"
-                self._context.lose("shutdown", text, count)
+            self._count_unsettled(list(self._streams.values()), "with a fixed --name it would get them again")
+        else:
+            ended = [x for x in self._streams.values() if x.patience_s < GIVE_UP_S]
+            self._count_unsettled(ended, "their publisher has stopped too")
+
+    def _count_unsettled(self, streams: list[Incoming], remark: str) -> None:
+        if count := sum(len(x.unsettled) + max(0, x.end - x.next) for x in streams):
+            text = f"messages with QoS 1 are lost, because the node stops; {remark}"
+            self._context.lose("shutdown", text, count)

@@ -23,7 +23,17 @@ from backend.real.link import Link
 from engine.core import storage
 from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
-from engine.core.declare import NONE, Content, Env, Field, Overflows, ProtocolSpec, fields, has_list
+from engine.core.declare import (
+    NONE,
+    Content,
+    Env,
+    Field,
+    Overflows,
+    ProtocolSpec,
+    TooSmall,
+    fields,
+    has_list,
+)
 from engine.core.errors import ProtocolBug
 from engine.core.simulator import JITTER
 from engine.run.inputs import _is_input
@@ -157,10 +167,16 @@ class Host:
         self._act(0, rule)
 
     def _check_tables(self) -> None:
-        """Warn about each table of the protocol that has overflowed."""
+        """Count the overflows of the protocol's tables, and warn about a table that is too small for its entries.
+
+        Other overflows are usual in a burst and cause no warning, because a node itself removes duplicates, stops
+        echoes and repairs the losses of QoS 1.
+        """
         for f, column in self._inputs:
-            if isinstance(f.kind, Overflows) and column[self.v]:
+            if isinstance(f.kind, TooSmall) and column[self.v]:
                 self._context.warn("table full", f"a table was full; raise the parameter {f.kind.parameter}")
+            elif isinstance(f.kind, Overflows) and column[self.v]:
+                self._context.counters[f"overflows of {f.kind.parameter}"] = column[self.v]
 
     def _act(self, cause: int, rule: Callable[..., None], *args: Any) -> None:
         """Run a rule, and then the rules for what it sends to the node itself. The clock stands still meanwhile."""

@@ -97,8 +97,6 @@ class Bridge:
     def on_connect(self, has_session: bool) -> None:
         """Subscribe, also in a resumed session, so that the broker sends its retained messages."""
         self._has_session, self._last_packet_id, self._skipped_ids = has_session, 0, 0
-        if has_session and not self._has_been_ready:
-            self._node.topics.keep_session(is_resumed=True)
         self._exporter.on_connect(self._connection, has_session)
         self._copies.on_connect(has_session)
         self._connection.subscribe(_mqtt_claim.TOPIC, qos=0)
@@ -134,8 +132,11 @@ class Bridge:
         m, receipt = delivery.message, self._exporter.register(delivery)
         if m.topic == _mqtt_claim.TOPIC:
             self._claimant.read(m.payload)
+            # Under a new name, a resumed session would get every message that the publishers still store.
+            if self._has_session and not self._has_been_ready and self._claimant.has_run_before:
+                self._node.topics.keep_session(is_resumed=True)
         elif m.topic == VERSION_TOPIC:
-            self._is_mosquitto = m.payload.startswith(b"mosquitto")
+            self._is_mosquitto = self._exporter.has_serial_ids = m.payload.startswith(b"mosquitto")
         elif receipt:
             self._export(delivery, receipt)
         if m.qos:

@@ -7,7 +7,8 @@ import pytest
 
 import ringcast
 from backend.cli import main
-from backend.real import _mqtt_export, _mqtt_retained
+from backend.real import _inbox, _mqtt_export, _mqtt_import, _mqtt_retained
+from backend.real._mqtt_client import Limits
 from backend.real._mqtt_packets import Delivery, Publication, packed_properties, read_publish
 from tests.backend.real.brokers import properties
 
@@ -63,6 +64,35 @@ def test_qos_0_displaces_no_qos_1_and_is_counted_when_the_node_stops():
     acknowledged, lost = export([Publication("t", b"", 1, False), *flood])
     assert acknowledged == []
     assert lost["lost: queue full"] + lost["lost: shutdown"] == 1000
+
+
+@pytest.mark.parametrize("has_serial_ids", [False, True])
+def test_an_equal_message_with_an_acknowledged_packet_id_is_new_unless_ids_are_serial(has_serial_ids):
+    async def run():
+        async with ringcast.Node(listen=0) as node:
+            exporter, m = _mqtt_export.Exporter(node), Publication("t", b"on", 1, False)
+            exporter.has_serial_ids = has_serial_ids
+            exporter.on_connect(SimpleNamespace(acknowledge=lambda _: None), has_session=True)
+            exporter.register(Delivery(m, 1, False, 0))
+            exporter.acknowledge()
+            return exporter.register(Delivery(m, 1, True, 0))
+
+    assert (asyncio.run(run()) is None) == has_serial_ids
+
+
+def test_an_invalid_topic_from_the_network_is_counted_and_blocks_no_message():
+    async def run():
+        async with ringcast.Node(listen=0) as node:
+            importer, sent = _mqtt_import.Importer(node, _mqtt_retained.RetainedCopies()), asyncio.Queue()
+            importer.on_ready(SimpleNamespace(limits=Limits(), publish=sent.put_nowait))
+            for topic in "a/#", "a":
+                node._arrived(_inbox.Delivery(_inbox.Message(topic, b"", "faulty", 1)))
+            task = asyncio.create_task(importer.run())
+            first = await sent.get()
+            task.cancel()
+            return first.topic, node.counters["messages lost"]
+
+    assert asyncio.run(run()) == ("a", 1)
 
 
 def test_an_oversized_message_is_dropped_on_arrival():

@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from backend.real import _store
+from backend.real import _publisher, _store
 from tests.backend.real.test_topics import publish
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -22,7 +22,7 @@ def bridges(count):
     mesh = Mesh(line(count), "psvr2")
     for k in range(count):
         start_bridge(mesh, k)
-    return mesh.run(15)
+    return mesh.run(16)
 
 
 def test_a_killed_subscriber_gets_what_it_had_not_settled_and_what_it_missed():
@@ -81,6 +81,56 @@ def test_a_ticket_settles_in_a_network_without_other_sessions():
     mesh = Mesh(line(2), "psvr2")
     ticket = publish(mesh, 0, b"x")
     assert [mesh.run(10)[0].topics.streams.is_settled(ticket) for _ in range(2)] == [False, True]
+
+
+def test_a_restarted_publisher_waits_for_a_session_that_it_hears_late():
+    mesh = bridges(3)
+    mesh.cut_link(1, 2)
+    streams = start_bridge(mesh, 0, True).topics.streams
+    ticket = publish(mesh, 0, b"x")
+    assert (mesh.run(8)[1].payloads, streams.is_settled(ticket)) == ([b"x"], False)
+    mesh.cut.clear()
+    assert (mesh.run(15)[2].payloads, streams.is_settled(ticket)) == ([b"x"], True)
+
+
+def test_a_publisher_that_started_alone_settles_no_undelivered_message_when_it_finds_a_neighbour():
+    mesh = bridges(2)
+    mesh.cut_link(0, 1)
+    streams = start_bridge(mesh, 0, True).topics.streams
+    ticket = publish(mesh, 0, b"x")
+    mesh.run(100).cut.clear()
+    while not streams.is_settled(ticket):
+        assert mesh.run(0.05).loop.now < 6000
+    assert mesh[1].payloads == [b"x"]
+
+
+def test_the_publisher_counts_the_unconfirmed_messages_of_a_session_that_expires(monkeypatch):
+    monkeypatch.setattr(_publisher, "FORGET_SESSION_S", 40)
+    mesh = bridges(2)
+    publish(mesh, 0, b"confirmed")
+    mesh.run(3).kill(1)
+    publish(mesh, 0, b"missed")
+    assert mesh.run(50)[0].counters["lost: session expired"] == mesh.total("messages lost") == 1
+
+
+@pytest.mark.parametrize("publisher_stops", [False, True])
+def test_a_stopping_session_counts_the_unsettled_messages_of_a_stopped_publisher(publisher_stops):
+    mesh = bridges(2)
+    mesh[1].settles = False
+    publish(mesh, 0, b"x")
+    if publisher_stops:
+        mesh.run(1)[0].topics.streams.close()
+    mesh.run(1)[1].topics.streams.close()
+    assert mesh[1].counters["lost: shutdown"] == int(publisher_stops)
+
+
+def test_a_burst_that_overflows_the_protocols_memory_loses_nothing_and_causes_no_warning(caplog):
+    mesh = bridges(2)
+    for k in range(400):
+        publish(mesh, 0, b"%d" % k)
+    assert len(mesh.run(6)[1].payloads) == 400
+    assert mesh.total("overflows of memory") > 0
+    assert caplog.text == ""
 
 
 def test_the_publisher_counts_what_its_full_store_discards_for_an_absent_session(monkeypatch, caplog):

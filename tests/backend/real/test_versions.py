@@ -11,7 +11,7 @@ import pytest
 from msgspec import structs
 
 from backend.real import _records
-from backend.real.program import configure, obstacle
+from backend.real.program import MOST_NODES, configure, obstacle
 from engine.registry import BUILT_IN
 from tests.backend.real.virtual import Mesh, line
 
@@ -46,3 +46,11 @@ def test_a_newer_parameter_is_compared_if_it_differs_from_its_default(caplog):
 def test_a_neighbour_limit_that_can_bind_has_a_newer_message_version():
     sources = [configure(BUILT_IN["psvr2"], {"max_neighbours": most}, 8)[1]["source"] for most in (6, 7)]
     assert sources == ["Ringcast 2.3.0", "Ringcast 2.2.0"]
+
+
+@pytest.mark.parametrize("name", PINNED)
+def test_default_parameters_have_the_same_message_version_in_the_smallest_and_the_largest_network(name):
+    assert (
+        configure(BUILT_IN[name], {}, 2)[1]["source"]
+        == configure(BUILT_IN[name], {}, MOST_NODES)[1]["source"]
+    )
