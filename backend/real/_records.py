@@ -4,9 +4,10 @@ A record is a MessagePack array. A node ignores additional fields at its end, so
 have defaults. Ringcast 2.2.0 knows neither the fields marked "since 2.3.0" nor `Receipt`.
 """
 
+import re
 from typing import Annotated, TypeAlias
 
-from msgspec import DecodeError, Meta, Struct, msgpack
+from msgspec import Meta, Struct, msgpack
 
 EVERYBODY = 0
 """The channel of requests and receipts, to which all nodes subscribe."""
@@ -109,15 +110,16 @@ class Skip(Struct, tag=3, array_like=True):
 Record: TypeAlias = Plain | Part | Ask | Skip
 decode_record = msgpack.Decoder(Record).decode
 decode_whole = msgpack.Decoder(Whole).decode
-_PLAIN_PREFIX = msgpack.encode(Plain(0, b""))[:2]
 
+_ARRAY, _UNSIGNED, _BINARY = (
+    rb"[\x90-\x9f]",
+    rb"(?:[\x00-\x7f]|\xcc.|\xcd..|\xce.{4}|\xcf.{8})",
+    rb"[\xc4-\xc6]",
+)
+has_application_data = re.compile(
+    _ARRAY + rb"(?:\x00|\x01" + 3 * _UNSIGNED + _BINARY + rb")", re.DOTALL
+).match
+"""Matches an encoded `Plain`, or a `Part` with data, as opposed to a record that only controls a stream.
 
-def has_application_data(payload: bytes) -> bool:
-    """Return whether an encoded record carries a part of a message, as opposed to only controlling a stream."""
-    if payload.startswith(_PLAIN_PREFIX):
-        return True
-    try:
-        record = decode_record(payload)
-    except (DecodeError, UnicodeError, RecursionError):
-        return False
-    return isinstance(record, Part) and record.data is not None
+A relay asks this for every message, so the pattern reads the first bytes instead of decoding the record.
+"""

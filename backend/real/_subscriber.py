@@ -1,10 +1,10 @@
 """Implements the subscriber's side of the streams: it orders parts, requests missing parts and counts losses."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
 from typing import TypeAlias
 
 from backend.real._inbox import Position
+from backend.real._incoming import GIVE_UP_RESTARTED_S, GIVE_UP_S, Incoming
 from backend.real._records import EVERYBODY, Ask, Part, Receipt, Record, Skip
 from backend.real._store import KEEP_S, NEVER
 from backend.real.context import Context, printable, put_bounded
@@ -14,43 +14,9 @@ ASKED_AT_ONCE = 512
 MOST_STREAMS = 4096
 MOST_EARLY = 32_768
 """The number of parts, of at most 1 kB each, that may wait for earlier parts or for room in the inbox."""
-GIVE_UP_S, GIVE_UP_RESTARTED_S = 600.0, 2.0
-"""How long missing parts are awaited from a silent publisher, and from a publisher that has restarted."""
 HEARTBEAT_S, POSITIONS_PER_RECEIPT = 10.0, 48
-CLOCK_DRIFT = 1e-3
-"""An upper bound for the relative difference between the speeds of two clocks."""
 Take: TypeAlias = Callable[[Position, bytes, float], bool]
 """Receives the position, the data and the publication time of a part, and returns whether the part ends a message."""
-
-
-@dataclass(slots=True)
-class Incoming:
-    """Another node's stream. `next` is the number to take next, and `end` follows the highest known number."""
-
-    origin: int
-    channel: int
-    next: int = 0
-    end: int = 0
-    taken: int = 0  # as in `Ask`
-    gap_end: int = 0  # as in `Ask`
-    owed: int = 1 << 62  # the parts from this number on are known to be younger than the subscription
-    complete: int = 0  # follows the last message that was taken or skipped
-    sender: str = ""
-    is_of_2_2: bool = False  # the publisher runs Ringcast 2.2.0
-    patience_s: float = GIVE_UP_S  # shorter if the publisher is stopping or has restarted
-    needs_receipt: bool = False
-    began_s: float = float("inf")  # the time of part 0, too late by the shortest transit
-    since_s: float = 0.0  # as in `Ask`, and too early by the shortest transit
-    latest_s: float = 0.0  # as in `Ask`
-    heard_s: float = 0.0
-    asked_s: float = NEVER
-    early: dict[int, tuple[bytes, float]] = field(default_factory=dict)  # with times on the stream's clock
-    unsettled: dict[int, None] = field(default_factory=dict)  # the first numbers of messages, in order
-
-    @property
-    def settled(self) -> int:
-        """The number of the part at which a restarted node has to continue."""
-        return next(iter(self.unsettled), self.complete)
 
 
 class Subscriber:
@@ -81,9 +47,8 @@ class Subscriber:
             return
         del self._subscribed_at[channel]
         for key, x in self._streams.items():
-            if (
-                x.channel == channel
-            ):  # a later subscription needs the retained messages, but not the same parts
+            if x.channel == channel:
+                # A later subscription needs the retained messages, but not the same parts.
                 gap_end = 0 if x.is_of_2_2 else x.next
                 self._streams[key] = Incoming(*key, x.next, taken=x.taken, gap_end=gap_end, heard_s=x.heard_s)
 
@@ -94,8 +59,8 @@ class Subscriber:
         key = part.origin, channel
         stream = self._streams.get(key) or Incoming(*key)
         put_bounded(self._streams, key, stream, MOST_STREAMS)
-        first, before_first_s = part.older or (part.first, part.ages_s[1])
-        self._note_times(stream, part, first, before_first_s)
+        stream.note_times(part, self._context.time(), self._subscribed_at[channel])
+        first = part.older[0] if part.older else part.first
         if part.sender:
             self._note_announcement(stream, part)
         if part.data is not None and self._has_room_for(stream, part.number - max(first, stream.next)):
@@ -106,17 +71,6 @@ class Subscriber:
             self._skip_to(stream, first, *self._reason_for_gap())
         self._take_in_order(stream)
         self._ask(stream, always=part.wants_answer)
-
-    def _note_times(self, stream: Incoming, part: Part, first: int, before_first_s: float) -> None:
-        """Relate the stream's clock to this node's clock, and find the parts that are younger than the subscription."""
-        now, (clock_s, _, age_s) = self._context.time(), part.ages_s
-        subscribed_s = now - self._subscribed_at[stream.channel]
-        ages = (0, clock_s), (first - 1, before_first_s), (part.number, age_s), (part.number + 1, 0.0)
-        stream.owed = min(stream.owed, *(number for number, age in ages if age <= subscribed_s))
-        stream.began_s = min(now - clock_s, stream.began_s + CLOCK_DRIFT * (now - stream.heard_s))
-        stream.since_s = max(stream.since_s, clock_s - subscribed_s)
-        stream.end, stream.heard_s, stream.latest_s = max(stream.end, part.number + 1), now, clock_s
-        stream.is_of_2_2 = part.confirmed is None
 
     def _note_announcement(self, stream: Incoming, part: Part) -> None:
         if not stream.sender:
@@ -212,9 +166,8 @@ class Subscriber:
         if not (always or (is_lacking and now - stream.asked_s >= ASK_EVERY_S)):
             return
         stream.asked_s, is_progressing = now, now - self._taken_s < KEEP_S
-        window = (
-            ASKED_AT_ONCE if is_progressing or self._has_room() else 0
-        )  # a stopped reader causes no repairs
+        # A stopped reader causes no repairs.
+        window = ASKED_AT_ONCE if is_progressing or self._has_room() else 0
         numbers = range(stream.next, min(stream.end, stream.next + window))
         ask = Ask(
             stream.origin,

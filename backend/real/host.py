@@ -140,7 +140,7 @@ class Host:
         self._is_receiving = False
         self.counters = new_totals(spec)  # behind the metrics of a protocol's class
         self.on_deliver: Callable[[int, int, bytes], None] = lambda channel, publication, payload: None
-        self.has_application_data: Callable[[bytes], bool] = lambda payload: False
+        self.has_application_data: Callable[[bytes], object] = lambda payload: False
         link.upper = self
 
     def start(self, epoch: float | None = None) -> None:
@@ -182,6 +182,10 @@ class Host:
         """Run a rule, and then the rules for what it sends to the node itself. The clock stands still meanwhile."""
         self._now, self._cause = self._context.time() - self._epoch, cause
         self._guarded(rule, *args)
+        if self._to_itself:
+            self._handle_messages_to_itself()
+
+    def _handle_messages_to_itself(self) -> None:
         for _ in range(AT_ONCE):
             if not self._to_itself:
                 return
@@ -192,9 +196,8 @@ class Host:
 
     def _guarded(self, rule: Callable[..., None], *args: Any) -> None:
         """Run a rule, and only warn if it raises. The protocol then repairs the state as after a memory fault."""
-        st, v = self.st, self.v
         try:
-            rule(st, self, v, *args)
+            rule(self.st, self, self.v, *args)
         except Exception as error:
             self._context.warn(
                 "rule failed", f"the rule {rule.__name__} failed: {_explained(error, self._spec)}"
@@ -275,7 +278,8 @@ class Host:
             return
         if m is None:
             return
-        j, gate = bisect_left(self.peers, w), self._wires[kind].gate
+        j = bisect_left(self.peers, w)
+        gate = self._wires[kind].gate
         passes = gate is None or bool(gate[self.v][j])
         if mark:
             self._note_arrival(mark, w, kind, passes)
@@ -348,35 +352,39 @@ class Host:
         if j == NONE:
             self.broadcast(v, m)
         elif 0 <= j < len(self.peers):
-            items, payload = self._pack(self.peers[j], m)
-            is_data = payload is not None and self.has_application_data(payload)
+            w = self.peers[j]
+            items, payload = self._pack(w, m)
+            is_data = payload and self.has_application_data(payload)
             for item in items:
-                self._link.unicast(self.peers[j], item, is_data)
+                self._link.unicast(w, item, is_data)
         else:
             raise ProtocolBug(f"there is no slot {j}")
 
     def _pack(self, to: int, m: Any) -> tuple[list[Raw], bytes | None]:
         """Return the items that carry a message on the link, and the payload of its first publication."""
-        kind, _, ends_in_list, _, _ = self._wire_of[type(m)]
+        kind, _, ends_in_list, has_payload, _ = self._wire_of[type(m)]
         values: list[Any]
         if ends_in_list:
             values = [*map(int, m[:-1]), list(map(int, m[-1][: m.size]))]
         else:
             values = list(map(int, m))  # a rule may pass True for 1
-        if isinstance(m, Packed) and packed.is_too_long(values):
+        if isinstance(m, Packed):
+            return self._pack_batch(to, m, kind, values)
+        payload = self._payload(m.publication) if has_payload else None
+        return [Raw(encode((kind, values, payload, self._mark(to, m, values))))], payload
+
+    def _pack_batch(self, to: int, m: Any, kind: int, values: list[Any]) -> tuple[list[Raw], bytes | None]:
+        """Do the work of `_pack` for a protocol in ordinary Python, whose messages can have several publications."""
+        if packed.is_too_long(values):
             name = self._spec.messages[kind].name
             self._context.warn(
                 "too long", f"a message {name} is too long for a datagram; send fewer values at once"
             )
             return [], None
-        publications = publications_in(m)
-        first = self._needed_payload(publications[0]) if publications else None
-        item = Raw(encode((kind, values, first, self._mark(to, m, values))))
-        if len(publications) <= 1:
-            return [item], first
-        others = [(x, self._needed_payload(x)) for x in publications[1:]]
-        ahead = [Raw(encode((len(self._wires), x, payload, 0))) for x, payload in others if payload]
-        return [*ahead, item], first
+        payloads = [(x, self._needed_payload(x)) for x in publications_in(m)]
+        ahead = [Raw(encode((len(self._wires), x, payload, 0))) for x, payload in payloads[1:] if payload]
+        first = payloads[0][1] if payloads else None
+        return [*ahead, Raw(encode((kind, values, first, self._mark(to, m, values))))], first
 
     def after(self, v: int, delay: float, m: Any) -> None:
         if self._wire_of[type(m)].ends_in_list:  # the rule may reuse its list before the message is due

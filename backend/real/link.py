@@ -7,12 +7,7 @@ other settings never becomes a neighbour.
 
 Each neighbour has one unicast frame in flight at a time, which keeps the order. Messages that wait meanwhile share the
 next frame. After the last try, the frame's messages and all waiting messages return to the host. Broadcasts are not
-acknowledged, and can overtake unicasts.
-
-A node with long queues answers BUSY instead of ACK. Its neighbours then pause between frames, so their queues grow
-too, until the publisher has to wait. Since nobody stops sending, a cycle of busy nodes cannot deadlock.
-A node slows a sender only if that harms no other receiver. If application data also goes to a neighbour that keeps up,
-or to the node's own application, the slow neighbour's queue overflows instead, and only its subscribers lack messages.
+acknowledged, and can overtake unicasts. A node with long queues answers BUSY instead of ACK (`_queue`).
 """
 
 import asyncio
@@ -24,7 +19,7 @@ from typing import Any, Protocol, TypeAlias
 from cryptography.exceptions import InvalidTag
 from msgspec import DecodeError, Raw, msgpack
 
-from backend.real._queue import Queue
+from backend.real._queue import BUSY_ITEMS, Backlogs, Queue
 from backend.real.context import Context, log, printable, put_bounded
 from backend.real.frames import HEADER, OVERHEAD, Cipher, What, decode_body, encode
 
@@ -35,14 +30,8 @@ ACK_WAITS_S = (0.05, 0.1, 0.2, 0.4)
 """The time that each try waits for its acknowledgement, unless the neighbour's round trip needs longer."""
 LONGEST_ROUND_TRIP_S = 1.0
 BUSY_PAUSE_S = 0.02
-SHORT_ITEMS, BUSY_ITEMS = 16, 256
-"""The length of a queue at which background traffic waits, and the length at which all senders are slowed."""
 QUEUE_BYTES, DATA_BYTES = 8 << 20, 1 << 20
 """The limit of a queue, and the lower limit for a neighbour's application data, which leaves room for control messages."""
-SERVED_S = 10.0
-"""For this long after its latest application data, a neighbour or the node's application counts as a receiver."""
-BACKLOG_CHECKS = 3
-"""The number of consecutive checks, one every `KEEPALIVE_S`, that find a long queue before the node warns."""
 BROADCASTS_PER_S, BROADCAST_BURST = 400, 32
 """Nothing else limits broadcast frames. Wi-Fi sends them at its lowest rate, of a few Mbit/s."""
 KEEPALIVE_S, FORGET_S = 2.0, 60.0
@@ -80,8 +69,6 @@ class Neighbour:
     earlier_boots: deque[int] = field(default_factory=lambda: deque(maxlen=8))
     taken: int = -1  # the number of its latest unicast
     queue: Queue = field(default_factory=Queue)
-    busy_since_s: float = 0.0  # when the queue last grew to `BUSY_ITEMS`
-    served_s: float = float("-inf")  # when application data was last queued
     round_trip_s: float = 0.0
     sent_s: float = 0.0  # the first try of the frame in flight
     in_flight: list[Raw] = field(default_factory=list)
@@ -125,10 +112,10 @@ class Link:
         self._strangers: dict[int, Stranger] = {}
         self._unheard = dict.fromkeys(listed)  # the listed addresses that have sent no authentic frame
         self._broadcasts = Queue()
+        self.backlogs = Backlogs(context, self._broadcasts)
         self._broadcast_s = float("-inf")  # when the broadcasts so far would have ended at the highest rate
         self._waiting: dict[int, Neighbour] = {}  # neighbours whose queue may be due
         self._flush_is_due = self._is_paced = False
-        self.delivered_s = float("-inf")  # when the node's own application last got a message
         self.on_progress: Callable[[], None] = lambda: None
 
     def start(self) -> None:
@@ -141,19 +128,13 @@ class Link:
         now = self._context.time()
         if now - self._broadcast_s >= KEEPALIVE_S:
             self._broadcast([])
-        self._check_backlog(self._broadcasts, "broadcasts")
+        self.backlogs.check(self._broadcasts, "broadcasts")
         for w, x in list(self.neighbours.items()):
-            self._check_backlog(x.queue, f"messages for {x.name}")
+            self.backlogs.check(x.queue, f"messages for {x.name}")
             if now - x.heard_s > FORGET_S and x.timer is None and not x.queue:
-                del self.neighbours[w]
+                del self.neighbours[w], self.backlogs.queues[w]
                 self.upper.part(w)
                 log.info("neighbour %s is gone", x.name)
-
-    def _check_backlog(self, queue: Queue, what: str) -> None:
-        queue.long_checks = queue.long_checks + 1 if len(queue) >= BUSY_ITEMS // 2 else 0
-        if queue.long_checks >= BACKLOG_CHECKS:
-            text = f"a backlog of {what} delays them, because the link is too slow; publish less, or subscribe to less"
-            self._context.warn("backlog", text)
 
     def warn_about_silence(self) -> None:
         """Name the peers that have not answered since the start. A node with another key never answers."""
@@ -170,26 +151,7 @@ class Link:
     @property
     def is_busy(self) -> bool:
         """Whether the node's own publishers should wait."""
-        return self._slows(None)
-
-    def _slows(self, sender: Neighbour | None) -> bool:
-        """Return whether a queue is long, and slowing this sender (None for the node itself) harms no other receiver."""
-        if len(self._broadcasts) >= BUSY_ITEMS:
-            return True
-        busy = [x.busy_since_s for x in self.neighbours.values() if len(x.queue) >= BUSY_ITEMS]
-        if not busy:
-            return False
-        recently = min(busy) - SERVED_S
-        if sender is not None and self.delivered_s > recently:
-            return False
-        others = (x for x in self.neighbours.values() if x is not sender and len(x.queue) < BUSY_ITEMS)
-        return not any(x.served_s > recently for x in others)
-
-    @property
-    def has_backlog(self) -> bool:
-        """Whether background traffic should wait. It does not wait for a neighbour that has fallen far behind."""
-        queues = self._broadcasts, *(x.queue for x in self.neighbours.values())
-        return any(SHORT_ITEMS <= len(queue) < 2 * BUSY_ITEMS for queue in queues)
+        return self.backlogs.slows(None)
 
     @property
     def is_idle(self) -> bool:
@@ -200,17 +162,18 @@ class Link:
         """Send to all neighbours."""
         self._enqueue(self._broadcasts, item, QUEUE_BYTES)
 
-    def unicast(self, w: int, item: Raw, is_data: bool = False) -> None:
-        """Send to one neighbour. `is_data` says that the item carries an application's message."""
+    def unicast(self, w: int, item: Raw, is_data: object = False) -> None:
+        """Send to one neighbour. `is_data` is true if the item carries an application's message."""
         if (x := self.neighbours.get(w)) is None:  # a testbed gives slots to nodes that were never heard
             self._context.later(ACK_WAITS_S[0], self.upper.came_back, w, item)
             return
         self._waiting[w] = x
+        queue = x.queue
         if is_data:
-            x.served_s = self._context.time()
-        self._enqueue(x.queue, item, DATA_BYTES if is_data else QUEUE_BYTES)
-        if len(x.queue) == BUSY_ITEMS:
-            x.busy_since_s = self._context.time()
+            queue.served_s = self._context.time()
+        self._enqueue(queue, item, DATA_BYTES if is_data else QUEUE_BYTES)
+        if len(queue) == BUSY_ITEMS:
+            queue.busy_since_s = self._context.time()
 
     def _enqueue(self, queue: Queue, item: Raw, most_bytes: int) -> None:
         if queue.bytes >= most_bytes:
@@ -274,8 +237,8 @@ class Link:
         frame = self._cipher.seal(self._counter, encode((what, to, number, items)))
         for address in addresses:
             self._transmit(frame, address)
-        self._counters["frames sent"] += len(addresses)
-        self._counters["bytes sent"] += len(addresses) * len(frame)
+            self._counters["frames sent"] += 1
+            self._counters["bytes sent"] += len(frame)
 
     # --- receiving
 
@@ -323,23 +286,22 @@ class Link:
         if what is What.UNICAST:
             return self._take_unicast(w, x, number, items)
         if is_broadcast:
-            self._hand_up(w, items)
+            for item in items:
+                self.upper.receive(w, item)
         else:
             self._control(w, x, what, number)
         return None
 
     def _take_unicast(self, w: int, x: Neighbour, number: int, items: list[Raw]) -> str | None:
         """Acknowledge a unicast, and pass it up unless it is a repetition, whose first acknowledgement was lost."""
-        answer = What.BUSY if self._slows(x) else What.ACK
+        answer = What.BUSY if self.backlogs.slows(x.queue) else What.ACK
         self._send((x.address,), answer, w, number, [])
-        is_new, x.taken = number > x.taken, max(number, x.taken)
-        if is_new:
-            self._hand_up(w, items)
-        return None if is_new else "repeated"
-
-    def _hand_up(self, w: int, items: list[Raw]) -> None:
+        if number <= x.taken:
+            return "repeated"
+        x.taken = number
         for item in items:
             self.upper.receive(w, item)
+        return None
 
     def _control(self, w: int, x: Neighbour, what: What, number: int) -> None:
         """Handle a neighbour's challenge or acknowledgement."""
@@ -348,11 +310,14 @@ class Link:
         elif what is not What.REPLY and x.timer is not None and x.in_flight and number == x.number:
             x.timer.cancel()
             # After a lost frame the measured time is too long, so the estimate falls at once but rises slowly.
-            measured_s = self._context.time() - x.sent_s
-            x.round_trip_s = min(measured_s, 1.25 * x.round_trip_s + 0.001, LONGEST_ROUND_TRIP_S)
-            x.in_flight, x.timer, self._waiting[w] = [], None, x
+            x.round_trip_s = min(x.heard_s - x.sent_s, 1.25 * x.round_trip_s + 0.001, LONGEST_ROUND_TRIP_S)
+            x.in_flight, x.timer = [], None
             if what is What.BUSY:
                 x.timer = self._context.later(BUSY_PAUSE_S, self._resume, w, x)
+            elif x.queue:
+                self._waiting[w] = x
+            else:
+                self.on_progress()
 
     def _shake_hands(
         self, cipher: Cipher, counter: int, address: Address, what: What, number: int, items: list[Raw]
@@ -392,6 +357,7 @@ class Link:
             x.cipher, x.address, x.counters, x.heard_s, x.taken = cipher, address, [counter] * 2, now, -1
         elif self.upper.meet(w):
             self.neighbours[w] = Neighbour(name, cipher, address, [counter] * 2, now)
+            self.backlogs.queues[w] = self.neighbours[w].queue
             log.info("neighbour %s is at %s", name, shown(address))
         else:
             why = f"the network has more nodes than --nodes, counting nodes that left within {FORGET_S:g} s"

@@ -1,4 +1,4 @@
-"""From a user's choices to what a node runs: the protocol, its parameters, and the node's id."""
+"""Turns a user's options into what a node runs: the protocol, its parameters and the node's id."""
 
 from collections.abc import Mapping
 from hashlib import blake2b
@@ -18,11 +18,11 @@ from engine.run.inputs import ALL_WANTS, VALUES, _is_input
 MOST_NODES = 256
 LONGEST_NAME = 64
 DEPTH, TABLE_SIZE, CHANNELS = 16, 256, 8
-"""What a scenario determines in the simulator: the deepest tree, the least size of a table, the number of channels."""
+"""Defaults for what a scenario sets in the simulator: the tree's depth, the least table size and the channel count."""
 
 
 def obstacle(spec: ProtocolSpec) -> str | None:
-    """Why a protocol can run only in the simulator; None if it can run on a real network."""
+    """Return the reason why a protocol runs only in the simulator, or None if it can run on a real network."""
     given = {(field.name, field.axes) for _, field in storage.columns(spec) if _is_input(field)}
     from_scenario = {name for name, _ in given & VALUES.keys()} - {"degree", "peer"}
     needs = {
@@ -37,7 +37,7 @@ def obstacle(spec: ProtocolSpec) -> str | None:
 
 
 def real_protocol(name: str) -> ProtocolSpec:
-    """The protocol with this name. Raises ScenarioError, also if it needs global knowledge."""
+    """Return the protocol with this name. Raises ScenarioError, also if the protocol needs global knowledge."""
     spec = registry.protocol(name)
     if reason := obstacle(spec):
         allowed = ", ".join(x.name for x in registry.protocols().values() if not obstacle(x))
@@ -46,7 +46,7 @@ def real_protocol(name: str) -> ProtocolSpec:
 
 
 def node_id(spec: ProtocolSpec, name: str, nodes: int) -> int:
-    """The id of the node with this name: the name itself if it is a number, or else its hash. Raises ScenarioError."""
+    """Return a node's id, which is its name if that is a number, and otherwise the name's hash. Raises ScenarioError."""
     if not (0 < len(name.encode(errors="replace")) <= LONGEST_NAME and name.isprintable()):
         raise ScenarioError("name", name, f"1 to {LONGEST_NAME} bytes of printable text", "not a name")
     is_number = name.isascii() and name.isdigit()
@@ -59,7 +59,7 @@ def node_id(spec: ProtocolSpec, name: str, nodes: int) -> int:
 
 
 def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tuple[Program, Settings]:
-    """The program for a network of at most so many nodes, and the settings that neighbours compare.
+    """Return the program for a network of at most `nodes` nodes, and the settings that neighbours compare.
 
     Raises ScenarioError.
     """

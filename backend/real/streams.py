@@ -62,7 +62,7 @@ class Streams:
 
     def is_settled(self, ticket: Ticket) -> bool:
         """Return whether the source of a message may forget it. See `Publisher.is_settled`."""
-        return self.publisher.is_settled(ticket)
+        return self.publisher.is_settled(ticket, self.subscriber.is_resumed)
 
     def withdraw(self, ticket: Ticket) -> None:
         """Note that the source will publish this message and the later messages again after the node's restart."""

@@ -5,7 +5,6 @@ The receiving node then matches the whole topic. A message is cut into parts tha
 with QoS 1 travel in a stream (`streams`), and `_retained` orders and repeats the retained messages.
 """
 
-import re
 import zlib
 from collections.abc import Callable
 
@@ -17,21 +16,20 @@ from backend.real._parts import Assembler, ends_message, split
 from backend.real._publisher import Ticket
 from backend.real._records import EVERYBODY, Part, Plain, Record, Whole, decode_record, has_application_data
 from backend.real._retained import Retained, Value
+from backend.real._topic_checks import LONGEST_TOPIC as LONGEST_TOPIC
+from backend.real._topic_checks import MOST_PAYLOAD as MOST_PAYLOAD
+from backend.real._topic_checks import check as check
+from backend.real._topic_checks import check_filter
 from backend.real.context import Context
 from backend.real.frames import encode
 from backend.real.host import Host
 from backend.real.link import Link
 from backend.real.streams import Streams
-from engine.core.errors import ScenarioError
 from engine.documents import topic_filters
 
-MOST_PAYLOAD, MOST_PROPERTIES, LONGEST_TOPIC = 65_536, 65_536, 1024
 MOST_SEEN = 16_384
 OLD_REPEAT_S = 10.0
 """Ringcast 2.2.0 does not request retained messages, and expects their repetition with this period."""
-_NONCHARACTERS = "".join(chr(plane << 16 | low) for plane in range(17) for low in (0xFFFE, 0xFFFF))
-_FORBIDDEN = re.compile(f"[\0-\x1f\x7f-\x9f\ud800-\udfff\ufdd0-\ufdef{_NONCHARACTERS}]")
-"""Characters for which a broker may close the connection (MQTT 5.0, section 1.5.4)."""
 
 
 class Topics:
@@ -68,7 +66,7 @@ class Topics:
 
     def subscribe(self, wanted: str) -> None:
         """Receive the messages that match this filter, beginning with known retained messages. Raises ScenarioError."""
-        _check_filter(wanted)
+        check_filter(wanted)
         unwanted = [value for value in self._retained.foreign.values() if not self._wants(value.whole.topic)]
         self._filters.add(wanted)
         self._update_channels()
@@ -78,7 +76,7 @@ class Topics:
 
     def unsubscribe(self, wanted: str) -> None:
         """Undo `subscribe` with the same filter. Raises ScenarioError."""
-        _check_filter(wanted)
+        check_filter(wanted)
         self._filters.discard(wanted)
         self._update_channels()
 
@@ -172,7 +170,7 @@ class Topics:
 
     def _repeat(self, whole: Whole) -> int | None:
         """Send a retained message again, and return the number of its first part; return None if it has to wait."""
-        if self._link.has_backlog or self.must_wait(1):
+        if self._link.backlogs.delays_background() or self.must_wait(1):
             return None
         return self._publisher.publish(
             self._channel(whole.topic), self._split(whole), is_repetition=True
@@ -211,11 +209,10 @@ class Topics:
         except (DecodeError, UnicodeError, RecursionError):
             self._context.counters["malformed"] += 1
             return
-        if not isinstance(
-            record, Plain
-        ):  # the streams may publish, which a rule that is running does not expect
+        if not isinstance(record, Plain):
             if isinstance(record, Part) and record.data is None:
                 self._retained.note_alive(record.origin)
+            # The streams may publish, which a rule that is running does not expect.
             self._context.later(0.0, self.streams.receive, channel, record)
         elif not self._has_room():
             text = "messages with QoS 0 are dropped, because the application reads too slowly"
@@ -251,7 +248,7 @@ class Topics:
         expires_s = None if whole.lifetime_s is None else sent_s + whole.lifetime_s
         if position is not None:
             self._subscriber.hold(position)
-        self._link.delivered_s = self._context.time()
+        self._link.backlogs.delivered_s = self._context.time()
         if delivery := self.apply_expiry(Delivery(message, whole.properties, expires_s, position)):
             self._arrived(delivery)
 
@@ -268,35 +265,3 @@ class Topics:
             return Delivery(message._replace(payload=b""), position=delivery.position)
         self.settle(delivery)
         return None
-
-
-def check(topic: str, payload: bytes, qos: int, properties: bytes = b"") -> None:
-    """Check that a message can be published, and raise ScenarioError otherwise."""
-    if not (_is_text(topic) and topic_filters.is_valid_name(topic)):
-        raise ScenarioError(
-            "topic",
-            topic,
-            f"1 to {LONGEST_TOPIC:,} bytes of text without +, # and control characters",
-            "not a topic",
-        )
-    if len(payload) > MOST_PAYLOAD:
-        raise ScenarioError(
-            "payload", f"{len(payload):,} bytes", f"at most {MOST_PAYLOAD:,} bytes", "too long"
-        )
-    if len(properties) > MOST_PROPERTIES:
-        allowed = f"at most {MOST_PROPERTIES:,} bytes"
-        raise ScenarioError("properties", f"{len(properties):,} bytes", allowed, "too long")
-    if qos not in (0, 1):
-        raise ScenarioError("qos", qos, "0 or 1", "not supported")
-
-
-def _check_filter(wanted: str) -> None:
-    if not (_is_text(wanted) and topic_filters.is_valid_filter(wanted)):
-        allowed = "a topic, in which + stands for one level and a final # for all further levels"
-        raise ScenarioError("filter", wanted, allowed, "not a topic filter")
-
-
-def _is_text(topic: object) -> bool:
-    return (
-        isinstance(topic, str) and not _FORBIDDEN.search(topic) and 0 < len(topic.encode()) <= LONGEST_TOPIC
-    )

@@ -162,11 +162,16 @@ def test_killed_nodes_lose_nothing_and_count_what_the_broker_drops_meanwhile(net
     lab.wait_for_routes(net.a, net.b)
 
 
+@pytest.mark.long
 def test_a_node_with_a_new_name_does_not_import_earlier_messages_again(net, lab):
     receiver, sender = lab.application(net.b, "command"), lab.application(net.a)
     sender.publish("command", "earlier")
     receiver.receive_until("earlier")
     net.far.stop()
-    lab.node("renamed", net.b, net.link).wait_for("connected to the MQTT broker")
+    renamed = lab.node("renamed", net.b, net.link)
+    renamed.wait_for("connected to the MQTT broker")
     sender.publish("command", "later")
     assert receiver.receive_until("later") == ["earlier", "later"]
+    renamed.stop()
+    net.far.start()
+    lab.wait_for_routes(net.a, net.b)

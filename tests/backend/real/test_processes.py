@@ -43,7 +43,7 @@ def scenario(protocol="psvr2", events=(), **more):
 
 
 @pytest.mark.slow
-def test_three_terminals_are_a_network(tmp_path):
+def test_a_line_from_standard_input_crosses_three_node_processes(tmp_path):
     key = str(tmp_path / "mesh.key")
     assert main(["key", key]) == 0
     with ExitStack() as stack:
@@ -101,7 +101,7 @@ def test_a_node_warns_if_it_publishes_and_stops_without_neighbours(publishes, ca
     assert ("messages are lost" in caplog.text) == publishes
 
 
-def test_a_node_that_publishes_once_stays_until_a_subscriber_confirms(monkeypatch, caplog):
+def test_a_stopping_publisher_waits_until_a_subscriber_confirms(monkeypatch, caplog):
     monkeypatch.setattr("backend.real.node.ROUTES_S", 0.0)
 
     async def publish(address):
@@ -132,7 +132,7 @@ def test_a_node_warns_if_no_subscriber_confirms(caplog):
     assert "its latest messages are not confirmed" in caplog.text
 
 
-def test_a_comparison_names_the_deliveries_that_are_still_on_their_way():
+def test_the_testbeds_comparison_reports_deliveries_that_are_still_in_transit():
     events = [{"t": 0, "do": "subscribe", "node": "3", "channel": "news"}]
     events += [{"t": 1, "do": "publish", "node": "0", "channel": "news"}]
     run = Run(load_scenario(scenario("flooding", events)))
@@ -200,7 +200,7 @@ def test_the_asyncio_api_carries_a_burst_in_order():
         ("--listen {taken}", "this port is taken"),
     ],
 )
-def test_a_mistake_of_a_node_takes_one_line(arguments, problem, capsys, caplog):
+def test_an_invalid_node_option_prints_a_one_line_error(arguments, problem, capsys, caplog):
     caplog.set_level("WARNING", "ringcast.node")  # so that the command's level is undone afterwards
     with socket.socket(type=socket.SOCK_DGRAM) as taken:
         taken.bind(("127.0.0.1", 0))
@@ -299,7 +299,7 @@ def test_each_kind_of_protocol_works_in_a_testbed(protocol):
 
 
 @pytest.mark.slow
-def test_the_command_reports_on_a_plugin_beside_the_simulator(tmp_path):
+def test_the_testbed_command_prints_a_plugins_real_and_simulated_results(tmp_path):
     (tmp_path / "mine.py").write_text(template("mine").text)
     events = [{"t": 0, "do": "subscribe", "node": "3", "channel": "news"}]
     events += [{"t": 1, "do": "publish", "node": "0", "channel": "news"}]
@@ -314,7 +314,7 @@ def test_the_command_reports_on_a_plugin_beside_the_simulator(tmp_path):
 
 
 @pytest.mark.slow
-def test_ctrl_c_keeps_the_report_and_compares_the_time_so_far(tmp_path):
+def test_ctrl_c_ends_a_testbed_with_a_report_of_the_elapsed_time(tmp_path):
     (tmp_path / "mine.py").write_text(
         template("mine").text.replace("node v publishes\n", "\n    print('published', flush=True)\n")
     )
@@ -387,7 +387,7 @@ def test_a_scenario_that_only_the_simulator_can_run_is_refused(document, problem
 
 
 @pytest.mark.slow
-def test_a_served_testbed_obeys_only_its_operator_and_never_replays(tmp_path):
+def test_a_served_testbed_accepts_only_the_operators_commands_and_refuses_replays(tmp_path):
     (tmp_path / "grid.json").write_text(json.dumps(scenario()))
     command = [
         *RINGCAST,

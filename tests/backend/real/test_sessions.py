@@ -22,7 +22,7 @@ def bridges(count):
     mesh = Mesh(line(count), "psvr2")
     for k in range(count):
         start_bridge(mesh, k)
-    return mesh.run(16)
+    return mesh.run(15)
 
 
 def test_a_killed_subscriber_gets_what_it_had_not_settled_and_what_it_missed():
@@ -96,7 +96,7 @@ def test_a_restarted_publisher_waits_for_a_session_that_it_hears_late():
 def test_a_publisher_that_started_alone_settles_no_undelivered_message_when_it_finds_a_neighbour():
     mesh = bridges(2)
     mesh.cut_link(0, 1)
-    streams = start_bridge(mesh, 0, True).topics.streams
+    streams = start_bridge(mesh, 0).topics.streams
     ticket = publish(mesh, 0, b"x")
     mesh.run(100).cut.clear()
     while not streams.is_settled(ticket):

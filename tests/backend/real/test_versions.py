@@ -8,7 +8,7 @@ import json
 from pathlib import Path
 
 import pytest
-from msgspec import structs
+from msgspec import msgpack, structs
 
 from backend.real import _records
 from backend.real.program import MOST_NODES, configure, obstacle
@@ -54,3 +54,12 @@ def test_default_parameters_have_the_same_message_version_in_the_smallest_and_th
         configure(BUILT_IN[name], {}, 2)[1]["source"]
         == configure(BUILT_IN[name], {}, MOST_NODES)[1]["source"]
     )
+
+
+@pytest.mark.parametrize("number", [0, 10, 200, 0x0AC4, 1 << 16, 1 << 40])
+def test_a_relay_recognises_application_data_without_decoding_the_record(number):
+    part = _records.Part(number % (1 << 32), number, number, b"x" * (number % 1000), (0.0, 0.0, 0.0))
+    data = [part, _records.Plain(part.origin, b"x")]
+    control = [structs.replace(part, data=None), _records.Skip(part.origin, 0, number)]
+    found = [bool(_records.has_application_data(msgpack.encode(record))) for record in data + control]
+    assert found == [True, True, False, False]

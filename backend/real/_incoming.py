@@ -1,0 +1,52 @@
+"""Holds what a subscriber knows about one stream of another node, and relates the stream's clock to its own clock."""
+
+from dataclasses import dataclass, field
+
+from backend.real._records import Part
+from backend.real._store import NEVER
+
+GIVE_UP_S, GIVE_UP_RESTARTED_S = 600.0, 2.0
+"""How long missing parts are awaited from a silent publisher, and from a publisher that has restarted."""
+CLOCK_DRIFT = 1e-3
+"""An upper bound for the relative difference between the speeds of two clocks."""
+
+
+@dataclass(slots=True)
+class Incoming:
+    """Another node's stream. `next` is the number to take next, and `end` follows the highest known number."""
+
+    origin: int
+    channel: int
+    next: int = 0
+    end: int = 0
+    taken: int = 0  # as in `Ask`
+    gap_end: int = 0  # as in `Ask`
+    owed: int = 1 << 62  # the parts from this number on are known to be younger than the subscription
+    complete: int = 0  # follows the last message that was taken or skipped
+    sender: str = ""
+    is_of_2_2: bool = False  # the publisher runs Ringcast 2.2.0
+    patience_s: float = GIVE_UP_S  # shorter if the publisher is stopping or has restarted
+    needs_receipt: bool = False
+    began_s: float = float("inf")  # the time of part 0, too late by the shortest transit
+    since_s: float = 0.0  # as in `Ask`, and too early by the shortest transit
+    latest_s: float = 0.0  # as in `Ask`
+    heard_s: float = 0.0
+    asked_s: float = NEVER
+    early: dict[int, tuple[bytes, float]] = field(default_factory=dict)  # with times on the stream's clock
+    unsettled: dict[int, None] = field(default_factory=dict)  # the first numbers of messages, in order
+
+    @property
+    def settled(self) -> int:
+        """The number of the part at which a restarted node has to continue."""
+        return next(iter(self.unsettled), self.complete)
+
+    def note_times(self, part: Part, now: float, subscribed_at: float) -> None:
+        """Update the stream's clock from a record, and find the parts that are younger than the subscription."""
+        (clock_s, _, age_s), subscribed_s = part.ages_s, now - subscribed_at
+        first, before_first_s = part.older or (part.first, part.ages_s[1])
+        ages = (0, clock_s), (first - 1, before_first_s), (part.number, age_s), (part.number + 1, 0.0)
+        self.owed = min(self.owed, *(number for number, age in ages if age <= subscribed_s))
+        self.began_s = min(now - clock_s, self.began_s + CLOCK_DRIFT * (now - self.heard_s))
+        self.since_s = max(self.since_s, clock_s - subscribed_s)
+        self.end, self.heard_s, self.latest_s = max(self.end, part.number + 1), now, clock_s
+        self.is_of_2_2 = part.confirmed is None
