@@ -69,11 +69,22 @@ def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
         and is_readable(folder.rows)
         and set(folder.names("rows")) == set(map(chunk_name, numbers))
     ):
-        return read_rows(session.spark, sweep, [folder.rows])
+        return _checked(read_rows(session.spark, sweep, [folder.rows]), sweep)
     tables = read_runs(folder, numbers, folder.plan())
     rows = upload(session.spark, tables, lambda action: action(), replicated=not local)
     assert rows is not None  # a sweep has runs
     return rows
+
+
+def _checked(rows: DataFrame, sweep: Sweep) -> DataFrame:
+    """Make a lazy DataFrame fail if it meets a row of an extension, which replaces the files and renumbers the runs.
+
+    The check also makes the query differ from that of an extension, so Spark cannot answer with a cached earlier result.
+    """
+    repetition = f"seed - {sweep.first_seed}"
+    is_own = f"{repetition} < {sweep.repetitions} AND run = point * {sweep.repetitions} + ({repetition})"
+    message = "This sweep has been extended. Use the DataFrame that the later ringcast.sweep returned."
+    return rows.where(f"assert_true({is_own}, '{message}') IS NULL")
 
 
 def _folder(out: str | os.PathLike[str] | None) -> Folder:

@@ -193,13 +193,16 @@ def test_a_reader_gets_all_rows_while_an_extension_moves_them(simulated, tmp_pat
 
 
 def test_an_extended_sweep_on_spark_equals_a_sweep_that_had_all_seeds_from_the_start(session, tmp_path):
-    ringcast.sweep(DOCUMENT, repetitions=2, spark=session.spark, out=tmp_path / "extended")
+    earlier = ringcast.sweep(DOCUMENT, repetitions=2, spark=session.spark, out=tmp_path / "extended")
+    assert earlier.cache().count() == sweep(2).runs  # Spark must not return these rows for the extension
     frames = [
         ringcast.sweep(DOCUMENT, repetitions=5, spark=session.spark, out=tmp_path / name)
         for name in ("extended", "fresh")
     ]
     for frame in frames:
         assert [row.asDict() for row in frame.collect()] == support.plain_loop(sweep(5))
+    with pytest.raises(Exception, match=r"has been extended|FAILED_READ_FILE"):
+        earlier.unpersist().select("seed").collect()
     extended, fresh = Folder(tmp_path / "extended"), Folder(tmp_path / "fresh")
     assert sorted(extended.files.entries()) == sorted(fresh.files.entries())
     for name in ("sweep.json", "summary.json", "summary.parquet/part-000000.parquet"):
