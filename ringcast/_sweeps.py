@@ -190,7 +190,12 @@ class SweepResults:
                     "plugins", name, "ringcast.register with the file as it was", problem
                 ) from None
             if not trust_plugins:
-                allowed = f"trust_plugins=True, which executes the stored source; read it first in plugins[{name!r}]"
+                stored = (
+                    f"the stored source; read it first in plugins[{name!r}]"
+                    if "text" in self._stored[name]
+                    else f"a pickle, which may contain other code than plugins[{name!r}] shows"
+                )
+                allowed = f"trust_plugins=True, which executes {stored}"
                 raise ScenarioError("plugins", name, allowed, error.problem) from None
             return self._stored[name]
         return None

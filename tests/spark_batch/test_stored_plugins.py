@@ -81,6 +81,8 @@ def test_a_class_from_a_script_is_stored_without_the_rest_of_the_script(tmp_path
     [edited] = ringcast.register(cls)
     found, flood = ringcast.read_sweep(path), cls.flood
     assert "class FromCell(Base):" in found.plugins[spec.name]
+    with pytest.raises(ringcast.ScenarioError, match="executes a pickle, which may contain other code"):
+        found.reproduce(0)
     assert delivered(found.reproduce(0, trust_plugins=True)) == 3
     assert (cls.STEP, cls.flood, linecache.getline(str(script), 1)) == (9, flood, "# moved down\n")
     assert registry.protocol(spec.name) is edited
