@@ -9,9 +9,10 @@ so their monotonic clocks agree.
 import time
 from contextlib import suppress
 
-from msgspec import DecodeError, Struct, json
+from msgspec import DecodeError, Struct, field, json
 
 from backend.real._mqtt_packets import Publication
+from backend.real._session_memory import Memory
 from backend.real.context import printable
 from engine.core.errors import ScenarioError
 
@@ -25,6 +26,7 @@ class Claim(Struct):
     name: str
     started_ns: int
     rival_ns: int = 0
+    memory: Memory = field(default_factory=Memory)
 
 
 class Claimant:
@@ -39,17 +41,16 @@ class Claimant:
         with suppress(DecodeError, UnicodeError):
             self.found = json.decode(payload, type=Claim)
 
-    @property
-    def has_run_before(self) -> bool:
-        """Whether the claim that was found has this node's name."""
-        return self.found is not None and self.found.name == self._own.name
-
-    def renew(self) -> Publication:
-        """Return the claim to publish. Raise ScenarioError if an earlier node still uses the broker."""
+    def contest(self) -> None:
+        """Name a later node as the rival. Raise ScenarioError if an earlier node still uses the broker."""
         own, found = self._own, self.found
         if found and found.rival_ns == own.started_ns:
             problem = f"the node {printable(found.name[:64])} uses this broker already"
             raise ScenarioError("--mqtt", self._broker, "one node for each broker", problem)
         if found and found.started_ns > own.started_ns:
             own.rival_ns = found.started_ns
-        return Publication(TOPIC, json.encode(own), qos=0, retain=True)
+
+    def publication(self, memory: Memory) -> Publication:
+        """Return the claim to publish, with this memory for the node's successor."""
+        self._own.memory = memory
+        return Publication(TOPIC, json.encode(self._own), qos=0, retain=True)

@@ -158,6 +158,8 @@ class Exporter:
                 self._context.warn("acknowledged early", text)
             self._unacknowledged_bytes -= self._unacknowledged.popleft().cost
             self._connection.acknowledge(receipt.packet_id)
+            if receipt.ticket is not None:
+                self._node.topics.streams.release(receipt.ticket)
             if not self.has_serial_ids:  # the next message may have the same id and the same content
                 self._recent.pop(receipt.packet_id, None)
 
@@ -169,9 +171,12 @@ class Exporter:
         """Whether the oldest unacknowledged message has left the queue, so that waiting may avoid a duplicate."""
         return bool(self._unacknowledged) and not self._unacknowledged[0].is_queued
 
-    def close(self) -> None:
-        """Leave the unacknowledged messages to the broker's session, and count the other queued messages as lost."""
-        for receipt in self._unacknowledged:
+    def close(self, *, has_rival: bool = False) -> None:
+        """Leave the unacknowledged messages to the broker's session, and count the other queued messages as lost.
+
+        If another node keeps the broker, that node has also received the messages of the earlier connections.
+        """
+        for receipt in self._recent.values() if has_rival else self._unacknowledged:
             receipt.is_queued = False
             if receipt.ticket is not None:
                 self._node.topics.streams.withdraw(receipt.ticket)

@@ -213,23 +213,19 @@ class Publisher:
 
     # --- confirmations
 
-    def is_settled(self, ticket: Ticket, has_restarted: bool) -> bool:
+    def is_settled(self, ticket: Ticket) -> bool:
         """Return whether the source of a message may forget it.
 
         That is the case when all reachable sessions have confirmed the message. If one subscriber has confirmed it, the
-        others can delay this by at most `KEEP_S`. A node that knows no session has no receipts to wait for. A node
-        that has restarted has forgotten the sessions, so it settles nothing until it has heard of them again.
+        others can delay this by at most `KEEP_S`. A node that knows no session has no receipts to wait for.
         """
         out, now = self._streams[ticket.channel], self._context.time()
         if ticket.end <= out.first:
             return True
-        knows_sessions = now - self._alone_s > DISCOVERY_S
-        if has_restarted and not knows_sessions:
-            return False
         age_s = now - out.published_s(ticket.end - 1)
         if ticket.end <= out.delivered:
             return age_s > KEEP_S or all(x >= ticket.end for x in self._reachable_positions(ticket.channel))
-        return knows_sessions and age_s > 1.0 and not self._subscribed(ticket.channel)
+        return now - self._alone_s > DISCOVERY_S and age_s > 1.0 and not self._subscribed(ticket.channel)
 
     def withdraw(self, ticket: Ticket) -> None:
         """Stop expecting a confirmation for this message and the later messages of its stream."""

@@ -37,6 +37,7 @@ class Outgoing:
     goal: int = 0  # the number up to which subscribers have to confirm
     goal_s: float = NEVER  # the time of part `goal - 1`
     delivered: int = 0  # the highest position that any subscriber has confirmed
+    released: int = 0  # the source has no copy of the parts before this number
     confirmed: int = 0  # as in `Part`
     reached: dict[int, int] = field(default_factory=dict)  # `Ask.taken` of each subscriber that has answered
     fastest: int = 0  # the highest `Ask.taken`

@@ -12,12 +12,13 @@ import asyncio
 from contextlib import suppress
 from typing import Any
 
-from backend.real import _mqtt_claim
+from backend.real import _mqtt_claim, _session_memory
 from backend.real._mqtt_client import Connection
 from backend.real._mqtt_export import Exporter, Receipt
 from backend.real._mqtt_import import Importer
 from backend.real._mqtt_packets import Delivery
 from backend.real._mqtt_retained import RetainedCopies
+from backend.real._session_memory import Memory
 from backend.real.context import log
 from backend.real.node import Node
 from engine.core.errors import ScenarioError
@@ -44,6 +45,7 @@ class Bridge:
         self._has_session = self._has_been_ready = self._is_mosquitto = False
         self._last_subscription = self._last_packet_id = self._skipped_ids = 0
         self._retry_s = FIRST_RETRY_S
+        self._is_ready, self._saved = False, Memory()  # the memory in the claim at the broker
         self._ended: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         node.topics.keep_session()
 
@@ -60,7 +62,9 @@ class Bridge:
                     task.cancel()
                 if not self._ended.done():
                     await self._finish()
-                self._exporter.close()
+                self._exporter.close(has_rival=self._ended.done())
+                if self._is_ready:  # a stopping node counts its losses itself
+                    self._claim(Memory(self._memory().sessions))
                 stopped.cancel()
                 for task in services:
                     task.cancel()
@@ -78,10 +82,24 @@ class Bridge:
         while True:
             await asyncio.sleep(POLL_S)
             self._exporter.acknowledge()
+            if self._is_ready and (memory := self._memory()) != self._saved:
+                self._claim(memory)
+
+    def _memory(self) -> Memory:
+        return _session_memory.save(self._node.topics.streams.publisher, self._node.context)
+
+    def _claim(self, memory: Memory) -> None:
+        """Replace the claim at the broker."""
+        limits, claim, self._saved = self._connection.limits, self._claimant.publication(memory), memory
+        if claim.packet_bytes > limits.packet_bytes:
+            self._warn("accepts too small packets to remember the other bridges for a restart of this node")
+            claim = self._claimant.publication(Memory())
+        self._connection.publish(claim._replace(retain=limits.has_retain))
 
     async def _stay_connected(self) -> None:
         while True:
             problem = await self._connection.run(self._host, self._port)
+            self._is_ready = False
             self._exporter.on_disconnect()
             self._importer.on_disconnect()
             self._warn(f"{problem}; the node keeps trying")
@@ -118,13 +136,13 @@ class Bridge:
                 "has lost the node's session, so an unknown number of its clients' messages may be lost"
             )
         try:
-            self._connection.publish(
-                self._claimant.renew()._replace(retain=self._connection.limits.has_retain)
-            )
+            self._claimant.contest()
         except ScenarioError as error:
             self._ended.set_exception(error)
             return
-        self._has_been_ready, self._retry_s = True, FIRST_RETRY_S
+        self._claim(self._memory())
+        self._is_ready = self._has_been_ready = True
+        self._retry_s = FIRST_RETRY_S
         self._importer.on_ready(self._connection)
 
     def on_message(self, delivery: Delivery) -> None:
@@ -132,15 +150,21 @@ class Bridge:
         m, receipt = delivery.message, self._exporter.register(delivery)
         if m.topic == _mqtt_claim.TOPIC:
             self._claimant.read(m.payload)
-            # Under a new name, a resumed session would get every message that the publishers still store.
-            if self._has_session and not self._has_been_ready and self._claimant.has_run_before:
-                self._node.topics.keep_session(is_resumed=True)
+            if self._claimant.found and not self._has_been_ready:
+                self._succeed(self._claimant.found)
         elif m.topic == VERSION_TOPIC:
             self._is_mosquitto = self._exporter.has_serial_ids = m.payload.startswith(b"mosquitto")
         elif receipt:
             self._export(delivery, receipt)
         if m.qos:
             self._count_gap(delivery.packet_id)
+
+    def _succeed(self, claim: _mqtt_claim.Claim) -> None:
+        """Continue the work of the node that has left this claim."""
+        _session_memory.restore(self._node.topics.streams.publisher, self._node.context, claim.memory)
+        # Under a new name, a resumed session would get every message that the publishers still store.
+        if self._has_session and claim.name == self._node.name:
+            self._node.topics.keep_session(is_resumed=True)
 
     def on_published(self, packet_id: int, problem: str | None) -> None:
         """Pass the broker's answer to the importer."""

@@ -62,7 +62,12 @@ class Streams:
 
     def is_settled(self, ticket: Ticket) -> bool:
         """Return whether the source of a message may forget it. See `Publisher.is_settled`."""
-        return self.publisher.is_settled(ticket, self.subscriber.is_resumed)
+        return self.publisher.is_settled(ticket)
+
+    def release(self, ticket: Ticket) -> None:
+        """Note that the source has forgotten this message and the earlier messages of its stream."""
+        out = self.publisher.store.streams[ticket.channel]
+        out.released = max(out.released, ticket.end)
 
     def withdraw(self, ticket: Ticket) -> None:
         """Note that the source will publish this message and the later messages again after the node's restart."""

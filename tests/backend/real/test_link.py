@@ -207,11 +207,11 @@ def test_a_node_that_is_alone_on_its_interface_says_so(caplog):
 
 def test_a_congested_receiver_slows_its_sender():
     mesh = pair()
-    mesh[1].link._slows = lambda sender: True
+    mesh[1].link.backlogs.slows = lambda sender: True
     send(mesh, items(300, 1000))
     assert mesh[0].link.is_busy
     assert 40 <= len(mesh.run(1)[1].upper.got) <= 50
-    del mesh[1].link._slows
+    del mesh[1].link.backlogs.slows
     assert len(mesh.run(1)[1].upper.got) == 300
     assert not mesh[0].link.is_busy
 

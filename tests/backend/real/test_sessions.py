@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from backend.real import _publisher, _store
+from backend.real import _publisher, _session_memory, _store
 from tests.backend.real.test_topics import publish
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -16,6 +16,16 @@ def start_bridge(mesh, k, is_resumed=False):
     station.topics.keep_session(is_resumed=is_resumed)
     station.topics.subscribe("#")
     return station
+
+
+def restart_bridge(mesh, k, is_killed=True):
+    """Restart a bridge with the memory that its broker would keep. A stopping node counts its losses itself."""
+    old = mesh[k]
+    memory = _session_memory.save(old.topics.streams.publisher, old.context)
+    new = start_bridge(mesh, k, True)
+    memory = memory if is_killed else _session_memory.Memory(memory.sessions)
+    _session_memory.restore(new.topics.streams.publisher, new.context, memory)
+    return new
 
 
 def bridges(count):
@@ -86,7 +96,7 @@ def test_a_ticket_settles_in_a_network_without_other_sessions():
 def test_a_restarted_publisher_waits_for_a_session_that_it_hears_late():
     mesh = bridges(3)
     mesh.cut_link(1, 2)
-    streams = start_bridge(mesh, 0, True).topics.streams
+    streams = restart_bridge(mesh, 0).topics.streams
     ticket = publish(mesh, 0, b"x")
     assert (mesh.run(8)[1].payloads, streams.is_settled(ticket)) == ([b"x"], False)
     mesh.cut.clear()
@@ -211,3 +221,26 @@ def test_every_message_reaches_every_bridge_through_random_kills_cuts_and_loss(s
     for k, lives in stations.items():
         expected = set().union(*(sent[w] for w in sent if w != k))
         assert {payload for station in lives for payload in station.payloads} == expected
+
+
+@pytest.mark.parametrize("seed", [0, 1, *(pytest.param(k, marks=pytest.mark.long) for k in range(2, 12))])
+def test_a_publisher_that_restarts_repeatedly_counts_exactly_what_an_absent_bridge_misses(seed):
+    mesh, random = bridges(3), Random(seed)
+    mesh.kill(2) if seed % 2 else mesh.cut_link(1, 2)
+    sent, queued, counted = set(), [], 0
+    for life in range(4):
+        sent |= (new := {b"%d %d" % (life, k) for k in range(random.randint(1, 5))})
+        tickets = {x: publish(mesh, 0, x) for x in queued + sorted(new)}
+        streams = mesh.run(40 if life == 1 else random.choice([1, 8, 40]))[0].topics.streams
+        queued = [x for x, ticket in tickets.items() if not streams.is_settled(ticket)]
+        for x, ticket in tickets.items():
+            streams.withdraw(ticket) if x in queued else streams.release(ticket)
+        is_killed = random.random() < 0.5
+        counted += 0 if is_killed else streams.publisher.unconfirmed()[0]
+        counted += restart_bridge(mesh, 0, is_killed).counters["lost: killed"]
+    for x in queued:
+        publish(mesh, 0, x)
+    start_bridge(mesh, 2, True) if seed % 2 else mesh.cut.clear()
+    mesh.run(60)
+    assert set(mesh[1].payloads) == sent
+    assert len(sent - set(mesh[2].payloads)) == counted > 0

@@ -1,0 +1,53 @@
+"""Carries a publisher's knowledge of other bridges across its restart. The bridge keeps it in its claim at the broker.
+
+Without it, a restarted node would not know that an absent bridge lacks its messages, and could not count their loss.
+"""
+
+from msgspec import Struct
+
+from backend.real._publisher import Publisher, Session
+from backend.real._store import NEVER
+from backend.real.context import Context
+
+NO_ORIGIN = -1
+
+
+class Memory(Struct):
+    """What a node's successor has to know.
+
+    `sessions` has the channels of each session, and the whole minutes for which it has been silent. `owed` is the number
+    of parts that only this node still has, and that the sessions in `waiting` have not confirmed.
+    """
+
+    sessions: dict[str, tuple[list[int], int]] = {}
+    owed: int = 0
+    waiting: list[str] = []
+
+
+def save(publisher: Publisher, context: Context) -> Memory:
+    """Return the publisher's present memory, which rarely changes while all sessions are reachable."""
+    memory, now = Memory(), context.time()
+    sessions = {name: x for name, x in publisher.sessions.items() if x.channels}
+    memory.sessions = {
+        name: (sorted(x.channels), int((now - x.heard_s) / 60)) for name, x in sessions.items()
+    }
+    waiting: set[str] = set()
+    for channel, out in publisher.store.streams.items():
+        positions = {
+            name: x.positions.get(channel, 0) for name, x in sessions.items() if channel in x.channels
+        }
+        memory.owed += out.released - min([out.released, *positions.values()])
+        waiting |= {name for name, position in positions.items() if position < out.released}
+    memory.waiting = sorted(waiting)
+    return memory
+
+
+def restore(publisher: Publisher, context: Context, memory: Memory) -> None:
+    """Await the sessions that the node's predecessor knew, and count the parts that have died with the predecessor."""
+    for name, (channels, silent_minutes) in memory.sessions.items():
+        heard_s = context.time() - 60 * silent_minutes
+        publisher.sessions.setdefault(name, Session(NO_ORIGIN, NEVER, heard_s, channels=set(channels)))
+    if memory.owed > 0:
+        names = ", ".join(memory.waiting)
+        text = f"messages with QoS 1 for {names} may be lost, because this node was killed before their confirmation"
+        context.lose("killed", text, memory.owed)
