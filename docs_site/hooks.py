@@ -27,7 +27,6 @@ from docs_site import (
     promises,
     redirects,
     reference,
-    settings,
     systems,
     wire,
 )
@@ -48,7 +47,6 @@ PARTS: dict[str, Callable[..., str]] = {
     "report": reference.report,
     "role": reference.role,
     "scenario": reference.scenario,
-    "settings": settings.reference,
     "sources": systems.sources,
     "systems": systems.overview,
     "weaknesses": promises.weaknesses,
