@@ -4,6 +4,9 @@ All nodes have the same client id, so each connection of one node ends the conne
 connection, a node reads a retained claim and replaces it with its own claim. The node that started first names the other
 node as its rival there, and a node that finds itself named as the rival stops. Both nodes run on the broker's machine,
 so their monotonic clocks agree.
+
+A node also stamps its claim every second. The stamp is part of the broker's state, so it tells the next connection
+since when the session's messages may have waited, also if the broker has loaded an old file.
 """
 
 import time
@@ -18,6 +21,9 @@ from engine.core.errors import ScenarioError
 
 TOPIC = "$ringcast/node"
 """The filter # does not match a topic that begins with $, so neither applications nor the network get the claim."""
+STAMP_S = 1.0
+OLDEST_S = 1e9
+"""The age that stands for an unknown time, which precedes every known publication."""
 
 
 class Claim(Struct):
@@ -27,6 +33,7 @@ class Claim(Struct):
     started_ns: int
     rival_ns: int = 0
     memory: Memory = field(default_factory=Memory)
+    stamp_s: float | None = None
 
 
 class Claimant:
@@ -52,5 +59,18 @@ class Claimant:
 
     def publication(self, memory: Memory) -> Publication:
         """Return the claim to publish, with this memory for the node's successor."""
-        self._own.memory = memory
+        self._own.memory, self._own.stamp_s = memory, time.monotonic()
         return Publication(TOPIC, json.encode(self._own), qos=0, retain=True)
+
+    @property
+    def needs_stamp(self) -> bool:
+        """Whether the claim is due to be published again."""
+        return time.monotonic() - (self._own.stamp_s or 0.0) >= STAMP_S
+
+    def absence_s(self) -> float | None:
+        """Return how long the broker has been without a node, or None if the machine has restarted since."""
+        stamp_s = (self.found or self._own).stamp_s
+        if stamp_s is None:  # the broker may forbid the claim's topic
+            return OLDEST_S
+        passed_s = time.monotonic() - stamp_s
+        return None if passed_s < 0 else max(0.0, passed_s - STAMP_S)

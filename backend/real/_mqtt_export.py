@@ -9,6 +9,7 @@ import asyncio
 from collections import deque
 from dataclasses import dataclass
 
+from backend.real._mqtt_claim import OLDEST_S
 from backend.real._mqtt_client import RECEIVE_MAXIMUM, Connection
 from backend.real._mqtt_packets import OVERHEAD_BYTES, Delivery, Publication
 from backend.real._publisher import Ticket
@@ -33,17 +34,18 @@ class Receipt:
     cost: int
     is_queued: bool = False
     ticket: Ticket | None = None
+    is_repeated: bool = False
 
 
 @dataclass(slots=True)
 class Queued:
-    """A message that waits for the network. `stored` and `again` are arguments of `Topics.publish`."""
+    """A message that waits for the network. `stored` is an argument of `Topics.publish`."""
 
     message: Publication
     receipt: Receipt
     since_s: float
     stored: bool
-    again: bool
+    waited_s: float | None  # at the broker, or None until the bridge knows
 
 
 class Exporter:
@@ -65,6 +67,18 @@ class Exporter:
         if not has_session:
             self._recent.clear()
 
+    def date_backlog(self, absence_s: float | None) -> None:
+        """Give the messages that have waited in the session the time at which the broker lost its node.
+
+        After a restart of the machine, that time is unknown. A message that the broker has sent before then counts as
+        very old, and the other messages count from the start of the machine's clock.
+        """
+        for queued in self._queue:
+            if queued.waited_s is None:
+                after_restart_s = OLDEST_S if queued.receipt.is_repeated else queued.since_s
+                queued.waited_s = after_restart_s if absence_s is None else absence_s
+        self._has_work.set()
+
     def on_disconnect(self) -> None:
         """Forget the pending acknowledgements, which are valid only on their connection."""
         self._connection, self._unacknowledged_bytes = None, 0
@@ -73,7 +87,9 @@ class Exporter:
     def register(self, delivery: Delivery) -> Receipt | None:
         """Schedule the acknowledgement of a message. Return its receipt, or None if the bridge has the message already."""
         m, packet_id = delivery.message, delivery.packet_id
-        receipt = new = Receipt(packet_id, hash((m.topic, m.payload)), m.cost)
+        receipt = new = Receipt(
+            packet_id, hash((m.topic, m.payload)), m.cost, is_repeated=delivery.is_repeated
+        )
         if m.qos:
             known = self._recent.get(packet_id)
             if delivery.is_repeated and known and known.digest == new.digest:
@@ -83,7 +99,7 @@ class Exporter:
             self._unacknowledged_bytes += receipt.cost
         return new if receipt is new else None
 
-    def add(self, m: Publication, receipt: Receipt, *, stored: bool, again: bool) -> bool:
+    def add(self, m: Publication, receipt: Receipt, *, stored: bool, waited_s: float | None = 0.0) -> bool:
         """Queue a message, and return whether the network can carry it. Every dropped message is counted."""
         try:
             check(m.topic, m.payload, m.qos, m.properties)
@@ -93,7 +109,7 @@ class Exporter:
         if m.qos == 0 and self._queued_bytes >= QOS_0_BYTES:
             self._lose_to_backlog(m)
             return True
-        self._queue.append(Queued(m, receipt, self._context.time(), stored, again))
+        self._queue.append(Queued(m, receipt, self._context.time(), stored, waited_s))
         self._queued_bytes += m.cost
         receipt.is_queued = True
         while self._queued_bytes > MOST_BYTES:
@@ -114,7 +130,7 @@ class Exporter:
     async def run(self) -> None:
         """Publish the queued messages as fast as the network takes them."""
         while True:
-            while not self._queue:
+            while not self._queue or self._queue[0].waited_s is None:
                 self._has_work.clear()
                 await self._has_work.wait()
             await self._node.ready_to_publish(self._queue[0].message.qos)
@@ -135,7 +151,7 @@ class Exporter:
             m.qos,
             m.retain,
             stored=queued.stored,
-            again=queued.again,
+            age_s=now_s - queued.since_s + (queued.waited_s or 0.0),
             properties=m.properties,
             lifetime_s=None if m.expires_s is None else m.expires_s - now_s,
         )

@@ -28,7 +28,6 @@ class Pending:
 
     message: Publication
     delivery: _inbox.Delivery | None
-    is_imported: bool = True
     failures: int = 0
 
 
@@ -63,9 +62,9 @@ class Importer:
         """Begin to send on a new connection, and restore the retained messages that the broker has lost."""
         self._connection = connection
         queued = {pending.message.topic for pending in self._queue if pending.message.retain}
-        for message, is_imported in self._copies.missing(self._context.time()):
+        for message in self._copies.missing(self._context.time()):
             if message.topic not in queued:
-                self._queue.append(Pending(message, None, is_imported))
+                self._queue.append(Pending(message, None))
         self._send()
 
     def on_disconnect(self) -> None:
@@ -90,7 +89,7 @@ class Importer:
             self._drop(pending, f"the broker refuses it ({problem})")
         else:
             if pending.message.retain:
-                self._copies.remember(pending.message, is_imported=pending.is_imported)
+                self._copies.remember(pending.message)
             self._settle(pending)
         self._send()
 

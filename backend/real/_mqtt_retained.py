@@ -1,41 +1,47 @@
 """A copy of the broker's retained messages, from which the bridge restores what a restarted broker has forgotten.
 
-After each connection, the broker sends its retained messages. A message that it lacks is restored. If it has another
-value, a local client may have published that value while the bridge was away, so the value normally counts as new.
-The exception is a value from the network on a broker that has kept the session: a change with QoS 1 would have arrived
-through the session, so the broker has loaded an outdated file.
+After each connection, the broker sends its retained messages. A message that it lacks is restored. A different value
+may come from an outdated file, so it is replaced too, unless it has provably been published since the copy was made.
 """
 
 from collections import OrderedDict
-from typing import NamedTuple
+from enum import Enum, auto
 
 from backend.real._mqtt_packets import Publication
 
 MOST_BYTES = 16_000_000
+MOST_INITIAL = 65_536
 
 
-class Copy(NamedTuple):
-    message: Publication
-    is_imported: bool
+class Verdict(Enum):
+    """How a value in the broker's store relates to the bridge's copy."""
+
+    SAME = auto()
+    NEWER = auto()
+    OUTDATED = auto()
+    UNKNOWN = auto()
 
 
 class RetainedCopies:
     """The latest retained message of each topic. The oldest copies give way when they exceed `MOST_BYTES`."""
 
     def __init__(self) -> None:
-        self._copies: OrderedDict[str, Copy] = OrderedDict()
-        self._bytes, self._has_session = 0, False
+        self._copies: OrderedDict[str, Publication] = OrderedDict()
+        self._bytes = self._connections = 0
+        self._initial: set[int] = set()  # hashes of the values that the broker had before the node started
         self._unconfirmed: set[str] = set()  # the topics that the broker has not shown on this connection
+        self._outdated: set[str] = set()
 
-    def on_connect(self, has_session: bool) -> None:
+    def on_connect(self) -> None:
         """Begin a new comparison with the broker."""
-        self._has_session = has_session
-        self._unconfirmed = {topic for topic, copy in self._copies.items() if copy.message.payload}
+        self._connections += 1
+        self._unconfirmed = set(self._copies)
+        self._outdated.clear()
 
-    def remember(self, m: Publication, *, is_imported: bool) -> None:
+    def remember(self, m: Publication) -> None:
         """Record that the broker has retained this message. An empty payload is a deletion."""
         self.forget(m.topic)
-        self._copies[m.topic] = Copy(m, is_imported)
+        self._copies[m.topic] = m
         self._bytes += m.cost
         while self._bytes > MOST_BYTES:
             self.forget(next(iter(self._copies)))
@@ -44,20 +50,27 @@ class RetainedCopies:
         """Remove the copy of a topic, if there is one."""
         self._unconfirmed.discard(topic)
         if copy := self._copies.pop(topic, None):
-            self._bytes -= copy.message.cost
+            self._bytes -= copy.cost
 
-    def compare(self, stored: Publication) -> bool:
-        """Compare a message from the broker's store with its copy, and return whether the network should get it."""
-        copy = self._copies.get(stored.topic)
-        if copy and copy.message.payload == stored.payload:
-            self._unconfirmed.discard(stored.topic)
-            return False
-        if copy and copy.is_imported and self._has_session:
-            self._unconfirmed.add(stored.topic)
-            return False
-        return True
+    def compare(self, stored: Publication, *, has_claim: bool) -> Verdict:
+        """Judge a message from the broker's store. A broker without the claim has no state from this node's time."""
+        topic, digest = stored.topic, hash((stored.topic, stored.payload))
+        copy, is_first = self._copies.get(topic), self._connections == 1
+        if is_first and len(self._initial) < MOST_INITIAL:
+            self._initial.add(digest)
+        is_new = not (is_first or has_claim or digest in self._initial)
+        if copy is None:
+            return Verdict.NEWER if is_new else Verdict.UNKNOWN
+        if copy.payload == stored.payload:
+            self._unconfirmed.discard(topic)
+            return Verdict.SAME
+        # The store is at least as recent as a message that the session has delivered on this connection.
+        if is_new or topic not in self._unconfirmed:
+            return Verdict.NEWER
+        self._outdated.add(topic)
+        return Verdict.OUTDATED
 
-    def missing(self, now_s: float) -> list[Copy]:
-        """Return the unexpired messages that the broker lacks, once it has sent all its retained messages."""
-        copies = (copy for topic, copy in self._copies.items() if topic in self._unconfirmed)
-        return [copy for copy in copies if not copy.message.has_expired(now_s)]
+    def missing(self, now_s: float) -> list[Publication]:
+        """Return the messages and deletions that the broker lacks, once it has sent all its retained messages."""
+        copies = (m for topic, m in self._copies.items() if topic in self._unconfirmed)
+        return [m for m in copies if m.topic in self._outdated or (m.payload and not m.has_expired(now_s))]

@@ -1,12 +1,13 @@
-"""Decides which retained message of a topic is the latest, and repeats a node's own retained messages on demand.
+"""Decides which retained message of a topic is the latest, and keeps that message available in the network.
 
-The publisher of a retained message sends it again when a subscriber has skipped or lost that part of the stream, so an
-idle network carries no repetitions. A node remembers the retained messages of its channels for its later filters.
-
-A message states its age, and each node converts the age to a time on its own monotonic clock. The later message wins.
-Versions, which come from wall clocks, decide only if the times are close, or if a publisher runs Ringcast 2.2.0.
-A message that a broker had stored before its node started has no known age. It gets the lowest version, and replaces
-only a message whose publisher has restarted or is silent.
+1. A publication or deletion states its age, which each node converts to a time on its own monotonic clock. The later
+   message wins. Versions, which come from wall clocks, decide only between close times and for Ringcast 2.2.0.
+2. A message that was only found in a broker's store has no known age, and loses against every publication or deletion.
+   Of two such messages, an established message wins, and otherwise the higher version.
+3. Each message has a keeper, at first its publisher. The keeper sends the message again when a subscriber has skipped
+   or lost that part of its stream, so an idle network carries no repetitions.
+4. A node repeats a message that it knows, and so becomes a keeper, if it hears a conflicting message or if the keeper
+   is silent. It leaves this to any node that is quicker. Of two keepers, the node with the higher origin remains.
 """
 
 import time
@@ -17,16 +18,20 @@ from msgspec.structs import replace
 
 from backend.real._records import LAST_TIME, ORIGIN_BITS, Whole
 from backend.real._store import NEVER
-from backend.real.context import ENTRY_BYTES, ByteTable, Context, put_bounded
+from backend.real.context import ENTRY_BYTES, ByteTable, Context, printable, put_bounded
 
 RETAINED_BYTES = 16 << 20
-"""The limit for a node's own retained messages, and also the limit for the messages of other nodes."""
-MOST_DIGESTS, MOST_ORIGINS = 65_536, 4096
+"""The limit for the messages that a node keeps, and also the limit for the messages that other nodes keep."""
+MOST_ORIGINS = 4096
 REPEATED_BYTES_PER_S, RETRY_S = 131_072, 0.02
 DELAY_S = 5.0
 """The period in which repetitions that are not urgent are collected."""
+CORRECT_S = 1.0
+"""The longest random delay before a node answers a conflicting message."""
+ESTABLISHED_S = 30.0
+"""The time in the network after which a message of unknown age wins against a message that has just been found."""
 SILENT_S = 25.0
-"""The time without an announcement or repetition after which a publisher is taken to be gone."""
+"""The time without an announcement or repetition after which a keeper is taken to be gone."""
 CLOSE_S = 1.0
 """Times that differ by less may be in the wrong order, because the transit times are unknown."""
 STORED = 1
@@ -35,13 +40,15 @@ STORED = 1
 
 @dataclass(slots=True)
 class Value:
-    """A retained message. `sent_s` is the time on this node's clock to which the durations in `whole` refer."""
+    """A retained message, whose keeper is `origin`. The durations in `whole` refer to `sent_s` on this node's clock."""
 
     whole: Whole
     origin: int
     channel: int
     sent_s: float
     number: int = -1  # of the first part of its latest copy in this node's stream
+    arrived_s: float = NEVER  # when the application got it
+    is_backdated: bool = False  # this node has published it with the earliest possible time
 
     @property
     def is_stored(self) -> bool:
@@ -50,6 +57,19 @@ class Value:
     @property
     def size(self) -> int:
         return 2 * ENTRY_BYTES + len(self.whole.topic) + len(self.whole.payload) + len(self.whole.properties)
+
+    @property
+    def content(self) -> tuple[bytes, bytes]:
+        return self.whole.payload, self.whole.properties
+
+    @property
+    def publisher(self) -> tuple[str, int]:
+        return self.whole.sender, self.whole.version % (1 << ORIGIN_BITS)
+
+    @property
+    def published_s(self) -> float:
+        """The time of the publication, or the time at which a node found the message in a broker's store."""
+        return self.sent_s - (self.whole.age_s or 0.0)
 
     def has_expired(self, now: float) -> bool:
         return self.whole.lifetime_s is not None and self.sent_s + self.whole.lifetime_s <= now
@@ -64,26 +84,35 @@ class Value:
         return replace(whole, payload=b"", properties=b"") if self.has_expired(now) else whole
 
 
+def replaces(new: Value, known: Value, now: float) -> bool:
+    """Return whether `new` wins against `known`."""
+    a, b = new.whole, known.whole
+    if new.is_stored and known.is_stored:
+        ranks = [(now - x.published_s > ESTABLISHED_S, x.whole.version, x.content) for x in (new, known)]
+        return ranks[0] > ranks[1]
+    is_undated = new.is_stored or known.is_stored or a.age_s is None or b.age_s is None
+    is_sequence = new.publisher == known.publisher or a.replaces == b.version or b.replaces == a.version
+    later_by_s = new.published_s - known.published_s
+    if is_undated or is_sequence or abs(later_by_s) <= CLOSE_S:
+        return a.version > b.version
+    return later_by_s > 0
+
+
+def warn_of_conflict(context: Context, topic: str) -> None:
+    """Report that a value whose time of publication is unknown gives way to a different value."""
+    text = f"a retained value of unknown age on {topic[:80]} is replaced, because it conflicts with the network's value"
+    context.warn("retained conflicts", printable(text))
+
+
 class Retained:
-    """The retained messages that one node knows.
+    """The retained messages that one node knows. The node is the keeper of the messages in `own`.
 
     `repeat(whole)` sends a repetition and returns the number of its first part, or None if the network is busy.
-    `promote(value)` receives a message again that had lost against a publisher which has since fallen silent.
     """
 
-    def __init__(
-        self,
-        context: Context,
-        origin: int,
-        repeat: Callable[[Whole], int | None],
-        promote: Callable[[Value], object],
-    ) -> None:
-        self._context, self._origin, self._repeat, self._promote = context, origin, repeat, promote
+    def __init__(self, context: Context, origin: int, repeat: Callable[[Whole], int | None]) -> None:
+        self._context, self._origin, self._repeat = context, origin, repeat
         self.own, self.foreign = ByteTable[str, Value](RETAINED_BYTES), ByteTable[str, Value](RETAINED_BYTES)
-        self._rivals = ByteTable[str, tuple[float, Value]](RETAINED_BYTES)  # with their times of arrival
-        self._digests: dict[
-            int, int
-        ] = {}  # hashes of the topics and payloads that this node has last published
         self._heard_s: dict[int, float] = {}  # by origin
         self._due: dict[str, None] = {}
         self._delayed: dict[str, None] = {}
@@ -96,26 +125,26 @@ class Retained:
 
     # --- this node's messages
 
-    def publish(self, whole: Whole, channel: int, stored: bool, again: bool) -> Value | None:
-        """Give a message its version and remember it. Return None if it is not news. See `Topics.publish`."""
-        topic, digest, known = whole.topic, hash(whole.payload), self.get(whole.topic)
-        previous = self._digests.get(hash(topic))
-        put_bounded(self._digests, hash(topic), digest, MOST_DIGESTS)
-        whole.is_repetition = stored and previous is None and not again
-        if (stored and previous == digest) or (whole.is_repetition and known):
+    def publish(self, whole: Whole, channel: int, age_s: float | None) -> Value | None:
+        """Give a message its version and remember it. Return None if the known message wins.
+
+        `age_s` is None for a message from a broker's store.
+        """
+        known, now = self.get(whole.topic), self._context.time()
+        if known and (age_s is None or (not known.is_stored and known.published_s > now - age_s + CLOSE_S)):
             return None
-        moment = STORED
-        if not whole.is_repetition:
-            whole.age_s, whole.replaces = 0.0, known.whole.version if known else 0
+        whole.is_repetition, whole.age_s, moment = age_s is None, age_s or 0.0, STORED
+        if age_s is not None:
+            whole.replaces = known.whole.version if known else 0
             self._moment = max(self._moment, time.time_ns() // 1_000_000)
             moment = min(LAST_TIME, max(self._moment, (whole.replaces >> ORIGIN_BITS) + 1))
         whole.version = moment << ORIGIN_BITS | self._origin % (1 << ORIGIN_BITS)
-        value = Value(whole, self._origin, channel, self._context.time())
+        value = Value(whole, self._origin, channel, now, is_backdated=whole.age_s > CLOSE_S)
         self._remember(self.own, value)
         return value
 
     def _remember(self, table: ByteTable[str, Value], value: Value) -> None:
-        for other in self.own, self.foreign, self._rivals:
+        for other in self.own, self.foreign:
             other.discard(value.whole.topic)
         if forgotten := table.put(value.whole.topic, value, value.size):
             text = f"retained messages exceed {RETAINED_BYTES >> 20} MB, so later subscribers miss the oldest"
@@ -127,11 +156,11 @@ class Retained:
             if value.channel == channel and value.number < number:
                 self.repeat_soon(value.whole.topic)
 
-    def repeat_soon(self, topic: str) -> None:
+    def repeat_soon(self, topic: str, delay_s: float = 0.0) -> None:
         self._due[topic] = None
         if not self._is_repeating:
             self._is_repeating = True
-            self._context.later(0.0, self._repeat_due)
+            self._context.later(delay_s, self._repeat_due)
 
     def repeat_later(self, topic: str) -> None:
         self._delayed[topic] = None
@@ -141,26 +170,32 @@ class Retained:
         size = 0
         while self._due and size < RETRY_S * REPEATED_BYTES_PER_S:
             topic = next(iter(self._due))
-            if value := self.own.get(topic):
+            if value := self.get(topic):
                 if (number := self._repeat(value.repetition(self._context.time()))) is None:
                     break
                 value.number, size = number, size + value.size - ENTRY_BYTES
+                if value.origin != self._origin:
+                    value.origin = self._origin
+                    self._remember(self.own, value)
             del self._due[topic]
         self._is_repeating = bool(self._due)
         if self._due:
             self._context.later(max(RETRY_S, size / REPEATED_BYTES_PER_S), self._repeat_due)
 
     def _tend(self) -> None:
-        """Start the delayed repetitions, and promote or forget the messages that wait for a publisher's silence."""
+        """Start the delayed repetitions, and take over the messages of silent keepers."""
         for topic in self._delayed:
             self.repeat_soon(topic)
         self._delayed.clear()
-        for arrived_s, rival in self._rivals.values():
-            known = self.get(rival.whole.topic)
-            if known and self._replaces(rival, known):
-                self._promote(rival)
-            elif self._context.time() - arrived_s > SILENT_S:
-                self._rivals.discard(rival.whole.topic)
+        for value in self.foreign.values():
+            if self._is_silent(value.origin):
+                self._volunteer(value.whole.topic)
+
+    def _volunteer(self, topic: str) -> None:
+        self.repeat_soon(topic, self._context.random.uniform(0.0, CORRECT_S))
+
+    def _is_silent(self, origin: int) -> bool:
+        return self._context.time() - self._heard_s.get(origin, NEVER) > SILENT_S
 
     # --- other nodes' messages
 
@@ -169,29 +204,40 @@ class Retained:
 
     def receive(self, value: Value) -> tuple[bool, bool]:
         """Remember a message if it is the latest of its topic. Return whether it is, and whether its content is new."""
-        whole, known, now = value.whole, self.get(value.whole.topic), self._context.time()
+        topic, known, now = value.whole.topic, self.get(value.whole.topic), self._context.time()
         self.note_alive(value.origin)
-        if known is None or self._replaces(value, known):
+        value.arrived_s = now
+        if known is None:
             self._remember(self.foreign, value)
-            if known is None or known.has_expired(now):
-                return True, True
-            return True, (whole.payload, whole.properties) != (known.whole.payload, known.whole.properties)
-        if known.origin == self._origin:  # the sender has not heard of this node's message
-            self.repeat_later(whole.topic)
-        elif value.is_stored and value.origin != known.origin:
-            self._rivals.put(whole.topic, (now, value), value.size)
-        return False, False
+            return True, True
+        is_same = value.content == known.content
+        if value.whole.version == known.whole.version and (is_same or not known.is_stored):
+            self._note_keeper(known, value.origin)
+            return False, False
+        if not replaces(value, known, now):
+            if value.origin != known.origin:  # otherwise, the keeper's own later message has overtaken it
+                self._volunteer(topic)
+            return False, False
+        self._remember(self.foreign, value)
+        self._due.pop(topic, None)
+        if not is_same:
+            self._note_replacement(value, known)
+        return True, not is_same or known.has_expired(now)
 
-    def _replaces(self, new: Value, known: Value) -> bool:
-        """Return whether `new` was published after `known`."""
-        a, b = new.whole, known.whole
-        is_higher = a.version > b.version
-        if new.origin == known.origin:
-            return is_higher
-        if new.is_stored and not is_higher:
-            is_silent = self._context.time() - self._heard_s.get(known.origin, NEVER) > SILENT_S
-            return known.origin != self._origin and (a.sender == b.sender or is_silent)
-        if a.age_s is None or b.age_s is None or a.replaces == b.version or b.replaces == a.version:
-            return is_higher
-        later_by_s = (new.sent_s - a.age_s) - (known.sent_s - b.age_s)
-        return later_by_s > 0 if abs(later_by_s) > CLOSE_S else is_higher
+    def _note_keeper(self, known: Value, origin: int) -> None:
+        """Handle another node's repetition of a known message."""
+        is_own = known.origin == self._origin
+        if origin > known.origin or (not is_own and self._is_silent(known.origin)):
+            known.origin, is_own = origin, False
+            self._remember(self.foreign, known)
+        if not is_own:
+            self._due.pop(known.whole.topic, None)
+
+    def _note_replacement(self, new: Value, old: Value) -> None:
+        """Report a conflict, and confirm its result if other nodes may have judged the times differently."""
+        if new.whole.replaces == old.whole.version or new.publisher == old.publisher:
+            return
+        if old.is_stored or old.is_backdated:
+            warn_of_conflict(self._context, new.whole.topic)
+        if old.origin == self._origin and new.is_stored == old.is_stored:
+            self._volunteer(new.whole.topic)

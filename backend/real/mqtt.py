@@ -17,7 +17,8 @@ from backend.real._mqtt_client import Connection
 from backend.real._mqtt_export import Exporter, Receipt
 from backend.real._mqtt_import import Importer
 from backend.real._mqtt_packets import Delivery
-from backend.real._mqtt_retained import RetainedCopies
+from backend.real._mqtt_retained import RetainedCopies, Verdict
+from backend.real._retained import warn_of_conflict
 from backend.real._session_memory import Memory
 from backend.real.context import log
 from backend.real.node import Node
@@ -44,6 +45,9 @@ class Bridge:
         self._connection = Connection(self)
         self._has_session = self._has_been_ready = self._is_mosquitto = False
         self._last_subscription = self._last_packet_id = self._skipped_ids = 0
+        self._backlog_subscription = 0  # its SUBACK follows the session's waiting messages and the claim
+        self._has_claim = False  # on this connection
+        self._waited_s: float | None = None  # as in `Queued`, for the messages that arrive now
         self._retry_s = FIRST_RETRY_S
         self._is_ready, self._saved = False, Memory()  # the memory in the claim at the broker
         self._ended: asyncio.Future[None] = asyncio.get_running_loop().create_future()
@@ -82,7 +86,7 @@ class Bridge:
         while True:
             await asyncio.sleep(POLL_S)
             self._exporter.acknowledge()
-            if self._is_ready and (memory := self._memory()) != self._saved:
+            if self._is_ready and ((memory := self._memory()) != self._saved or self._claimant.needs_stamp):
                 self._claim(memory)
 
     def _memory(self) -> Memory:
@@ -116,9 +120,10 @@ class Bridge:
         """Subscribe, also in a resumed session, so that the broker sends its retained messages."""
         self._has_session, self._last_packet_id, self._skipped_ids = has_session, 0, 0
         self._exporter.on_connect(self._connection, has_session)
-        self._copies.on_connect(has_session)
+        self._copies.on_connect()
+        self._has_claim, self._waited_s = False, None if has_session else 0.0
         self._connection.subscribe(_mqtt_claim.TOPIC, qos=0)
-        self._connection.subscribe(VERSION_TOPIC, qos=1)
+        self._backlog_subscription = self._connection.subscribe(VERSION_TOPIC, qos=1)
         self._connection.subscribe("#", qos=1, identifier=STORED)
         self._last_subscription = self._connection.subscribe(
             "#", qos=1, fetch_retained=False, identifier=LIVE
@@ -126,6 +131,9 @@ class Bridge:
 
     def on_subscribe(self, packet_id: int, problem: str | None) -> None:
         """Claim the broker and begin to import after the last SUBACK, which follows the retained messages."""
+        if packet_id == self._backlog_subscription:
+            self._waited_s = 0.0
+            self._exporter.date_backlog(self._claimant.absence_s())
         if packet_id != self._last_subscription or self._ended.done():
             return
         log.info("connected to the MQTT broker at %s:%d", self._host, self._port)
@@ -150,6 +158,7 @@ class Bridge:
         m, receipt = delivery.message, self._exporter.register(delivery)
         if m.topic == _mqtt_claim.TOPIC:
             self._claimant.read(m.payload)
+            self._has_claim = True
             if self._claimant.found and not self._has_been_ready:
                 self._succeed(self._claimant.found)
         elif m.topic == VERSION_TOPIC:
@@ -172,12 +181,18 @@ class Bridge:
 
     def _export(self, delivery: Delivery, receipt: Receipt) -> None:
         m = delivery.message
-        stored = m.retain and delivery.identifier == STORED
-        if stored and not self._copies.compare(m):
+        verdict = Verdict.NEWER
+        if m.retain and delivery.identifier == STORED:
+            verdict = self._copies.compare(m, has_claim=self._has_claim or self._has_session)
+        if verdict is Verdict.OUTDATED:
+            warn_of_conflict(self._node.context, m.topic)
+        if verdict in (Verdict.SAME, Verdict.OUTDATED):
             return
-        is_carried = self._exporter.add(m, receipt, stored=stored, again=self._has_been_ready)
+        is_carried = self._exporter.add(
+            m, receipt, stored=verdict is Verdict.UNKNOWN, waited_s=self._waited_s
+        )
         if m.retain and is_carried:
-            self._copies.remember(m, is_imported=False)
+            self._copies.remember(m)
         elif m.retain:
             self._copies.forget(m.topic)
 

@@ -15,7 +15,7 @@ from backend.real._inbox import Message as Message
 from backend.real._parts import Assembler, ends_message, split
 from backend.real._publisher import Ticket
 from backend.real._records import EVERYBODY, Part, Plain, Record, Whole, decode_record, has_application_data
-from backend.real._retained import Retained, Value
+from backend.real._retained import CORRECT_S, Retained, Value, warn_of_conflict
 from backend.real._topic_checks import LONGEST_TOPIC as LONGEST_TOPIC
 from backend.real._topic_checks import MOST_PAYLOAD as MOST_PAYLOAD
 from backend.real._topic_checks import check as check
@@ -28,6 +28,8 @@ from backend.real.streams import Streams
 from engine.documents import topic_filters
 
 MOST_SEEN = 16_384
+OBJECTION_S = CORRECT_S + 2.0
+"""The time for which a bridge holds back a value of unknown age, so that a node that knows better can object."""
 OLD_REPEAT_S = 10.0
 """Ringcast 2.2.0 does not request retained messages, and expects their repetition with this period."""
 
@@ -56,7 +58,7 @@ class Topics:
         self._assembler = Assembler(context)
         self.streams = Streams(context, origin, link, send=self._send, take=self._take, has_room=has_room)
         self._publisher, self._subscriber = self.streams.publisher, self.streams.subscriber
-        self._retained = Retained(context, origin, self._repeat, self._accept_retained)
+        self._retained = Retained(context, origin, self._repeat)
         self._publisher.on_skip = self._retained.repeat_before
         host.on_deliver, host.has_application_data = self._receive, has_application_data
         self._update_channels()
@@ -134,11 +136,12 @@ class Topics:
         again: bool = False,
         properties: bytes = b"",
         lifetime_s: float | None = None,
+        age_s: float = 0.0,
     ) -> Ticket | None:
         """Send a message that has passed `check`. Return its ticket if it was sent with QoS 1.
 
-        `stored` says that a broker had retained the message before this node connected. `again` says that the node has
-        read the broker's retained messages before, so a message that it does not know has been published since.
+        `stored` says that the message was only found in a broker's store, and `again` that it is nevertheless known
+        to be new. Otherwise, a retained message counts as published `age_s` ago.
         `properties` are opaque to the network, and `lifetime_s` is the time that remains until the message expires.
         """
         lifetime_s = None if lifetime_s is None else max(0.0, lifetime_s)
@@ -148,8 +151,12 @@ class Topics:
         )
         if not retain:
             return self._send_message(channel, whole)
-        if (value := self._retained.publish(whole, channel, stored, again)) is None:
-            return None
+        known = self._retained.get(topic)
+        value = self._retained.publish(whole, channel, None if stored and not again else age_s)
+        if known:
+            self._correct_source(known, whole, value, age_s)
+        if value is None:
+            return None if stored else self._send_message(channel, whole)
         if channel not in self._channels:
             self._update_channels()
         if not qos and whole.is_repetition:
@@ -160,6 +167,19 @@ class Topics:
         else:  # a subscriber can notice only the loss of a copy in the stream
             self._retained.repeat_later(topic)
         return None
+
+    def _correct_source(self, known: Value, whole: Whole, accepted: Value | None, age_s: float) -> None:
+        """Give a broker the winning message if its own message has lost, or if `known` overwrites its message."""
+        now = self._context.time()
+        if known.content == (whole.payload, whole.properties) or not self._wants(whole.topic):
+            return
+        if accepted is None:
+            warn_of_conflict(self._context, whole.topic)
+        elif known.arrived_s <= now - age_s:
+            return
+        winner = accepted or known
+        winner.arrived_s = now
+        self._deliver(winner.whole, winner.sent_s, None, retain=True)
 
     def _send_message(self, channel: int, whole: Whole) -> Ticket | None:
         if whole.qos:
@@ -234,14 +254,23 @@ class Topics:
         elif self._wants(whole.topic):
             self._deliver(whole, sent_s, position, retain=False)
 
-    def _accept_retained(self, value: Value, position: Position | None = None) -> None:
+    def _accept_retained(self, value: Value, position: Position | None) -> None:
         whole = value.whole
         # A message that has expired on its way must still delete an earlier message that the application may have.
         may_replace = self._subscriber.is_resumed or self._retained.get(whole.topic) is not None
         is_latest, is_news = self._retained.receive(value)
         retain = is_latest and (may_replace or not value.has_expired(self._context.time()))
-        if self._wants(whole.topic) and ((retain and is_news) or not whole.is_repetition):
+        if not self._wants(whole.topic) or (whole.is_repetition and not (retain and is_news)):
+            return
+        if value.is_stored and self._subscriber.session:
+            self._context.later(OBJECTION_S, self._deliver_if_undisputed, value)
+        else:
             self._deliver(whole, value.sent_s, position, retain=retain)
+
+    def _deliver_if_undisputed(self, value: Value) -> None:
+        known = self._retained.get(value.whole.topic)
+        if known and known.content == value.content and self._wants(value.whole.topic):
+            self._deliver(known.whole, known.sent_s, None, retain=True)
 
     def _deliver(self, whole: Whole, sent_s: float, position: Position | None, *, retain: bool) -> None:
         message = Message(whole.topic, whole.payload, whole.sender, whole.qos, retain)

@@ -43,9 +43,7 @@ def export(messages):
             exporter = _mqtt_export.Exporter(node)
             exporter.on_connect(SimpleNamespace(acknowledge=acknowledged.append), has_session=False)
             for packet_id, m in enumerate(messages, 1):
-                exporter.add(
-                    m, exporter.register(Delivery(m, packet_id, False, 0)), stored=False, again=False
-                )
+                exporter.add(m, exporter.register(Delivery(m, packet_id, False, 0)), stored=False)
             exporter.acknowledge()
             exporter.close()
         return acknowledged, {k: x for k, x in node.counters.items() if k.startswith("lost: ")}
@@ -99,34 +97,31 @@ def test_an_oversized_message_is_dropped_on_arrival():
     assert export([Publication("t", bytes(1_000_000), 1, False)]) == ([1], {"lost: not carried": 1})
 
 
+@pytest.mark.parametrize("latest", [b"latest", b""])
 @pytest.mark.parametrize(
-    ("is_imported", "has_session", "stored", "is_exported", "is_restored"),
-    [
-        (True, True, b"known", False, False),
-        (True, True, b"other", False, True),
-        (True, False, b"other", True, False),
-        (False, True, b"other", True, False),
-    ],
+    ("has_claim", "stored", "verdict"),
+    [(True, b"other", "OUTDATED"), (False, b"other", "NEWER"), (False, b"initial", "OUTDATED")],
 )
-def test_a_stored_value_is_new_unless_the_broker_has_loaded_an_outdated_import(
-    is_imported, has_session, stored, is_exported, is_restored
+def test_a_different_stored_value_is_replaced_unless_the_broker_has_started_empty(
+    latest, has_claim, stored, verdict
 ):
-    copies, m = _mqtt_retained.RetainedCopies(), Publication("t", stored, 1, True)
-    copies.remember(Publication("t", b"known", 1, True), is_imported=is_imported)
-    copies.on_connect(has_session)
-    assert copies.compare(m) == is_exported
-    if is_exported:
-        copies.remember(m, is_imported=False)
-    assert bool(copies.missing(0.0)) == is_restored
+    copies, m = _mqtt_retained.RetainedCopies(), Publication("t", latest, 1, True)
+    copies.on_connect()
+    assert copies.compare(m._replace(payload=b"initial"), has_claim=False).name == "UNKNOWN"
+    copies.remember(m)
+    copies.on_connect()
+    assert copies.compare(m._replace(payload=stored), has_claim=has_claim).name == verdict
+    if verdict == "OUTDATED":
+        assert copies.missing(0.0) == [m]
 
 
 def test_deleted_expired_and_evicted_retained_messages_are_not_restored(monkeypatch):
     monkeypatch.setattr(_mqtt_retained, "MOST_BYTES", 4000)
     copies = _mqtt_retained.RetainedCopies()
     for topic, payload, expires_s in ("old", b"x", None), ("a", b"", None), ("b", b"x", 5), ("c", b"x", 15):
-        copies.remember(Publication(topic, payload, 1, True, b"", expires_s), is_imported=True)
-    copies.on_connect(has_session=False)
-    assert [copy.message.topic for copy in copies.missing(10.0)] == ["c"]
+        copies.remember(Publication(topic, payload, 1, True, b"", expires_s))
+    copies.on_connect()
+    assert [copy.topic for copy in copies.missing(10.0)] == ["c"]
 
 
 def test_a_second_interface_is_refused(capsys):

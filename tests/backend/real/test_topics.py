@@ -197,21 +197,18 @@ def test_a_later_subscriber_gets_the_latest_retained_message_once(qos):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("restart_as", "wait_s"), [(None, 1), ("host 0", 15), ("another name", 36)])
+@pytest.mark.parametrize("restart_as", ["host 0", "another name"])
 @pytest.mark.parametrize("was_stored", [False, True])
-@pytest.mark.parametrize("value", [b"old", b"new"])
-def test_a_retained_message_that_changed_while_the_bridge_was_away_arrives(
-    restart_as, wait_s, was_stored, value
+@pytest.mark.parametrize("stored", [False, True])
+def test_a_value_that_changed_while_the_bridge_was_away_wins_only_as_a_publication(
+    restart_as, was_stored, stored
 ):
     mesh = settled(line(3), 2)
     publish(mesh, 0, b"old", retain=True, stored=was_stored)
-    mesh.run(2)
-    if restart_as:
-        mesh.start(0, name=restart_as)
-    publish(mesh, 0, value, retain=True, stored=True)
-    expected = list(dict.fromkeys([b"old", value]))
-    assert mesh.run(wait_s)[2].payloads == expected
-    assert mesh.run(40)[2].payloads == expected
+    mesh.run(35).kill(0)
+    mesh.run(10).start(0, name=restart_as)
+    publish(mesh, 0, b"new", retain=True, stored=stored, age_s=10)
+    assert mesh.run(40)[2].payloads == ([b"old"] if stored else [b"old", b"new"])
 
 
 @pytest.mark.slow

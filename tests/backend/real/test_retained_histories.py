@@ -1,0 +1,116 @@
+"""Compares bridged nodes with a model of the rule for retained values, over seeded histories in virtual time.
+
+The model knows only the order of the events. A publication is the right value for as long as an unbroken chain of
+running nodes has known it. Without such a chain, the brokers only have to agree.
+"""
+
+from itertools import combinations
+from random import Random
+
+import pytest
+
+from tests.backend.real.virtual import Mesh
+
+NODES, TOPIC = range(3), "valve"
+pytestmark = pytest.mark.slow
+
+
+class Site:
+    """Three nodes, each with a broker that is reduced to its value for one topic. An empty value is a deletion."""
+
+    def __init__(self, seed):
+        self.mesh = Mesh(list(combinations(NODES, 2)), "psvr2", seed=seed)
+        self.brokers, self.imports = dict.fromkeys(NODES, b""), []
+        for k in NODES:
+            self.start(k)
+
+    def start(self, k):
+        topics = self.mesh.start(k).topics
+        topics.keep_session()
+        topics.subscribe("#")
+        if self.brokers[k]:
+            topics.publish(TOPIC, self.brokers[k], 1, True, stored=True)
+
+    def publish(self, k, value, age_s=0.0):
+        self.brokers[k] = value
+        self.mesh[k].topics.publish(TOPIC, value, 1, True, age_s=age_s)
+
+    def run(self, seconds):
+        self.mesh.run(seconds)
+        self.imports = []
+        for k, station in self.mesh.stations.items():
+            for m in station.inbox:
+                if m.retain:
+                    self.brokers[k] = m.payload
+                    self.imports.append(m.payload)
+            station.inbox.clear()
+        return {self.brokers[k] for k in self.mesh.stations}
+
+
+@pytest.mark.parametrize(
+    "seed", [seed if seed < 3 else pytest.param(seed, marks=pytest.mark.long) for seed in range(40)]
+)
+def test_brokers_agree_on_the_latest_value_that_a_running_node_knows(seed):
+    random, site, latest, snapshots = Random(seed), Site(seed), None, [b""]
+    site.run(15)
+    for step in range(12):
+        k, action = random.choice(NODES), random.choice(["publish", "delete", "stop", "stop", "restore"])
+        if action in ("publish", "delete") and k in site.mesh.stations:
+            latest = b"%d" % step if action == "publish" else b""
+            snapshots.append(latest)
+            site.publish(k, latest)
+        else:
+            was_running = k in site.mesh.stations
+            site.mesh.kill(k)
+            latest = latest if site.mesh.stations else None
+            if action == "restore":
+                site.brokers[k] = random.choice(snapshots)
+            if action == "restore" or not was_running:
+                site.start(k)
+        values = site.run(45)
+        assert len(values) <= 1, (step, action, k)
+        if latest is not None:
+            assert values | set(site.imports) == {latest}, (step, action, k)
+
+
+@pytest.mark.parametrize("latest", [b"new", b""])
+def test_a_stale_value_never_reaches_the_broker_of_a_node_that_has_just_restarted(latest, caplog):
+    site = Site(1)
+    site.publish(0, b"old")
+    site.run(12)
+    site.mesh.kill(2)
+    site.publish(0, latest)
+    site.run(2)
+    site.start(0)
+    site.start(2)
+    assert (site.run(20), set(site.imports)) == ({latest}, {latest})
+    assert "unknown age on valve" in caplog.text
+
+
+@pytest.mark.parametrize("delay_s", [0, 10])
+@pytest.mark.parametrize(("absence_s", "winner"), [(5, b"waited"), (20, b"live")])
+def test_a_message_that_waited_for_its_node_loses_only_against_a_change_during_the_absence(
+    delay_s, absence_s, winner
+):
+    site = Site(1)
+    site.run(12)
+    site.publish(0, b"live")
+    site.run(10)
+    site.start(1)
+    site.mesh.run(delay_s)
+    site.publish(1, b"waited", absence_s + delay_s)
+    assert site.run(20) == {winner}
+    assert site.mesh[1].counters["retained conflicts"] == (winner == b"live")
+
+
+def test_conflicting_values_of_unknown_age_converge_with_a_warning_and_then_cost_no_traffic():
+    site = Site(1)
+    for k in NODES:
+        site.brokers[k] = b"%d" % k
+        site.start(k)
+    assert len(site.run(30)) == 1
+    assert site.mesh.total("retained conflicts") >= 2
+    streams = [x for k in NODES for x in site.mesh[k].topics.streams.publisher.store.streams.values()]
+    ends = [x.end for x in streams]
+    site.run(60)
+    assert [x.end for x in streams] == ends
