@@ -29,7 +29,7 @@ from engine.documents import topic_filters
 
 MOST_SEEN = 16_384
 OBJECTION_S = CORRECT_S + 2.0
-"""The time for which a bridge holds back a value of unknown age, so that a node that knows better can object."""
+"""The time for which a bridge holds back a stored or repeated value, so that a later value can overtake it."""
 OLD_REPEAT_S = 10.0
 """Ringcast 2.2.0 does not request retained messages, and expects their repetition with this period."""
 
@@ -262,7 +262,7 @@ class Topics:
         retain = is_latest and (may_replace or not value.has_expired(self._context.time()))
         if not self._wants(whole.topic) or (whole.is_repetition and not (retain and is_news)):
             return
-        if value.is_stored and self._subscriber.session:
+        if whole.is_repetition and self._subscriber.session:
             self._context.later(OBJECTION_S, self._deliver_if_undisputed, value)
         else:
             self._deliver(whole, value.sent_s, position, retain=retain)
@@ -270,6 +270,7 @@ class Topics:
     def _deliver_if_undisputed(self, value: Value) -> None:
         known = self._retained.get(value.whole.topic)
         if known and known.content == value.content and self._wants(value.whole.topic):
+            known.arrived_s = self._context.time()
             self._deliver(known.whole, known.sent_s, None, retain=True)
 
     def _deliver(self, whole: Whole, sent_s: float, position: Position | None, *, retain: bool) -> None:
