@@ -17,6 +17,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit
+from engine.networks.formats.ratios import _NEEDS_MEASURED
 from engine.networks.topology import load_topology
 
 log = logging.getLogger("ringcast")
@@ -42,6 +43,7 @@ class Inputs:
     def __init__(self, labels: Labels, convert: Callable[[Any, str], Any]) -> None:
         self._labels, self._convert = labels, convert
         self._warned: set[str] = set()
+        self._is_measured = False  # whether the document's radio applies the delivery ratios of links
 
     def fields(self, given: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
         """Return the converted fields `topology` and `mobility`, from these two fields and the file options in `given`.
@@ -50,6 +52,9 @@ class Inputs:
         unless it is a model such as random waypoint.
         Raises: ScenarioError
         """
+        if (radio := given.get("radio")) is not None:
+            kind = radio.get("kind") if isinstance(radio, Mapping) else radio
+            self._is_measured = isinstance(kind, str) and kind == "measured"
         mobility = given.get("mobility")
         if mobility is None and is_file(inherited):
             mobility = inherited
@@ -114,7 +119,8 @@ class Inputs:
         if loaded.read_as:
             log.info("%s: %s", file.name, loaded.read_as)
         for note in loaded.notes:
-            self._warn(f"{file.name}: {with_keywords(note)}")
+            if not (self._is_measured and note == _NEEDS_MEASURED):
+                self._warn(f"{file.name}: {with_keywords(note)}")
         parts = {"topology": loaded.topology, "mobility": loaded.mobility}
         return {name: _dump(part) for name, part in parts.items() if part is not None}
 

@@ -180,6 +180,16 @@ def test_other_edge_attributes_and_weights_of_1_give_no_warning():
 
 def test_the_advice_on_ignored_losses_gives_a_network_with_these_losses():
     graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {"loss": 0.5})])
-    with pytest.warns(UserWarning, match="^DataFrame: "):
-        run = play(nx.to_pandas_edgelist(graph), radio={"kind": "measured"}, duration_s=1)
+    for radio, is_advised in (("ideal", True), ("measured", False)):
+        with pytest.warns(UserWarning, match="^DataFrame: ") as caught:
+            run = play(nx.to_pandas_edgelist(graph), radio={"kind": radio}, duration_s=1)
+        assert any('only the radio "measured"' in str(x.message) for x in caught) == is_advised
     assert run.report["scenario"]["topology"]["quality"] == [[0.75, 0.75], [0.5, 0.5]]
+
+
+def test_a_link_with_an_empty_loss_cell_is_counted_in_a_note():
+    graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {})])
+    with pytest.warns(UserWarning, match="^DataFrame: ") as caught:
+        run = play(nx.to_pandas_edgelist(graph), radio={"kind": "measured"}, duration_s=1)
+    assert sum(str(x.message).endswith('"not reported"): 1') for x in caught) == 1
+    assert run.report["scenario"]["topology"]["quality"] == [[0.75, 0.75], [0, 0]]

@@ -31,6 +31,7 @@ from engine.networks.formats.titles import (
 )
 from engine.networks.weak_links import NEVER
 
+_NEEDS_MEASURED = 'only the radio "measured" applies the delivery ratios of the links'
 _Pair = tuple[str, ...]
 
 
@@ -141,6 +142,11 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
             _link(draft, pair, ratio, means, table.where(row))
     draft.notes += _notes_on_failed_rows(table, used, pairs, ratios, draft)
     draft.notes += _notes_on_means(measured, means)
+    if means and (unmeasured := sum(not any(quality) for quality in draft.links.values())):
+        draft.notes.append(
+            "links whose delivery ratio is empty or invalid count as lossless "
+            f'(their quality 0 means "not reported"): {unmeasured:,}'
+        )
 
 
 def _measurements(
@@ -186,7 +192,7 @@ def _notes_on_means(measured: dict[_Pair, list[float]], means: dict[_Pair, float
     if one_way := sum(ratio > NEVER == means.get(pair[::-1]) for pair, ratio in means.items()):
         yield f"links that work in one direction only: {one_way:,}"
     if means:
-        yield 'only the radio "measured" applies the delivery ratios of the links'
+        yield _NEEDS_MEASURED
     if any(values[1:] for values in measured.values()):
         yield "the delivery ratios of several rows for the same direction were averaged"
 
