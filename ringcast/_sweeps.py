@@ -6,6 +6,7 @@ import os
 import warnings
 from contextlib import nullcontext, suppress
 from functools import cached_property
+from math import isclose, isnan
 from typing import TYPE_CHECKING, Any
 
 from backend.extras import missing
@@ -147,7 +148,7 @@ class SweepResults:
 
     def scenario(self, run: int) -> dict[str, Any]:
         """The scenario of the run with this number, for `ringcast.run`. Raises: IndexError"""
-        document = document_of_row(self._engine, self._sweep.document(int(run)))
+        document = self._document(run)
         name = document["protocol"]["name"]
         try:
             self._sweep.check_plugins([name])
@@ -159,23 +160,56 @@ class SweepResults:
         return document
 
     def reproduce(self, run: int, *, trust_plugins: bool = False) -> _runs.Run:
-        """Simulate the run with this number again. Warn if its digest is not the digest in its row.
+        """Simulate the run with this number again. Warn if its digest or a metric differs from its row.
+
+        The run names its nodes by their ids, which are text, because results do not store the labels of a graph.
 
         trust_plugins: if the run's plug-in is missing or has changed, execute the stored source, which can do anything
         that your own program can. A registered protocol of the same name stays registered.
         Raises: IndexError, and ScenarioError if the plug-in is unavailable.
         """
-        document = document_of_row(self._engine, self._sweep.document(int(run)))
-        stored = self._needed_source(document["protocol"]["name"], trust_plugins=trust_plugins)
+        document = self._document(run)
+        name = document["protocol"]["name"]
+        stored = self._needed_source(name, trust_plugins=trust_plugins)
+        again, differences = self._simulate(run, document, stored)
+        # The hash of a registered class does not follow later changes to the global variables that the class uses.
+        may_have_changed = bool(differences) and stored is None and name in self._stored
+        if may_have_changed and trust_plugins:
+            again, differences = self._simulate(run, document, self._stored[name])
+        if differences:
+            advice = f" reproduce({run}, trust_plugins=True) uses the stored source of {name}."
+            warnings.warn(
+                f"Run {run} now has {'; '.join(differences)}. The row is from engine {self._engine}."
+                + (advice if may_have_changed and not trust_plugins else ""),
+                stacklevel=2,
+            )
+        return again
+
+    def _document(self, run: int) -> dict[str, Any]:
+        """Return the scenario of the run with this number. Raises: IndexError"""
+        if not 0 <= int(run) < self._sweep.runs:
+            raise IndexError(
+                f"this sweep has no run {run}; its runs are numbered from 0 to {self._sweep.runs - 1}"
+            )
+        return document_of_row(self._engine, self._sweep.document(int(run)))
+
+    def _simulate(
+        self, run: int, document: dict[str, Any], stored: dict[str, Any] | None
+    ) -> tuple[_runs.Run, list[str]]:
+        """Simulate a run, with the `stored` plug-in if given. Return the run, and each difference from its row."""
         with nullcontext() if stored is None else _sources.loaded(stored):
             again = _runs.run(document)
-        for digest in self.rows.loc[self.rows["run"] == run, "digest"].dropna():
-            if digest != again.digest:
-                warnings.warn(
-                    f"Run {run} now has the digest {again.digest}, but its row from engine {self._engine} has {digest}.",
-                    stacklevel=2,
-                )
-        return again
+            now = again._played.row(self.metrics)
+        differences = []
+        for row in self.rows[(self.rows["run"] == int(run)) & self.rows["error"].isna()].to_dict("records"):
+            if isinstance(row["digest"], str) and row["digest"] != again.digest:
+                differences.append(f"the digest {again.digest}, but its row has {row['digest']}")
+            differences += [
+                f"{name} = {now.get(name)}, but its row has {row[name]}"
+                for name in self.metrics
+                if not _is_same(now.get(name), row[name])
+            ]
+        return again, differences
 
     def _needed_source(self, name: str, *, trust_plugins: bool) -> dict[str, Any] | None:
         """Return the stored plug-in of this name, or None if the right protocol is registered. Raises: ScenarioError"""
@@ -202,6 +236,13 @@ class SweepResults:
 
     def __repr__(self) -> str:
         return f"<SweepResults {self._sweep.name!r}: {len(self.rows):,} of {self._sweep.runs:,} runs>"
+
+
+def _is_same(value: float | None, stored: float | None) -> bool:
+    """Return whether a metric equals its stored value, apart from rounding. pandas holds a missing value as NaN."""
+    if stored is None or isnan(stored):
+        return value is None
+    return value is not None and isclose(value, stored)
 
 
 def _require_spark(name: str) -> None:

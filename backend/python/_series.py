@@ -13,12 +13,14 @@ from typing import Any
 
 from backend._common.unwatched import needs_layout
 from backend.python.labels import builtin
+from backend.python.messages import warn
+from engine.core._own_metrics import own_columns, unknown_metrics, unknown_warning
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import PROTOCOLS
 from engine.run._books import Books
-from engine.run._percentiles import delay_percentiles, is_percentile
-from engine.run._window import COVERS, Window, just_before, made_between
+from engine.run._percentiles import NAME_RULE, delay_percentiles, is_percentile
+from engine.run._window import COVERS, Window, counters, just_before, made_between
 from engine.run.metrics import Results
 from engine.run.run import Run
 from engine.sweeps.metrics import declaration, metrics_of, with_ratios
@@ -36,7 +38,7 @@ def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | 
     needed = {part for name in names for part in (name, *(declaration(name).ratio or ()))}
     metrics = {declaration(name) for name in needed if declaration(name).name != "wrong"}
     is_recorded = all(COVERS[metric.name] == "publications" for metric in metrics)
-    measured = (Results(run) for _ in starts) if is_recorded else _replayed(run, starts, ends)
+    measured = (Results(run) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
     rows = []
     for start_s, end_s, results in zip(starts, ends, measured, strict=True):
         results._books, results.published = books, made_between(books.publications, start_s, end_s)
@@ -64,6 +66,8 @@ def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
     names = [names] if isinstance(names, str) else list(names)
     for k, name in enumerate(names):
         if name not in offered and not is_percentile(str(name)):
+            if str(name).startswith("delay_s."):
+                raise ScenarioError(f"metrics[{k}]", name, NAME_RULE, "not a percentile")
             problem = "not a metric that this protocol has for an interval of time"
             raise ScenarioError(f"metrics[{k}]", name, one_of(name, offered, 40), problem)
     return names
@@ -76,18 +80,33 @@ def _wrong_before(run: Run, end_s: float) -> dict[str, int]:
     return {f"wrong.{layer}": count for layer, count in counts}
 
 
-def _replayed(run: Run, starts: Sequence[float], ends: Sequence[float]) -> Iterator[Results]:
+def _replayed(
+    run: Run, starts: Sequence[float], ends: Sequence[float], names: Sequence[str]
+) -> Iterator[Results]:
     """Simulate the run again, and yield its results at the end of each interval. Raises: ScenarioError"""
-    again, reading = _restarted(run), None
+    again, reading, unknown = _restarted(run), None, set[str]()
     for start_s, end_s in zip(starts, ends, strict=True):
         again.advance(min(just_before(end_s), run.now))
         results = Results(again)
         results.window = Window(again, start_s, reading)
         reading = results.window.last
+        unknown.update(unknown_metrics(results.window.counters))
         yield results
-    if again.digest != run.digest:
-        allowed = "a protocol whose behaviour depends only on the scenario"
-        raise ScenarioError("protocol", run.protocol.name, allowed, "a second simulation gave another digest")
+    _check_same(run, again, names)
+    for name in sorted(unknown.intersection(names)):
+        warn(unknown_warning(name))
+
+
+def _check_same(run: Run, again: Run, names: Sequence[str]) -> None:
+    """Raise ScenarioError if the runs differ in their digest, or in an own metric in `names`, which no digest covers."""
+    first, second = (
+        {"digest": x.digest, **own_columns(run.protocol, counters(x.simulation))} for x in (run, again)
+    )
+    for name in ("digest", *names):
+        if first.get(name) != second.get(name):
+            allowed = "a protocol that depends only on the scenario; if a global variable has changed, repeat the run"
+            problem = f"a second simulation gave another {name}: {second[name]} instead of {first[name]}"
+            raise ScenarioError("protocol", run.protocol.name, allowed, problem)
 
 
 def _restarted(run: Run) -> Run:

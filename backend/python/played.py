@@ -19,7 +19,9 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
 from engine.run._books import books_of
 from engine.run._window import after_warmup
+from engine.run.batch import results
 from engine.run.report import radios, run_report
+from engine.sweeps.metrics import with_ratios
 
 _QUIET = Lock()
 """Held while the output of a plug-in after the end of its run is discarded, because threads share `sys.stdout`."""
@@ -89,6 +91,11 @@ class Played:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""
         with by_memory(self._memory), _QUIET, redirect_stdout(StringIO()):
             return _series.over_time(self.run, self.books, interval_s, metrics)
+
+    def row(self, metrics: Sequence[str]) -> dict[str, Any]:
+        """Return the results as a sweep with these metrics would store them."""
+        with by_memory(self._memory), _QUIET, redirect_stdout(StringIO()):
+            return with_ratios(results(self.run, metrics))
 
     def report(self) -> dict[str, Any]:
         """The run report."""

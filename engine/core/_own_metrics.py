@@ -8,7 +8,7 @@ of the simulator or the real node. No total enters the digest.
 """
 
 from collections.abc import Iterable, Mapping
-from math import fsum, isfinite
+from math import fsum, isfinite, nan, ulp
 from numbers import Integral, Real
 from typing import Any
 
@@ -69,6 +69,40 @@ def _sum(values: list[Any]) -> float:
     if not all(map(isfinite, values)):
         return float("nan")
     return sum(map(int, values)) if all(x == int(x) for x in values) else fsum(values)
+
+
+def totals_between(later: Mapping[str, float], earlier: Mapping[str, float]) -> dict[str, float]:
+    """Return what was added to each total between two readings, or NaN if rounding may have falsified that amount.
+
+    A large float absorbs small additions: 1e17 + 1 is 1e17. An amount counts as known if the earlier total resolves
+    a millionth of the metric, or 1e-6 for a metric below 1.
+    """
+    added = {key: total - earlier.get(key, 0) for key, total in later.items()}
+    for key, before in earlier.items():
+        part, _, name = key.partition(".")
+        is_exact = part != "sum" and isinstance(added[key], int) and abs(before) < 2**53
+        value = added[key] / (added[f"observations.{name}"] or 1) if part == "sum" else added[key]
+        if not is_exact and ulp(before) > 1e-6 * max(abs(value), 1):
+            added[key] = nan
+    return added
+
+
+def unknown_metrics(totals: Mapping[str, float]) -> list[str]:
+    """Return the columns of the metrics that have no value because their total is not finite."""
+    keys = [key.partition(".") for key, total in totals.items() if not isfinite(total)]
+    return [
+        f"count.{name}" if part == "count" else f"mean.{name}"
+        for part, _, name in keys
+        if part == "count" or (part == "sum" and totals[f"observations.{name}"])
+    ]
+
+
+def unknown_warning(column: str) -> str:
+    """Return the warning about a metric that `unknown_metrics` has found."""
+    return (
+        f"Values of {column} are missing, because the protocol has added infinity, NaN, or a number so large that later "
+        "values were lost in rounding. Such a number spoils the running total, even if it was added during the warm-up."
+    )
 
 
 def own_values(spec: ProtocolSpec, totals: Mapping[str, float], kind: type) -> dict[str, float | None]:

@@ -13,12 +13,13 @@ from collections.abc import Sequence
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from engine.core._own_metrics import unknown_metrics, unknown_warning
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
 from engine.registry import is_built_in
 from engine.run._held import HeldPublications
 from engine.run._untraced import why_untraced
-from engine.run._window import made_between
+from engine.run._window import after_warmup, made_between
 from engine.run.copies import buffers_are_idle
 from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, is_travelling, pending
@@ -76,6 +77,7 @@ class Books:
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
         self.publications = later.publications[: len(run.publications)]
         self.measured = made_between(self.publications, self._warmup_s)
+        self._unknown = unknown_metrics(after_warmup(run).counters) if run.protocol.own_metrics else []
         if run.protocol.objects is not None:  # a copy in an attribute shows only when it is delivered
             late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
             self._unfinished.update(p.number for p in late)
@@ -117,6 +119,7 @@ class Books:
         """Return warnings about circumstances that could make the delivery counts misleading."""
         counts, found = self.counts(), [self.untraced] if self.untraced else []
         found += self._warmup_warnings()
+        found += map(unknown_warning, self._unknown)
         found += [
             f"While the simulation was continued after its end, {text}." for text in self._later_overflows
         ]

@@ -7,7 +7,8 @@ from statistics import fmean
 USUAL = ("p50", "p90", "p95", "p99")
 """The percentiles that reports list and that the web UI offers. A sweep can ask for any other percentile by name."""
 NAME_RULE = (
-    "delay_s.p and a number from 0 to 100 with at most three decimals, such as delay_s.p95 or delay_s.p99.9"
+    "delay_s.p and a number from 0 to 100 with at most three decimals and no padding with zeros, "
+    "such as delay_s.p95, delay_s.p5 or delay_s.p99.9"
 )
 _NAME = re.compile(r"delay_s\.p(100|[1-9]?[0-9](\.[0-9]{0,2}[1-9])?)")
 

@@ -13,7 +13,7 @@ from math import inf, nextafter
 from operator import attrgetter
 from typing import Any, Literal
 
-from engine.core._own_metrics import totals_in_state
+from engine.core._own_metrics import totals_between, totals_in_state
 from engine.core.simulator import Simulator
 from engine.run import energy, views
 from engine.run.deliveries import Publication
@@ -106,7 +106,7 @@ class Window:
         self.counts: dict[str, int] = counted["counts"]
         self.travel: dict[str, dict[str, int]] = counted["travel"]
         self.dropped: dict[str, int] = counted["dropped"]
-        self.counters: dict[str, float] = counted["counters"]
+        self.counters = totals_between(self.last["counters"], first["counters"] if first else {})
         self.sent_by: list[int] = counted["sent_by"]
         self.ignored_requests: int = counted["ignored_requests"]
         self._meter = counted["radio"]

@@ -82,7 +82,10 @@ class Sweep:
         for name, digest in self.plugins.items():
             if loaded.get(name) != digest and (among is None or name in among):
                 problem = f"the plug-in {name} {'has changed' if name in loaded else 'is not loaded'}"
-                allowed = "--plugin with the file as it was, or a new sweep; the old results stay readable"
+                allowed = (
+                    "the plug-in as it was (for a class in a script, also the global variables that it uses; "
+                    "for a file, --plugin with the file as it was), or a new sweep; the old results stay readable"
+                )
                 raise ScenarioError("plugins", name, allowed, problem)
         used = REPLACEABLE.intersection(_protocol_names(self.base, self.columns))
         for name in plugins_among(used - self.plugins.keys()):

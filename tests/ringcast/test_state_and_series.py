@@ -117,3 +117,25 @@ def test_an_unusable_interval_or_metric_is_refused(interval_s, metrics, path):
     with pytest.raises(ringcast.ScenarioError) as refused:
         ringcast.run(PLAIN).over_time(interval_s, metrics)
     assert refused.value.path == path
+
+
+def test_a_misspelt_percentile_gets_the_rule_instead_of_a_guess():
+    with pytest.raises(ringcast.ScenarioError, match=r"not a percentile.*delay_s\.p5 "):
+        ringcast.run(PLAIN).over_time(1, ["delay_s.p05"])
+
+
+WEIGHT = 1
+
+
+class Weighted(ringcast.Protocol):
+    def publish(self, p):
+        self.count("seen", WEIGHT)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_registry")
+def test_a_series_that_contradicts_the_own_metrics_of_its_run_is_refused(monkeypatch):
+    run = ringcast.run(PLAIN, protocol=Weighted)
+    monkeypatch.setitem(globals(), "WEIGHT", 100)
+    with pytest.raises(ringcast.ScenarioError, match=r"another count\.seen: 600 instead of 6"):
+        run.over_time(10)

@@ -135,3 +135,27 @@ def test_the_warning_names_the_plug_in_of_the_run(tmp_path):
     found.rows.loc[2, "digest"] = "0"
     with pytest.warns(UserWarning, match="Run 2 now has the digest"):
         found.reproduce(2)
+
+
+def test_a_changed_global_variable_gives_a_warning_or_the_stored_class(tmp_path, monkeypatch):
+    script = tmp_path / "study.py"
+    script.write_text(
+        "import ringcast\nW = 1\nclass Tally(ringcast.Protocol):\n"
+        "    def start(self):\n        self.count('x', W)\n    def publish(self, p):\n        pass\n"
+    )
+    monkeypatch.setitem(sys.modules, "__main__", main := ModuleType("__main__"))
+    exec(compile(script.read_text(), str(script), "exec"), vars(main))
+    [spec] = ringcast.register(main.Tally)
+    base = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 3},
+        "protocol": {"name": spec.name},
+        "duration_s": 2,
+    }
+    found = ringcast.read_sweep(swept(tmp_path / "out", base))
+    main.W = 100
+    with pytest.warns(UserWarning, match=r"count\.x = 300, but its row has 3\.0.*trust_plugins=True"):
+        found.reproduce(0)
+    assert (found.reproduce(0, trust_plugins=True).report["counters"], main.W) == ({"x": 3}, 100)
+    with pytest.raises(IndexError, match="no run 1; its runs are numbered from 0 to 0"):
+        found.reproduce(1)

@@ -8,6 +8,7 @@ import pytest
 import ringcast
 from backend.http.run_report import Report
 from backend.real.program import obstacle
+from engine.core._own_metrics import totals_between, unknown_metrics
 from engine.core.errors import PluginError
 from engine.core.trace import RECV
 from engine.registry import describe, register
@@ -186,3 +187,29 @@ def test_a_time_series_has_own_metrics_and_any_percentile_for_each_interval(docu
         assert (row["count.copies"], row["mean.place"]) == (len(places), fmean(places))
         delays = run.deliveries.query(f"published_s // 4 == {k}")["delay_s"]
         assert row["delay_s.p12.5"] == pytest.approx(delays.quantile(0.125))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("source", "early"),
+    [(CLASS, "1e17"), (DECLARED, "1e17"), (DECLARED, "1e308 * 10")],
+    ids=["class", "declared", "infinity"],
+)
+def test_a_total_that_the_warmup_has_spoilt_gives_no_value_and_a_warning(document, source, early):
+    source = source.replace("self.id / 4", f"{early} if self.now < 4 else 1.0")
+    given = document(source.replace("v / 4", f"{early} if net.now() < 4 else 1.0"), warmup_s=4)
+    with pytest.warns(UserWarning, match="mean.place are missing"):
+        run = ringcast.run(given, engine="interpreted")
+    assert run.report["means"]["place"] is None
+    assert sum("mean.place are missing" in text for text in run.report["warnings"]) == 1
+    with pytest.warns(UserWarning, match="mean.place are missing"):
+        assert run.over_time(4, ["mean.place"])["mean.place"].loc[4:].isna().all()
+
+
+@pytest.mark.parametrize(
+    ("before", "amount", "is_known"),
+    [(1e17, 2, False), (1e17, 1e17, True), (10**12, 0, True), (0.5, 0, True)],
+)
+def test_a_count_is_unknown_only_if_the_earlier_total_can_absorb_it(before, amount, is_known):
+    added = totals_between({"count.x": before + amount}, {"count.x": before})
+    assert (added["count.x"] == amount, unknown_metrics(added)) == (is_known, [] if is_known else ["count.x"])
