@@ -15,7 +15,7 @@ from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
 from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
-from backend.real.streams import PERIOD_S, Streams
+from backend.real._streams import PERIOD_S, Streams
 from backend.real.topics import Message, Topics, check
 from backend.real.udp import Datagrams, Endpoint
 from engine.core.declare import ProtocolSpec

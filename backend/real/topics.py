@@ -24,7 +24,7 @@ from backend.real.context import Context
 from backend.real.frames import encode
 from backend.real.host import Host
 from backend.real.link import Link
-from backend.real.streams import Streams
+from backend.real._streams import Streams
 from engine.documents import topic_filters
 
 MOST_SEEN = 16_384
