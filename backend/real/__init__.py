@@ -4,7 +4,7 @@ From the bottom up:
 
     frames, link    encrypted frames; neighbours, broadcast, and unicast with acknowledgements
     host            the state, the timers and `net` of one node
-    streams, topics numbered parts that subscribers can request again; MQTT topics and retained messages
+    topics          numbered parts that subscribers can request again; MQTT topics and retained messages
     node, mqtt      the asyncio API, and the bridge to a broker
     watched, mirror a process of a testbed, and the engine that shows such processes as a run
 

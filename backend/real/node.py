@@ -9,13 +9,14 @@ from contextlib import suppress
 from typing import Any, Self
 
 from backend.real._inbox import Delivery, Inbox
+from backend.real._released import keep_released_names
 from backend.real._store import KEEP_S
+from backend.real._streams import PERIOD_S, Streams
 from backend.real.context import Context
 from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
 from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
-from backend.real._streams import PERIOD_S, Streams
 from backend.real.topics import Message, Topics, check
 from backend.real.udp import Datagrams, Endpoint
 from engine.core.declare import ProtocolSpec
@@ -250,3 +251,6 @@ class Node:
 
 def _has_names(params: object) -> bool:
     return isinstance(params, Mapping) and all(isinstance(name, str) for name in params)
+
+
+keep_released_names(__name__)

@@ -8,11 +8,14 @@ import runpy
 import socket
 import subprocess
 from itertools import count
+from pkgutil import resolve_name
 from types import SimpleNamespace
 
 import pytest
 from msgspec import msgpack
 
+from backend.real.context import Context
+from tests.backend.real.virtual import VirtualLoop
 from tests.backend.support import scenario, wait_for
 from tests.released.support import COMMAND, HERE, each_version, frozen
 
@@ -101,3 +104,35 @@ def test_keys_of_the_testbed_report(ringcast, tmp_path, monkeypatch, version):
     assert set(then["testbed report"]) <= set(now)
     assert set(then["testbed"]) <= set(now["testbed"])
     assert now["digest"] is None
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [("link:MOST_ITEMS", 8192), ("node:MOST_INBOX", 4096), ("mqtt:WINDOW", 64), ("topics:REPEAT_S", 10.0)],
+)
+def test_a_constant_of_a_2_2_0_node_keeps_its_value_with_a_warning(name, value):
+    with pytest.deprecated_call():
+        assert resolve_name(f"backend.real.{name}") == value
+
+
+def test_streams_with_the_arguments_of_2_2_0_repeat_a_lost_part():
+    with pytest.deprecated_call():
+        streams = resolve_name("backend.real.streams:Streams")
+    loop, taken, lost, ends = VirtualLoop(), [], [b"b"], []
+
+    def send(channel, record):
+        if getattr(record, "data", None) in lost:
+            lost.clear()
+            return
+        for end in ends:
+            loop.call_later(0.01, end.receive, channel, record)
+
+    callbacks = {"take": lambda *part: taken.append(part), "is_busy": lambda: False, "has_room": lambda: True}
+    ends += [streams(Context(loop), origin, f"n{origin}", send=send, **callbacks) for origin in (1, 2)]
+    ends[1].subscribe(5, True)
+    loop.run(1)
+    for data in (b"a", b"b", b"c"):
+        ends[0].publish(5, data, is_repetition=False)
+    loop.run(3)
+    assert (lost, ends[0].kept) == ([], 3)
+    assert taken == [(1, 5, b"a"), (1, 5, b"b"), (1, 5, b"c")]
