@@ -134,7 +134,8 @@ def reported(value, path=""):
 def test_the_report_has_exactly_the_listed_fields(own_registry):
     found = set()
     register(Path(__file__).parents[2] / "examples" / "plumtree.py")
-    for name in ("psvr", "flooding", "hash", "mft", "aodv", "plumtree"):
+    observing = register(ROOT / "tests/engine/run/measuring.py")[0].name  # for `means`
+    for name in ("psvr", "flooding", "hash", "mft", "aodv", "plumtree", observing):
         report = play(
             {
                 "version": 1,

@@ -431,7 +431,15 @@ def test_every_schema_describes_its_documents(name: str) -> None:
 
 def test_the_schema_states_fields_and_ranges() -> None:
     made = schema("scenario")
-    assert set(made["properties"]) == {*EXAMPLE, "workload", "clients", "compare", "expect", "link_selection"}
+    assert set(made["properties"]) == {
+        *EXAMPLE,
+        "workload",
+        "clients",
+        "compare",
+        "expect",
+        "link_selection",
+        "warmup_s",
+    }
     assert made["properties"]["seed"] | {"title": ""} == {
         "type": "integer", "default": 1, "minimum": 0, "maximum": 2**63 - 1, "title": "",
         "description": "every random choice follows from it: network, timers, losses, traffic and faults",
