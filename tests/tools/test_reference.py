@@ -20,6 +20,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.schemas import schema
+from tests.engine.run import measuring
 from tools.console import ROOT
 
 WRITTEN = (ROOT / "docs" / "reference.md").read_text("utf-8")
@@ -131,11 +132,12 @@ def reported(value, path=""):
 
 
 @pytest.mark.slow
-def test_the_report_has_exactly_the_listed_fields(own_registry):
+def test_the_report_has_exactly_the_listed_fields(own_registry, tmp_path):
     found = set()
     register(Path(__file__).parents[2] / "examples" / "plumtree.py")
-    observing = register(ROOT / "tests/engine/run/measuring.py")[0].name  # for `means`
-    for name in ("psvr", "flooding", "hash", "mft", "aodv", "plumtree", observing):
+    (tmp_path / "measuring.py").write_text(measuring.CLASS, "utf-8")  # for `means`
+    register(tmp_path / "measuring.py")
+    for name in ("psvr", "flooding", "hash", "mft", "aodv", "plumtree", "measuring"):
         report = play(
             {
                 "version": 1,
