@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import warnings
 from contextlib import nullcontext, suppress
+from copy import deepcopy
 from functools import cached_property
 from math import isclose, isnan
 from typing import TYPE_CHECKING, Any
@@ -78,7 +79,7 @@ class SweepResults:
         folder = open_folder(path, "path")
         self._sweep, table = read_rows(folder)
         self.rows: pd.DataFrame = table.to_pandas()
-        self.document: dict[str, Any] = self._sweep.plain
+        self.document: dict[str, Any] = deepcopy(self._sweep.plain)
         self.axes: list[str] = [axis.columns[0].path for axis in self._sweep.axes]
         self.metrics: list[str] = [name for name in self._sweep.metrics if name in self.rows]
         self._stored = _sources.parse(_read_sources(folder), self._sweep) if self._sweep.plugins else {}
@@ -186,12 +187,12 @@ class SweepResults:
         return again
 
     def _document(self, run: int) -> dict[str, Any]:
-        """Return the scenario of the run with this number. Raises: IndexError"""
+        """Return the scenario of the run with this number, as a copy that the caller may edit. Raises: IndexError"""
         if not 0 <= int(run) < self._sweep.runs:
             raise IndexError(
                 f"this sweep has no run {run}; its runs are numbered from 0 to {self._sweep.runs - 1}"
             )
-        return document_of_row(self._engine, self._sweep.document(int(run)))
+        return document_of_row(self._engine, deepcopy(self._sweep.document(int(run))))
 
     def _simulate(
         self, run: int, document: dict[str, Any], stored: dict[str, Any] | None

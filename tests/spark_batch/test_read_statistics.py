@@ -1,5 +1,7 @@
 """Tests that `read_sweep` gives the statistics that Spark has written into the folder, also for an exported file."""
 
+import json
+
 import pandas as pd
 import pytest
 
@@ -63,3 +65,14 @@ def test_folders_of_released_versions_give_their_stored_statistics(path):
     if "compare" not in found.document:
         with pytest.raises(ringcast.ScenarioError, match="no paired differences"):
             _ = found.differences
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_editing_a_scenario_or_the_document_does_not_change_other_runs():
+    found = ringcast.read_sweep(FOLDERS[0])
+    before = json.dumps(found.scenario(1))
+    for edited in (found.scenario(0), found.document["base"]):
+        for field in edited.values():
+            if isinstance(field, dict):
+                field.clear()
+    assert json.dumps(found.scenario(1)) == before
