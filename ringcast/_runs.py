@@ -11,6 +11,7 @@ from backend.python import graphs, notebook_picture
 from backend.python.documents import Source, read_scenario
 from backend.python.messages import warn
 from backend.python.played import DELIVERY_COLUMNS, Played
+from engine.run.deliveries import _delays_s
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -79,6 +80,13 @@ class Run:
 
         frame = pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS))
         return frame.astype(DELIVERY_COLUMNS | ({"hops": "float64"} if frame["hops"].hasnans else {}))
+
+    @cached_property
+    def delays_s(self) -> pd.Series:
+        """The delays that the metrics cover: of the publications after the warm-up, to their subscribers at that time."""
+        import pandas as pd
+
+        return pd.Series(_delays_s(self._played.books.measured), dtype="float64", name="delay_s")
 
     @cached_property
     def radio_use(self) -> pd.DataFrame:

@@ -37,7 +37,7 @@ class ReportedSend(Part):
 
 
 class ReportedPublication(Part):
-    """A publication and what became of it."""
+    """A publication and what became of it until `end_s`. The totals in `delivery` also include later deliveries."""
 
     id: str = Field(description="p1, p2, … in order of publishing")
     t: float = Field(description="when it was published, in virtual seconds")
@@ -85,7 +85,7 @@ class ReportedCounts(ReportedStates):
 
     publications: int = Field(description="all publications after the warm-up")
     unfinished: int = Field(
-        description="publications that were on their way at `end_s`; the simulation was continued to find their outcome"
+        description="publications on their way to a subscriber at `end_s`; the simulation continued to find their outcome"
     )
     expected: int = Field(description="the pairs whose subscriber was reachable: the sum of the four states")
     after_end: int = Field(description="the part of `delivered` that arrived after `end_s`")

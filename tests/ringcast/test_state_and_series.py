@@ -139,3 +139,40 @@ def test_a_series_that_contradicts_the_own_metrics_of_its_run_is_refused(monkeyp
     monkeypatch.setitem(globals(), "WEIGHT", 100)
     with pytest.raises(ringcast.ScenarioError, match=r"another count\.seen: 600 instead of 6"):
         run.over_time(10)
+
+
+class Repeating(ringcast.Protocol):
+    """Repeats its publications each second for ten seconds, so that they also reach late and reconnected subscribers."""
+
+    def start(self):
+        self.known = {}
+        for t in range(1, 10):
+            self.after(t, self.repeat)
+
+    def publish(self, p):
+        self.known[p.id] = p
+
+    def repeat(self):
+        for p in self.known.values():
+            self.all.copy(p)
+
+    @ringcast.message
+    def copy(self, sender, p: ringcast.Publication):
+        if p.id not in self.known:
+            self.known[p.id] = p
+            self.deliver(p)
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_the_delays_leave_out_the_warm_up_and_late_subscribers_but_not_unreachable_subscribers(own_registry):
+    events = [
+        *({"t": t, "do": "subscribe", "node": v, "channel": "a"} for v, t in ((1, 0), (3, 0), (2, 2.6))),
+        *({"t": t, "do": "publish", "node": 0, "channel": "a"} for t in (0.5, 2.5)),
+        {"t": 1, "do": "fail-link", "link": [2, 3]},
+        {"t": 7.5, "do": "restore-link", "link": [2, 3]},
+    ]
+    run = ringcast.run(nx.path_graph(4), protocol=Repeating, events=events, duration_s=12, warmup_s=2)
+    second = run.deliveries.query("publication == 'p2'").set_index("subscriber")["delay_s"]
+    assert sorted(second.index) == [1, 2, 3]
+    assert sorted(run.delays_s) == pytest.approx([second[1], second[3]])
+    assert run.delays_s.mean() == pytest.approx(run.report["delay_s"]["mean"])
