@@ -27,6 +27,7 @@ class Delivery(NamedTuple):
     properties: bytes = b""
     expires_s: float | None = None
     position: Position | None = None  # only if the node's session has to settle the message
+    published_s: float | None = None  # only if the network has repeated a retained message for a session
 
 
 class Inbox:

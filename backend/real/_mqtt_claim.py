@@ -27,13 +27,18 @@ OLDEST_S = 1e9
 
 
 class Claim(Struct):
-    """A node's claim to its broker. `rival_ns` is the start time of a node that has to stop, or 0."""
+    """A node's claim to its broker. `rival_ns` is the start time of a node that has to stop, or 0.
+
+    Only a node that stops cleanly sets `next_packet_id`. It is the first id that the node has not acknowledged, or 0
+    if the node has seen no id.
+    """
 
     name: str
     started_ns: int
     rival_ns: int = 0
     memory: Memory = field(default_factory=Memory)
     stamp_s: float | None = None
+    next_packet_id: int | None = None
 
 
 class Claimant:
@@ -57,6 +62,10 @@ class Claimant:
         if found and found.started_ns > own.started_ns:
             own.rival_ns = found.started_ns
 
+    def resign(self, next_packet_id: int) -> None:
+        """Make the next claim the last claim of this node."""
+        self._own.next_packet_id = next_packet_id
+
     def publication(self, memory: Memory) -> Publication:
         """Return the claim to publish, with this memory for the node's successor."""
         self._own.memory, self._own.stamp_s = memory, time.monotonic()
@@ -69,8 +78,9 @@ class Claimant:
 
     def absence_s(self) -> float | None:
         """Return how long the broker has been without a node, or None if the machine has restarted since."""
-        stamp_s = (self.found or self._own).stamp_s
-        if stamp_s is None:  # the broker may forbid the claim's topic
+        claim = self.found or self._own
+        if claim.stamp_s is None:  # the broker may forbid the claim's topic
             return OLDEST_S
-        passed_s = time.monotonic() - stamp_s
-        return None if passed_s < 0 else max(0.0, passed_s - STAMP_S)
+        passed_s = time.monotonic() - claim.stamp_s
+        unstamped_s = STAMP_S if claim.next_packet_id is None else 0.0
+        return None if passed_s < 0 else max(0.0, passed_s - unstamped_s)

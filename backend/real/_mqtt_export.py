@@ -187,11 +187,23 @@ class Exporter:
         """Whether the oldest unacknowledged message has left the queue, so that waiting may avoid a duplicate."""
         return bool(self._unacknowledged) and not self._unacknowledged[0].is_queued
 
+    @property
+    def oldest_packet_id(self) -> int | None:
+        """The id of the first unacknowledged message, with which a resumed session begins."""
+        return self._unacknowledged[0].packet_id if self._unacknowledged else None
+
     def close(self, *, has_rival: bool = False) -> None:
         """Leave the unacknowledged messages to the broker's session, and count the other queued messages as lost.
 
         If another node keeps the broker, that node has also received the messages of the earlier connections.
         """
+        left = sum(x.is_queued or self._awaits_confirmation(x) for x in self._unacknowledged)
+        if left and not has_rival:
+            risk = (
+                "they are lost if the broker restarts without saving them (persistence true), or after a day"
+            )
+            text = f"the node stops and leaves unconfirmed messages ({left:,}) to its MQTT broker; {risk}"
+            self._context.warn("left to the broker", text, left)
         for receipt in self._recent.values() if has_rival else self._unacknowledged:
             receipt.is_queued = False
             if receipt.ticket is not None:

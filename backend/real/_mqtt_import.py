@@ -12,6 +12,8 @@ from backend.real import _inbox
 from backend.real._mqtt_client import Connection, Limits
 from backend.real._mqtt_packets import Publication
 from backend.real._mqtt_retained import RetainedCopies
+from backend.real._store import NEVER
+from backend.real.context import printable
 from backend.real.node import Node
 from backend.real.topics import check
 from engine.core.errors import ScenarioError
@@ -40,18 +42,35 @@ class Importer:
         self._queue: deque[Pending] = deque()
         self._in_flight: dict[int, Pending] = {}  # by packet id
         self._is_drained = asyncio.Event()
+        self.left_s = NEVER  # when the previous node left the session that this node has resumed
 
     async def run(self) -> None:
         """Take the next message from the node whenever the previous message has been sent."""
         while True:
             await self._is_drained.wait()
             delivery = await self._node.next_delivery()
+            self._warn_if_revived(delivery)
             m = delivery.message
             message = Publication(
                 m.topic, m.payload, m.qos, m.retain, delivery.properties, delivery.expires_s
             )
             self._queue.append(Pending(message, delivery))
             self._send()
+
+    def _warn_if_revived(self, delivery: _inbox.Delivery) -> None:
+        """Name a retained value that the broker lacks although that value is older than the node's absence."""
+        m, published_s = delivery.message, delivery.published_s
+        if (
+            published_s is not None
+            and published_s < self.left_s
+            and m.payload
+            and m.topic not in self._copies
+        ):
+            risk = "this undoes any deletion or expired update during this node's absence"
+            text = (
+                f"the broker lacks the retained value on {m.topic[:80]} and gets it from the network; {risk}"
+            )
+            self._context.warn("retained conflicts", printable(text))
 
     @property
     def expects_acknowledgement(self) -> bool:

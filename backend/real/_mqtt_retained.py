@@ -32,6 +32,9 @@ class RetainedCopies:
         self._unconfirmed: set[str] = set()  # the topics that the broker has not shown on this connection
         self._outdated: set[str] = set()
 
+    def __contains__(self, topic: str) -> bool:
+        return topic in self._copies
+
     def on_connect(self) -> None:
         """Begin a new comparison with the broker."""
         self._connections += 1

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from backend.real import _store
 from backend.real._records import Ask, Part, Receipt, Record, Skip
 from backend.real._store import KEEP_S, Outgoing, Store
-from backend.real.context import Context, put_bounded
+from backend.real.context import Context, printable, put_bounded
 from backend.real.link import Link
 
 IDLE_PERIOD_S = 5.0
@@ -37,6 +37,7 @@ class Session:
     """What a publisher knows about a subscriber with a session. `positions` are the confirmed numbers by channel."""
 
     origin: int
+    first_origin: int  # of the node that began the session at its broker, or that was heard first
     known_since_s: float
     heard_s: float = 0.0
     is_resumed: bool = False
@@ -187,6 +188,11 @@ class Publisher:
         """Remember the subscriptions of a session, and its positions in this node's streams."""
         session = self._session(receipt.session, origin, receipt.is_resumed)
         session.channels = set(receipt.channels)
+        if receipt.is_fresh and origin != session.first_origin:
+            session.first_origin = origin
+            risk = "an unknown number of that broker's messages may be lost"
+            text = f"node {receipt.session} has restarted, and its broker has lost its session, so {risk}"
+            self._context.warn("sessions lost", printable(text))
         for publisher, channel, number in receipt.positions:
             out = self._streams.get(channel)
             if publisher == self._origin and out and session.positions.get(channel, 0) < number <= out.end:
@@ -196,7 +202,7 @@ class Publisher:
     def _session(self, name: str, origin: int, is_resumed: bool) -> Session:
         """Return the session with this name, which has just been heard. A new origin means that its node restarted."""
         now = self._context.time()
-        session = self.sessions.get(name) or Session(origin, now)
+        session = self.sessions.get(name) or Session(origin, origin, now)
         session.is_resumed |= is_resumed or origin != session.origin
         session.origin, session.heard_s = origin, now
         put_bounded(self.sessions, name, session, MOST_SUBSCRIBERS)

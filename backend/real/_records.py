@@ -36,7 +36,7 @@ class Whole(Struct, array_like=True):
     properties: bytes = b""
     lifetime_s: Seconds | None = None
     age_s: Seconds | None = None  # of a retained message, if it is known
-    replaces: Version = 0  # the version of the previous retained message, if the publisher knew it
+    replaces: Version = 0  # the retained message that the publisher knew, which has won if `version` is 0
 
 
 class Plain(Struct, tag=0, array_like=True):
@@ -91,6 +91,7 @@ class Receipt(Struct, array_like=True):
     is_resumed: bool
     channels: list[Number]
     positions: list[tuple[Origin, Number, Number]]
+    is_fresh: bool = False  # the node's broker had no session when the node started
 
 
 class Skip(Struct, tag=3, array_like=True):

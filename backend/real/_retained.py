@@ -108,10 +108,17 @@ class Retained:
     """The retained messages that one node knows. The node is the keeper of the messages in `own`.
 
     `repeat(whole)` sends a repetition and returns the number of its first part, or None if the network is busy.
+    `wants(topic)` returns whether the node's application gets the messages of a topic.
     """
 
-    def __init__(self, context: Context, origin: int, repeat: Callable[[Whole], int | None]) -> None:
-        self._context, self._origin, self._repeat = context, origin, repeat
+    def __init__(
+        self,
+        context: Context,
+        origin: int,
+        repeat: Callable[[Whole], int | None],
+        wants: Callable[[str], bool],
+    ) -> None:
+        self._context, self._origin, self._repeat, self._wants = context, origin, repeat, wants
         self.own, self.foreign = ByteTable[str, Value](RETAINED_BYTES), ByteTable[str, Value](RETAINED_BYTES)
         self._heard_s: dict[int, float] = {}  # by origin
         self._due: dict[str, None] = {}
@@ -141,7 +148,17 @@ class Retained:
         whole.version = moment << ORIGIN_BITS | self._origin % (1 << ORIGIN_BITS)
         value = Value(whole, self._origin, channel, now, is_backdated=whole.age_s > CLOSE_S)
         self._remember(self.own, value)
+        if known and value.is_backdated:
+            self._warn_if_close(value, known)
         return value
+
+    def _warn_if_close(self, new: Value, old: Value) -> None:
+        """Report that a backdated message has replaced another node's message that may be the later of the two."""
+        is_rival = new.whole.sender != old.whole.sender and new.content != old.content and not old.is_stored
+        if is_rival and abs(new.published_s - old.published_s) <= CLOSE_S:
+            topic, sender = new.whole.topic[:80], new.whole.sender
+            text = f"a retained value on {topic} is replaced by a value that has waited for {sender} and may be older"
+            self._context.warn("retained conflicts", printable(text))
 
     def _remember(self, table: ByteTable[str, Value], value: Value) -> None:
         for other in self.own, self.foreign:
@@ -237,7 +254,10 @@ class Retained:
         """Report a conflict, and confirm its result if other nodes may have judged the times differently."""
         if new.whole.replaces == old.whole.version or new.publisher == old.publisher:
             return
-        if old.is_stored or old.is_backdated:
-            warn_of_conflict(self._context, new.whole.topic)
+        if self._wants(new.whole.topic):  # otherwise, the broker keeps its value
+            if old.is_stored or old.is_backdated:
+                warn_of_conflict(self._context, new.whole.topic)
+            elif not new.whole.is_repetition and (new.whole.age_s or 0.0) > CLOSE_S:
+                self._warn_if_close(new, old)
         if old.origin == self._origin and new.is_stored == old.is_stored:
             self._volunteer(new.whole.topic)

@@ -15,11 +15,11 @@ NO_ORIGIN = -1
 class Memory(Struct):
     """What a node's successor has to know.
 
-    `sessions` has the channels of each session, and the whole minutes for which it has been silent. `owed` is the number
-    of parts that only this node still has, and that the sessions in `waiting` have not confirmed.
+    `sessions` has the channels of each session, the whole minutes for which it has been silent, and its first origin.
+    `owed` is the number of parts that only this node still has, and that the sessions in `waiting` have not confirmed.
     """
 
-    sessions: dict[str, tuple[list[int], int]] = {}
+    sessions: dict[str, tuple[list[int], int, int]] = {}
     owed: int = 0
     waiting: list[str] = []
 
@@ -29,7 +29,8 @@ def save(publisher: Publisher, context: Context) -> Memory:
     memory, now = Memory(), context.time()
     sessions = {name: x for name, x in publisher.sessions.items() if x.channels}
     memory.sessions = {
-        name: (sorted(x.channels), int((now - x.heard_s) / 60)) for name, x in sessions.items()
+        name: (sorted(x.channels), int((now - x.heard_s) / 60), x.first_origin)
+        for name, x in sessions.items()
     }
     waiting: set[str] = set()
     for channel, out in publisher.store.streams.items():
@@ -44,9 +45,10 @@ def save(publisher: Publisher, context: Context) -> Memory:
 
 def restore(publisher: Publisher, context: Context, memory: Memory) -> None:
     """Await the sessions that the node's predecessor knew, and count the parts that have died with the predecessor."""
-    for name, (channels, silent_minutes) in memory.sessions.items():
+    for name, (channels, silent_minutes, first_origin) in memory.sessions.items():
         heard_s = context.time() - 60 * silent_minutes
-        publisher.sessions.setdefault(name, Session(NO_ORIGIN, NEVER, heard_s, channels=set(channels)))
+        session = Session(NO_ORIGIN, first_origin, NEVER, heard_s, channels=set(channels))
+        publisher.sessions.setdefault(name, session).first_origin = first_origin
     if memory.owed > 0:
         names = ", ".join(memory.waiting)
         text = f"messages with QoS 1 for {names} may be lost, because this node was killed before their confirmation"

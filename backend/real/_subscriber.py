@@ -37,7 +37,7 @@ class Subscriber:
         self._early_parts = 0  # an upper bound, which is corrected periodically
         self._taken_s = NEVER  # of any stream, because the streams compete for one inbox
         self._receipt_s = NEVER
-        self.session, self.is_resumed = "", False
+        self.session, self.is_resumed, self.is_fresh = "", False, False
 
     def subscribe(self, channel: int, on: bool) -> None:
         """Start or stop receiving the streams of a channel."""
@@ -210,9 +210,8 @@ class Subscriber:
             stream.needs_receipt = False
         positions = [(x.origin, x.channel, x.settled) for x in streams]
         for k in range(0, max(1, len(positions)), POSITIONS_PER_RECEIPT):
-            receipt = Receipt(
-                self.session, self.is_resumed, channels, positions[k : k + POSITIONS_PER_RECEIPT]
-            )
+            batch = positions[k : k + POSITIONS_PER_RECEIPT]
+            receipt = Receipt(self.session, self.is_resumed, channels, batch, self.is_fresh)
             self._send(EVERYBODY, Skip(self._origin, self._origin, 0, receipt=receipt))
 
     def close(self, ends_session: bool) -> None:

@@ -5,7 +5,8 @@ receives goes to the broker (`_mqtt_import`). The subscription's option No Local
 This module keeps the connection and the session, and hands each event to the part that it concerns.
 
 Mosquitto numbers the messages for a client before it decides to drop them. A gap in its packet ids therefore reveals a
-loss at the broker, for example while the node was stopped. Other brokers may choose packet ids freely.
+loss at the broker, for example while the node was stopped. A node that stops cleanly leaves the next id in its claim, so
+that its successor also sees a gap before the first message. Other brokers may choose packet ids freely.
 """
 
 import asyncio
@@ -45,7 +46,7 @@ class Bridge:
         self._exporter, self._importer = Exporter(node), Importer(node, self._copies)
         self._connection = Connection(self)
         self._has_session = self._has_been_ready = self._is_mosquitto = False
-        self._last_subscription = self._last_packet_id = self._skipped_ids = 0
+        self._last_subscription = self._first_packet_id = self._last_packet_id = self._skipped_ids = 0
         self._backlog_subscription = 0  # its SUBACK follows the session's waiting messages and the claim
         self._has_claim = False  # on this connection
         self._waited_s: float | None = None  # as in `Queued`, for the messages that arrive now
@@ -69,6 +70,8 @@ class Bridge:
                     await self._finish()
                 self._exporter.close(has_rival=self._ended.done())
                 if self._is_ready:  # a stopping node counts its losses itself
+                    following_id = self._last_packet_id and self._last_packet_id % PACKET_IDS + 1
+                    self._claimant.resign(self._exporter.oldest_packet_id or following_id)
                     self._claim(Memory(self._memory().sessions))
                 stopped.cancel()
                 for task in services:
@@ -112,14 +115,15 @@ class Bridge:
             self._retry_s = min(2 * self._retry_s, LONGEST_RETRY_S)
             self._connection = Connection(self)
 
-    def _warn(self, problem: str) -> None:
-        self._node.context.warn("broker errors", f"the MQTT broker at {self._host}:{self._port} {problem}")
+    def _warn(self, problem: str, counter: str = "broker errors") -> None:
+        self._node.context.warn(counter, f"the MQTT broker at {self._host}:{self._port} {problem}")
 
     # --- the events of the connection
 
     def on_connect(self, has_session: bool) -> None:
         """Subscribe, also in a resumed session, so that the broker sends its retained messages."""
-        self._has_session, self._last_packet_id, self._skipped_ids = has_session, 0, 0
+        self._has_session = has_session
+        self._first_packet_id = self._last_packet_id = self._skipped_ids = 0
         self._exporter.on_connect(self._connection, has_session)
         self._copies.on_connect()
         self._has_claim, self._waited_s = False, None if has_session else 0.0
@@ -140,10 +144,7 @@ class Bridge:
         log.info("connected to the MQTT broker at %s:%d", self._host, self._port)
         if problem:
             self._warn(f"refuses the subscription to all topics ({problem})")
-        if not self._has_session and (self._has_been_ready or self._claimant.found):
-            self._warn(
-                "has lost the node's session, so an unknown number of its clients' messages may be lost"
-            )
+        self._check_session()
         try:
             self._claimant.contest()
         except ScenarioError as error:
@@ -153,6 +154,27 @@ class Bridge:
         self._is_ready = self._has_been_ready = True
         self._retry_s = FIRST_RETRY_S
         self._importer.on_ready(self._connection)
+
+    def _check_session(self) -> None:
+        """Report what the broker may have lost before this connection."""
+        claim = self._claimant.found
+        if not self._has_session and (self._has_been_ready or claim):
+            risk = "an unknown number of its clients' messages may be lost"
+            self._warn(f"has lost the node's session, so {risk}", "sessions lost")
+        if self._has_been_ready:
+            return
+        # Only the other bridges can tell a node's first start from a restart with a broker that has lost everything.
+        self._node.topics.streams.subscriber.is_fresh = not self._has_session
+        if not (self._has_session and claim):
+            return
+        self._importer.left_s = self._node.context.time() - (self._claimant.absence_s() or 0.0)
+        if claim.next_packet_id is None:
+            risk = (
+                "if the broker has crashed, it has lost the messages since its last save (autosave_interval)"
+            )
+            self._warn(f"has no record that the previous node stopped cleanly; {risk}", "unclean stops")
+        elif claim.next_packet_id and self._first_packet_id:
+            self._count_skipped(self._first_packet_id - claim.next_packet_id)
 
     def on_message(self, delivery: Delivery) -> None:
         """Export a client's message, or read a message that is meant for the bridge."""
@@ -200,8 +222,14 @@ class Bridge:
     def _count_gap(self, packet_id: int) -> None:
         """Count the messages that Mosquitto has numbered but not sent."""
         if self._last_packet_id:
-            self._skipped_ids += (packet_id - self._last_packet_id - 1) % PACKET_IDS
+            self._count_skipped(packet_id - self._last_packet_id - 1)
+        else:
+            self._first_packet_id = packet_id
         self._last_packet_id = packet_id
+
+    def _count_skipped(self, difference: int) -> None:
+        """Add a difference of packet ids to the losses, which count once the broker is known to be Mosquitto."""
+        self._skipped_ids += difference % PACKET_IDS
         if self._is_mosquitto and self._skipped_ids:
             text = "the MQTT broker has dropped messages for this node that expired or exceeded its max_queued_messages"
             self._node.context.lose("dropped by the broker", text, self._skipped_ids)

@@ -59,7 +59,7 @@ class Topics:
         self._assembler = Assembler(context)
         self.streams = Streams(context, origin, link, send=self._send, take=self._take, has_room=has_room)
         self._publisher, self._subscriber = self.streams.publisher, self.streams.subscriber
-        self._retained = Retained(context, origin, self._repeat)
+        self._retained = Retained(context, origin, self._repeat, self._wants)
         self._publisher.on_skip = self._retained.repeat_before
         host.on_deliver, host.has_application_data = self._receive, has_application_data
         self._update_channels()
@@ -156,6 +156,8 @@ class Topics:
         value = self._retained.publish(whole, channel, None if stored and not again else age_s)
         if known:
             self._correct_source(known, whole, value, age_s)
+            if value is None:
+                whole.replaces = known.whole.version
         if value is None:
             return None if stored else self._send_message(channel, whole)
         if channel not in self._channels:
@@ -254,6 +256,8 @@ class Topics:
             self._accept_retained(Value(whole, origin, self._channel(whole.topic), sent_s), position)
         elif self._wants(whole.topic):
             self._deliver(whole, sent_s, position, retain=False)
+            if whole.replaces:
+                self._follow_with_winner(whole)
 
     def _accept_retained(self, value: Value, position: Position | None) -> None:
         whole = value.whole
@@ -267,20 +271,40 @@ class Topics:
             self._context.later(OBJECTION_S, self._deliver_if_undisputed, value)
         else:
             self._deliver(whole, value.sent_s, position, retain=retain)
+            if not is_latest:
+                self._follow_with_winner(whole)
+
+    def _follow_with_winner(self, outdated: Whole) -> None:
+        """Give a broker's live subscribers the retained value again, so that they do not end on an outdated value."""
+        known = self._retained.get(outdated.topic)
+        if not self._subscriber.session or known is None or known.has_expired(self._context.time()):
+            return
+        if known.content != (outdated.payload, outdated.properties):
+            self._deliver(known.whole, known.sent_s, None, retain=False)
 
     def _deliver_if_undisputed(self, value: Value) -> None:
         known = self._retained.get(value.whole.topic)
         if known and known.content == value.content and self._wants(value.whole.topic):
             known.arrived_s = self._context.time()
-            self._deliver(known.whole, known.sent_s, None, retain=True)
+            self._deliver(known.whole, known.sent_s, None, retain=True, published_s=known.published_s)
 
-    def _deliver(self, whole: Whole, sent_s: float, position: Position | None, *, retain: bool) -> None:
+    def _deliver(
+        self,
+        whole: Whole,
+        sent_s: float,
+        position: Position | None,
+        *,
+        retain: bool,
+        published_s: float | None = None,
+    ) -> None:
         message = Message(whole.topic, whole.payload, whole.sender, whole.qos, retain)
         expires_s = None if whole.lifetime_s is None else sent_s + whole.lifetime_s
         if position is not None:
             self._subscriber.hold(position)
         self._link.backlogs.delivered_s = self._context.time()
-        if delivery := self.apply_expiry(Delivery(message, whole.properties, expires_s, position)):
+        if delivery := self.apply_expiry(
+            Delivery(message, whole.properties, expires_s, position, published_s)
+        ):
             self._arrived(delivery)
 
     def apply_expiry(self, delivery: Delivery) -> Delivery | None:

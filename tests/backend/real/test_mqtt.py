@@ -148,6 +148,7 @@ def test_killed_nodes_lose_nothing_and_count_what_the_broker_drops_meanwhile(net
     net.link.works = True
     net.near.start()
     net.near.wait_for("max_queued_messages")
+    net.near.wait_for("no record that the previous node stopped cleanly")
     sender.publish("log", "restarted")
     receiver.receive_until("restarted")
 
@@ -160,6 +161,19 @@ def test_killed_nodes_lose_nothing_and_count_what_the_broker_drops_meanwhile(net
     assert net.near.count("lost: dropped by the broker") == 1200 - len(arrived) > 0
     net.near.start()
     lab.wait_for_routes(net.a, net.b)
+
+
+def test_messages_that_expire_while_the_node_is_stopped_are_counted(lab):
+    node = lab.node("alone", broker := lab.broker())
+    node.wait_for("connected to the MQTT broker")
+    node.stop()
+    expiring = properties(MessageExpiryInterval=1)
+    lab.application(broker).publish("command", *numbers(0, 10), retain=True, properties=expiring)
+    until(lambda: not lab.retained(broker, "command"))
+    node.start()
+    node.wait_for("connected to the MQTT broker")
+    node.stop()
+    assert (node.count("messages lost"), node.count("unclean stops")) == (10, 0)
 
 
 @pytest.mark.long

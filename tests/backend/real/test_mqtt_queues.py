@@ -7,9 +7,10 @@ import pytest
 
 import ringcast
 from backend.cli import main
-from backend.real import _inbox, _mqtt_export, _mqtt_import, _mqtt_retained
+from backend.real import _inbox, _mqtt_claim, _mqtt_export, _mqtt_import, _mqtt_retained
 from backend.real._mqtt_client import Limits
 from backend.real._mqtt_packets import Delivery, Publication, packed_properties, read_publish
+from backend.real._session_memory import Memory
 from tests.backend.real.brokers import properties
 
 
@@ -55,6 +56,43 @@ def test_a_full_queue_counts_and_acknowledges_its_oldest_messages(monkeypatch):
     m = Publication("t", bytes(50_000), 1, False)
     monkeypatch.setattr(_mqtt_export, "MOST_BYTES", 160_000)
     assert export([m] * 5) == ([1, 2], {"lost: queue full": 2})
+
+
+def test_a_stopping_node_says_how_many_unconfirmed_messages_it_leaves_to_the_broker(caplog):
+    assert export([Publication("t", b"", 1, False)] * 20) == ([], {})
+    assert "leaves unconfirmed messages (20) to its MQTT broker" in caplog.text
+
+
+@pytest.mark.parametrize(("is_clean", "absence_s"), [(True, 10), (False, 9)])
+def test_the_absence_begins_at_the_last_stamp_only_after_a_clean_stop(monkeypatch, is_clean, absence_s):
+    old, new = _mqtt_claim.Claimant("n", "broker"), _mqtt_claim.Claimant("n", "broker")
+    monkeypatch.setattr(_mqtt_claim, "time", SimpleNamespace(monotonic=iter([100.0, 110.0]).__next__))
+    if is_clean:
+        old.resign(1)
+    new.read(old.publication(Memory()).payload)
+    assert new.absence_s() == absence_s
+
+
+def test_only_an_old_retained_value_that_the_broker_lacks_is_named_when_it_returns(caplog):
+    async def run():
+        async with ringcast.Node(listen=0) as node:
+            copies, sent = _mqtt_retained.RetainedCopies(), asyncio.Queue()
+            copies.remember(Publication("present", b"x", 1, True))
+            importer = _mqtt_import.Importer(node, copies)
+            importer.left_s = 10.0
+            importer.on_ready(SimpleNamespace(limits=Limits(), publish=sent.put_nowait))
+            for topic, published_s in ("deleted", 5.0), ("present", 5.0), ("recent", 15.0), ("live", None):
+                node._arrived(
+                    _inbox.Delivery(_inbox.Message(topic, b"x", "n", 1, True), published_s=published_s)
+                )
+            task = asyncio.create_task(importer.run())
+            while (await sent.get()).topic != "live":
+                pass
+            task.cancel()
+            return node.counters["retained conflicts"]
+
+    assert asyncio.run(run()) == 1
+    assert "retained value on deleted" in caplog.text
 
 
 def test_qos_0_displaces_no_qos_1_and_is_counted_when_the_node_stops():

@@ -120,3 +120,42 @@ def test_conflicting_values_of_unknown_age_converge_with_a_warning_and_then_cost
     ends = [x.end for x in streams]
     site.run(60)
     assert [x.end for x in streams] == ends
+
+
+@pytest.mark.parametrize("delay_s", [0, 10])
+def test_live_subscribers_get_a_message_that_has_lost_and_then_the_winner_again(delay_s):
+    site = Site(1)
+    site.run(12)
+    site.publish(0, b"live")
+    site.run(10)
+    site.start(1)
+    site.mesh.run(delay_s)
+    site.publish(1, b"waited", 20 + delay_s)
+    site.mesh.run(20)
+    assert site.mesh[0].payloads == site.mesh[2].payloads == [b"waited", b"live"]
+
+
+@pytest.mark.parametrize("delay_s", [0, 10])
+def test_a_message_that_waited_and_wins_against_a_close_change_causes_a_warning(delay_s, caplog):
+    site = Site(1)
+    site.run(12)
+    site.publish(0, b"live")
+    site.run(10)
+    site.start(1)
+    site.mesh.run(delay_s)
+    site.publish(1, b"waited", 10.5 + delay_s)
+    assert len(site.run(20)) == 1
+    assert "on valve is replaced" in caplog.text
+
+
+def test_a_node_that_does_not_import_a_topic_reports_no_replacement():
+    site = Site(1)
+    site.run(12)
+    site.publish(0, b"live")
+    site.run(2)
+    topics = site.mesh.start(1).topics
+    topics.keep_session()
+    topics.publish(TOPIC, b"local", 1, True, stored=True)
+    site.mesh.run(20)
+    assert topics._retained.get(TOPIC).whole.payload == b"live"
+    assert (site.mesh[1].inbox, site.mesh[1].counters["retained conflicts"]) == ([], 0)

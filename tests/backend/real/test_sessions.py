@@ -244,3 +244,16 @@ def test_a_publisher_that_restarts_repeatedly_counts_exactly_what_an_absent_brid
     mesh.run(60)
     assert set(mesh[1].payloads) == sent
     assert len(sent - set(mesh[2].payloads)) == counted > 0
+
+
+def test_a_bridge_reports_once_that_a_known_node_has_restarted_without_its_session(caplog):
+    mesh = Mesh(line(2), "psvr2")
+    start_bridge(mesh, 0).topics.streams.subscriber.is_fresh = True
+    start_bridge(mesh, 1)
+    restart_bridge(mesh.run(15), 1)
+    restart_bridge(mesh.run(15), 0)
+    assert (mesh.run(15).total("sessions lost"), caplog.text) == (0, "")
+    start_bridge(mesh, 0).topics.streams.subscriber.is_fresh = True
+    restart_bridge(mesh, 1)
+    assert mesh.run(30)[1].counters["sessions lost"] == 1
+    assert "node host 0 has restarted, and its broker has lost its session" in caplog.text
