@@ -170,13 +170,13 @@ def test_a_class_with_a_common_python_idiom_runs_and_resumes_from_a_snapshot(tmp
 RICH = source(
     "self.all.ask(Entry(LIMIT + COST['a'] + twice(1) + self.STEP)); self.mode = Mode.IDLE in KINDS",
     top=f"{ENTRY}\n{ENUM}\nimport functools\nLIMIT = 10\nCOST = {{'a': 20}}\nKINDS = {{'x', 'y', 'z'}}\nseen = 70\n"
-    "@functools.cache\ndef twice(x):\n    return 2 * x",
-    members="ttl: int = 30\nSTEP = 40\nstabilises = False\ntitle = 'Mine'\nmetrics = {}\n"
+    "from ringcast.declare import Mean\n@functools.cache\ndef twice(x):\n    return 2 * x",
+    members="ttl: int = 30\nSTEP = 40\nstabilises = False\ntitle = 'Mine'\nmetrics = {'m': Mean()}\n"
     + ASK.format(": Entry"),
 )
 CHANGES = [
     ("LIMIT = 10", "LIMIT = 11"), ("'a': 20", "'a': 21"), ("'z'", "'w'"), ("2 * x", "3 * x"), ("int = 30", "int = 31"),
-    ("STEP = 40", "STEP = 41"), ("= False", "= True"), ("'Mine'", "'Yours'"), ("('a',)", "('b',)"),
+    ("STEP = 40", "STEP = 41"), ("= False", "= True"), ("'Mine'", "'Yours'"), ("Mean()", "Mean('title')"),
     ("hops: int = 0", "hops: int = 1"), ("hops: int", "hops: float"), ("@dataclass", "@dataclass(order=True)"),
     ("BUSY = 2", "BUSY = 3"), ("self.last = x", "self.first = x"), ("factory=set", "factory=frozenset"),
 ]  # fmt: skip
