@@ -56,7 +56,8 @@ def _delays_s(publications: Iterable[Publication]) -> list[float]:
 def tally(publications: Sequence[Publication]) -> dict[str, int]:
     """Return the totals of deliveries, duplicates, transmissions and hops over these publications so far.
 
-    `hops` leaves out unknown routes.
+    `hops` leaves out unknown routes. Like `received`, `routed` covers only the subscribers at the time of publication,
+    although brokers may also know the publisher, a later subscriber or a former subscriber.
     """
     expected = sum(len(p.expected) for p in publications)
     delivered = sum(len(p.expected & p.delivered.keys()) for p in publications)
@@ -66,7 +67,7 @@ def tally(publications: Sequence[Publication]) -> dict[str, int]:
         "delivered": delivered,
         "subscribed": expected + sum(len(p.out_of_reach) for p in publications),
         "received": delivered + sum(len(p.out_of_reach & p.delivered.keys()) for p in publications),
-        "routed": sum(len(p.routed) for p in publications),
+        "routed": sum(len(p.routed & (p.expected | p.out_of_reach)) for p in publications),
         "duplicates": sum(p.duplicates for p in publications),
         "transmissions": sum(p.messages for p in publications),
         "hops": sum(hops or 0 for p in publications for _, hops in p.arrivals()),

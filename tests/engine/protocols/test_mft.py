@@ -126,6 +126,30 @@ def test_deliveries_are_counted_against_reachable_all_and_known_subscribers(engi
     assert row["delivery_of_routed"] == 1.0
 
 
+@pytest.mark.parametrize("name", ["mft", "phoenix", "simple-routing"])
+@pytest.mark.parametrize(
+    "also",
+    [
+        [{"t": 0, "do": "subscribe", "node": "c0"}],
+        [{"t": 0, "do": "subscribe", "node": "c2"}, {"t": 14.999, "do": "unsubscribe", "node": "c2"}],
+        [{"t": 15.001, "do": "subscribe", "node": "c2"}],
+    ],
+    ids=["publisher", "former subscriber", "later subscriber"],
+)
+def test_a_known_node_that_is_no_subscriber_of_the_publication_is_not_a_loss(name, also) -> None:
+    events = [{"t": 0, "do": "subscribe", "node": "c1"}, {"t": 15, "do": "publish", "node": "c0"}, *also]
+    document = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 3},
+        "clients": {"count": 3},
+        "protocol": {"name": name},
+        "events": [{**event, "channel": "a"} for event in sorted(events, key=lambda event: event["t"])],
+        "duration_s": 17,
+    }
+    row = with_ratios(results(play(document)))
+    assert (row["received"], row["routed"], row["delivery_of_routed"]) == (1, 1, 1.0)
+
+
 @pytest.mark.slow
 def test_protocols_without_subscriber_tables_report_no_routed_count() -> None:
     run = play({**fig_1a(), "protocol": {"name": "flooding"}})
