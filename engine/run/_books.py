@@ -153,8 +153,9 @@ class Books:
             found.append(f"The results count {plural(kept, 'stored event')} as not delivered. {outlook}")
         if self._load_ends and counts["after_end"] > LARGE_SHARE * counts["delivered"]:
             found.append(
-                f"{counts['after_end']:,} of {counts['delivered']:,} deliveries took place after the end of the run, when "
-                "the workload no longer loaded the medium. For a lasting load, set workload.end_s later than duration_s."
+                f"{counts['after_end']:,} of {counts['delivered']:,} deliveries to reachable subscribers took place after "
+                "the end of the run, when the workload no longer loaded the medium. "
+                "For a lasting load, set workload.end_s later than duration_s."
             )
         return found
 
