@@ -78,7 +78,8 @@ class SweepResults:
 
         folder = open_folder(path, "path")
         self._sweep, table = read_rows(folder)
-        self.rows: pd.DataFrame = table.to_pandas()
+        self._rows: pd.DataFrame = table.to_pandas()
+        self.rows: pd.DataFrame = self._rows.copy()  # the caller may edit it
         self.document: dict[str, Any] = deepcopy(self._sweep.plain)
         self.axes: list[str] = [axis.columns[0].path for axis in self._sweep.axes]
         self.metrics: list[str] = [name for name in self._sweep.metrics if name in self.rows]
@@ -96,7 +97,7 @@ class SweepResults:
             return {}
         with suppress(OSError, ScenarioError):  # an exported file, or a damaged summary
             summary = current_summary(folder) or {}
-            if summary.get("runs_done") == len(self.rows):
+            if summary.get("runs_done") == len(self._rows):
                 return {
                     (point["point"], name): statistics.get("unhealed")
                     for point in summary["points"]
@@ -107,7 +108,7 @@ class SweepResults:
     @property
     def _engine(self) -> str:
         """The engine version of all rows, which the earliest versions did not record."""
-        return next(iter(self.rows.get("engine", [])), None) or UNRECORDED_ENGINE
+        return next(iter(self._rows.get("engine", [])), None) or UNRECORDED_ENGINE
 
     @cached_property
     def summary(self) -> pd.DataFrame:
@@ -118,7 +119,7 @@ class SweepResults:
         """
         from ringcast import _statistics
 
-        return _statistics.summary(self._sweep, self.rows, self.metrics, self._unhealed)
+        return _statistics.summary(self._sweep, self._rows, self.metrics, self._unhealed)
 
     def _unhealed(self, point: int, metric: str, gaps: int) -> int | None:
         """Return how many of the `gaps` runs without a value did not heal, or None if that is unknown."""
@@ -145,7 +146,7 @@ class SweepResults:
         if self._sweep.compared is None:
             allowed = "a sweep whose field compare names an axis"
             raise ScenarioError("compare", None, allowed, "this sweep has no paired differences")
-        return _statistics.differences(self._sweep, self.rows, self.metrics)
+        return _statistics.differences(self._sweep, self._rows, self.metrics)
 
     def scenario(self, run: int) -> dict[str, Any]:
         """The scenario of the run with this number, for `ringcast.run`. Raises: IndexError"""
@@ -188,7 +189,7 @@ class SweepResults:
 
     def _document(self, run: int) -> dict[str, Any]:
         """Return the scenario of the run with this number, as a copy that the caller may edit. Raises: IndexError"""
-        if not 0 <= int(run) < self._sweep.runs:
+        if int(run) != float(run) or not 0 <= int(run) < self._sweep.runs:
             raise IndexError(
                 f"this sweep has no run {run}; its runs are numbered from 0 to {self._sweep.runs - 1}"
             )
@@ -202,7 +203,9 @@ class SweepResults:
             again = _runs.run(document)
             now = again._played.row(self.metrics)
         differences = []
-        for row in self.rows[(self.rows["run"] == int(run)) & self.rows["error"].isna()].to_dict("records"):
+        for row in self._rows[(self._rows["run"] == int(run)) & self._rows["error"].isna()].to_dict(
+            "records"
+        ):
             if isinstance(row["digest"], str) and row["digest"] != again.digest:
                 differences.append(f"the digest {again.digest}, but its row has {row['digest']}")
             differences += [
@@ -236,7 +239,7 @@ class SweepResults:
         return None
 
     def __repr__(self) -> str:
-        return f"<SweepResults {self._sweep.name!r}: {len(self.rows):,} of {self._sweep.runs:,} runs>"
+        return f"<SweepResults {self._sweep.name!r}: {len(self._rows):,} of {self._sweep.runs:,} runs>"
 
 
 def _is_same(value: float | None, stored: float | None) -> bool:

@@ -76,3 +76,12 @@ def test_editing_a_scenario_or_the_document_does_not_change_other_runs():
             if isinstance(field, dict):
                 field.clear()
     assert json.dumps(found.scenario(1)) == before
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_editing_the_rows_does_not_change_the_statistics():
+    edited, untouched = (ringcast.read_sweep(FOLDERS[0]) for _ in range(2))
+    edited.rows[edited.metrics] *= 1000
+    pd.testing.assert_frame_equal(edited.summary, untouched.summary)
+    with pytest.raises(IndexError, match=r"no run 0\.5"):
+        edited.scenario(0.5)

@@ -132,7 +132,7 @@ def test_the_warning_names_the_plug_in_of_the_run(tmp_path):
         with pytest.warns(UserWarning, match=f"the plug-in {name} is not loaded"):
             found.scenario(run)
     assert found.scenario(2)["protocol"] == {"name": "flooding"}
-    found.rows.loc[2, "digest"] = "0"
+    found._rows.loc[2, "digest"] = "0"
     with pytest.warns(UserWarning, match="Run 2 now has the digest"):
         found.reproduce(2)
 
