@@ -30,7 +30,7 @@ class Claim(Struct):
     """A node's claim to its broker. `rival_ns` is the start time of a node that has to stop, or 0.
 
     Only a node that stops cleanly sets `next_packet_id`. It is the first id that the node has not acknowledged, or 0
-    if the node has seen no id.
+    if the node has seen no id. `retained_s` is `Exporter.retained_times`.
     """
 
     name: str
@@ -39,6 +39,7 @@ class Claim(Struct):
     memory: Memory = field(default_factory=Memory)
     stamp_s: float | None = None
     next_packet_id: int | None = None
+    retained_s: dict[int, float] = field(default_factory=dict)
 
 
 class Claimant:
@@ -66,8 +67,9 @@ class Claimant:
         """Make the next claim the last claim of this node."""
         self._own.next_packet_id = next_packet_id
 
-    def publication(self, memory: Memory) -> Publication:
-        """Return the claim to publish, with this memory for the node's successor."""
+    def publication(self, memory: Memory, retained_s: dict[int, float] | None = None) -> Publication:
+        """Return the claim to publish, with this memory and these times of publication for the node's successor."""
+        self._own.retained_s = retained_s or {}
         self._own.memory, self._own.stamp_s = memory, time.monotonic()
         return Publication(TOPIC, json.encode(self._own), qos=0, retain=True)
 
@@ -75,6 +77,11 @@ class Claimant:
     def needs_stamp(self) -> bool:
         """Whether the claim is due to be published again."""
         return time.monotonic() - (self._own.stamp_s or 0.0) >= STAMP_S
+
+    @property
+    def retained_s(self) -> dict[int, float]:
+        """The times of publication that the previous connection has left."""
+        return (self.found or self._own).retained_s
 
     def absence_s(self) -> float | None:
         """Return how long the broker has been without a node, or None if the machine has restarted since."""

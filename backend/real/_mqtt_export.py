@@ -23,6 +23,8 @@ MOST_BYTES = 30_000 * OVERHEAD_BYTES
 QOS_0_BYTES = MOST_BYTES // 4
 """Messages with QoS 0 enter only a queue that is shorter than this, so that they displace no message with QoS 1."""
 BACKLOG_S = 5.0
+OTHER_IDS = 0
+"""No packet has this id. In `Exporter.retained_times`, it stands for the messages that are not listed."""
 
 
 @dataclass(slots=True)
@@ -35,6 +37,7 @@ class Receipt:
     is_queued: bool = False
     ticket: Ticket | None = None
     is_repeated: bool = False
+    retained_s: float | None = None  # when a retained message was published, once the bridge knows
 
 
 @dataclass(slots=True)
@@ -45,7 +48,13 @@ class Queued:
     receipt: Receipt
     since_s: float
     stored: bool
-    waited_s: float | None  # at the broker, or None until the bridge knows
+    waited_s: float | None = None  # at the broker, or None until the bridge knows
+
+    def date(self, waited_s: float) -> None:
+        """Record how long the message has waited at the broker."""
+        self.waited_s = waited_s
+        if self.message.retain:
+            self.receipt.retained_s = self.since_s - waited_s
 
 
 class Exporter:
@@ -67,17 +76,32 @@ class Exporter:
         if not has_session:
             self._recent.clear()
 
-    def date_backlog(self, absence_s: float | None) -> None:
+    def date_backlog(self, absence_s: float | None, retained_s: dict[int, float]) -> None:
         """Give the messages that have waited in the session the time at which the broker lost its node.
 
+        A message that the broker has sent before is older, and gets its time from the earlier `retained_times`.
         After a restart of the machine, that time is unknown. A message that the broker has sent before then counts as
         very old, and the other messages count from the start of the machine's clock.
         """
         for queued in self._queue:
-            if queued.waited_s is None:
-                after_restart_s = OLDEST_S if queued.receipt.is_repeated else queued.since_s
-                queued.waited_s = after_restart_s if absence_s is None else absence_s
+            if queued.waited_s is not None:
+                continue
+            receipt = queued.receipt
+            if absence_s is None:
+                queued.date(OLDEST_S if receipt.is_repeated else queued.since_s)
+            elif receipt.is_repeated and retained_s:
+                queued.date(queued.since_s - retained_s.get(receipt.packet_id, retained_s[OTHER_IDS]))
+            else:
+                queued.date(absence_s)
         self._has_work.set()
+
+    def retained_times(self, most: int) -> dict[int, float]:
+        """Return when the latest `most` unacknowledged retained messages were published, by packet id.
+
+        `OTHER_IDS` has the time of the oldest such message, so that no message counts as later than it was.
+        """
+        times = [(x.packet_id, x.retained_s) for x in self._unacknowledged if x.retained_s is not None]
+        return {OTHER_IDS: times[0][1], **dict(times[max(0, len(times) - most) :])} if times else {}
 
     def on_disconnect(self) -> None:
         """Forget the pending acknowledgements, which are valid only on their connection."""
@@ -109,7 +133,9 @@ class Exporter:
         if m.qos == 0 and self._queued_bytes >= QOS_0_BYTES:
             self._lose_to_backlog(m)
             return True
-        self._queue.append(Queued(m, receipt, self._context.time(), stored, waited_s))
+        self._queue.append(Queued(m, receipt, self._context.time(), stored))
+        if waited_s is not None:
+            self._queue[-1].date(waited_s)
         self._queued_bytes += m.cost
         receipt.is_queued = True
         while self._queued_bytes > MOST_BYTES:

@@ -32,6 +32,8 @@ VERSION_TOPIC = "$SYS/broker/version"
 """This retained message identifies Mosquitto. Its packet id also reveals a gap after the last queued message."""
 PACKET_IDS = 65_535
 FIRST_RETRY_S, LONGEST_RETRY_S = 0.25, 2.0
+DATED_MESSAGES = 256
+"""The number of unconfirmed retained messages whose exact times survive a restart of the node."""
 POLL_S = 0.05
 FINISH_S = 2.0
 """The longest time that a stopping bridge waits for the confirmation of messages in transit."""
@@ -98,7 +100,10 @@ class Bridge:
 
     def _claim(self, memory: Memory) -> None:
         """Replace the claim at the broker."""
-        limits, claim, self._saved = self._connection.limits, self._claimant.publication(memory), memory
+        limits, self._saved = self._connection.limits, memory
+        claim = self._claimant.publication(memory, self._exporter.retained_times(DATED_MESSAGES))
+        if claim.packet_bytes > limits.packet_bytes:
+            claim = self._claimant.publication(memory, self._exporter.retained_times(0))
         if claim.packet_bytes > limits.packet_bytes:
             self._warn("accepts too small packets to remember the other bridges for a restart of this node")
             claim = self._claimant.publication(Memory())
@@ -138,7 +143,7 @@ class Bridge:
         """Claim the broker and begin to import after the last SUBACK, which follows the retained messages."""
         if packet_id == self._backlog_subscription:
             self._waited_s = 0.0
-            self._exporter.date_backlog(self._claimant.absence_s())
+            self._exporter.date_backlog(self._claimant.absence_s(), self._claimant.retained_s)
         if packet_id != self._last_subscription or self._ended.done():
             return
         log.info("connected to the MQTT broker at %s:%d", self._host, self._port)

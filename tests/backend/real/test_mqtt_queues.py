@@ -166,3 +166,24 @@ def test_a_second_interface_is_refused(capsys):
     with pytest.raises(SystemExit, match="2"):
         main(["node", "--interface", "lo", "--interface", "lo"])
     assert "a node uses only one interface" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("most", "ages_s"), [(2, [30, 20, 5]), (1, [30, 20, 5]), (0, [30, 30, 5])])
+def test_unconfirmed_retained_messages_keep_their_age_across_a_restart(most, ages_s):
+    """Two messages were published 30 s and 20 s ago. The node left 5 s ago, and a third message has waited since."""
+    m = Publication("t", b"x", 1, True)
+
+    async def run():
+        async with ringcast.Node(listen=0) as node:
+            before, after = _mqtt_export.Exporter(node), _mqtt_export.Exporter(node)
+            for packet_id, age_s in ((1, 30), (2, 20)):
+                before.add(m, before.register(Delivery(m, packet_id, False, 0)), stored=False, waited_s=age_s)
+            old, new = _mqtt_claim.Claimant("n", ""), _mqtt_claim.Claimant("n", "")
+            new.read(old.publication(Memory(), before.retained_times(most)).payload)
+            receipts = [after.register(Delivery(m, packet_id, packet_id < 3, 0)) for packet_id in (1, 2, 3)]
+            for receipt in receipts:
+                after.add(m, receipt, stored=False, waited_s=None)
+            after.date_backlog(5, new.retained_s)
+            return [node.context.time() - receipt.retained_s for receipt in receipts]
+
+    assert asyncio.run(run()) == pytest.approx(ages_s, abs=3)
