@@ -100,7 +100,8 @@ def replaces(new: Value, known: Value, now: float) -> bool:
 
 def warn_of_conflict(context: Context, topic: str) -> None:
     """Report that a value whose time of publication is unknown gives way to a different value."""
-    text = f"a retained value of unknown age on {topic[:80]} is replaced, because it conflicts with the network's value"
+    reason = "it conflicts with the network's value or deletion"
+    text = f"a retained value of unknown age on {topic[:80]} is replaced on any broker that has it, because {reason}"
     context.warn("retained conflicts", printable(text))
 
 
