@@ -20,6 +20,7 @@ def warnings(made: Setup, own: Network) -> list[str]:
     found, sizes = [], _sizes(network.components(), own.n)
     if len(sizes) > len(own.components()):
         found.append(f"{_why_unusable(made, network)} {_falls_apart(sizes, 'about ')}")
+    # Some protocols limit the neighbours of a node, and the links that they drop can split the network.
     name = made.protocol.name_of(Role.MOST_NEIGHBOURS)
     peers, most = network.adjacency, made.params.get(name, network.n)
     if max(map(len, peers)) > most and must_cut(peers, most):
@@ -29,7 +30,10 @@ def warnings(made: Setup, own: Network) -> list[str]:
 
 
 def weak_routes(made: Setup) -> list[str]:
-    """A warning if messages to distant nodes take shortest paths, which prefer the long and weak links of a radio."""
+    """Return a warning if the protocol routes along shortest paths and the radio has weak links, or else an empty list.
+
+    Shortest paths prefer long links, which lose most frames. Routing by ETX avoids them, so it gets no warning.
+    """
     network, spec = made.first_network, made.protocol
     if not spec.has_far_messages or not made.scenario.radio.needs_metres:
         return []

@@ -21,9 +21,10 @@ FAR = 1.5
 
 
 def suitable_power(radio: Propagation, network: Network, seed: int) -> float:
-    """The radio's own power if it suits; else the power in whole dBm that reaches as far as the network's links.
+    """Return a transmit power in dBm that suits the distances in this network.
 
-    A power suits if good links connect all nodes that the network connects, without crowding them.
+    A power suits if good links connect all nodes that the network connects, without giving them too many neighbours.
+    The radio's own power is kept if it suits; otherwise the result reaches about as far as the network's links.
     """
     if network.range_m is None or not network.links:
         return radio.tx_dbm
@@ -33,16 +34,18 @@ def suitable_power(radio: Propagation, network: Network, seed: int) -> float:
         return radio.tx_dbm
     if reach_m is None:
         return max(radio.tx_dbm, needed)
+    # Estimate the mean number of neighbours at the radio's range: it grows with the area covered.
     degree = min(network.n - 1, 2 * len(network.links) / network.n * (reach_m / network.range_m) ** 2)
     is_crowded = degree > CROWDED and reach_m > FAR * network.range_m
     if radio.tx_dbm >= needed and not is_crowded:
         return radio.tx_dbm
+    # The extra path loss at the network's range, compared with the radio's. `loss_db` takes squared distances.
     more_db = radio.loss_db(max(1.0, network.range_m) ** 2, scalar) - radio.loss_db(reach_m**2, scalar)
     return min(HIGHEST_DBM, max(needed, round(radio.tx_dbm + float(more_db))) + MARGIN_DB)
 
 
 def _connecting_power(radio: Propagation, network: Network, range_m: float, seed: int) -> int | None:
-    """The least power at which good links keep the network's components together; None if no power does."""
+    """Return the least power in dBm at which good links keep each component connected, or None if no power does."""
     is_small = CANDIDATES**3 * len(network.links) < MAX_LINKS / 2
     pairs = network.links
     if is_small:
@@ -60,7 +63,11 @@ def _connecting_power(radio: Propagation, network: Network, range_m: float, seed
 
 
 def _bottleneck(network: Network, heard: list[tuple[float, tuple[int, int]]]) -> float:
-    """The weakest signal of a maximum spanning forest of the network's components (Kruskal); strongest pairs first."""
+    """Return the weakest signal in mW that is needed to keep each component of the network connected.
+
+    `heard` lists (received power, node pair), strongest first. The result is the weakest edge of a maximum spanning
+    forest (Kruskal's algorithm).
+    """
     component = {v: k for k, nodes in enumerate(network.components()) for v in nodes}
     above, weakest_mw = list(range(network.n)), 0.0
 

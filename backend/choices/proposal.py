@@ -33,8 +33,11 @@ class Accepted(NamedTuple):
 def propose(
     document: dict[str, Any], chosen: Chosen, settings: Settings, *, fit_power: bool = False
 ) -> Proposal:
-    """Return whether the scenario can start, with notes, warnings and a remedy. Call this in a worker thread. A scenario
-    that cannot start raises no error; the proposal describes its problem.
+    """Return whether the scenario can start, with notes, warnings and a remedy. Call this in a worker thread.
+
+    `chosen` is the part of the scenario that the user has just changed, which a remedy keeps if it can. With `fit_power`,
+    the proposal also adapts the transmit power to the network. A scenario that cannot start raises no error; the
+    proposal describes its problem.
     """
     try:
         scenario = load_scenario(document)
@@ -71,7 +74,10 @@ def propose(
 
 
 def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power: bool) -> Accepted:
-    """Check that a session could start the scenario, and find a suitable transmit power. Raises ScenarioError."""
+    """Check that a session could start the scenario, and find a suitable transmit power. Raises ScenarioError.
+
+    With `fit_power`, the check uses that power. Without it, the power is reported only if it exceeds the radio's own.
+    """
     limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     own, radio, power = topology.build(scenario.seed, drawn=False), scenario.radio, None
@@ -120,6 +126,7 @@ def _with_power(document: dict[str, Any], power: float | None) -> dict[str, Any]
 
 
 def _power_note(scenario: Scenario, power: float) -> str:
+    """Return a sentence that tells the user why the transmit power was changed to `power` dBm."""
     assert isinstance(scenario.radio, Propagation)
     before = scenario.radio.tx_dbm
     if power > before:

@@ -79,6 +79,7 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
 
 
 def _sentence(error: ScenarioError) -> str:
+    """Return the error's problem as a sentence, with a capital letter and a full stop."""
     return f"{error.problem[:1].upper()}{error.problem[1:]}."
 
 
@@ -94,6 +95,7 @@ def _for_radio(scenario: Scenario, chosen: Chosen) -> Remedy:
 
 
 def _with_ideal_radio(reason: str) -> Remedy:
+    """Return the remedy that replaces the scenario's radio with the ideal radio."""
     return Remedy(
         reason, "with the ideal radio", {"radio": {"kind": "ideal", **IdealRadio.presets[0].settings}}
     )
@@ -131,9 +133,9 @@ def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> R
 
 
 def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = True) -> Remedy:
-    """A small network that suits the radio and the mobility, with sample traffic.
+    """Return the remedy that replaces the network with a small network that suits the radio and the mobility model.
 
-    Whatever names a node of the old network is dropped.
+    The new scenario gets sample traffic. Commands, clients and parameters that refer to the old network are dropped.
     """
     spec = protocol(scenario.protocol.name)
     own = {p.name for p in spec.all_params() if p.kind == "node" or p.size}
@@ -152,6 +154,7 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
     dropped = " without automatic traffic" if scenario.workload else ""
     traffic = " with sample traffic" if fresh["workload"] else dropped
     mobility = scenario.mobility.model_dump(mode="json")
+    # Choose the new network: within the area of movement, a measured mesh, or scaled to the radio's range.
     if keeps_mobility and "width_m" in mobility:
         side_m = min(mobility["width_m"], mobility["height_m"])
         fresh["mobility"] = (

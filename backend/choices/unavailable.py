@@ -60,11 +60,13 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
 
 
 def _check_radio(scenario: Scenario, network: Network) -> None:
+    """Raise ScenarioError if the network lacks the positions or measured link losses that the scenario's radio needs."""
     scenario.radio.check_network(network)
     check_measured(scenario.radio, network)
 
 
 def _check_mobile_clients(scenario: Scenario, network: Network, spec: ProtocolSpec) -> None:
+    """Raise ScenarioError if the scenario moves client nodes in a way that this protocol cannot support."""
     if scenario.mobility.moves and network.home is not None and not spec.has_far_messages:
         from engine.run.movement import check_clients  # and numpy, only where nodes move
 
@@ -72,7 +74,10 @@ def _check_mobile_clients(scenario: Scenario, network: Network, spec: ProtocolSp
 
 
 def _marked(name: str, scenario: Scenario, chosen: Chosen, checks: Iterable[Check]) -> dict[str, Obstacle]:
-    """Run the checks, and return `{name: obstacle}`, or an empty dict if no check fails with a known remedy."""
+    """Run the checks for the network, radio or protocol `name`, and return `{name: why it is unavailable}`.
+
+    The result is empty if no check fails with an error for which a remedy is known.
+    """
     remedies: list[Remedy] = []
     for check in checks:
         try:

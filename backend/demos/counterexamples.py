@@ -36,7 +36,7 @@ def _all() -> dict[str, dict[str, Any]]:
 
 @renamed_argument("promise", "limit")
 def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
-    """The stored case, if there is one."""
+    """Return the stored run in which a built-in protocol fails this promise or needs this assumption, or None."""
     data = _all().get(f"{spec.name} {limit}")
     if data is None or spec.origin is not None:
         return None
@@ -49,7 +49,10 @@ def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
 
 @renamed_argument("promise", "limit")
 def demo(spec: ProtocolSpec, limit: Limit) -> Demo | None:
-    """The stored case as a demo, if the protocol declares this limit and there is such a case."""
+    """Return the stored counterexample for this promise or assumption as a demo.
+
+    Return None if no counterexample is stored, or if the protocol declares no such weakness or assumption.
+    """
     promised = spec.promised
     reason = promised.weaknesses.get(limit) if isinstance(limit, Promise) else promised.assumptions.get(limit)
     found = stored(spec, limit)
@@ -64,7 +67,10 @@ def demo(spec: ProtocolSpec, limit: Limit) -> Demo | None:
 
 
 def store(found: Mapping[tuple[str, Limit], Counterexample], *, only: str = "") -> None:
-    """Replace all cases, or `only` those of the protocol with this name. A key is a protocol's name and a limit."""
+    """Write the counterexamples to the JSON file, keyed by protocol name and by promise or assumption.
+
+    They replace all stored cases or, if `only` names a protocol, just the cases of that protocol.
+    """
     _all.cache_clear()
     cases = {key: data for key, data in _all().items() if only and key.split()[0] != only}
     for (name, limit), one in found.items():

@@ -29,7 +29,11 @@ def written(
     delay_s: float = 0.4,
     **params: Any,
 ) -> tuple[str, Demo]:
-    """Build a demo, and return it with the protocol's name. The radio is slow enough to follow single messages."""
+    """Build a demo, and return (protocol name, demo). The radio's delay is long enough to follow single messages.
+
+    `look_for` tells the viewer what to watch, `from_s` is the time at which the demo opens, and `params` are the
+    protocol's parameters.
+    """
     scenario = {
         "version": 1,
         "name": name,

@@ -4,6 +4,7 @@ from backend.demos.demo import Part
 
 
 def _nodes(places: dict[str, tuple[int, int]]) -> list[Part]:
+    """Convert `{id: (x, y)}` into the node list of an explicit topology."""
     return [{"id": node, "x": x, "y": y} for node, (x, y) in places.items()]
 
 

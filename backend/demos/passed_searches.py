@@ -32,16 +32,17 @@ class PassedCheck(BaseModel):
 
 @cache
 def _all() -> dict[str, PassedCheck]:
+    """Read the stored results of the exhaustive checks, by protocol name."""
     return {name: PassedCheck(**data) for name, data in json.loads(FILE.read_text("utf-8")).items()}
 
 
 def stored(name: str) -> PassedCheck | None:
-    """The stored check of a protocol, if there is one."""
+    """Return the stored result of the exhaustive check that this protocol has passed, or None."""
     return _all().get(name)
 
 
 def store(name: str, check: PassedCheck | None) -> None:
-    """Replace the check of one protocol. None removes it."""
+    """Write this protocol's result of the exhaustive check to the JSON file. None removes the stored result."""
     _all.cache_clear()
     checks = sorted((_all() | {name: check}).items())
     lines = [f' "{key}": {json.dumps(one.model_dump())}' for key, one in checks if one]

@@ -106,7 +106,10 @@ def _first_network(name: str, own: Path | None) -> Thumbnail | None:
 
 
 def _code_line(exercise: Exercise) -> str:
-    """The first line of the first function that the task or a hint names, or else of the last function."""
+    """Return the `def` line that an exercise's card shows.
+
+    It belongs to the first function that the task or a hint names, or else to the last function of the starting code.
+    """
     lines = {name: line for line, name in _FUNCTION.findall(exercise.start)}
     text = " ".join(paragraph for part in (exercise.text, *exercise.hints) for paragraph in part)
     named = [name for name in re.findall(r"`(?:self\.)?(\w+)", text) if name in lines]

@@ -92,6 +92,7 @@ def _symbols(columns: Mapping[str, Sequence[int]], publication: Publication | No
     """Return the symbol of each node, according to its state and its role in the publication."""
 
     def symbol(v: int, flags: int) -> Symbol:
+        """Return the symbol of node `v`, given the bits of its status in `flags`."""
         role = role_of(v, flags, publication)
         if role == "subscriber" and publication:
             return "missed"
@@ -115,6 +116,7 @@ def _thumbnail(
     *,
     is_ring: bool = False,
 ) -> Thumbnail:
+    """Build a thumbnail, with the coordinates scaled to 0..`SIZE`. `structure` holds the tree links or the ring steps."""
     left, top = min(x), min(y)
     scale = SIZE / (max(max(x) - left, max(y) - top) or 1)
     return Thumbnail(

@@ -50,10 +50,12 @@ def _content(path: Path) -> bytes:
 
 
 def _lessons(own: Path | None) -> dict[str, LessonFile]:
+    """Return the lessons by name, without exercises. `own` is a folder with a lecturer's additional files."""
     return {name: file for name, file in files(own).items() if not isinstance(file, ExerciseFile)}
 
 
 def _exercises(own: Path | None) -> dict[str, ExerciseFile]:
+    """Return the exercises by name. `own` is a folder with a lecturer's additional files."""
     return {name: file for name, file in files(own).items() if isinstance(file, ExerciseFile)}
 
 
@@ -80,7 +82,10 @@ def played(name: str, own: Path | None = None) -> Player:
 
 @lru_cache(maxsize=64)
 def counterexample(name: str, own: Path | None = None) -> Reordering:
-    """The checker's search for the schedule that solves a lesson's challenge. Raises Refusal."""
+    """Let the checker search for a message order that solves this lesson's challenge, and return the result.
+
+    Raises Refusal unless the lesson ends with a challenge in which the student reorders messages.
+    """
     player = played(name, own)
     if player.challenge is None or not player.challenge.reorders:
         allowed = "a lesson whose challenge reorders messages"

@@ -16,6 +16,7 @@ def commands_from(run: Run, publication: Publication) -> list[Command]:
     """Return the command that made this publication, and all later commands in the order of their execution."""
 
     def is_earlier(command: Command) -> bool:
+        """Return whether the command precedes the publication. At the same time, all but its `publish` command do."""
         own = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
         return command.t < publication.t or (command.t == publication.t and not own)
 

@@ -83,7 +83,7 @@ class Step:
 
     @property
     def read_after(self) -> list[Text]:
-        """The texts whose measures are read when the step has run."""
+        """The question, its options and the closing paragraphs, whose placeholders are filled after the step has run."""
         asked = [self.question.title, *self.question.options] if self.question is not None else []
         return [*asked, *self.after]
 
@@ -117,7 +117,10 @@ class LessonFile:
 
     @property
     def rules(self) -> str:
-        """A digest of what decides its challenge; empty in format 1."""
+        """A short hash of the challenge's conditions and the scenarios; empty in format 1.
+
+        A student's stored result counts only while this hash stays the same.
+        """
         if self.format == 1:
             return ""
         last = self.steps[-1]
@@ -132,6 +135,7 @@ class LessonFile:
         return ScenarioError(f"{self.file}:{line}", value, remedy, problem)
 
     def _read(self) -> None:
+        """Parse the Markdown line by line into `self.steps`, whose first entry is the introduction."""
         count = 0
         while self._at < len(self._lines):
             self._at += 1
@@ -181,6 +185,7 @@ class LessonFile:
             self._part = self.steps[-1].after
 
     def _expects_option(self) -> bool:
+        """Return whether a list item here would be an option of the current step's question, and not ordinary text."""
         step = self.steps[-1]
         return step.question is not None and self._part is step.before and not self._paragraph
 
@@ -225,7 +230,7 @@ class LessonFile:
         self.steps[-1].scenario, self.steps[-1].scenario_line = scenario, first
 
     def _fenced(self, fence: str) -> list[str]:
-        """Read the lines of a block."""
+        """Consume a fenced code block up to its closing `fence`, and return the lines inside it."""
         lines = []
         while self._at < len(self._lines) and not self._lines[self._at].strip().startswith(fence):
             lines.append(self._lines[self._at])

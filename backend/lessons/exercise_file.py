@@ -37,7 +37,7 @@ _SOLUTION = re.compile(r"^## Solution\n.*", re.DOTALL | re.MULTILINE)
 
 
 def read_lesson(file: str, data: bytes) -> LessonFile:
-    """A lesson or an exercise, as its format says. Raises ScenarioError."""
+    """Parse a Markdown file: as an exercise if it begins with `Format: 3` or 4, else as a lesson. Raises ScenarioError."""
     is_exercise = data.strip() and _FORMAT.match(decoded(data, file)[0])
     return ExerciseFile(file, data) if is_exercise else LessonFile(file, data)
 
@@ -106,12 +106,14 @@ class ExerciseFile(LessonFile):
         return asked
 
     def _format(self, text: str) -> None:
+        """Read the line above the title, which must be `Format: 3` or `Format: 4`."""
         match = _FORMAT.match(text)
         if match is None:
             raise self.error(self._at, "not the start of an exercise", "`Format: 4`, then `# Title`")
         self.format = int(match[1])
 
     def _heading(self, found: Text) -> None:
+        """Begin a section, and raise ScenarioError unless its heading is Task, Hint, Start or Solution."""
         super()._heading(found)
         step = self.steps[-1]
         if len(self.steps) > 1 and (step.question or step.title.text.lower() not in SECTIONS):
@@ -119,6 +121,7 @@ class ExerciseFile(LessonFile):
             raise self.error(found.line, "this heading has no meaning in an exercise", allowed)
 
     def _block(self, fence: str, language: str) -> None:
+        """Read a fenced block: the JSON scenario in the introduction, or the Python code of Start or Solution."""
         if len(self.steps) == 1:
             super()._block(fence, language)
             return
@@ -129,6 +132,7 @@ class ExerciseFile(LessonFile):
         self.code[section] = Text(first, "\n".join(self._fenced(fence)) + "\n")
 
     def _key(self, key: str, value: Text, line: str) -> None:
+        """Store a line `Key: value` of the introduction as a setting. In a later section, or as a sentence, it is text."""
         if len(self.steps) > 1:
             self._line_of_text(line)
         elif key in KEYS and (self.format > 3 or key not in _KEYS_OF_FORMAT_4):

@@ -149,4 +149,5 @@ def _as_case(scenario: Scenario) -> Case:
 
 
 def _unusable(problem: str, allowed: str) -> ScenarioError:
+    """Return the error for a scenario that the checker cannot use in an exercise."""
     return ScenarioError("scenario", "", allowed, problem)

@@ -38,6 +38,6 @@ def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
 
 
 def in_figures(wanted: Comparison, now: Moment) -> str:
-    """Why a comparison fails: "8 transmissions, but the goal is less than 8."."""
+    """Return a sentence on why a comparison fails, such as "8 transmissions, but the goal is less than 8"."""
     found = quantity(wanted.name, as_shown(wanted.name, wanted.value(now)))
     return f"{found}, but the goal is {_SIGNS[wanted.sign]} {wanted.number:g}."

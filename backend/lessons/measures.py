@@ -42,7 +42,7 @@ class Moment:
 
     @property
     def latest(self) -> Publication:
-        """The latest publication; one that nobody waits for, if there is none."""
+        """The latest publication from the time `since` on, or an empty placeholder without subscribers if there is none."""
         found = self.run.publications[-1:]
         if found and found[0].t >= self.since:
             return found[0]
@@ -184,9 +184,10 @@ _GROWING = ("delivered", "missing", "messages", "sends", "duplicates", "deliveri
 
 
 def is_pending(name: str, now: Moment) -> bool:
-    """Whether a measure may still change because a publication is on its way."""
+    """Return whether the measure `name` may still change, because a publication that it counts is still in transit."""
     word, _, of = name.partition(" ")
     carriers = [message.name for message in now.run.protocol.messages if message.shape == "publication"]
+    # These measures count all publications; those in `_GROWING` count only the latest.
     of_all = word in ("missed", "lacks") or (word == "sent" and of in carriers)
     concerned = now.publications if of_all else [now.latest] if name in _GROWING else []
     return any(p.number and is_travelling(now.run, p) for p in concerned)
@@ -251,7 +252,7 @@ OF_COMMAND = {"did": ("commands with this name since the step began", _did)}
 
 
 def _of(names: Sequence[str], name: str, what: str) -> int:
-    """The index of a name. Raises ScenarioError."""
+    """Return the index of `name` in `names`, or raise ScenarioError. `what` is the noun for the error, such as "node"."""
     if name not in names:
         raise ScenarioError(what, name, one_of(name, names, 40), f"there is no such {what}")
     return names.index(name)
@@ -286,7 +287,7 @@ def measure(text: str, now: Moment) -> Value:
 
 
 def vocabulary() -> dict[str, str]:
-    """Every measure with what it means."""
+    """Return the description of every measure that a lesson can use, by its syntax, such as `positions NODE`."""
     groups = (
         (MEASURES, ""),
         (OF_NODE, " NODE"),
@@ -298,7 +299,7 @@ def vocabulary() -> dict[str, str]:
 
 
 def in_words(value: Value) -> str:
-    """A value as texts show it."""
+    """Format a value for a lesson's text: a fraction below 10 gets one decimal, and other numbers are rounded."""
     if isinstance(value, str):
         return value
     return f"{value:,.0f}" if value == int(value) or value >= 10 else f"{value:.1f}"
@@ -317,7 +318,7 @@ def figure(name: str, value: Value) -> str:
 
 
 def quantity(name: str, value: float, words: Callable[[str, Value], str] = figure) -> str:
-    """The value of a measure with its unit."""
+    """Format the value of the measure `name` with its unit, as in "8 transmissions". `words` formats the number."""
     word, _, of = name.partition(" ")
     units = {"sent": f"{of} messages", "lacks": "publications", "did": f"{of} commands"}
     units["sends"] = "transmissions"

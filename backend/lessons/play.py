@@ -138,6 +138,7 @@ class Player:
         changes = dict(step.scenario or {})
 
         def start() -> Run:
+            """Apply the step's changes to the current scenario or to a named example, and create the run."""
             if (example := changes.pop("example", None)) is not None:
                 self.document = examples.scenario(str(example))
             self.document = merged(self.document, changes)
@@ -151,7 +152,7 @@ class Player:
             self._play_until(self.file.intro.until, self._now(0.0))
 
     def _advance(self, line: Text, run: Run, t: float) -> None:
-        """Simulate up to time t for this line, within the limit for the whole lesson."""
+        """Simulate up to time `t`. Errors, such as exceeding the lesson's event limit, are reported at this `line`."""
         before = run.events
         done = self._attempt(
             line, lambda: run.advance(round(t, 2), MOST_EVENTS - self._events + 1), fields=True
@@ -170,7 +171,7 @@ class Player:
             self._advance(until, now.run, now.run.now + LOOK_S)
 
     def _finish(self, until: Text, now: Moment, names: list[str]) -> None:
-        """Simulate until these measures are final. A step of format 1 only gets a warning instead."""
+        """Simulate on until no publication in transit can change the measures `names`. Format 1 only warns instead."""
         while pending := [name for name in names if is_pending(name, now)]:
             problem = f"`{pending[0]}` is not final, because a publication is still on its way"
             if self.file.format == 1:
@@ -183,7 +184,10 @@ class Player:
             self._advance(until, now.run, now.run.now + LOOK_S)
 
     def _needed(self, step: Step) -> list[str]:
-        """The measures that the verdict, the answer or any text takes from the end of a step."""
+        """Return the names of the measures that are read at the end of this step, and so must be final by then.
+
+        They are read by the challenge's verdict, by the question's answer, or by placeholders in this or a later step.
+        """
         if step.best is not None:
             return self._judged_by
         number = len(self.steps) + 1
@@ -192,6 +196,7 @@ class Player:
             texts += [*other.before, *other.labels, *other.goal]  # read before anything else runs
             if other.until is not None:
                 break
+        # A placeholder is `{measure}` for the current value, or `{3: measure}` for the value at the end of step 3.
         names = [name for text in texts for of, name in _PLACEHOLDER.findall(text.text) if not of]
         for text in (
             text for other in later for text in (*other.before, *other.labels, *other.goal, *other.read_after)
@@ -282,7 +287,7 @@ class Player:
         return show
 
     def _complete_parts(self) -> None:
-        """Give the usual parts to the steps that have none. They depend on the commands of the whole lesson."""
+        """Give the default screen parts to the steps without a line `Show:`. The default depends on all commands."""
         scenarios = [run.scenario for run in self.runs]
         if self.challenge is not None:
             scenarios.append(load_scenario(self.challenge.solution))
@@ -310,10 +315,13 @@ class Player:
         return figure(name, value) if self.file.format > 1 else in_words(value)
 
     def _filled(self, paragraphs: list[Text], now: Moment) -> list[str]:
-        """Paragraphs with the values of their placeholders."""
+        """Return the paragraphs with each placeholder, such as `{messages}`, replaced by its value in the run."""
 
         def fill(text: Text) -> str:
+            """Replace all placeholders in one paragraph."""
+
             def value(found: re.Match[str]) -> str:
+                """Return the text for one placeholder: `{measure}`, `{goal measure}` or `{step number: measure}`."""
                 step, name = found.groups()
                 name = name.strip()
                 if step is None and name.startswith("goal "):
@@ -360,7 +368,7 @@ class Player:
         return found
 
     def _goal_of(self, name: str) -> str:
-        """The number that the goal compares a measure with. Raises ScenarioError."""
+        """Return, as text, the number with which a line `Goal:` compares the measure `name`. Raises ScenarioError."""
         numbers = {one.wanted.name: one.wanted.number for one in reversed(self.goal)}
         if name not in numbers:
             raise ScenarioError(
@@ -369,7 +377,10 @@ class Player:
         return in_words(numbers[name]) if numbers[name] % 1 == 0 else f"{numbers[name]:g}"
 
     def _solve(self, step: Step, now: Moment) -> None:
-        """Simulate the lesson's own solution and its failing attempts, each on a copy of the run."""
+        """Set up the challenge of this step, and check that its solution passes and that each line `Fails:` is refused.
+
+        Each attempt is simulated on a copy of the run. Raises ScenarioError if an outcome is not the expected one.
+        """
         assert step.best is not None
         assert step.until is not None
         better, _, name = step.best.text.partition(" ")
@@ -414,7 +425,7 @@ class Player:
 
     @property
     def _judged_by(self) -> list[str]:
-        """The measures that must be final for a verdict; none in format 1."""
+        """The names of the measures that must be final before an attempt at the challenge is judged; none in format 1."""
         return [self.score, *(one.wanted.name for one in self.goal)] if self.goal else []
 
     def _result(self, now: Moment, ended: bool) -> Result:
@@ -434,12 +445,14 @@ class Player:
         return Result(state="refused", value=value, text=text, reason=reason)
 
     def judge(self, scenario: Scenario, end_s: float) -> Result:
-        """The result of a run of the challenge when the attempt ended, else at `end_s`.
+        """Score a student's attempt at the challenge: the `scenario` with the student's commands, up to the time `end_s`.
 
-        It simulates the run again, since the condition for the end may hold for a moment only.
+        The attempt is simulated again in small steps, since the condition that ends it may hold for a moment only.
+        The result is `OTHER` if the scenario is not this lesson's challenge, or if the attempt is too long.
         """
         if not self.end or not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
             return OTHER
+        # Resume from the snapshot of the previous call if this attempt continues it; else from the challenge's start.
         latest, saved, reached = self._judged, self.saved, False
         if latest and latest.leads_to(scenario, end_s):
             saved, reached = latest.saved, latest.reached
@@ -471,7 +484,11 @@ class Player:
 
 
 def right_option(answer: Value, options: list[str], words: str = "") -> int | None:
-    """The option that begins with the answer; of those that begin with `about` and a number, the nearest."""
+    """Return the index of the multiple-choice option that matches the measured `answer`, or None.
+
+    If options begin with "about" and a number, the nearest wins. Otherwise the option must begin with `words`, the
+    answer as text.
+    """
     about = [
         (abs(float(found[0].replace(",", "")) - answer), k)
         for k, option in enumerate(options)
@@ -497,7 +514,7 @@ def merged(document: Any, changes: Any) -> Any:
 
 
 def _value(field: str, value: str) -> Any:
-    """The value of a command's field."""
+    """Parse the value of `field=value` in a line `Do:`: as a list of ids, as text, or else as JSON if it is valid JSON."""
     if len(value) > 1 and value[0] + value[-1] in ('""', "''", "“”"):
         value = value[1:-1]
     if field in ("link", "nodes"):

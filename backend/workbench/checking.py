@@ -30,6 +30,7 @@ class Checking:
                 break
 
     def _step(self) -> None:
+        """Advance the checker by one step and store its progress, or its report if it has finished."""
         try:
             self.progress = next(self._steps)
         except StopIteration as end:

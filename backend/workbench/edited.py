@@ -45,7 +45,7 @@ class Edited:
         self._printed_at_load = self._printed.outside_runs()
 
     def start_again(self) -> None:
-        """Forget what its runs have raised and printed."""
+        """Clear the error and the printed lines of earlier runs, but keep what the file printed while it was loaded."""
         self.mistake = None
         self._printed = self._printed_at_load.outside_runs()
 
@@ -54,7 +54,7 @@ class Edited:
         self.mistake = self.explained(error)
 
     def explained(self, error: PluginError) -> Mistake:
-        """The error as the editor shows it."""
+        """Convert a plug-in's error into the line number, message and remedy that the editor shows."""
         line = error.line if error.file == self.code.file else 1
         detail = "" if error.problem == error.plain else error.problem
         return Mistake(
@@ -79,6 +79,7 @@ class Edited:
             cached.cache_clear()
 
     def _print(self, *values: object, sep: str | None = " ", **_: Any) -> None:
+        """Replace `print` in the edited code: log the text with the caller's line number instead of writing it."""
         if self.is_muted or ANSWERING.get():  # the lines are not those of the run that is shown
             return
         text = io.StringIO()

@@ -24,6 +24,8 @@ MOST_ENDED = 8  # logs of runs that no longer exist
 
 
 class _Log:
+    """The lines that one run has printed, each with its moment. The log does not keep the run alive."""
+
     def __init__(self, run: Run) -> None:
         self.run, self.scenario = weakref.ref(run), run.scenario
         # This list grows with the run, whereas the scenario gets a live command only afterwards.
@@ -60,7 +62,10 @@ class Printout:
         return copy
 
     def until(self, shown: Run | None) -> list[Line]:
-        """The latest lines up to the present moment of this run, the oldest first. None: those of the newest run."""
+        """Return the latest printed lines up to the current time of the run `shown`, the oldest first.
+
+        If `shown` is None, the lines are those of the newest run.
+        """
         if shown is None:
             return [*self._outside, *(line for log in self._logs[-1:] for _, line in log.lines)][-MOST_SHOWN:]
         moments = self._moments(shown)
@@ -82,6 +87,7 @@ class Printout:
 
 
 def _moment_of(run: Run) -> Moment:
+    """Return the run's current time and the number of commands that it has executed."""
     return run.now, len(run.schedule.played)
 
 
@@ -95,7 +101,10 @@ def _calling_run() -> Run | None:
 
 
 def _same_until(log: _Log, shown: Run) -> Moment:
-    """The last moment that this run shares with the log's run, which may be another branch or a compared run."""
+    """Return the (time, number of commands) up to which the logged run and the run `shown` are identical.
+
+    They diverge at the first command that differs. With another protocol, radio, seed or topology, the time is -inf.
+    """
     for part in ("protocol", "radio", "seed", "topology"):
         if getattr(log.scenario, part) != getattr(shown.scenario, part):
             return -inf, 0

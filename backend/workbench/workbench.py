@@ -28,7 +28,10 @@ class Workbench:
         """The latest error in a case of the check. It may be excused, so it is no part of the output."""
 
     async def load(self, code: Code) -> Loaded:
-        """Run the file, and register its protocol in place of the earlier one."""
+        """Execute the edited file, and register its protocol in place of the previous version, whose sessions end.
+
+        If the file has an error, the response describes it and the previous version stays loaded.
+        """
         if self._edited is not None and self._edited.code == code:
             self._edited.start_again()
             return _loaded(self._edited)
