@@ -39,7 +39,10 @@ def messages(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> int:
 
 
 def cost(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> Cost:
-    """Simulate a case that has no message storm, and count the transmissions in its `window`."""
+    """Simulate a case, and count the transmissions from its first publication until the deadline of its last.
+
+    `deliver_s` is the time that a delivery may take. The case must not have a message storm.
+    """
     begin, end = window(case, deliver_s)
     return cost_from(begin, case.document(protocol, end))
 

@@ -58,7 +58,10 @@ class Case:
         }
 
     def network(self) -> dict[str, Any]:
-        """Return the fields `topology` and `clients` of the scenario. Raises InvalidCase."""
+        """Return the fields `topology` and `clients` of the scenario.
+
+        A scenario assigns its clients to the routers of `at` in turn. Raises InvalidCase if `homes` has no such order.
+        """
         nodes, links = [{"id": router} for router in self.routers], list(map(list, self.links))
         topology = {"kind": "explicit", "nodes": nodes, "links": links}
         if not self.homes:

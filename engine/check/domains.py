@@ -109,7 +109,7 @@ def _bounds(kind: Kind, sim: Simulator, v: int) -> tuple[int, int]:
 
 
 def _entries(part: Any, axes: int) -> Iterator[Any]:
-    """Yield the single values of one node's variable, which has `axes` dimensions."""
+    """Yield the single values in `part`, which is one node's variable with `axes` dimensions."""
     if axes and isinstance(part, list | LongRow | LongRows):
         for k in range(len(part)):
             yield from _entries(part[k], axes - 1)

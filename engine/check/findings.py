@@ -52,9 +52,10 @@ class Findings:
                 self.owed = owed
 
     def _changes_that_disturb(self) -> list[float]:
-        """Return the times of the changes after which a protocol without `churn` may take `settle_s` to recover.
+        """Return the times of the faults and subscription changes after which deliveries may fail for `settle_s`.
 
-        With `single_leaver`, an unsubscription does not count if it is the only change within `settle_s`.
+        This is for a protocol that does not promise to deliver while subscriptions change (`churn`). If it declares
+        `single_leaver`, an unsubscription does not count if it is the only change within `settle_s`.
         """
         model, times = self._model, list(self._model.changes)
         ends = [s.end for s in model.subscriptions]
@@ -67,7 +68,11 @@ class Findings:
         ]
 
     def _exactly_once(self, number: int, p: Expectation) -> Iterator[Failure]:
-        """Yield a failure for each subscriber that had to get this publication exactly once, but did not."""
+        """Yield a failure for each subscriber that had to get the publication `p` exactly once, but did not.
+
+        A subscriber has to get it if the network has had its settling time, if the shorter deadline for new
+        subscriptions has passed, or if the judges call every layer correct. `number` counts publications from 1.
+        """
         deadline = p.t + self._deliver_s
         last = max(t for t in self._disturbances if t <= deadline)
         is_correct = self._is_judged_correct(p.t - CALM_S, deadline)
@@ -88,9 +93,10 @@ class Findings:
     def _owe(
         self, number: int, node: str, deadline: float, though: str, kind: Kind = Kind.MISSED
     ) -> Iterator[Failure]:
-        """Yield a failure unless the node gets the publication by the deadline, and no second copy before the next fault.
+        """Count one required delivery of publication `number` to `node`, and yield a failure if it is missed or repeated.
 
-        The publisher may get its own publication, but need not.
+        It must arrive by `deadline`, and no second copy may arrive before the next fault. The publisher may get its own
+        publication, but need not. `kind` and the closing clause `though` are used for the failure of a missed delivery.
         """
         p = self._model.publications[number - 1]
         self.owed += node != p.node
@@ -116,9 +122,10 @@ class Findings:
         return settling_since(self._model, promised, deadline) + self._settle_s <= t
 
     def _stored(self) -> Iterator[Failure]:
-        """Yield the failures of publications that had to be stored for a disconnected subscriber.
+        """Yield a failure for each publication that had to be stored for a disconnected node, but did not arrive once.
 
-        An outage counts if it is the only change from `settle_s` before it until the stored publications are due.
+        A link outage from `cut` to `back` counts if it is the only change from `settle_s` before it until the stored
+        publications are due, and if the subscriber has missed no more publications than the protocol promises to store.
         """
         model, times = self._model, [*self._model.changes, inf]
         for before, cut, back, after in zip(times, times[1:], times[2:], times[3:], strict=False):
@@ -167,12 +174,18 @@ class Findings:
                 yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1, node)
 
     def _may_be_altered(self, p: Expectation, delivery: Delivery) -> bool:
-        """Whether a corruption can have changed the channel. A stored publication keeps such a change for any time."""
+        """Return whether injected corruption may explain why `p` was delivered with another channel or content.
+
+        A stored publication keeps such a change for any time, so every corruption up to the delivery counts.
+        """
         is_exposed = any(p.t - self._settle_s < t <= delivery.t for t in self._model.corruptions)
         return is_exposed or delivery.publication in self._model.planted
 
     def _may_be_corrupt(self, delivery: Delivery) -> bool:
-        """Whether a recent corruption can have invented or changed a delivery. It cannot change a later publication."""
+        """Return whether a corruption in the last `settle_s` may have invented or changed this delivery, which excuses it.
+
+        A publication made after that corruption is not excused, unless a corruption has written its number on purpose.
+        """
         model, (t, _, number) = self._model, delivery
         k = bisect_right(model.corruptions, t)
         if k == 0 or t >= model.corruptions[k - 1] + self._settle_s:

@@ -40,12 +40,16 @@ NEED_CYCLES = (Promise.LINK_FAILS, Promise.ONE_WAY, Promise.NODE_FAILS)
 def generate(
     spec: ProtocolSpec, promises: Sequence[Promise], seed: int, number: int, on: Case | None = None
 ) -> Case:
-    """Return the random case with this number. The cases test the promises in turn. `on` replaces the random network."""
+    """Return the random test case that `seed` and `number` determine: a network with faults and requests.
+
+    Successive numbers test the `promises` in turn. If `on` is given, its network is used instead of a random network.
+    """
     dice, promise = Dice(seed, "check", number), promises[number % len(promises)]
     clients = promise is Promise.CLIENT_MOVES or dice.chance(0.25)
     start = on or network(dice, size_of(number), cycles=promise in NEED_CYCLES, clients=clients)
     story = Story(dice, spec, start, may_divide=Promise.PARTITION in promises)
     story.tell([promise, *(dice.one(promises) for _ in range(dice.one((0, 0, 1, 2))))])
+    # Watching every access to the state is slow, so only the first cases of a series and 5 % of the others do it.
     guarded = number % ROUND < len(Promise) or dice.chance(0.05)
     return replace(start, events=tuple(story.events), guarded=guarded)
 
@@ -119,7 +123,7 @@ class Story:
         self.model.play(self.t, self.events[-1:])
 
     def wait(self, seconds: float) -> None:
-        """Let time pass. In a case that `is_busy`, nodes publish every few seconds meanwhile."""
+        """Move the time of the next event on by `seconds`. If `is_busy` is set, add a publication every few seconds."""
         end = self.t + seconds
         while self.is_busy and (t := self.t + self.dice.between(1, 6)) < end - 1:
             self.t = t
@@ -213,7 +217,10 @@ class Story:
         return self.dice.one((hub, hub, nodes[0], self.dice.one(nodes), self.dice.one(nodes)))
 
     def _outage(self) -> None:
-        """Wait for a repair, either too briefly for the nodes to notice the fault or long enough for entries to expire."""
+        """Let a random time pass between a fault and its repair, and sometimes change subscriptions halfway through.
+
+        The times range from too short for the nodes to notice the fault to long enough for table entries to expire.
+        """
         seconds = self.dice.one((0.5, 2, 8, 30))
         self.wait(seconds / 2)
         if self.dice.chance(0.3):
@@ -240,7 +247,7 @@ class Story:
                 self.add("restore-link", link=list(link))
 
     def _join(self) -> None:
-        """Add new nodes to the network, and sometimes a new link."""
+        """Add events in which new routers join, at random or as a long chain, and sometimes an event for a new link."""
         dice, model = self.dice, self.model
         in_a_row = len(model.routers) > 5 and dice.chance(0.4)  # the network gets far deeper than it was
         room = CHECKED_NODES - len(model.routers) - len(model.home)

@@ -36,7 +36,7 @@ class Grading:
     overfull: Counterexample | None = None
 
     def at_limits(self, progress: P, counting: P) -> Generator[P, None, Counterexample | None]:
-        """Simulate the exercise's scenario and the cases at its stated limits, and return the first counterexample, if any.
+        """Simulate the exercise's scenario and cases at its limits of size, delay and memory; return any counterexample.
 
         `counting` is yielded instead of `progress` before the long runs in which the memory of a class is counted.
         """
@@ -63,9 +63,10 @@ class Grading:
         return None
 
     def _series(self, most: int) -> Iterator[tuple[Case, MemoryWatch]]:
-        """Yield cases with more publications than a class's node has entries, each with the watch to run it with.
+        """Yield cases with ever more publications, each with a `MemoryWatch` that allows a node `most` entries.
 
-        The entries are known only after a run, so the series get longer until the memory has stopped growing.
+        They reveal memory that grows with each publication. The caller must run each case with its watch before it takes
+        the next, because the series get longer only until the measured peak has stopped growing.
         """
         task = self.task
         overflow = partial(

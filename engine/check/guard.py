@@ -69,7 +69,7 @@ class Guard(Port):
         self._shared: SharedValues | None = None
         self.traced_from = inf
         self._net, sim.net = sim.net, self
-        # A check in the editor must have the same verdict as elsewhere.
+        # Switch off the editor's own limit on messages, so that a check has the same result there as elsewhere.
         if isinstance(self._net, CheckedPort):
             self._net.repeats = None
         self._wrap_rules()
@@ -79,36 +79,46 @@ class Guard(Port):
             self._seal(sim.st, "st")
 
     def broadcast(self, v: int, m: Any) -> None:
+        """Pass a broadcast on to the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.broadcast")
         self._net.broadcast(v, m)
 
     def unicast(self, v: int, j: int, m: Any) -> None:
+        """Pass on v's message to its neighbour slot j. Raises NotLocal if the running rule belongs to another node."""
         if v != self.acting:
             self._refuse("net.unicast")
         self._net.unicast(v, j, m)
 
     def send(self, v: int, m: Any) -> None:
+        """Pass the call on to the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.send")
         self._net.send(v, m)
 
     def forward(self, v: int, m: Any) -> None:
+        """Pass the call on to the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.forward")
         self._net.forward(v, m)
 
     def sender(self, v: int, j: int) -> int:
+        """Return the result of the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.sender")
         return self._net.sender(v, j)
 
     def distance(self, v: int, w: int) -> int:
+        """Return the result of the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.distance")
         return self._net.distance(v, w)
 
     def after(self, v: int, delay: float, m: Any) -> None:
+        """Set a one-shot timer of node v. Raises NotLocal if the running rule belongs to another node.
+
+        Raises TimeStands if more than `MAX_AT_ONCE` timers are set without simulated time advancing.
+        """
         if v != self.acting:
             self._refuse("net.after")
         now = self._sim.now
@@ -118,26 +128,31 @@ class Guard(Port):
         self._net.after(v, delay, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
+        """Pass a delivery on to the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.deliver")
         self._net.deliver(v, channel, publication)
 
     def uniform(self, v: int) -> float:
+        """Return node v's next random number. Raises NotLocal if the running rule belongs to another node."""
         if v != self.acting:
             self._refuse("net.uniform")
         return self._net.uniform(v)
 
     def note_hops(self, v: int, publication: int, hops: int) -> None:
+        """Pass a hop count on to the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.note_hops")
         self._net.note_hops(v, publication, hops)
 
     def repeat(self, v: int, period_s: float, m: Any) -> None:
+        """Pass a periodic timer of node v on to the real `net`. Raises NotLocal if another node's rule is running."""
         if v != self.acting:
             self._refuse("net.repeat")
         self._net.repeat(v, period_s, m)
 
     def slot_of(self, v: int, w: int) -> int | None:
+        """Return v's neighbour slot for node w. Raises NotLocal if the running rule belongs to a node other than v."""
         if v != self.acting:
             self._refuse("net.slot_of")
         return self._net.slot_of(v, w)
@@ -172,6 +187,7 @@ class Guard(Port):
         check_time = self._check_time
 
         def call(st: Any, net: Any, v: int, j: int = NONE, m: Any = None) -> None:
+            """Run the rule as node v. A timer has no message `m`; a handler gets `m` from the neighbour slot j."""
             if check_time is not None:
                 check_time()
             self.acting = v
@@ -196,6 +212,7 @@ class Guard(Port):
             self._shared = shared
 
         def call(*arguments: Any) -> None:
+            """Run the rule, undo its changes to shared values, and raise any violation that it has committed."""
             self._breach = None
             try:
                 if sim.now < self.traced_from:
@@ -213,7 +230,11 @@ class Guard(Port):
         return call
 
     def _seal(self, record: Any, name: str) -> None:
-        """Refuse assignments such as `st.flood.last = 1` in rules. Reading the record is as fast as before."""
+        """Make an assignment to a field of `record` in a rule, such as `st.flood.last = 1`, raise SharedWrite.
+
+        The record gets a subclass that overrides only `__setattr__`, so reading is as fast as before. `name` is the
+        record's name in the error message.
+        """
 
         def assign(record: Any, field: str, value: Any) -> None:
             if self.acting != NONE and field in record._fields:
@@ -273,6 +294,7 @@ class _OwnRow:
     __slots__ = ("_column", "_guard", "_name")
 
     def __init__(self, guard: Guard, state: Any, key: str, field: str) -> None:
+        """Wrap the per-node variable `field` of `state`, which is the state of the layer named `key`."""
         self._guard, self._column, self._name = guard, getattr(state, field), f"st.{key}.{field}"
 
     def __len__(self) -> int:

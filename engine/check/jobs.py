@@ -69,6 +69,9 @@ Runner: TypeAlias = Callable[[Worker, Sequence[Job]], Results]
 
 
 def in_this_process(worker: Worker, jobs: Sequence[Job]) -> Results:
-    """Run the jobs one after another. This runner needs neither threads nor processes, so it works in a browser."""
+    """Run the jobs one after another, yielding None between the steps of a job and then its result.
+
+    This runner needs neither threads nor processes, so it works in a browser.
+    """
     for job in jobs:
         yield (yield from worker.run(job))

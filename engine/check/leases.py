@@ -42,7 +42,10 @@ def lasting_routes(
     """
 
     def deliveries(case: Case, start: float, *, blocked: bool = True) -> set[tuple[int, int, int]]:
-        """Simulate a case, and return (channel, publisher, receiver) for each delivery of its final publications."""
+        """Simulate a case, and return (channel, publisher, receiver) for each delivery of its last publications.
+
+        These are made `settle_s` after `start`. If `blocked` is true, renewals are dropped from `start` on.
+        """
         end = start + settle_s
         run = prepared(case, protocol, end + (case.deliver_s or deliver_s))
         if blocked:
@@ -143,7 +146,8 @@ def _line(seed: int, settle_s: float, channels: Sequence[str], *meanwhile: Event
 def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
     """Return the values that corruption should write into a variable of this kind.
 
-    A small domain is tried completely. Of a large domain, the bounds and the numbers in the source are tried, each ± 1.
+    A small domain is tried completely. Of a large domain, the bounds and the numbers in the protocol's `source` code are
+    tried, each ± 1. A time stamp gets 0, `now`, a time in the future and its upper bound.
     """
     if isinstance(kind, Input):
         return []
@@ -173,6 +177,7 @@ def follow_publications(sim: Simulator, since_s: float = inf, until_s: float = i
         """Return a handler that tracks the messages of publications, and drops the other messages from `since_s` on."""
 
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
+            """Run the rule for a message that stems from a publication, is local (j < 0), or comes before `since_s`."""
             first = sim.seq
             if type(m) is publish or sim.cause in reached:
                 nodes = reached.get(sim.cause) or by_number.setdefault(m[1], set())  # the request's number

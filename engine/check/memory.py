@@ -46,7 +46,7 @@ class MemoryWatch:
         self._next_s = 0.0
 
     def on_second(self, run: Run) -> None:
-        """Count the entries if a count is due. Call this before each simulated second."""
+        """Count the table entries of all nodes if the next count is due. Call this before each simulated second."""
         self._run = run
         if run.now >= self._next_s:
             self.count()

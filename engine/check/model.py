@@ -241,7 +241,7 @@ class Model:
         return a, b
 
     def _note_merge(self, ends: Iterable[str]) -> None:
-        """Require the promise `merge` if these nodes, which are about to be linked, are in different components."""
+        """Record that the case needs the promise `merge` if a new link between `ends` joins separate partitions."""
         part = self.parts()
         if len({part[end] for end in ends if end in part}) > 1:
             self._past.add(Promise.MERGE)

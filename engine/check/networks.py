@@ -35,7 +35,10 @@ class Dice(Stream):
 
 
 def size_of(number: int) -> int:
-    """Return the number of routers, 2 to 17, of the case with this number. Most are small, because most bugs show there."""
+    """Return the number of routers, 2 to 17, of the case with this number. Most are small, because most bugs show there.
+
+    Within each series of `ROUND` cases, the size rises quickly to 5, and then with the cube of the case's index.
+    """
     k = number % ROUND
     return min(2 + (k + 1) // 2, 5 + 13 * k**3 // ROUND**3)
 

@@ -80,8 +80,13 @@ def play(  # noqa: C901
     check_time: Callable[[], None] | None = None,
     as_shown: bool = False,
 ) -> Observed:
-    """Simulate a scenario to its end, or to a failure that ends it. Raises ScenarioError if the scenario is invalid.
+    """Simulate a scenario, and return its deliveries, the judges' results, and any failure that ended it early.
 
+    An exception in a rule or a message storm becomes `Observed.failure`. Raises ScenarioError if the scenario is invalid.
+
+    guarded: whether each access to the state is checked for belonging to the acting node, which is slow.
+    interim: a time at which the run is abandoned unless its observations so far are of interest.
+    judged: whether the layers are compared with the ground truth, once a second.
     domains: whether to look for values outside their domains, once a second.
     rows: whether to look for rows that have outgrown their declarations, at the end.
     on_second: called before each second of the run.

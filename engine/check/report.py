@@ -148,6 +148,7 @@ class _Tally:
         self.excused = False
 
     def progress(self, stage: Stage) -> CheckProgress:
+        """Return how many of the search jobs have been done if `stage` is "search", and otherwise of the random cases."""
         if stage == "search":
             return CheckProgress(
                 stage=stage, done=len(self.searched), total=len(self.searches), states=self.states
@@ -155,6 +156,7 @@ class _Tally:
         return CheckProgress(stage=stage, done=self.passed.total(), total=len(self.cases))
 
     def add(self, job: Job, result: Result) -> None:
+        """Add a job's result to the totals, and record the job as `last` if it has found a counterexample or an error."""
         if isinstance(result, exhaustive.Result):
             self.searched.append(result)
             self.states += result.states
@@ -180,12 +182,14 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     text = spec.origin.text if spec.origin else ""
     if objection := task.objection(spec):
         return _refused(checker, task, objection, text)
+    # Run the random cases and the searches. If they pass, an exercise adds the cases at its limits.
     tally = yield from _run(worker, runner)
     found, error, grading = tally.found, tally.error, None
     if tally.last is None and task.example is not None:
         checker.stray, grading = "", Grading(checker, task, task.example)
         found = yield from grading.at_limits(tally.progress("budget"), tally.progress("memory"))
         error = checker.stray
+    # Start from a passing report, and enter the error, the counterexample or the results of the goals.
     report = unchecked(task, "passed", "", text, spec)
     report.short_cases = tally.short_cases
     coverage = exhaustive.summarise(tally.searches, tally.searched)
@@ -262,9 +266,10 @@ def _note_failure(
 def _grade(
     report: CheckReport, grading: Grading, progress: CheckProgress
 ) -> Generator[CheckProgress, None, None]:
-    """Write the results of the budget, memory and lease goals into the report of an answer that delivers correctly.
+    """Write the results of the budget, memory and lease goals into the report of an exercise's answer that delivers.
 
-    In the outcome, a failure takes precedence over an exceeded budget.
+    The lease tests are run here, and yield `progress` between their steps. In the report's outcome, a failure takes
+    precedence over an exceeded budget.
     """
     task, goal = grading.task, {goal.name: goal for goal in report.goals}
     if (cost := grading.cost) is not None and (allowed := task.budget) is not None:
@@ -382,7 +387,11 @@ def finished(steps: Generator[S, None, R], on_progress: Callable[[S], None] = la
 
 
 def _broken(found: Counterexample, suspect: Promise) -> Promise:
-    """Return the promise that a shrunk case breaks. It may not be `suspect`, because shrinking may remove that fault."""
+    """Return the promise that a shrunk counterexample breaks.
+
+    This is `suspect`, the promise that the original case tested, if the shrunk case still has that kind of fault.
+    Otherwise it is the last promise, in the order of `Promise`, whose fault remains.
+    """
     model = Model(found.case)
     needs = model.needs().union(*model.changes.values())
     ends = any(event["do"] == "unsubscribe" for event in found.case.events)
@@ -410,6 +419,7 @@ def _promises(checker: Checker, tally: _Tally, broken: Promise | None) -> list[P
 
 
 def _untested() -> list[PromiseResult]:
+    """Return a result in the state "not tested" for every promise."""
     return [
         PromiseResult(promise=p, title=TITLES[p], state="not tested", cases=0, deliveries=0, reason="")
         for p in Promise

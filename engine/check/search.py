@@ -63,7 +63,7 @@ class Checker:
         self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
-        # An exercise has its own objection.
+        # For an exercise, `Task.objection` reports a protocol that cannot be corrupted.
         if (
             self._is_judged
             and Promise.CORRUPTION in self.promises
@@ -120,7 +120,10 @@ class Checker:
         return None
 
     def _is_excused(self, case: Case, failure: Failure) -> bool:
-        """Return whether this is a message storm after corruption in an exercise, whose given code can cause it."""
+        """Return whether to ignore this failure, because it is a message storm after corruption in an exercise.
+
+        The code that the exercise provides can cause such a storm, so the student's answer is not to blame.
+        """
         is_storm = failure.kind is Kind.STORM or "messages multiply" in failure.text
         return is_storm and not self._is_judged and bool(Model(case).corruptions)
 
@@ -147,7 +150,7 @@ class Checker:
         promised, findings = spec.promised, partial(self._findings, spec, model)
         interim = None
         if sought in (Kind.MISSED, Kind.MISJUDGED, Kind.TWICE):
-            # A run that delivers nothing, and that no judge calls wrong, misses all that any run can owe.
+            # An empty observation misses every delivery that can be required, so its failures list all deadlines.
             deadlines = [f.end_s for f in findings(Observed()).failures if sought in (f.kind, Kind.TWICE)]
             if not deadlines and not (sought is Kind.TWICE and any(p.own for p in model.publications)):
                 return None, 0
@@ -210,7 +213,7 @@ class Checker:
     def shrinking(self, found: Counterexample) -> Iterator[Counterexample]:
         """Shrink a counterexample step by step, and yield the smallest version so far after each simulation."""
 
-        # Only rules run without the judges, so a failure that a judge causes needs the whole examination.
+        # A failure that ends the run can be shrunk in fast runs without judges, unless a judge has caused it.
         is_brief = found.failure.ends_run and self._glance(found.case, found.failure.end_s) is not None
 
         def still_fails(case: Case) -> bool:
@@ -228,7 +231,7 @@ class Checker:
             found = Counterexample(self.protocol, case, failure)
             return True
 
-        # The guard is slow. But only under it a traceback has the rules as they are written.
+        # Watching the state is slow, but only then does a traceback show the rules as they are written.
         case = replace(found.case, guarded=found.failure.kind in (Kind.NOT_LOCAL, Kind.RAISES))
         needed = [e for e in case.events if e["do"] != "publish" or e["t"] == found.failure.t]
         if not any(map(still_fails, with_only(case, needed))):
@@ -243,7 +246,7 @@ class Checker:
                 yield found
 
     def _is_after_deadline(self, found: Counterexample) -> bool:
-        """Whether the failure shows later than the deadline of the publication before it."""
+        """Return whether a failure other than a missed delivery shows only after the preceding publication's deadline."""
         case, failure = found.case, found.failure
         made = (e["t"] for e in case.events if e["do"] == "publish" and e["t"] <= failure.t)
         deadline = max(made, default=0) + self._spec_for(case).promised.deliver_s

@@ -35,6 +35,7 @@ class SharedValues:
     """
 
     def __init__(self, rule: Callable[..., None], spec: ProtocolSpec) -> None:
+        """Find everything that the rule and the plug-in's classes can reach, breadth first, and copy each container."""
         code = getattr(rule, "__code__", None)
         self.place = (
             f"{code.co_name} ({PurePath(code.co_filename).name}:{code.co_firstlineno})" if code else "a rule"
@@ -86,6 +87,7 @@ class SharedValues:
                 self.place = f"{code.co_name} ({PurePath(code.co_filename).name}:{frame.f_lineno})"
 
         def trace(frame: FrameType, event: str, _: object) -> Any:
+            """Serve as the `sys.settrace` callback: record each source line until a shared value has changed."""
             nonlocal is_found
             if is_found or frame.f_code.co_filename not in self._files:
                 return None

@@ -102,7 +102,10 @@ def _fewer_links(case: Case) -> Iterator[Case]:
 
 
 def _shorter_pauses(case: Case, settle_s: float) -> Iterator[Case]:
-    """Yield versions of the case in which one pause between events is shorter."""
+    """Yield versions of the case in which one pause between events is shorter, and all later events move up.
+
+    The lengths tried are the minimum, 10 s, the protocol's settling time `settle_s`, and the pause rounded down.
+    """
     events, is_long = case.events, _is_long(case)
     for k, event in enumerate(events):
         if is_long and k and event["do"] == events[k - 1]["do"] == "publish":

@@ -50,7 +50,11 @@ class StaleRoutes:
     nodes: int
 
     def search(self) -> Iterator[Counterexample | None]:
-        """Yield a counterexample or None after each short step of the search. Raises ScenarioError if a rule fails."""
+        """Search for a route that still carries publications to a node that has unsubscribed.
+
+        Yields a counterexample or None after each short step. Test publications that reach the node even when nobody has
+        ever subscribed are exempt. Raises ScenarioError if a rule fails.
+        """
         exempt: dict[tuple[str, ...], list[Probe]] = {}
         for case, probes, wrote in self._cases():
             if case.routers not in exempt:
@@ -86,7 +90,7 @@ class StaleRoutes:
             yield self._leaving(Case(self.seed, nodes, star(nodes)), probes), probes, ""
 
     def _leaving(self, network: Case, probes: Sequence[Probe]) -> Case:
-        """Return a case in which the leaver of each probe subscribes at 0 s and unsubscribes at `settle_s`."""
+        """Return a case in which the node that each probe tests subscribes at 0 s and unsubscribes at `settle_s`."""
         wanted = dict.fromkeys((probe.leaver, probe.channel) for probe in probes)
         events = (*requests("subscribe", 0, wanted), *requests("unsubscribe", self.settle_s, wanted))
         return replace(network, events=events)
@@ -97,7 +101,7 @@ class StaleRoutes:
         return replace(case, events=(*case.events, *requests("publish", 2 * self.settle_s, publications)))
 
     def _arriving(self, case: Case, probes: Sequence[Probe]) -> list[Probe]:
-        """Simulate the case, and return the probes whose publication is still sent to their leaver."""
+        """Simulate the case with these test publications, and return those that still reach their unsubscribed node."""
         case = self._probed(case, probes)
         run = prepared(case, self.protocol, 2 * self.settle_s + self.deliver_s)
         # The log knows only messages with a field `publication`, but also finds them after a node has stored them.
@@ -115,9 +119,14 @@ class StaleRoutes:
     def _simplified(
         self, case: Case, probe: Probe, probes: Sequence[Probe], wrote: str
     ) -> Iterator[Counterexample | None]:
-        """Remove the events that the stale route does not need. Yields None between steps, then the counterexample."""
+        """Remove the events that the stale route does not need. Yields None between steps, then the counterexample.
+
+        `probe` is the test publication that has revealed the route, `probes` are all test publications of the case, and
+        `wrote` describes the corruption in the case, if any.
+        """
 
         def group(event: Event) -> tuple[bool, bool, str]:
+            """Return the key of the events that are removed together: (not a publication, on the probe's channel, node)."""
             return event["do"] != "publish", event.get("channel") == probe.channel, event["node"]
 
         if self._arriving(case, [probe]):

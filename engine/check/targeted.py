@@ -62,6 +62,7 @@ def settled_cases(  # noqa: C901
 ) -> Iterator[Case]:
     """Yield the targeted cases that wait for the settling time, and that accompany the random case with this number.
 
+    `number` selects the kinds of case, so that each kind recurs at its own interval. With `trees`, no network has a cycle.
     `channels` names each channel that the protocol's parameters allow. If it is empty, the cases with every channel and
     with redundant requests are left out.
     """
@@ -175,6 +176,7 @@ class _Targeted(Story):
         return self._case()
 
     def _publish_at_once(self) -> None:
+        """Add four simultaneous publications just after the last event, and move the time on by 0.25 s in all."""
         self.t += 1 / 64
         self.publish(4, gap_s=0)
         self.t += 15 / 64
@@ -297,6 +299,7 @@ class _Targeted(Story):
         return self._case()
 
     def _case(self) -> Case:
+        """Return the starting network with the events that have been added so far."""
         return replace(self.start, events=tuple(self.events))
 
     def _subscribe_all(self, nodes: Sequence[str] = ()) -> None:
@@ -321,7 +324,10 @@ class _Targeted(Story):
         ]
 
     def _corrupt_objects(self) -> None:
-        """Call the method `corrupt` at one node or at all nodes. The neighbourhood stays consistent."""
+        """Add an event that calls the `corrupt` method of the protocol's class at one node or at all nodes.
+
+        The neighbourhood layer below the class stays consistent.
+        """
         node = self.dice.one(("*", self.victim(self.model.routers)))
         self.add("corrupt", node=node, layer=self.spec.layers[-1].name)
 

@@ -92,7 +92,7 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
 
 
 def _outcome(expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]) -> Verdict:
-    """Return the verdict on a finished run: the error that ended it, its earliest failure, or a pass."""
+    """Compare a finished run with `expect`, and return the error that ended it, its earliest failure, or a pass."""
     if (failure := seen.failure) is not None:
         t = max(0.0, failure.t - BEFORE_S)
         return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")

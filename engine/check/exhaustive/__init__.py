@@ -63,7 +63,10 @@ def left_out(name: str, task: Task) -> list[str]:
 
 
 def run(job: Job) -> Generator[None, None, Result]:
-    """Run a job in short steps, and return its result. Raises ScenarioError if the parameters do not allow it."""
+    """Run one job of an exhaustive search, yielding between short steps, and return its result.
+
+    Raises ScenarioError if the protocol's parameters make a generated event invalid.
+    """
     referee = Referee(Setting(job.protocol, job.task))
     try:
         yield from _FAMILIES[job.family].search(referee, job.plan)

@@ -128,9 +128,10 @@ class Bench:
     # --- running
 
     def settle(self, *, fully: bool) -> None:
-        """Run to a whole second at which the network is settled, and if possible no message is in flight.
+        """Simulate the start-up, and stop at a whole second at which, if possible, no message is in flight.
 
-        fully: wait for the settling time, even if the judges call every layer correct before that.
+        Raises Breakdown if a layer is still not legitimate after the protocol's settling time.
+        fully: wait for the whole settling time, even if every layer is legitimate before that.
         """
         run, settle_s = self._run, self.setting.promised.settle_s
         earliest = settle_s if fully or not self.setting.spec.judged else min(settle_s, WARM_UP_S)
@@ -170,17 +171,17 @@ class Bench:
         return True
 
     def watch_state(self) -> None:
-        """From now on a rule fails if it uses a variable of another node."""
+        """Make every later rule fail if it reads or writes a variable of another node."""
         (self._guard or Guard(self.sim)).watch_state()
 
     def has_own_timers(self, until: float = inf) -> bool:
-        """Whether a timer of a protocol's class is due by this time. No operation can fire such a timer."""
+        """Return whether a protocol written as a class has a timer due by `until`. The bench cannot fire it early."""
         return self._objects is not None and any(
             e[3] == LOCAL and e[0] <= until for e in self.sim.event_queue
         )
 
     def own_period_s(self) -> float:
-        """The longest period of the timers of `self.every` that have fired so far; 0 if none has."""
+        """Return the longest period of the `self.every` timers that the protocol's class has fired so far, or 0."""
         return 0.0 if self._counting is None else self._counting.longest_period_s
 
     def stop_time(self) -> None:
@@ -241,9 +242,13 @@ class Bench:
         *,
         patient: bool = False,
     ) -> bool:
-        """Publish the first content. Returns whether the `owed` nodes get it once, and only `allowed` nodes get it.
+        """Let `publisher` publish the first of the bench's contents, and return whether it is delivered correctly.
 
-        patient: wait for every new timer until the deadline, and for timers that name the publication for `WATCH_S`.
+        It is if each node in `owed` gets it exactly once, and no node outside `allowed` gets it. The publisher need not
+        get it. Raises Breakdown if its copies multiply.
+        number: the number of the publication, counted from 1.
+        patient: also look for late duplicates, by waiting for every new timer until the deadline, and for timers that
+        name the publication for `WATCH_S`.
         """
         sim, begin, content = self.sim, self.sim.now, self._contents[0]
         got, first, before = sim.trace, sim.seq, self._sent_copies(number)
@@ -251,7 +256,7 @@ class Bench:
         sim.inject(publisher, sim.spec.services["publish"](content, number))
         deadline = begin + self.setting.promised.deliver_s
         wanted = [(v, content, number) for v in owed if v != publisher]
-        if sim.delay_s == INSTANT_S:
+        if sim.delay_s == INSTANT_S:  # after `stop_time`
             self.advance(begin + self._budget * INSTANT_S)
             if sim.event_queue.near:  # a rule has set a timer
                 self.advance(deadline)
@@ -271,6 +276,7 @@ class Bench:
                     self.advance(sim.now + HOPS * sim.delay_s)  # for the messages of the last timer
         if self._sent_copies(number) - before > most_copies(sim.n):
             raise Breakdown("the copies of a publication multiply", sim.now)
+        # Besides the required deliveries, `allowed` nodes may get this publication or an earlier publication.
         return sorted(got) == wanted or (
             all(got.count(delivery) == 1 for delivery in wanted)
             and (publisher not in owed or got.count((publisher, content, number)) <= 1)
@@ -288,7 +294,7 @@ class Bench:
         return self.sim.trace.count((v, self._contents[0], 1)) == 1
 
     def _is_postponed(self, number: int, until: float = inf) -> bool:
-        """Whether a rule has set a timer that is due by this time, and whose message names this publication."""
+        """Return whether a node holds back publication `number` in a timer that is due by `until`."""
         pending = (m for t, _, _, slot, _, m in self.sim.event_queue if slot == LOCAL and t <= until)
         return any(getattr(m, "publication", None) == number for m in pending)
 
@@ -347,7 +353,7 @@ class Bench:
         return Saved(sim.now, columns, queue, list(sim.frames_in_flight), drawn, self.subscriptions)
 
     def restore(self, saved: Saved, *, timers: bool = True) -> None:
-        """Return to a saved state. Without `timers`, time stands still as after `stop_time`."""
+        """Return to a saved state. If `timers` is false, drop the pending timers and messages, as `stop_time` does."""
         sim = self.sim
         sim.now, sim.delay_s = saved.now, self.hop_s
         columns, texts = marshal.loads(saved.columns)

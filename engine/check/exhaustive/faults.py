@@ -46,7 +46,10 @@ def obstacle(setting: Setting) -> str:
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """Return the jobs for each kind of fault that the protocol is checked for."""
+    """Return the jobs of the fault search: a small network with its single faults for each promise under test.
+
+    The `short` search has no such jobs. `nodes` is ignored, because these networks have fixed sizes.
+    """
     parts = []
     for promise in () if short else setting.promises:
         if promise is Promise.CLIENT_MOVES:
@@ -132,11 +135,15 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
 
 
 def search(referee: Referee, job: Plan) -> Iterator[None]:
-    """Simulate each fault in each state, with the shortest schedules first."""
+    """Inject each fault of the job at each point of the interleavings, with the shortest schedules first.
+
+    Yields between simulations. The referee keeps the result, and raises Stop at the first failure.
+    """
     setting, result, space = referee.setting, referee.result, Interleavings(referee, job.script)
     yield from space.explore()
     now = space.bench.sim.now
     steps = [step for step in space.steps(space.states[0]) if step.do != "deliver-message"]
+    # Each moment is a schedule that precedes the fault, and the events that follow the fault.
     moments: list[tuple[Case, Fault]] = [(space.case(state), ()) for state in space.states[:MOST_CASES]]
     moments[1:1] = [(job.script.start, ({**space.event(step, []), "t": LATER_S},)) for step in steps]
     if ends := [event["node"] for event in job.script.start.events]:

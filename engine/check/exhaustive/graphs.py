@@ -23,7 +23,7 @@ def connected(n: int) -> tuple[Graph, ...]:
 
 
 def numbered(n: int) -> tuple[Graph, ...]:
-    """Return every numbering of each connected graph of n nodes."""
+    """Return all connected graphs of n nodes, including those that differ only in how their nodes are numbered."""
     return _in_order({renumbered(graph, order) for graph in connected(n) for order in permutations(range(n))})
 
 

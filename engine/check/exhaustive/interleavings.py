@@ -107,7 +107,10 @@ class Interleavings:
         self.states: list[State] = []
 
     def explore(self) -> Iterator[None]:
-        """Visit all states, or as many as the limits allow. Raises Stop if a rule fails."""
+        """Collect the reachable states in `states`, breadth first, until none is left or a size limit is reached.
+
+        Yields regularly so that the caller can report progress. Raises Stop if a rule fails.
+        """
         referee, script, bench = self._referee, self._script, self.bench
         try:
             bench.settle(fully=script.publications > 0 or not self._setting.publishes)
@@ -157,7 +160,7 @@ class Interleavings:
         return None
 
     def has_timer(self, state: State, until: float) -> bool:
-        """Whether a rule has set a timer that is due by this time."""
+        """Return whether any node in this state has a pending one-shot timer that is due by `until`."""
         return any(t <= until for node in state.nodes for t, _, _ in self._nodes.values[node][2])
 
     def steps(self, state: State) -> Iterator[Step]:
@@ -236,7 +239,10 @@ class Interleavings:
         return State(nodes, subscriptions, history, in_flight, requests, publications, firings)
 
     def _run(self, node: int, subscriptions: Subscriptions, step: Step) -> tuple[int, tuple[int, ...]]:
-        """Run the rules for a step. Returns the node's next state and the messages that it sends."""
+        """Run the rules for one step on the bench, starting from the node state with the number `node`.
+
+        Returns the number of the node's next state, and the numbers of the messages that it sends.
+        """
         bench, sim, (do, v, what) = self.bench, self.bench.sim, step
         values, drawn, timers, deliveries = self._nodes.values[node]
         bench.restore_node(v, values)

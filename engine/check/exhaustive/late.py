@@ -40,7 +40,10 @@ def obstacle(setting: Setting) -> str:
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """Return a job for the line of three nodes and, in a full search that allows cycles, a job for the triangle."""
+    """Return a job for the line of three nodes and, in a full search that allows cycles, a job for the triangle.
+
+    `nodes` is ignored, because these networks have fixed sizes.
+    """
     if obstacle(setting):
         return []
     networks = map(setting.network, [LINE] if short or setting.task.trees else [LINE, TRIANGLE])
@@ -90,6 +93,7 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
             if copies := bench.in_flight():
                 saved = bench.save()
                 for place, copy in enumerate(copies):
+                    # `copy[2:5]` is the hop and the type of the message. After the window, only new ones are delayed.
                     if k > window and copy[2:5] in tried:
                         continue
                     tried.add(copy[2:5])
@@ -103,7 +107,11 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
 def _delay(
     referee: Referee, start: Case, bench: Bench, saved: Saved, copy: MessageCopy, about: Event
 ) -> Iterator[None]:
-    """Delay one message by each of three times, and test the judges and publications after it has arrived."""
+    """Delay the message `copy` by each of three times, and check the layers and the deliveries after it has arrived.
+
+    Each attempt starts from the snapshot `saved`. `about` has the fields that select the message in a scenario command.
+    If an attempt fails, the referee repeats it as the case `start` with these commands added, and raises Stop.
+    """
     shorter = (round(share * bench.round_s, 3) for share in SHORTER_DELAYS)
     for by_s in (*shorter, round(bench.round_s + bench.hop_s, 6)):
         arrival = round(saved.now + by_s, 6)

@@ -181,7 +181,7 @@ class _Trial:
             del self._waits[0]
 
     def _is_served(self, subscribers: Sequence[int], wait: Wait) -> bool:
-        """Return whether every node's publication reaches exactly these subscribers after this wait."""
+        """Subscribe these nodes, wait, and return whether a publication of each node reaches exactly the subscribers."""
         bench, sim = self._bench, self._bench.sim
         self.publications = []
         self._subscribe(subscribers, wait)

@@ -29,7 +29,10 @@ def subscribed(case: Case, nodes: Sequence[str], wanted: Event = CHANNELS[0]) ->
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C901
-    """Return a job for each script, which is a small network with the steps that its nodes may take."""
+    """Return the jobs of the search of message orders. Each has a small network and the steps that its nodes may take.
+
+    The `short` search has only the cheapest jobs. `nodes` is ignored, because these networks have fixed sizes.
+    """
     pair, line = setting.network(PAIR), setting.network(LINE)
     shapes = [line] if setting.task.trees else [line, setting.network(TRIANGLE)]
     has_timers = bool(top_timers(setting))
@@ -145,7 +148,11 @@ def _steps_in_words(script: Script) -> str:
 
 
 def search(referee: Referee, script: Script) -> Iterator[None]:
-    """Test each distinct state in which no message is in flight, with the shortest schedules first."""
+    """Explore all interleavings of a script, and test each distinct outcome, with the shortest schedules first.
+
+    An outcome is a state without messages in flight. The referee simulates its schedule followed by publications, and
+    raises Stop at the first failure. Yields between simulations.
+    """
     setting, result, space = referee.setting, referee.result, Interleavings(referee, script)
     yield from space.explore()
     tested: set[Hashable] = set()
@@ -192,6 +199,7 @@ def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> I
                 result.cut_short = True
                 return
             result.cases += 1
+            # `copy[2:5]` is the hop and the type of the message; a command selects the nth message that has both.
             nth = sum(other[2:5] == copy[2:5] for other in copies[: place + 1])
             delay = {"t": t, "do": "delay-message", **bench.about(copy, nth), "by_s": by_s}
             yield from referee.examine(setting.tested(extended(case, [delay]), script.contents))

@@ -65,7 +65,11 @@ def obstacle(setting: Setting) -> str:
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """Return a job for each order of the timers in which B and C unsubscribe, and jobs with other changes or links."""
+    """Return the jobs of the search of timer phases, which all have the four nodes A to D, whatever `nodes` is.
+
+    On a line, B and C unsubscribe under each order of the timers of B, C and D. Further jobs spread the timers evenly,
+    let B and C subscribe instead, or use the complete graph. The `short` search has at most the first job.
+    """
     churns = Promise.CHURN in setting.promises
     if obstacle(setting) or (short and not (churns or setting.promised.single_leaver)):
         return []
@@ -174,7 +178,11 @@ class _Timeline:
     def _continuations(
         self, branch: Branch, turn: tuple[float, int] | None, period: int, t: float
     ) -> Iterator[Branch]:
-        """Advance a branch to time t, and return it unchanged and with each sequence of changes that it may still make."""
+        """Advance a branch to time t, and return it unchanged and with each sequence of changes that it may make then.
+
+        turn: the time and the node of a timer firing before t, if there is one.
+        period: the number of the timer period that contains t. Subscriptions may change only in the early periods.
+        """
         bench, self._events = self._bench, list(branch.changes)
         bench.restore(branch.saved)
         if turn is not None:
@@ -204,7 +212,11 @@ class _Timeline:
         return float(branch.changes[-1]["t"]) if branch.changes else self._begin
 
     def _has_settled(self, branch: Branch, period: int) -> bool:
-        """Test publications, and return whether the branch needs no further moments. Raises Breakdown."""
+        """Let each end of the network publish from the branch's state, and return whether the branch can be dropped.
+
+        It can once it may change no more subscriptions, enough time has passed, and all layers and deliveries are
+        correct. Raises Breakdown if a delivery or a layer is wrong although the protocol promises otherwise by now.
+        """
         bench, setting, saved = self._bench, self._referee.setting, branch.saved
         subscribers = sorted(v for v, _ in saved.subscriptions)
         last = self._last_change(branch)
@@ -228,7 +240,11 @@ class _Timeline:
         return may_end
 
     def _owed_early(self, branch: Branch, subscribers: list[int]) -> list[int]:
-        """Return the subscribers that must be served although the settling time has not passed since the last change."""
+        """Return the subscribers that must get publications even before the settling time after the last change is over.
+
+        These are all subscribers once the shorter deadline for new subscriptions (`subscribe_s`) has passed. Otherwise
+        they are the unchanged subscribers, if the protocol promises that changes at other nodes do not disturb them.
+        """
         setting, actions = self._referee.setting, [change["do"] for change in branch.changes]
         quick_s, last = setting.promised.subscribe_s, self._last_change(branch)
         if quick_s is not None and "unsubscribe" not in actions and last + quick_s < branch.saved.now:

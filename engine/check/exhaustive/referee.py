@@ -58,7 +58,10 @@ class Setting:
         return Case(self.task.seed, routers, pairs, tuple(homes))
 
     def tested(self, case: Case, contents: Sequence[Event]) -> Case:
-        """Return the case followed by the settling time and a publication of each content by every node."""
+        """Return the case with test publications added: after the settling time, each node publishes each content.
+
+        Failed nodes do not publish, and nor do routers if only the clients may use the protocol.
+        """
         model = Model(case)
         only_clients = case.homes and Inputs(self.spec).only_peers
         users = [node for node in (case.clients if only_clients else case.nodes) if node not in model.failed]
@@ -117,7 +120,10 @@ class Referee:
         raise Stop
 
     def _minimise(self, found: Counterexample) -> Iterator[None]:
-        """Leave out events for as long as the case fails in the same way."""
+        """Remove events from the counterexample while it keeps its kind of failure, and store it in `result.found`.
+
+        Yields between simulations.
+        """
         kind, checker = found.failure.kind, self.setting.checker
         # No event is then needed only to make the simulation last until the failure.
         found = replace(found, case=replace(found.case, until_s=found.failure.end_s))
@@ -157,7 +163,7 @@ class Referee:
 
 
 def _reorders(found: Counterexample) -> bool:
-    """Whether the commands of a counterexample make a link deliver out of order."""
+    """Simulate a counterexample, and return whether its commands make a message overtake another on the same link."""
     moves = (event for event in found.case.events if event["do"] in ("deliver-message", "delay-message"))
     times = [event["t"] + event.get("by_s", 0) for event in moves]
     if not times:
