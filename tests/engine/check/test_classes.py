@@ -64,14 +64,14 @@ def replays(report):
 
 
 @pytest.mark.parametrize("name", CORRECT)
-def test_a_correct_class_passes_a_case_of_each_promise(name):
+def test_a_correct_protocol_class_passes_the_random_cases_of_the_checker(name):
     report = report_of(CORRECT[name], cases=12 if name in QUICK else 4)
     assert report.outcome == "passed", report.sentence
     assert sum(promise.deliveries for promise in report.promises) > 0
 
 
 @pytest.mark.parametrize("name", CORRECT)
-def test_a_correct_class_passes_the_exhaustive_check(name):
+def test_a_correct_protocol_class_passes_the_exhaustive_check(name):
     report = report_of(CORRECT[name], cases=0, exhaustive=True, nodes=3, promises=(Promise.QUIET,))
     assert report.outcome == "passed", report.sentence
     assert {entry.state for entry in report.searches} == {"complete"}
@@ -80,7 +80,7 @@ def test_a_correct_class_passes_the_exhaustive_check(name):
     assert "net.after" not in "".join(entry.fixed for entry in report.searches)
 
 
-def test_searches_that_need_timers_are_left_out_with_the_reason():
+def test_exhaustive_check_explains_why_it_skips_timer_searches_for_a_protocol_class():
     assert exhaustive.left_out(loaded(FLOOD), Task()) == [
         "The search of late messages was left out, because the protocol has no periodic timers.",
         "The search of timer phases was left out, because the class sets no timers.",
@@ -120,7 +120,7 @@ WRONG = {
 
 
 @pytest.mark.parametrize("name", WRONG)
-def test_a_wrong_class_gets_a_small_counterexample_that_replays(name):
+def test_a_buggy_protocol_class_gets_a_small_counterexample_that_fails_again_on_replay(name):
     source, promise, kind = WRONG[name]
     report = report_of(source, cases=10, promises=(Promise(promise),))
     assert (report.outcome, report.failure.kind) == ("failed", kind)
@@ -162,7 +162,7 @@ def test_late_message_search_delays_a_beacon_past_the_next_beacon():
     assert (result.found, coverage["late"].state, coverage["late"].cases > 0) == (None, "complete", True)
 
 
-def test_all_networks_are_searched_while_the_timers_of_the_class_run():
+def test_network_search_finds_a_duplicate_delivery_from_a_periodic_timer_of_a_class():
     """Only a timer that was started at power-on delivers again, so a search in which time stands still would pass."""
     source = changed(
         FLOOD,
@@ -179,7 +179,7 @@ def test_network_search_reports_too_many_copies_of_a_publication_as_a_storm():
     assert search(loaded(source), "networks", nodes=2)[0].found.failure.kind is Kind.STORM
 
 
-def test_the_bench_restores_objects_and_timers_but_ignores_counters():
+def test_restoring_a_search_snapshot_resets_node_objects_and_timers_but_not_metrics():
     setting = Setting(loaded(changed(BATCHES, DELIVER, f'{DELIVER}; self.count("got")')), Task())
     bench = Bench(setting, subscribed(setting.network(LINE), "C"), X, X)
     bench.settle(fully=True)
@@ -192,7 +192,7 @@ def test_the_bench_restores_objects_and_timers_but_ignores_counters():
     assert bench.sim.own_counters == {"count.got": 6}
 
 
-def test_replaying_a_searched_state_gives_the_nodes_the_same_attributes():
+def test_replaying_a_schedule_of_the_exhaustive_search_gives_the_same_node_attributes():
     setting = Setting(loaded(TELLING), Task())
     space = Interleavings(Referee(setting), Script(setting.network(LINE), ("A", "C"), 2))
     list(space.explore())
@@ -205,7 +205,7 @@ def test_replaying_a_searched_state_gives_the_nodes_the_same_attributes():
             assert vars(space.bench.sim.st.own.node[v]) == vars(run.simulation.sim.st.own.node[v])
 
 
-def test_an_attribute_that_cannot_be_saved_is_named_with_its_line():
+def test_exhaustive_search_reports_the_source_line_of_an_unserialisable_node_attribute():
     source = changed(
         FLOOD, "self.seen = set()", "self.seen = set()\n        self.ids = (k for k in range(9))"
     )
@@ -248,25 +248,25 @@ def failure_of(statement, definitions="", guarded=False):
 
 @pytest.mark.parametrize("guarded", [False, True])
 @pytest.mark.parametrize("name", SHARED)
-def test_a_change_of_a_shared_value_is_named_with_its_line(name, guarded):
+def test_checker_reports_the_source_line_that_changes_a_value_shared_by_all_nodes(name, guarded):
     statement, definitions, value = SHARED[name]
     failure, line = failure_of(statement, definitions, guarded)
     assert failure.kind is Kind.NOT_LOCAL
     assert failure.text == f"at 2 s flood (mine.py:{line}) changes {value}, which all nodes share"
 
 
-def test_timers_that_keep_time_from_advancing_are_a_storm():
+def test_endless_zero_delay_timers_are_reported_as_a_message_storm():
     failure, _ = failure_of("self.seen.clear(); return self.after(0, self.publish, p)")
     assert failure.kind is Kind.STORM
     assert failure.text.startswith("at 2 s timers without a delay start each other endlessly")
 
 
-def test_a_timer_that_changes_a_shared_value_is_reported_with_its_line():
+def test_checker_reports_the_source_line_of_a_timer_that_changes_a_global_variable():
     failure, line = failure_of("self.log = LOG; self.after(0.5, lambda: self.log.append(p))", "LOG = []")
     assert failure.text == f"at 2.5 s <lambda> (mine.py:{line}) changes LOG, which all nodes share"
 
 
-def test_a_node_cannot_act_through_the_object_of_another_node():
+def test_checker_fails_a_node_that_sends_through_the_protocol_object_of_another_node():
     definitions = "import functools\nfirst = functools.cache(lambda run: [])"
     statement = "nodes = first(self._ringcast_net); nodes.append(self); nodes[0].all.flood(p)"
     failure, line = failure_of(statement, definitions)
@@ -297,7 +297,7 @@ def test_corruption_cases_call_the_corrupt_method_of_the_class(neighbours):
         assert Checker(loaded(source), [Promise.CORRUPTION]).search([number]).failure.kind is Kind.RAISES
 
 
-def test_an_exercise_that_requires_corruption_rejects_a_protocol_class():
+def test_an_exercise_with_state_corruption_rejects_an_answer_written_as_a_class():
     report = report_of(FLOOD + FORGETS, times=Promises(), promises=(Promise.CORRUPTION,))
     assert report.outcome == "error"
     assert report.sentence.endswith("Declare the state in a Layer, as the starting code does.")

@@ -80,7 +80,7 @@ def test_invalid_arguments_exit_with_code_2_and_name_the_problem(words, problem)
 
 
 @pytest.mark.slow
-def test_output_says_when_a_miss_is_excused_because_no_promises_are_declared(tmp_path):
+def test_check_command_warns_of_a_lost_publication_if_the_plugin_declares_no_guarantees(tmp_path):
     file = written(tmp_path, " or net.now() - st.flood.since[v][k] > 60")
     words = ["--plugin", file, "--promise", "corruption", "--cases", 8, "--out", tmp_path]
     done = check(*words)
@@ -91,7 +91,7 @@ def test_output_says_when_a_miss_is_excused_because_no_promises_are_declared(tmp
 
 
 @pytest.mark.slow
-def test_an_exhaustive_check_states_its_bounds_and_assumptions(tmp_path):
+def test_exhaustive_check_prints_its_search_bounds_and_the_protocols_assumptions(tmp_path):
     words = ["--exhaustive", "--nodes", 3, "--promise", "quiet", "--report", tmp_path / "report.json"]
     done = check("simple-routing", *words)
     report, text = json.loads((tmp_path / "report.json").read_text("utf-8")), " ".join(done.stdout.split())
@@ -110,7 +110,7 @@ def test_an_exhaustive_check_states_its_bounds_and_assumptions(tmp_path):
 
 
 @pytest.mark.slow
-def test_an_exhaustive_check_that_runs_out_of_time_has_no_verdict():
+def test_exhaustive_check_that_times_out_reports_a_timeout_and_no_search_results():
     done = check("psvr", "--exhaustive", "--nodes", 7, "--timeout", 0.5, "--report", "-")
     report = json.loads(done.stdout)
     assert (done.returncode, report["outcome"], report["searches"]) == (1, "timeout", [])

@@ -124,7 +124,7 @@ def explored(name, script):
 
 
 @pytest.mark.slow
-def test_the_numbers_of_connected_graphs_are_those_of_the_oeis():
+def test_counts_of_enumerated_connected_graphs_match_the_published_oeis_sequences():
     assert [len(graphs.connected(n)) for n in range(1, 8)] == [1, 1, 2, 6, 21, 112, 853]  # A001349
     assert [len(graphs.numbered(n)) for n in range(1, 6)] == [1, 1, 4, 38, 728]  # A001187
 
@@ -174,7 +174,9 @@ def test_search_visits_every_interleaving_of_three_messages(is_fifo):
         ("aodv", LINE, "", "B"),
     ],
 )
-def test_replaying_the_scenario_of_a_searched_state_reaches_that_state(name, links, homes, actor):
+def test_replaying_a_schedule_of_the_interleaving_search_gives_the_same_node_variables(
+    name, links, homes, actor
+):
     def script(setting):
         start = setting.network(links, homes)
         return Script(subscribed(start, start.nodes[-1:]), (actor,), 1, (actor,), 1, firings=1)
@@ -201,13 +203,13 @@ def test_a_search_that_reaches_its_state_limit_is_marked_cut_short(monkeypatch):
     assert (last.found, last.cut_short, coverage["orders"].state) == (None, True, "cut short")
 
 
-def test_jobs_that_were_not_run_do_not_count_as_complete():
+def test_a_search_with_jobs_still_to_run_is_reported_as_not_finished():
     jobs = exhaustive.jobs(telling(), Task(), nodes=3)
     assert {entry.state for entry in exhaustive.summarise(jobs, [finish(jobs[0])])} == {"not finished"}
 
 
 @pytest.mark.parametrize("nodes", [1, 8])
-def test_a_number_of_nodes_outside_the_range_is_refused(nodes):
+def test_exhaustive_search_refuses_network_sizes_outside_2_to_7_nodes(nodes):
     with pytest.raises(ScenarioError, match="2 to 7"):
         exhaustive.jobs("psvr", Task(), nodes=nodes)
 
@@ -217,7 +219,7 @@ def test_search_refuses_parameters_that_allow_too_few_channels():
         search("shen", "orders", task=Task(params={"channels": 1}), short=True)
 
 
-def test_a_failure_that_the_replay_does_not_reproduce_is_marked_unconfirmed(monkeypatch):
+def test_a_search_failure_that_a_normal_run_does_not_reproduce_is_marked_unconfirmed(monkeypatch):
     name = telling((FORWARD, "pass"))
     monkeypatch.setattr(Checker, "examine", lambda *arguments: (None, 0))
     last, coverage = search(name, "networks", nodes=2)
@@ -230,7 +232,7 @@ def test_a_failure_that_the_replay_does_not_reproduce_is_marked_unconfirmed(monk
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["mft", "sf", "phoenix", "simple-routing", "token-ring"])
-def test_the_short_search_finds_that_a_protocol_needs_fifo_links(name):
+def test_default_schedule_search_finds_a_counterexample_if_a_protocol_needs_fifo_links(name):
     forget_assumptions(name)
     last, _ = search(name, short=True)
     assert last.needs_reordering
@@ -239,7 +241,7 @@ def test_the_short_search_finds_that_a_protocol_needs_fifo_links(name):
 
 
 @pytest.mark.slow
-def test_the_counterexample_of_mft_reads_as_a_sentence():
+def test_a_reordering_counterexample_is_described_by_its_network_events_and_failure():
     forget_assumptions("mft")
     assert on_two_nodes("mft").found.sentence() == (
         "In the network A–B: B subscribes to x at 25 s, B subscribes to y at 25 s, the second SUB from B to A arrives "
@@ -248,7 +250,7 @@ def test_the_counterexample_of_mft_reads_as_a_sentence():
 
 
 @pytest.mark.slow
-def test_search_without_judges_finds_that_reordered_requests_make_sf_miss_a_delivery():
+def test_search_finds_from_deliveries_alone_that_reordering_breaks_the_sf_protocol():
     times = replace(PROTOCOLS["sf"].promised, assumptions={})
     found = search("sf", "orders", task=Task(times=times), short=True)[0].found
     assert found.failure.kind is Kind.MISSED
@@ -282,13 +284,13 @@ def test_a_counterexample_opens_from_its_link_and_has_the_same_digest_in_both_en
 
 
 @pytest.mark.slow
-def test_a_correct_plugin_passes_every_search():
+def test_a_correct_plugin_passes_every_exhaustive_search():
     _, coverage = search(telling(), nodes=3)
     assert {entry.state for entry in coverage.values()} == {"complete"}
 
 
 @pytest.mark.slow
-def test_a_plugin_that_forwards_after_a_random_delay_passes():
+def test_a_plugin_that_forwards_after_a_random_delay_passes_the_exhaustive_search():
     later = (FORWARD, "net.after(v, 0.1 * net.uniform(v), Later(m.channel, m.publication))")
     rule = (
         "RULES = {",
@@ -345,7 +347,7 @@ def test_network_search_finds_a_low_hop_limit_only_on_a_long_enough_line():
     assert actions(found) == ["subscribe", "publish"]
 
 
-def test_network_search_waits_for_a_timer_that_repeats_a_delivery():
+def test_network_search_finds_a_duplicate_delivery_that_a_timer_makes_later():
     deliver = "            net.deliver(v, m.channel, m.publication)\n"
     name = telling(
         (deliver, deliver + "            net.after(v, 1.0, Again(m.channel, m.publication))\n"),
@@ -359,7 +361,7 @@ def test_network_search_waits_for_a_timer_that_repeats_a_delivery():
 
 
 @pytest.mark.slow
-def test_fault_search_fails_a_link_while_a_subscription_is_in_flight():
+def test_fault_search_finds_a_subscription_that_is_lost_in_a_link_failure():
     """The plug-in never repeats a subscription, so it is lost if the link fails at just that moment."""
     last, _ = search(telling(), "faults", task=Task(promises=(Promise.MERGE,)))
     assert last.found.failure.kind is Kind.MISSED
@@ -368,7 +370,7 @@ def test_fault_search_fails_a_link_while_a_subscription_is_in_flight():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("repeated_from", "fails"), [(2, [False, True]), (1, [False, False])])
-def test_fault_search_injects_a_fault_at_the_first_subscription_of_a_node(repeated_from, fails):
+def test_fault_search_finds_a_plugin_that_never_resends_a_nodes_first_subscription(repeated_from, fails):
     """The plug-in repeats what it knows of a node only from a certain version on. The first subscription is version 1."""
     repeat = (
         "def repeat(st, net, v):\n"
@@ -390,7 +392,7 @@ def test_fault_search_injects_a_fault_at_the_first_subscription_of_a_node(repeat
 
 
 @pytest.mark.slow
-def test_timer_phase_search_keeps_the_earlier_deadline_when_it_merges_equal_states():
+def test_timer_phase_search_finds_a_subscription_that_is_announced_after_its_deadline():
     """B announces a subscription only when its timer fires, so the moment of subscribing leaves no trace in the state."""
     name = telling(
         (
@@ -415,7 +417,7 @@ def test_timer_phase_search_keeps_the_earlier_deadline_when_it_merges_equal_stat
     assert "the 1.5 s for a new subscription" in found.sentence()
 
 
-def test_search_subscribes_to_a_wide_and_a_narrow_filter_in_both_orders():
+def test_interleaving_search_tries_a_wide_and_a_narrow_content_filter_in_both_orders():
     scripts = [job.plan for job in exhaustive.jobs("sf", Task()) if job.family == "orders"]
     spaces = [explored("sf", lambda _, s=script: s) for script in scripts if FILTERS[0] in script.filters]
     tried = {
@@ -448,7 +450,7 @@ def from_a_timer(*changes):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("short", [False, True])
-def test_search_reorders_the_messages_of_two_firings_of_one_timer(short):
+def test_search_finds_a_bug_that_needs_two_messages_of_a_periodic_timer_reordered(short):
     last, _ = search(from_a_timer(ANY_NEW, ONE_HOP, ("wants[v][v] >> m", "asked[v][0] >> m")), short=short)
     assert (last.found.failure.kind, last.needs_reordering) == (Kind.MISSED, True)
     assert (last.found.case.nodes, actions(last.found).count("set-timer")) == (["A", "B"], 2)
@@ -462,7 +464,7 @@ def test_timer_phase_search_finds_an_unwanted_delivery_right_after_an_unsubscrip
 
 @pytest.mark.slow
 @pytest.mark.parametrize("family", ["late", "phases"])
-def test_a_replay_lasts_until_the_failure_that_the_search_saw(family):
+def test_search_confirms_an_exception_that_occurs_long_after_the_last_scheduled_event(family):
     """The timer raises an exception long after the last event of the schedule."""
     name = from_a_timer(
         ("def announce(st, net, v):\n", "def announce(st, net, v):\n    1 // (net.now() < 9)\n"),
@@ -473,7 +475,7 @@ def test_a_replay_lasts_until_the_failure_that_the_search_saw(family):
     assert search(name, family)[0].found.failure.kind is Kind.RAISES
 
 
-def test_network_search_ignores_an_exception_that_occurs_only_while_time_is_stopped():
+def test_network_search_ignores_an_exception_caused_by_its_own_freezing_of_the_clock():
     rate = "    1 // int(100 * (net.now() - st.known.last[v][0]) + (net.now() < 1))\n    st.known.last[v][0] = net.now()\n"
     name = telling(
         ("    seen: ", '    last: Annotated[Table[float], "1"]\n    seen: '),
@@ -526,7 +528,7 @@ def after_a_detour(condition, *, is_fifo):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("is_fifo", "delivered"), [(False, ["PUB"]), (True, ["WANTS", "PUB"])])
-def test_shrinking_keeps_the_deliveries_that_fifo_links_require(is_fifo, delivered):
+def test_shrinking_a_counterexample_never_introduces_reordering_on_fifo_links(is_fifo, delivered):
     """The failure needs the subscription of A, whose message is ahead of the publication on each link."""
     setting = Setting(after_a_detour("st.known.wants[v][0]", is_fifo=is_fifo), Task((Promise.CHURN,)))
     events = [request(5, do, "A", {"channel": "x"}) for do in ("subscribe", "publish")] + [
@@ -543,7 +545,7 @@ def test_shrinking_keeps_the_deliveries_that_fifo_links_require(is_fifo, deliver
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_fifo", [False, True])
-def test_a_counterexample_has_only_the_events_that_it_needs_in_the_order_of_time(is_fifo):
+def test_a_counterexample_lists_only_the_necessary_events_in_chronological_order(is_fifo):
     name = after_a_detour("True", is_fifo=is_fifo)
     last, _ = search(name, "orders")
     assert not last.needs_reordering
@@ -565,7 +567,7 @@ def test_a_counterexample_has_only_the_events_that_it_needs_in_the_order_of_time
     ],
 )
 @pytest.mark.parametrize("task", [Task(cases=1), Task(cases=0, exhaustive=True)])
-def test_the_report_names_the_deadline_only_if_the_publication_is_late(task, delivery, ending):
+def test_check_report_names_the_deadline_for_a_late_delivery_but_not_for_a_lost_one(task, delivery, ending):
     deliver = "net.deliver(v, m.channel, m.publication)"
     name = telling(
         (deliver, delivery),

@@ -41,18 +41,18 @@ def failure_of(statement, definitions="", guarded=False):
 @pytest.mark.slow
 @pytest.mark.parametrize("guarded", [False, True])
 @pytest.mark.parametrize("name", sorted(METHODS.keys() - FREE))
-def test_every_method_of_net_is_refused_for_another_node(name, guarded):
+def test_checker_fails_a_rule_that_calls_any_network_method_on_behalf_of_another_node(name, guarded):
     failure = failure_of(f"net.{name}({', '.join(ARGUMENTS[x] for x in METHODS[name])})", guarded=guarded)
     assert failure.kind is Kind.NOT_LOCAL
     assert failure.text == f"at 90.01 s on_pub (mine.py:30) uses net.{name} of another node"
 
 
-def test_net_now_and_count_routed_are_exempt_from_the_guard():
+def test_checker_lets_a_rule_read_the_clock_and_count_statistics_for_another_node():
     assert (METHODS["now"], inspect.signature(Port.count_routed).return_annotation) == ([], None)
     assert failure_of("net.count_routed(1 - v, 1); net.now()") is None
 
 
-def test_a_timer_rule_that_broadcasts_for_another_node_fails():
+def test_checker_fails_a_timer_that_broadcasts_on_behalf_of_another_node():
     text = """
 from dataclasses import replace
 from ringcast.declare import Period
@@ -63,7 +63,7 @@ PROTOCOL = replace(PROTOCOL, layers=(SUBSCRIPTIONS, TIMED))"""
     assert "tick (mine.py:40) uses net.broadcast of another node" in failure_of("pass", text).text
 
 
-def test_a_built_in_rule_that_calls_net_for_another_node_fails(mutate):
+def test_checker_fails_a_built_in_protocol_that_draws_a_random_number_of_another_node(mutate):
     mutate("flooding", DELIVER, "net.uniform(1 - v)")
     assert Checker("flooding").examine(PAIR)[0].kind is Kind.NOT_LOCAL
 
@@ -105,7 +105,7 @@ def test_a_write_to_memory_that_all_nodes_share_fails_and_names_the_variable(
 @pytest.mark.slow
 @pytest.mark.parametrize("guarded", [False, True])
 @pytest.mark.parametrize("statement", ["net.seen = k", "st.seen = k", "st.flood.last = k"])
-def test_an_undeclared_variable_fails_as_in_an_ordinary_run(statement, guarded):
+def test_assigning_an_undeclared_state_variable_is_reported_as_an_attribute_error(statement, guarded):
     failure = failure_of(statement, guarded=guarded)
     assert (failure.kind, "mine.py:30: AttributeError" in failure.text) == (Kind.RAISES, True)
 

@@ -93,7 +93,7 @@ def test_checker_stops_and_reports_each_kind_of_message_storm(line, words, mutat
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("wrong", "kind"), [(0, Kind.MISJUDGED), (1, Kind.UNSETTLED)])
-def test_checker_finds_a_judge_that_always_gives_the_same_verdict(wrong, kind, monkeypatch):
+def test_checker_finds_a_layer_correctness_test_that_always_passes_or_always_fails(wrong, kind, monkeypatch):
     psvr = PROTOCOLS["psvr"]
     layers = tuple(replace(layer, judge=Judge(lambda st, truth, v: wrong)) for layer in psvr.layers)
     monkeypatch.setitem(PROTOCOLS, "psvr", replace(psvr, layers=layers))
@@ -108,7 +108,9 @@ def test_checker_finds_a_tree_depth_limit_that_is_too_low_after_a_node_fails():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mistake", ["any subscriber is next", "one channel a node", "keeps the end point"])
-def test_shrinking_abandons_only_cases_that_cannot_have_the_same_failure(mistake, mutate, monkeypatch):
+def test_early_exit_during_shrinking_never_skips_a_case_with_the_same_kind_of_failure(
+    mistake, mutate, monkeypatch
+):
     mutate("psvr", *IN_PSVR[mistake])
     examine, kinds = Checker.examine, set()
 

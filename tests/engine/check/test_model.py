@@ -48,7 +48,9 @@ def after(*events):
         ([node("fail", "B"), {"do": "attach", "node": "c0", "to": "D"}], "C D c0", "node-fails client-moves"),
     ],
 )
-def test_model_computes_the_reachable_subscribers_and_required_promises_after_faults(events, reached, needs):
+def test_reference_model_lists_reachable_subscribers_and_the_kinds_of_fault_that_occurred(
+    events, reached, needs
+):
     (publication,) = after(*events).publications
     assert [s.node for s in publication.subscriptions] == reached.split()
     assert publication.needs == {"quiet", *needs.split()}
@@ -67,7 +69,7 @@ def test_model_matches_filters_by_range_attribute_and_topic_prefix():
 
 
 @pytest.mark.slow
-def test_generated_cases_cover_all_faults_and_their_components_match_networkx():
+def test_random_cases_cover_all_fault_kinds_and_their_partitions_match_networkx():
     seen = Counter()
     for number in range(200):
         case = generate(protocol("brokers"), list(Promise), 1, number)

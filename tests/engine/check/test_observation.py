@@ -122,7 +122,7 @@ def test_a_delivery_on_the_wrong_channel_fails_every_check_and_correct_code_pass
 
 @pytest.mark.slow
 @pytest.mark.parametrize("copies", [0, 1, 2])
-def test_a_publisher_may_get_its_own_publication_once(copies):
+def test_checker_lets_a_publisher_receive_its_own_publication_once_but_not_twice(copies):
     start = "def on_publish(st, net, v, j, m):\n"
     own = f"    for _ in range({copies} * (st.known.wants[v][v] >> m.channel & 1)):\n        {DELIVER}\n"
     name = telling((start, start + own))
@@ -146,7 +146,7 @@ def test_shrinking_removes_a_repeated_message_exchange_from_a_counterexample():
     assert len(found.case.events) <= 7
 
 
-def test_a_delivery_with_other_content_than_its_publication_fails(mutate):
+def test_checker_fails_a_delivery_whose_content_differs_from_what_was_published(mutate):
     wanted = request(0, "subscribe", "B", {"temp": [10, 30]})
     events = (wanted, request(200, "publish", "A", {"temp": 12}), request(201, "publish", "A", {"temp": 22}))
     case = replace(PAIR, events=events)
@@ -156,7 +156,7 @@ def test_a_delivery_with_other_content_than_its_publication_fails(mutate):
 
 
 @pytest.mark.parametrize(("t", "kinds"), [(1, [Kind.UNWANTED]), (8, []), (11, []), (31, [Kind.UNWANTED])])
-def test_a_wrong_channel_is_excused_only_if_a_corruption_can_have_changed_it(t, kinds):
+def test_delivery_on_the_wrong_channel_is_tolerated_only_after_recent_state_corruption(t, kinds):
     events = (PAIR.events[0], request(10, "publish", "A", X), {"t": t, "do": "corrupt-messages", "share": 1})
     case = replace(PAIR, events=tuple(sorted(events, key=lambda event: event["t"])))
     seen = Observed([Delivery(30, "B", 1)], altered={Delivery(30, "B", 1)})
@@ -179,7 +179,7 @@ def test_network_search_passes_a_harmless_timer_that_carries_a_publication_numbe
     assert search(echoing(15, rule=rule), "networks", nodes=2)[1]["networks"].state == "complete"
 
 
-def test_shrinking_keeps_no_event_that_only_lengthens_the_run():
+def test_shrinking_a_counterexample_removes_an_event_that_only_lengthens_the_run():
     checker = Checker(echoing(15))
     case = replace(PAIR, events=(*PAIR.events, request(30, "subscribe", "A", {"channel": "y"})))
     found = checker.shrink(Counterexample(checker.protocol, case, checker.examine(case)[0]))
@@ -197,12 +197,12 @@ def test_search_finds_a_reordering_bug_even_if_updates_are_sent_after_a_back_off
 
 @pytest.mark.slow
 @pytest.mark.parametrize("changes", [(), (ANY_NEW, FIFO)])
-def test_updates_sent_after_a_back_off_pass_with_version_numbers_or_fifo_links(changes):
+def test_search_passes_delayed_subscription_updates_with_version_numbers_or_fifo_links(changes):
     result = finish(exhaustive.jobs(backing_off(0.001, *changes), Task(), nodes=2)[0])
     assert (result.found, result.unconfirmed, result.cut_short) == (None, "", False)
 
 
-def test_the_result_says_what_the_searches_do_not_test():
+def test_each_exhaustive_search_describes_what_it_does_not_test():
     name = telling(("settle_s=5.0", "settle_s=5.0, subscribe_s=1.0"), ("QUIET,)", "QUIET, Promise.REBOOT)"))
     fixed = {job.family: job.scope.fixed for job in exhaustive.jobs(name, Task(), nodes=2)}
     assert "are sent later and are not interleaved" in fixed["orders"]

@@ -42,6 +42,7 @@ def here(monkeypatch):
 
 
 def wait_for(condition):
+    """Poll `condition` until it returns a true value, and return that value. Fails after 120 s."""
     end = time.monotonic() + 120
     while not (value := condition()):
         assert time.monotonic() < end
@@ -70,7 +71,7 @@ def test_workers_check_a_plugin_whose_file_was_deleted_after_loading(here, tmp_p
 
 
 @pytest.mark.slow
-def test_the_job_of_a_worker_that_dies_is_run_again(here, tmp_path):
+def test_a_parallel_check_reruns_the_job_of_a_worker_process_that_dies(here, tmp_path):
     dies = f"os.getpid() == {os.getpid()} or os._exit(0); {DELIVER}"
     (tmp_path / "mine.py").write_text(SOURCE.replace(DELIVER, dies) + "import os\n", "utf-8")
     (spec,) = registry.register(tmp_path / "mine.py")
@@ -101,7 +102,7 @@ print(results[0].ok, results[0] == results[1], any(from_workers))
 
 
 @pytest.mark.slow
-def test_a_protocol_from_a_script_without_a_main_guard_reaches_the_workers(tmp_path):
+def test_worker_processes_can_check_a_protocol_defined_in_a_script_without_a_main_guard(tmp_path):
     (tmp_path / "script.py").write_text(SOURCE + IN_A_SCRIPT, "utf-8")
     done = subprocess.run(
         [sys.executable, tmp_path / "script.py"], capture_output=True, text=True, check=False
@@ -162,7 +163,7 @@ def test_a_timeout_ends_workers_that_are_stuck(tmp_path):
 
 
 @pytest.mark.parametrize("value", ["0", "two", "-1", "257"])
-def test_a_wrong_number_of_processes_is_refused(monkeypatch, value):
+def test_an_invalid_process_count_in_the_environment_variable_is_refused(monkeypatch, value):
     monkeypatch.setenv(check_pool.VARIABLE, value)
     with pytest.raises(ScenarioError, match="RINGCAST_CHECK_PROCESSES"):
         Pool()

@@ -10,7 +10,7 @@ from tests.engine.check.promises import check_choices, check_defaults
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_each_protocol_keeps_its_promises_with_default_parameters(name):
+def test_each_protocol_meets_its_delivery_guarantees_with_default_parameters(name):
     # A publication costs MPL several times as many events as flooding, so it gets one case for each promise.
     check_defaults(
         name, range(11) if name == "mpl" else [*range(14), *Random(name).sample(range(24, 1000), 7)]
@@ -19,9 +19,9 @@ def test_each_protocol_keeps_its_promises_with_default_parameters(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_each_protocol_keeps_its_promises_with_random_parameters(name):
+def test_each_protocol_meets_its_delivery_guarantees_with_random_parameters(name):
     check_choices(name, range(2 if name == "mpl" else 9))
 
 
-def test_every_protocol_with_publications_declares_its_promises():
+def test_every_publish_subscribe_protocol_declares_its_delivery_guarantees():
     assert [name for name, spec in PROTOCOLS.items() if spec.services and spec.promises is None] == []

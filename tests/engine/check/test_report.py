@@ -27,7 +27,7 @@ def report_with(first, second=FINE):
     return finished(check("sf", TASK, runner))
 
 
-def test_a_search_that_is_cut_short_is_not_called_exhaustive():
+def test_check_report_lists_a_search_that_hit_its_limit_as_cut_short_and_not_as_passed():
     report = report_with(replace(FINE, cut_short=True))
     (short,) = (search for search in report.searches if search.state != "complete")
     cut, passes, *left_out = report.sentence.split(". ")
@@ -42,19 +42,19 @@ def test_a_search_that_is_cut_short_is_not_called_exhaustive():
     assert "cut short" not in report_with(FINE).sentence
 
 
-def test_an_unconfirmed_failure_makes_the_outcome_an_error():
+def test_check_reports_an_error_if_a_suspected_failure_cannot_be_reproduced():
     report = report_with(replace(FINE, unconfirmed="The replay differs."))
     assert (report.outcome, report.sentence) == ("error", "The replay differs.")
 
 
-def test_an_unconfirmed_search_does_not_hide_a_later_failure():
+def test_an_unreproducible_failure_does_not_hide_a_later_counterexample_in_the_report():
     found = stored(BUILT_IN["sf"], Promise.LINK_FAILS)
     report = report_with(replace(FINE, unconfirmed="The replay differs."), replace(FINE, found=found))
     assert (report.outcome, report.failure.scenario) == ("failed", found.document())
 
 
 @pytest.mark.parametrize("needs_reordering", [False, True])
-def test_a_failure_ends_the_search_and_names_the_missing_assumption(needs_reordering):
+def test_a_counterexample_ends_the_search_and_suggests_fifo_only_if_it_reorders_messages(needs_reordering):
     found = stored(BUILT_IN["sf"], Promise.LINK_FAILS)
     report = report_with(replace(FINE, found=found, needs_reordering=needs_reordering))
     assert (report.outcome, report.failure.scenario) == ("failed", found.document())
@@ -69,7 +69,7 @@ def test_timeout_advice_mentions_an_infinite_loop_only_for_a_plugin(progress):
     assert "infinite loop" in _advice(TASK, progress)
 
 
-def test_a_search_without_cases_is_not_listed_as_passed(capsys, tmp_path):
+def test_check_report_says_nothing_to_test_for_a_search_without_cases(capsys, tmp_path):
     def runner(worker, jobs):
         yield from (exhaustive.Result() if job.family == "late" else FINE for job in jobs)
 
@@ -82,7 +82,7 @@ def test_a_search_without_cases_is_not_listed_as_passed(capsys, tmp_path):
 
 @pytest.mark.parametrize("name", BUILT_IN)
 @pytest.mark.parametrize("promises", [(), (Promise.QUIET,)])
-def test_each_search_is_either_run_or_named_as_left_out(name, promises):
+def test_check_report_lists_each_exhaustive_search_as_either_run_or_skipped(name, promises):
     report = finished(check(name, replace(TASK, promises=promises), lambda _, jobs: (FINE for _ in jobs)))
     run = {search.title.lower() for search in report.searches}
     for title in ("faults at every moment", "late messages", "timer phases"):
@@ -90,11 +90,11 @@ def test_each_search_is_either_run_or_named_as_left_out(name, promises):
 
 
 @pytest.mark.parametrize(("exercise", "owner"), [(None, "protocol"), ("write-flooding", "exercise")])
-def test_the_search_names_the_source_of_the_fifo_assumption(exercise, owner):
+def test_search_description_says_whether_the_protocol_or_the_exercise_assumes_fifo_links(exercise, owner):
     job = exhaustive.jobs("sf", replace(TASK, exercise=exercise))[0]
     assert f"because the {owner} assumes FIFO links" in job.scope.covered
 
 
-def test_timeout_advice_states_the_progress_of_the_search():
+def test_timeout_message_says_how_many_search_jobs_and_states_were_completed():
     progress = CheckProgress(stage="search", done=3, total=40, states=1200)
     assert "cut short after 3 of 40 parts and 1,200 states" in _advice(TASK, progress)

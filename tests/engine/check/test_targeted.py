@@ -28,7 +28,7 @@ def smallest(name, numbers, promises=(), params=None):
 
 
 @pytest.mark.slow
-def test_checker_finds_a_message_storm_on_a_corrupt_ring(mutate, monkeypatch):
+def test_checker_finds_a_psvr_message_storm_caused_by_corrupted_ring_state(mutate, monkeypatch):
     mutate("psvr", "if sends and not printed:", "if False:")
     found = Checker("psvr").search(range(100))
     assert found.failure.kind is Kind.STORM
@@ -88,7 +88,7 @@ def test_an_invalid_channels_parameter_raises_an_error_that_names_it(channels):
         Checker("flooding", params={"channels": channels}).search([7])
 
 
-def test_remaining_subscriptions_must_be_served_right_after_an_unsubscription():
+def test_checker_requires_deliveries_to_remaining_subscribers_right_after_an_unsubscribe():
     (case,) = settled_cases(protocol("flooding"), [Promise.QUIET], 1, 8, trees=False, channels="xyz")
     model, spec = Model(case), protocol("flooding")
     owed = [(p.t, s.node, k) for k, p in enumerate(model.publications, 1) for s in p.subscriptions]
@@ -110,7 +110,7 @@ def test_checker_finds_an_unsubscribe_handler_that_toggles_the_subscription(muta
 
 
 @pytest.mark.parametrize("unrelated", [0, 1])
-def test_the_judges_do_not_change_the_kind_of_a_missed_deadline(unrelated):
+def test_a_missed_delivery_has_the_same_failure_kind_with_an_unrelated_subscription(unrelated):
     """Otherwise the shrinker keeps an unrelated subscription, which only silences the judges."""
     spec = protocol("psvr")
     t = spec.promised.settle_s + 10
@@ -153,7 +153,7 @@ def test_checker_finds_that_too_few_publications_are_stored_during_an_outage(nam
 
 
 @pytest.mark.slow
-def test_checker_finds_publications_that_mft_drops_at_a_dead_end(monkeypatch):
+def test_checker_finds_that_mft_drops_instead_of_stores_unforwardable_publications(monkeypatch):
     monkeypatch.setattr(dead_ends, "keep", lambda *_: None)
     assert "must be stored" in Checker("mft").search(range(100)).failure.text
 
@@ -178,7 +178,9 @@ def failures(promises, *events, deliveries=()):
     ("subscribe_s", "subscribed", "published", "owed"),
     [(2, 10, 12, 1), (2, 10, 11.5, 0), (2, 9, 12, 0), (None, 10, 12, 0), (None, 10, 20, 1)],
 )
-def test_the_subscribe_s_deadline_applies_only_in_a_settled_network(subscribe_s, subscribed, published, owed):
+def test_the_short_deadline_for_new_subscriptions_applies_only_after_convergence(
+    subscribe_s, subscribed, published, owed
+):
     events = (subscribed, "subscribe", "C"), (published, "publish", "A")
     assert failures({"subscribe_s": subscribe_s}, *events) == [Kind.MISSED] * owed
 
@@ -192,7 +194,9 @@ def test_the_subscribe_s_deadline_applies_only_in_a_settled_network(subscribe_s,
         (True, [(10, "B"), (11, "c0")], 0),
     ],
 )
-def test_single_leaver_requires_delivery_only_after_one_unsubscription_when_settled(declared, leavers, owed):
+def test_single_leaver_guarantee_covers_only_one_unsubscription_in_a_converged_network(
+    declared, leavers, owed
+):
     events = [(0, "subscribe", node) for node in ("B", "C", "c0")]
     events += [*((t, "unsubscribe", node) for t, node in leavers), (12, "publish", "A")]
     assert (
@@ -213,7 +217,7 @@ def test_single_leaver_requires_delivery_only_after_one_unsubscription_when_sett
         (2, ["c0", "A"], 10, [], []),  # the publisher has no router
     ],
 )
-def test_stored_publications_must_arrive_once_and_in_time_within_the_declared_limits(
+def test_checker_requires_publications_stored_during_an_outage_to_arrive_once_and_in_time(
     stores, link, cut, arrivals, expected
 ):
     events = [(0, "subscribe", "C"), (cut, "fail-link", link), (12, "publish", "c0"), (13, "publish", "c0")]
@@ -224,6 +228,6 @@ def test_stored_publications_must_arrive_once_and_in_time_within_the_declared_li
 
 
 @pytest.mark.parametrize(("published", "expected"), [(19.9, []), (20.1, [Kind.UNWANTED])])
-def test_corruption_excuses_unwanted_deliveries_only_of_earlier_publications(published, expected):
+def test_delivery_to_a_non_subscriber_is_tolerated_only_if_published_before_a_corruption(published, expected):
     events = sorted([(20, "corrupt", "*"), (published, "publish", "A")])
     assert failures({}, *events, deliveries=[(20.2, "C", 1), (20.2, "B", 77)]) == expected

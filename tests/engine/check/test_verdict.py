@@ -62,13 +62,13 @@ def expecting(what, by_s, protocol, events=()):
     return load_scenario(document | {"expect": {"what": what, "by_s": by_s}})
 
 
-def test_verdict_names_the_incorrect_layer_and_a_node_where_it_is_wrong():
+def test_a_failed_convergence_expectation_names_the_incorrect_layer_and_node():
     early, late = (verdict(expecting("correct", t, {"name": "psvr"})) for t in (1, 40))
     assert (early.fails, early.node in CASE.routers, late.fails) == (True, True, False)
     assert "Neighbourhood is still wrong at node" in early.happened
 
 
-def test_judged_delivery_is_not_required_while_a_judge_calls_a_layer_wrong():
+def test_judged_delivery_expectation_tolerates_a_loss_before_the_layers_have_converged():
     events = (EVENTS[0], {**EVENTS[1], "t": 0.5})
     found = [
         verdict(expecting(what, 3, {"name": "psvr"}, events)) for what in ("delivery", "judged-delivery")
@@ -77,13 +77,13 @@ def test_judged_delivery_is_not_required_while_a_judge_calls_a_layer_wrong():
 
 
 @pytest.mark.parametrize(("limit", "is_outside"), [(Assumption.FIFO, True), (Promise.LINK_FAILS, False)])
-def test_verdict_says_when_a_failing_run_violates_the_fifo_assumption(limit, is_outside):
+def test_counterexample_replay_says_when_the_run_violates_the_protocols_fifo_assumption(limit, is_outside):
     found = verdict(load_scenario(stored(BUILT_IN["sf"], limit).document()))
     assert (found.fails, "assumes FIFO links" in found.happened) == (True, is_outside)
 
 
 @pytest.mark.slow
-def test_verdict_reports_a_message_storm_as_a_failure(mutate):
+def test_counterexample_replay_reports_a_message_storm_as_a_failure(mutate):
     mutate("flooding", "if is_known(", "if net.broadcast(v, m) or is_known(")
     triangle = Case(1, CASE.routers, (*CASE.links, ("A", "C")), events=EVENTS)
     failure, _ = Checker("flooding").examine(triangle)
@@ -93,12 +93,12 @@ def test_verdict_reports_a_message_storm_as_a_failure(mutate):
 
 
 @pytest.mark.parametrize("kind", Kind)
-def test_every_kind_of_failure_has_an_expectation(kind):
+def test_counterexample_scenario_has_an_expect_field_for_every_kind_of_failure(kind):
     document = Counterexample({"name": "flooding"}, CASE, Failure(kind, "", 1.0, 2.0)).document()
     assert load_scenario(document).expect.what == EXPECTED[kind]
 
 
-def test_expectation_is_derived_from_the_name_only_for_old_counterexamples():
+def test_a_2_1_0_counterexample_gets_its_expected_behaviour_from_its_scenario_name():
     report = json.loads(
         (Path(__file__).parents[2] / "released/2.1.0/check-report-failed.json").read_text("utf-8")
     )
@@ -107,7 +107,7 @@ def test_expectation_is_derived_from_the_name_only_for_old_counterexamples():
     assert verdict(scenario.model_copy(update={"name": "Counterexample: of my own"})) is None
 
 
-def test_the_time_limit_interrupts_a_verdict_while_simulated_time_does_not_advance():
+def test_time_limit_interrupts_a_counterexample_replay_within_one_simulated_instant():
     scenario = expecting("no-error", 0.5, {"name": "flooding"}, ({**EVENTS[1], "t": 0},) * 50)
     calls = count()
 
@@ -119,7 +119,7 @@ def test_the_time_limit_interrupts_a_verdict_while_simulated_time_does_not_advan
         verdict(scenario, check_time)
 
 
-def test_the_time_limit_also_applies_while_messages_are_counted():
+def test_time_limit_is_also_checked_in_the_extra_run_that_tests_a_message_budget():
     events = ({"t": 3, "do": "publish", "node": "A", "channel": "a"},)
     document = Case(1, ("A", "B"), (("A", "B"),), events=events).document({"name": "flooding"}, 4)
 
@@ -133,7 +133,7 @@ def test_the_time_limit_also_applies_while_messages_are_counted():
     assert checks("budget") > checks("no-error") + 2
 
 
-def test_a_verdict_ignores_a_warmup_that_ends_after_the_expectation():
+def test_checking_a_scenarios_expect_field_gives_the_same_result_with_a_long_warmup():
     scenario = expecting("no-error", 2, {"name": "flooding"})
     warming_up = scenario.model_copy(update={"warmup_s": 5.0, "duration_s": 10.0})
     assert verdict(warming_up) == verdict(scenario)

@@ -76,6 +76,7 @@ def fraction(st: Any, net: Any, v: int) -> None:
 
 
 def closure() -> Callable[..., None]:
+    """Return a rule that is a closure, which the compiled engine must refuse."""
     held = 7
 
     def rule(st: Any, net: Any, v: int) -> None:
@@ -110,7 +111,9 @@ def test_code_that_cannot_be_compiled_is_reported_with_its_file_and_line(
     assert any(f"test_compiled.py:{line}: " in breach for breach in refused.value.breaches), refused.value
 
 
-def test_a_rule_that_is_a_closure_is_refused_with_its_name(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_compiled_engine_refuses_a_rule_that_is_a_closure_and_names_it(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setitem(PROTOCOLS, "made-up", odd.with_timer(closure()))
     with pytest.raises(OutsideSubset, match=r"closure\.<locals>\.rule: not a function at module level"):
         Run(load_scenario(document("made-up")), engine="compiled")
@@ -153,14 +156,14 @@ def test_an_invalid_list_size_slot_or_delay_raises_protocol_bug_on_both_engines(
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("fault", "words"), WITHOUT_END)
-def test_a_rule_that_sends_without_end_is_stopped(fault: int, words: str) -> None:
+def test_compiled_engine_raises_protocol_bug_for_a_rule_that_sends_endlessly(fault: int, words: str) -> None:
     run = Run(load_scenario(document("straying", fault=fault)), engine="compiled")
     with pytest.raises(ProtocolBug, match=rf"straying: ({words}).*, in `stray` of node 1 at \d"):
         run.advance(10.0)
 
 
 @pytest.mark.slow
-def test_a_value_outside_its_declared_domain_raises_an_error_with_advice() -> None:
+def test_compiled_engine_raises_and_suggests_a_fix_if_a_value_exceeds_its_declared_range() -> None:
     run = Run(load_scenario(document("straying", fault=odd.TOO_LARGE)), engine="compiled")
     words = r"straying: a number .* beyond the domain .*, in `stray` of node 1 at .*; declare a wider domain, or run"
     with pytest.raises(ProtocolBug, match=words):
@@ -168,7 +171,7 @@ def test_a_value_outside_its_declared_domain_raises_an_error_with_advice() -> No
 
 
 @pytest.mark.slow
-def test_both_engines_agree_on_a_protocol_that_stays_within_the_limits() -> None:
+def test_both_engines_agree_on_the_misbehaving_test_protocol_when_its_bugs_are_disabled() -> None:
     slow, fast = (
         Run(load_scenario(document("straying")), engine=name) for name in ("interpreted", "compiled")
     )
@@ -264,7 +267,7 @@ def test_uneven_event_times_switch_the_queue_to_a_heap_without_changing_results(
 
 
 @pytest.mark.slow
-def test_the_digest_is_updated_during_a_long_run_and_matches_the_interpreter() -> None:
+def test_compiled_engine_hashes_a_long_run_incrementally_and_matches_the_interpreter() -> None:
     runs = [
         Run(load_scenario(document("psvr", n=30, duration=200.0)), engine=engine)
         for engine in ("interpreted", "compiled")
@@ -276,7 +279,7 @@ def test_the_digest_is_updated_during_a_long_run_and_matches_the_interpreter() -
 
 
 @pytest.mark.slow
-def test_the_digest_buffer_grows_even_if_it_holds_no_full_chunk() -> None:
+def test_the_buffer_of_unhashed_events_grows_and_keeps_its_data_if_too_small_to_flush() -> None:
     sim = Run(load_scenario(document("psvr")), engine="compiled").simulation.sim
     need = int(sim.k[kernel.NEED_WORDS])
     sim.k[kernel.WORDS] = 9

@@ -133,7 +133,7 @@ def test_code_is_compiled_even_if_the_lock_file_cannot_be_created(tmp_path: Path
     assert _made("unlocked", 1, tmp_path)(1) == 2
 
 
-def test_a_temporary_folder_that_others_can_write_to_is_not_used(
+def test_compile_cache_avoids_a_temporary_folder_that_other_users_can_write_to(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     blocked = tmp_path / "file"

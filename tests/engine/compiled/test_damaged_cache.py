@@ -85,7 +85,7 @@ def test_cached_code_for_another_type_signature_is_not_loaded():
     assert sorted([had_to_compile(7), had_to_compile(0.5)]) == [False, True]
 
 
-def test_the_cache_may_be_deleted_while_a_process_runs(home):
+def test_compile_cache_is_recreated_if_it_is_deleted_while_a_process_runs(home):
     function = fresh()
     shutil.rmtree(home)
     assert function(2) == 6

@@ -44,7 +44,7 @@ def test_the_random_scenarios_cover_every_event_protocol_radio_and_mobility_mode
 
 
 @pytest.mark.slow
-def test_one_cycle_of_random_scenarios_pairs_every_protocol_with_every_radio() -> None:
+def test_random_scenario_generator_pairs_every_compiled_protocol_with_every_radio_model() -> None:
     documents = [random_scenarios.case(number)[0] for number in range(-6, ROUND)]
     pairs = {(document["protocol"]["name"], kind_of(document["radio"])) for document in documents}
     assert pairs == {(spec.name, radio) for spec in protocols().values() if spec.compiled for radio in RADIOS}
@@ -82,7 +82,7 @@ def test_both_engines_agree_on_multi_hop_messages_through_a_hub_of_150_nodes(par
     assert (slow.events, slow.digest) == (fast.events, fast.digest)
 
 
-def test_many_injected_messages_enlarge_the_event_queue() -> None:
+def test_both_engines_agree_when_500_messages_are_injected_at_the_same_instant() -> None:
     """Every router starts its routing tables in this way, all in the same moment."""
     runs = [
         Run(load_scenario(scenario({"kind": "line", "n": 4}, [], 1.0)), engine=engine)

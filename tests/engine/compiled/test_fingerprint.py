@@ -93,7 +93,7 @@ def test_an_edit_changes_only_the_cache_keys_of_code_that_depends_on_it(
     ],
 )
 @pytest.mark.parametrize("read", ["x", "helper.x", "helper.helper.x"])
-def test_the_fingerprint_depends_on_every_kind_of_global_value_that_a_rule_reads(helper, read):
+def test_compile_cache_key_depends_on_every_kind_of_global_value_that_a_rule_reads(helper, read):
     def key(number):
         """Return the fingerprint of a rule that reads the helper's value, with this number filled in."""
         module = ModuleType("helper")

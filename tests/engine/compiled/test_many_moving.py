@@ -45,7 +45,7 @@ def document(**more: Any) -> dict[str, Any]:
     } | more
 
 
-def test_the_farthest_neighbour_out_of_reach_loses_its_slot() -> None:
+def test_a_full_neighbour_table_evicts_the_farthest_neighbour_that_is_out_of_range() -> None:
     slots = NeighbourSlots([[v] * 3 for v in range(5)])
     x, y = np.array([0.0, 10, 20, 30, 40]), np.zeros(5)
 
@@ -64,7 +64,7 @@ def test_the_farthest_neighbour_out_of_reach_loses_its_slot() -> None:
 
 
 @pytest.mark.slow
-def test_deliveries_are_the_same_with_reassigned_neighbour_slots(
+def test_mobile_nodes_deliver_the_same_with_small_and_with_complete_neighbour_tables(
     few_are_many: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     few = play(document(events=[]))
@@ -81,7 +81,7 @@ def test_deliveries_are_the_same_with_reassigned_neighbour_slots(
     ("protocol", "radio"),
     [("mft", {"kind": "ideal"}), ("flooding", {"kind": "log-distance", "tx_dbm": -12})],
 )
-def test_both_engines_give_the_same_report_with_reassigned_neighbour_slots(
+def test_both_engines_give_the_same_report_when_mobile_nodes_reuse_neighbour_table_slots(
     few_are_many: None, protocol: str, radio: dict[str, Any]
 ) -> None:
     given = document(protocol={"name": protocol}, radio=radio)

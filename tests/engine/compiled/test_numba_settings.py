@@ -69,7 +69,7 @@ def test_cached_code_starts_the_numba_runtime_only_if_it_allocates(tmp_path, exp
     assert run(tmp_path, source, tmp_path).stdout == f"10 1 {needs_runtime}\n"
 
 
-def test_numba_disable_jit_makes_auto_interpret_and_compiled_runs_fail_clearly(tmp_path):
+def test_numba_disable_jit_selects_the_interpreter_and_refuses_the_compiled_engine(tmp_path):
     done = run(tmp_path, WITHOUT_JIT, NUMBA_DISABLE_JIT="1")
     auto, live, auto_error, compiled_error, *codes = json.loads(done.stdout)
     assert (auto, live, auto_error, codes) == ("interpreted", "interpreted", None, [2, 2])

@@ -83,7 +83,7 @@ def test_both_engines_agree_under_random_message_and_timer_commands(choice):
 
 
 @pytest.mark.slow
-def test_commands_work_with_an_empty_event_queue(own_registry):
+def test_both_engines_agree_on_commands_for_a_protocol_without_timers(own_registry):
     """The template has no timers."""
     registry.add(load.from_source(*template(), registry.BUILT_IN.values()))
     message = {"from": "0", "to": "1", "message": "PUB"}

@@ -22,7 +22,7 @@ def arguments(function, row):
 
 
 @pytest.mark.parametrize("function", LOOPS, ids=lambda f: f.__name__)
-def test_slices_and_loops_agree_on_all_short_rows(function):
+def test_slice_and_loop_versions_of_the_table_row_helpers_give_the_same_results(function):
     for row in map(list, product(range(3), repeat=SIZE)):
         for given in arguments(function, row):
             sliced, looped = row.copy(), row.copy()

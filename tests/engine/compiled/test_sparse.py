@@ -94,7 +94,7 @@ def registered(monkeypatch):
 
 @pytest.mark.slow
 @given(some.lists(some.integers(0, 2)), some.integers(0, 2), some.integers(-2, 9), some.integers(-2, 9))
-def test_where_and_where_not_find_the_same_indices_as_a_plain_loop(row, value, begin, end):
+def test_row_searches_where_and_where_not_find_the_same_indices_as_a_plain_loop(row, value, begin, end):
     places = [i for i in range(len(row)) if begin <= i < end]
     assert list(where(row, value, begin, end)) == [i for i in places if row[i] == value]
     assert list(where_not(row, value, begin, end)) == [i for i in places if row[i] != value]
@@ -141,7 +141,7 @@ def test_both_engines_agree_on_sparse_tables_through_faults_joins_and_checkpoint
 
 
 @pytest.mark.slow
-def test_a_sparse_table_uses_memory_per_entry_and_its_state_view_stays_current():
+def test_a_sparse_table_has_the_values_of_a_dense_table_in_under_a_fifth_of_the_memory():
     run = run_of("compiled", n=500)
     sim = run.simulation.sim
     view = StateView(sim)
@@ -200,6 +200,6 @@ class Ignored(NamedTuple):
     first_slot: Annotated[Sparse[int], "node", Slot("x", start=0)]
 
 
-def test_sparse_is_ignored_for_unsupported_axes_and_start_values():
+def test_a_table_declared_sparse_is_stored_densely_if_its_axes_or_default_are_unsupported():
     assert not any(field.is_sparse for field in fields(Ignored))
     assert [field.name for field in fields(Notes) if field.is_sparse] == ["mark", "at", "way"]

@@ -39,7 +39,7 @@ def run_of(protocol: str, engine: str, seed: int) -> Run:
     return Run(load_scenario(document), trace="none", engine=engine)
 
 
-def test_the_judges_of_all_built_in_protocols_but_source_trees_can_be_compiled() -> None:
+def test_layer_correctness_checks_are_compilable_for_all_protocols_except_source_trees() -> None:
     judged = {name for name, spec in protocols().items() if spec.judged}
     assert {name for name in judged if not subset.judges(protocols()[name])} == {"source-trees"}
 

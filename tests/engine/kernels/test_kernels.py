@@ -38,18 +38,20 @@ def network_of(n: int, degree: float, seed: int) -> Network:
 
 
 @pytest.mark.parametrize("way", PLAYED)
-def test_kernel_message_counts_equal_those_of_the_simulator(way: str) -> None:
+def test_message_counts_computed_without_simulation_equal_those_of_the_simulator(way: str) -> None:
     assert compare(way, range(40)) == 40 * PUBLICATIONS
 
 
-def test_comparison_with_the_simulator_raises_if_the_counts_differ(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_comparing_computed_with_simulated_message_counts_raises_if_they_differ(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setitem(PLAYED, "psvr_non_tree", PLAYED["psvr_all_links"])
     with pytest.raises(RuntimeError, match=r"psvr_non_tree, case .*: the event engine has"):
         compare("psvr_non_tree", range(200))
 
 
 @pytest.mark.parametrize(("n", "degree", "subscribers", "publications", "seed"), CASES)
-def test_kernel_message_counts_equal_those_of_a_networkx_analysis(
+def test_message_counts_computed_without_simulation_equal_those_of_a_networkx_analysis(
     n: int, degree: float, subscribers: int, publications: int, seed: int
 ) -> None:
     graph: Any = nx.Graph(network_of(n, degree, seed).links)
@@ -71,7 +73,7 @@ def test_message_counts_are_equal_for_a_generated_network_and_its_explicit_links
     assert all(len(column) == publications for column in apart.values())
 
 
-def test_gains_returns_only_the_columns_of_the_requested_delivery_methods() -> None:
+def test_message_count_study_returns_only_the_columns_of_the_requested_routing_methods() -> None:
     every = gains(70, 6.0, 5, 5, range(20))
     for way in WAYS:
         alone = gains(70, 6.0, 5, 5, range(20), [way])
@@ -91,7 +93,7 @@ def test_message_counts_are_correct_for_network_sizes_around_64_bit_word_boundar
     assert circle["missed"] == [0, 0]
 
 
-def test_gains_returns_one_reproducible_row_per_seed() -> None:
+def test_message_count_study_returns_one_reproducible_row_per_seed() -> None:
     one = gains(20, 5.0, 3, 4, range(50))
     assert list(one) == ["links", *COLUMNS]
     assert all(len(column) == 50 for column in one.values())
@@ -101,7 +103,7 @@ def test_gains_returns_one_reproducible_row_per_seed() -> None:
     }
 
 
-def test_kernels_refuse_disconnected_networks_bad_subscribers_and_unknown_methods() -> None:
+def test_message_count_study_refuses_disconnected_networks_bad_subscribers_and_methods() -> None:
     with pytest.raises(ScenarioError, match="subscribers"):
         gains(5, 3.0, 6, 1, [1])
     with pytest.raises(ScenarioError, match="connected"):
