@@ -75,6 +75,7 @@ class Mutant:
 
     @contextmanager
     def applied(self):
+        """Replace the function's code with the mutated code within the `with` block."""
         original = self.function.__code__
         module = compile(ast.fix_missing_locations(self.tree), original.co_filename, "exec")
         self.function.__code__ = next(c for c in module.co_consts if isinstance(c, CodeType))
@@ -101,6 +102,7 @@ def changes(node):
     """Yield the replacements that the usual mutation operators give for a node of the syntax tree."""
 
     def but(**fields):
+        """Return a copy of the syntax node with these fields replaced."""
         return type(node)(**dict(ast.iter_fields(node)) | fields)
 
     if isinstance(node, ast.BinOp | ast.BoolOp | ast.AugAssign):
@@ -137,6 +139,7 @@ def changes(node):
 
 
 def mutants_of(group, function):
+    """Yield each distinct mutant of the function, named after the line that it changes."""
     tree = ast.parse(inspect.getsource(function))
     tree.body[0].returns = None
     for argument in tree.body[0].args.args:
@@ -161,6 +164,7 @@ def mutants_of(group, function):
 
 
 def candidates(group):
+    """Return all mutants of the functions that the group's protocols use from the group's modules."""
     modules, protocols = GROUPS[group]
     functions = {f for name in protocols for f in rules_of(name) if f.__module__ in modules}
     return [mutant for function in functions for mutant in mutants_of(group, function)]
@@ -170,6 +174,7 @@ def sample(seed=SEED, each=EACH):
     """From each group, the candidates whose names have the smallest hashes."""
 
     def lot(mutant):
+        """Return a hash of the seed and the mutant's name, which gives a reproducible random order."""
         return sha256(f"{seed} {mutant.name}".encode()).digest()
 
     return [mutant for group in GROUPS for mutant in sorted(candidates(group), key=lot)[:each]]

@@ -48,6 +48,7 @@ class Namespaces:
         self._connect(b)
 
     def _connect(self, k, *, first=False):
+        """Install the tc filter that copies host k's frames to its current neighbours, replacing any earlier filter."""
         port = ("dev", f"port{k}", "ingress")
         if not first:
             subprocess.run(["tc", "-n", self.air, "filter", "del", *port], check=False, capture_output=True)

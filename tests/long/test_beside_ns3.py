@@ -62,14 +62,14 @@ def test_a_new_ns3_run_agrees_with_the_recorded_ns3_results(ns3, case):
 
 
 @pytest.mark.parametrize("case", [*OTHERS, *DIFFERENT], ids=lambda case: case.title)
-def test_other_cases_agree_with_ns3_but_for_the_known_differences(ns3, case):
+def test_unrecorded_radio_scenarios_agree_with_a_live_ns3_run_except_for_known_differences(ns3, case):
     assert case not in RECORDS
     own = [traffic.play(case, seed, "compiled") for seed in SEEDS]
     found = Comparison(case, [ns3.play(case, seed) for seed in SEEDS], own).disagreements()
     assert [text.split()[0] for text in found] == ([DIFFERENT[case]] if case in DIFFERENT else []), found
 
 
-def test_the_benchmark_names_the_build_and_writes_its_tables(ns3, tmp_path):
+def test_the_ns3_benchmark_writes_its_tables_and_names_the_ns3_build(ns3, tmp_path):
     assert main(["ns3", "--quick", "--write", str(tmp_path)]) == 0
     page = (tmp_path / "performance.md").read_text("utf-8")
     assert page.count("<!-- measured: ringcast bench ns3") == 3

@@ -35,11 +35,11 @@ def test_the_compiled_engine_has_the_pinned_digests(name):
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_a_full_table_stops_spine_alike_on_both_engines(case):
+def test_a_table_overflow_stops_a_spine_run_identically_in_both_engines(case):
     found = {stop(start(case, engine="compiled", judged=True), way) for way in WAYS}
     assert found == {stop(start(case), at_once)}
 
 
 @pytest.mark.parametrize("name", [*NAMES, "mpl"])
-def test_no_index_is_ever_out_of_range(name):
+def test_the_compiled_engine_never_indexes_an_array_out_of_bounds_in_random_scenarios(name):
     bounds.check([k for k in numbers(name) if name in BOUNDS_WITH_MEDIUM or not has_medium(k)])

@@ -12,7 +12,7 @@ NEED_FIFO = [name for name, spec in PROTOCOLS.items() if Assumption.FIFO in spec
 
 @pytest.mark.timeout(1800)
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_every_search_is_complete_and_finds_nothing(name):
+def test_the_exhaustive_check_of_each_protocol_completes_without_a_counterexample(name):
     """Another seed than that of the recorded bounds gives other timer phases and other corruptions."""
     last, coverage = search(name, task=Task(seed=2), nodes=4)
     assert last.found is None, last.found.sentence()
@@ -21,7 +21,7 @@ def test_every_search_is_complete_and_finds_nothing(name):
 
 
 @pytest.mark.parametrize("name", NEED_FIFO)
-def test_the_assumption_of_fifo_links_is_needed(name):
+def test_a_protocol_that_assumes_fifo_links_fails_the_check_when_messages_are_reordered(name):
     forget_assumptions(name)
     last, _ = search(name, "orders", "late")
     assert last.found is not None

@@ -8,7 +8,7 @@ from tools.console import ROOT
 from tools.parts import PAGE_FILE
 
 
-def test_the_tagged_journeys_pass_in_firefox():
+def test_the_browser_tests_tagged_firefox_pass_in_firefox():
     if not (shutil.which("firefox-esr") or shutil.which("firefox")):
         apt.install("Firefox", "firefox-esr")
     assert (ROOT / PAGE_FILE).exists(), "the one file is missing: make page"

@@ -21,7 +21,7 @@ def installed(request, tmp_path_factory):
     return environment
 
 
-def test_an_installed_package_serves_all_built_parts(installed):
+def test_an_installed_package_serves_its_prebuilt_web_files(installed):
     installed.check_parts()
 
 
@@ -34,7 +34,7 @@ def test_the_python_example_runs(installed):
     installed.check_sweep_in_own_session()
 
 
-def test_a_plugin_is_swept_on_spark(installed):
+def test_an_installed_package_runs_a_spark_sweep_of_a_plugin_protocol(installed):
     installed.check_plugin_sweep()
 
 

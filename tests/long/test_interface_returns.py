@@ -10,7 +10,7 @@ from tests.long.namespaces import namespaces, run
 PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
 
 
-def test_a_line_that_is_published_without_an_interface_arrives_after_its_return(tmp_path):
+def test_a_message_published_while_the_network_interface_is_gone_arrives_after_it_returns(tmp_path):
     write_key(tmp_path / "key")
     with namespaces([(0, 1)]) as network, ExitStack() as stack:
 

@@ -50,7 +50,7 @@ def test_the_server_simulates_a_run_for_a_browser(installed):
     installed.check_browser("/")
 
 
-def test_the_libraries_of_https_and_of_pictures_work(installed):
+def test_certificates_and_link_previews_work_with_the_lowest_library_versions(installed):
     code = """
 from pathlib import Path
 from backend import examples
@@ -66,7 +66,7 @@ print(preview.picture(Shared(load_scenario(examples.scenario("psvr-fig5")), "2.1
 
 
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_an_engine_gives_the_digest_of_the_locked_versions(installed, engine):
+def test_the_lowest_and_the_locked_dependency_versions_give_the_same_run_digest(installed, engine):
     file = installed.home / "scenario.json"
     file.write_text(json.dumps(scenario("psvr")))
     expected = succeed(sys.executable, "-m", "backend.cli", "run", file, "--engine=interpreted", cwd=ROOT)

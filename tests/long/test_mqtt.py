@@ -99,7 +99,7 @@ def mesh(tmp_path_factory):
         yield Mesh(network, stack, tmp_path_factory.mktemp("mesh"))
 
 
-def test_wildcards_work_in_both_directions_and_nothing_echoes(mesh):
+def test_mqtt_wildcard_subscribers_at_both_ends_of_the_mesh_get_each_message_once(mesh):
     subscribers = {k: mesh.subscribe(k, "home/+/temperature") for k in (NEAR, FAR)}
     for k, value in (NEAR, "19"), (FAR, "20"), (NEAR, "21"):
         mesh.publish(k, "home/hall/humidity", "50")
@@ -116,7 +116,7 @@ def test_retained_messages_reach_later_clients(mesh):
     assert mesh.subscribe(FAR, "door", "%t %r %p").line() == "door 1 closed"
 
 
-def test_64_kb_arrive_and_a_larger_payload_is_reported(mesh):
+def test_an_mqtt_payload_of_64_kb_crosses_the_mesh_and_a_larger_one_is_dropped_with_a_warning(mesh):
     subscriber, payload = mesh.subscribe(FAR, "file", "%t %x"), Random(1).randbytes(65_536)
     mesh.publish(NEAR, "file", payload + b"!")
     mesh.publish(NEAR, "file", payload)
@@ -124,7 +124,7 @@ def test_64_kb_arrive_and_a_larger_payload_is_reported(mesh):
     assert "65,537 bytes" in mesh.nodes[NEAR].wait_for("an MQTT message on file is dropped")
 
 
-def test_qos_1_loses_duplicates_and_reorders_nothing_through_cuts_and_kills(mesh):
+def test_mqtt_qos_1_messages_arrive_once_and_in_order_despite_cut_links_and_killed_nodes(mesh):
     subscriber, cut = mesh.subscribe(FAR, "count", "%t %p"), mesh.network.set_link
     publisher, count = mesh.run(NEAR, "mosquitto_pub", "-q", "1", "-t", "count", "-l"), 0
 

@@ -33,6 +33,7 @@ class Line:
         lab.wait_for_routes(*self.brokers)
 
     def burst(self, k, size):
+        """Publish `size` numbered messages from machine k, and record them as sent."""
         texts = [f"{k} {next(self.serials)}" for _ in range(size)]
         self.clients[k].publish("data", *texts)
         self.sent += texts

@@ -24,7 +24,7 @@ def test_the_unmutated_protocol_passes_the_check(name):
 
 
 @pytest.mark.parametrize("group", GROUPS)
-def test_every_mutant_is_caught_or_listed(group):
+def test_the_checker_catches_every_mutant_that_is_not_listed_as_a_known_survivor(group):
     unlisted = [m for m in MUTANTS.values() if m.group == group and m.name not in LISTED]
     assert unlisted
     assert [mutant.name for mutant in unlisted if first_failure(mutant) is None] == []

@@ -131,7 +131,7 @@ def test_a_client_at_its_connection_limit_does_not_block_other_addresses(hosting
     asyncio.run(take_all())
 
 
-def test_a_class_from_one_address_is_neither_dropped_nor_refused(tmp_path):
+def test_a_classroom_of_viewers_behind_one_ip_address_is_neither_dropped_nor_refused(tmp_path):
     hosting = Hosting(tmp_path)
     with hosting.server(), hosting.nginx():
         printed = hosting.bench("--seconds", "5")
@@ -164,7 +164,7 @@ def test_a_backup_of_a_running_server_brings_back_runs_links_and_sweeps(tmp_path
             assert [browser.get(path).content for path in paths] == before
 
 
-def test_systemd_accepts_the_unit(tmp_path):
+def test_the_systemd_unit_in_the_hosting_guide_passes_systemd_analyze_verify(tmp_path):
     unit = tmp_path / "ringcast.service"
     unit.write_text(Hosting(tmp_path).block("The service", 1))
     checked = subprocess.run(

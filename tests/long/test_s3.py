@@ -174,7 +174,7 @@ def test_a_resumed_sweep_simulates_only_the_missing_and_the_damaged_chunks(store
     assert rows(store, path) == support.plain_loop(sweep)
 
 
-def test_a_second_sweep_is_refused_and_a_killed_one_is_continued(store, tmp_path):
+def test_an_s3_folder_refuses_a_concurrent_sweep_but_lets_a_killed_sweep_resume(store, tmp_path):
     sweep, out = support.sweep(repetitions=2, method="interpreted"), "s3://results/owned"
     gate, words = Gate(tmp_path / "gate", "waves"), [*command(sweep, tmp_path, out), "--resume"]
     gate.hold([0])
@@ -224,7 +224,7 @@ def test_the_python_api_writes_a_sweep_to_s3_and_returns_the_rows(store):
     assert json.loads(printed) == rows(store, "results/python") == support.plain_loop(sweep)
 
 
-def test_listing_takes_one_request_for_a_thousand_chunks(port, monkeypatch):
+def test_listing_result_chunks_on_s3_takes_one_request_per_thousand_files(port, monkeypatch):
     folder, requests = open_folder("s3://results/many"), []
     with ThreadPoolExecutor(8) as pool:
         list(pool.map(lambda number: folder.write_chunk(number, b"x"), range(1_500)))

@@ -25,7 +25,7 @@ TESTS = [
 
 
 @pytest.mark.skipif(shutil.which("micromamba") is None, reason="needs micromamba")
-def test_new_and_existing_databases_work(tmp_path):
+def test_new_and_existing_databases_work_on_sqlite_3_34(tmp_path):
     conda = tmp_path / "conda"
     subprocess.run(
         ["micromamba", "create", "-qy", "-p", conda, "-c", "conda-forge", "sqlite=3.34"], check=True

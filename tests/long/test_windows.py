@@ -88,13 +88,13 @@ def test_python_under_wine_uses_the_windows_encoding_and_folders(wine, folder):
     [("interpreted", [(name, radio) for name in protocols() for radio in RADIOS]), ("compiled", COMPILED)],
     ids=["interpreted", "compiled"],
 )
-def test_the_digests_are_those_of_linux(wine, folder, engine, cases):
+def test_run_digests_on_windows_equal_those_on_linux(wine, folder, engine, cases):
     found = json.loads(succeeded(wine.run("-c", PLAY, engine, json.dumps(cases), cwd=folder)))
     assert dict(zip(cases, found, strict=True)) == {(name, radio): pins(name)[radio] for name, radio in cases}
 
 
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_run_writes_the_report_of_linux(wine, folder, env, engine):
+def test_the_run_command_writes_the_same_report_on_windows_as_on_linux(wine, folder, env, engine):
     (folder / "δ.json").write_text(json.dumps(document("flooding", next(iter(RADIOS))) | {"name": "δ→"}))
     command = ("run", "δ.json", "--engine", engine)
     expected = served.run(*command, cwd=folder)
@@ -155,7 +155,7 @@ def test_a_server_locks_its_folder_and_port_and_enforces_its_limits(wine, folder
         assert http.post("/api/sweeps", json=served.SWEEP).json()["error"]["message"].endswith(NO_SPARK)
 
 
-def test_scripts_are_served_as_scripts_whatever_the_registry_says(wine, folder, env):
+def test_javascript_gets_its_mime_type_despite_a_wrong_entry_in_the_windows_registry(wine, folder, env):
     (folder / "page").mkdir()
     (folder / "page" / "index.html").write_text("<!doctype html><title>δ→</title>", "utf-8")
     (folder / "page" / "main.js").write_text("")

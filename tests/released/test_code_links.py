@@ -45,7 +45,9 @@ def test_released_protocol_code_runs_on_the_current_layers(sandbox, version, nam
 
 
 @each("code-links.json", having="text", slow="*-patch")
-def test_the_code_of_a_link_gives_the_digest_in_the_link(ringcast, tmp_path, version, name, then):
+def test_protocol_code_from_a_released_share_link_reproduces_the_links_run_digest(
+    ringcast, tmp_path, version, name, then
+):
     plugin, scenario = tmp_path / then["file"], tmp_path / "scenario.json"
     plugin.write_bytes(then["text"].encode())
     register(plugin)

@@ -32,7 +32,7 @@ def test_a_removed_constant_keeps_its_value_with_a_deprecation_warning(name, val
 
 
 @pytest.mark.parametrize("name", ["mft", "phoenix", "simple-routing"])
-def test_the_node_columns_still_include_the_subscribed_channels(name):
+def test_the_node_state_view_still_has_the_released_column_of_subscribed_channels(name):
     events = [
         {"t": 0, "do": "subscribe", "node": node, "channel": channel} for node, channel in ("0x", "0y", "2y")
     ]
@@ -71,7 +71,9 @@ def test_the_renamed_argument_promise_still_works_with_a_warning(name):
         assert resolve_name(name)(spec=BUILT_IN["simple-routing"], promise=Promise.REBOOT) is not None
 
 
-def test_counterexamples_are_stored_for_all_protocols_or_for_one(tmp_path, monkeypatch, request):
+def test_storing_counterexamples_replaces_all_entries_or_only_those_of_one_protocol(
+    tmp_path, monkeypatch, request
+):
     found = {
         (x, Promise.REBOOT): counterexamples.stored(BUILT_IN[x], Promise.REBOOT) for x in ("sf", "phoenix")
     }
@@ -89,6 +91,6 @@ def test_counterexamples_are_stored_for_all_protocols_or_for_one(tmp_path, monke
 @pytest.mark.parametrize(
     "name", ["psvr_8:line", "psvr_8:plot_line", "psvr_8:ON_STANDARD", "spine_16:outcome"]
 )
-def test_names_that_figures_no_longer_use_remain(name):
+def test_removed_names_of_figure_modules_still_resolve_with_a_deprecation_warning(name):
     with pytest.deprecated_call():
         assert resolve_name(f"backend.research.figures.{name}")

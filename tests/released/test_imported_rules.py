@@ -45,6 +45,7 @@ def importing(name, *own):
 
 
 def simulated(text, name, events=EVENTS, engine="interpreted", **params):
+    """Register this source code of the protocol `name` as a plug-in, and return its run of 135 s on a small grid."""
     renamed = f"{text}\nfrom dataclasses import replace\nMINE = replace({name.upper().replace('-', '_')}, name='mine')"
     add(from_source("mine.py", renamed, BUILT_IN.values())[-1:])
     run = Run(
@@ -75,7 +76,7 @@ def test_a_plugin_that_imports_built_in_rules_gives_the_released_digest(name):
 
 
 @pytest.mark.slow
-def test_a_plugin_with_automatically_added_state_fields_compiles():
+def test_an_old_plugin_that_lacks_newer_psvr_state_fields_runs_on_the_compiled_engine():
     with pytest.deprecated_call(match="engine.protocols.psvr without relayed, unpaid"):
         run = simulated(importing("psvr", "clean"), "psvr", engine="compiled")
     assert run.digest == released_digest("psvr")
@@ -83,7 +84,7 @@ def test_a_plugin_with_automatically_added_state_fields_compiles():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "timer"), [("psvr", "clean"), ("shen", "exchange")])
-def test_subscriptions_still_spread_if_an_old_plugin_timer_resets_no_rate_counter(name, timer):
+def test_an_old_plugin_whose_timer_never_resets_the_new_rate_limit_still_forwards_subscriptions(name, timer):
     """Node 2 subscribes more often than a node forwards SUBs in one period."""
     changes = [
         {"t": 20 + k / 10, "do": "unsubscribe" if k % 2 else "subscribe", "node": "2", "channel": "x"}
@@ -113,7 +114,7 @@ def own_timer(st, net, v):
 
 
 @pytest.mark.slow
-def test_a_protocol_with_added_state_fields_can_be_sent_to_another_process():
+def test_an_old_plugin_whose_missing_state_fields_were_added_can_be_pickled_for_spark():
     every = {
         own_timer if timer is psvr.clean else timer: period for timer, period in psvr.PUBSUB.every.items()
     }
@@ -126,7 +127,7 @@ def test_a_protocol_with_added_state_fields_can_be_sent_to_another_process():
 
 
 @pytest.mark.parametrize("own", [["on_publish"], ["on_pub"], ["on_publish", "on_pub"]])
-def test_own_rules_of_flooding_work_beside_imported_rules(own):
+def test_an_old_flooding_plugin_that_mixes_its_own_and_imported_handlers_keeps_its_digest(own):
     events = [subscribe("3"), *EVENTS]
     with pytest.deprecated_call():
         run = simulated(importing("flooding", *own), "flooding", events)
@@ -142,7 +143,7 @@ def test_own_rules_of_flooding_work_beside_imported_rules(own):
     ],
     ids=["module", "closure"],
 )
-def test_an_indirectly_called_built_in_rule_gets_its_missing_state_fields(route):
+def test_an_old_plugin_that_calls_a_built_in_handler_indirectly_gets_the_missing_state_fields(route):
     own = [x.name for x in ast.parse(released("psvr")).body if isinstance(x, ast.FunctionDef)]
     with pytest.deprecated_call(match="without unpaid"):
         run = simulated(f"{importing('psvr', *own)}\n{route}", "psvr")

@@ -24,7 +24,7 @@ def test_released_flags_and_choices_are_still_in_the_help(printed, version, name
 
 
 @each("parameters.json", slow="2.1.0-*")
-def test_parameters_keep_their_defaults(answer_of, version, name, then):
+def test_protocol_parameters_keep_their_released_defaults(answer_of, version, name, then):
     """Links leave defaults out."""
     (served,) = (p for p in answer_of(version, "protocols") if p["name"] == name)
     assert then.items() <= {p["name"]: p["default"] for p in served["params"]}.items()
@@ -140,7 +140,7 @@ def test_released_network_formats_and_scenario_fields_still_exist(printed, versi
 
 @pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 @each("python.json", slow=RESEARCH_MODULES)
-def test_python_names_take_the_same_arguments(version, name, then):
+def test_released_python_functions_and_classes_accept_their_released_arguments(version, name, then):
     """`then`: name, kind and whether it is required, for each parameter; None for what is not called."""
     thing = pkgutil.resolve_name(name)
     if then is None:

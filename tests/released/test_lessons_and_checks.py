@@ -24,7 +24,7 @@ def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, n
         pytest.param("2.2.0/lessons/02-my-relay.md", marks=pytest.mark.slow),
     ],
 )
-def test_the_command_accepts_a_lesson_and_an_exercise(ringcast, file):
+def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_releases(ringcast, file):
     assert ringcast("lesson", HERE / file)
 
 
@@ -37,13 +37,15 @@ def test_the_command_accepts_a_lesson_and_an_exercise(ringcast, file):
         ("2.2.0/lessons/03-my-leases.md", "4865116e"),
     ],
 )
-def test_a_released_exercise_keeps_its_rules_digest(file, rules):
+def test_a_released_exercise_keeps_the_hash_under_which_students_results_are_stored(file, rules):
     """The browser stores a result under `rules`. These are the values that the release computes for the name x."""
     assert ExerciseFile("x.md", (HERE / file).read_bytes()).exercise.rules == rules
 
 
 @pytest.mark.slow
-def test_an_exercise_whose_deadline_suits_only_small_networks_can_still_be_solved(ringcast, tmp_path):
+def test_an_old_exercise_with_a_delivery_deadline_too_short_for_large_networks_stays_solvable(
+    ringcast, tmp_path
+):
     text = (HERE / "2.1.0/lessons/04-my-duplicates.md").read_text("utf-8")
     for old, new in (
         ("Deliver: 2", "Deliver: 0.1"),

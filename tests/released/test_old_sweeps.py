@@ -70,7 +70,9 @@ def test_the_old_format_warning_names_only_affected_metrics():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", [path for path in FOLDERS if (path / "_done").exists()], ids=name_of)
-def test_statistics_from_the_rows_are_those_that_spark_computed(path, tmp_path, files_of, own_registry):
+def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_computed(
+    path, tmp_path, files_of, own_registry
+):
     for file in files_of(path.relative_to(HERE).parts[0]).glob("plugins/*.py"):
         register(file)
     folder = Folder(shutil.copytree(path, tmp_path / "id"))
@@ -107,7 +109,7 @@ def test_the_statistics_of_an_unfinished_sweep_cover_all_stored_rows(tmp_path, m
 
 
 @pytest.mark.parametrize(("version", "setting"), [("1.0.0", None), ("2.1.0", "off")])
-def test_the_scenario_of_an_old_row_has_no_link_selection(version, setting):
+def test_the_scenario_rebuilt_from_an_old_sweep_row_runs_without_automatic_link_selection(version, setting):
     """The sweep of 1.0.0 has perfect links, and its rows record no version."""
     (folder,) = HERE.glob(f"{version}/data/sweeps/*")
     with pytest.warns(UserWarning, match="old definition"):

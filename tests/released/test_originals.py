@@ -11,7 +11,7 @@ from tests.released.support import get
 from tools import keep_originals
 
 
-def test_the_current_starting_code_of_the_editor_is_stored_in_originals():
+def test_the_editors_current_starting_code_is_archived_so_that_share_links_can_patch_it():
     """Any commit can be installed, so a text is kept before it is released and not when it is replaced."""
     kept = originals.kept()
     new = [
@@ -22,13 +22,15 @@ def test_the_current_starting_code_of_the_editor_is_stored_in_originals():
     assert new == [], "run `python -m tools.keep_originals`, and commit the files that it adds"
 
 
-def test_each_file_has_the_checksum_in_its_name():
+def test_each_archived_source_file_has_the_crc32_that_its_name_states():
     found = {path.name: zlib.crc32(gzip.decompress(path.read_bytes())) for path in originals.kept().values()}
     assert found == {name: int(name.split(".")[-2], 16) for name in found}
 
 
 @pytest.mark.slow
-def test_a_changed_source_adds_a_version_and_the_earlier_version_stays(server_of, tmp_path, monkeypatch):
+def test_archiving_changed_starting_code_adds_a_version_and_keeps_serving_the_earlier_one(
+    server_of, tmp_path, monkeypatch
+):
     server = server_of("2.0.1")
     monkeypatch.setattr(originals, "FOLDER", tmp_path)
     before = keep_originals.present()
@@ -41,7 +43,9 @@ def test_a_changed_source_adds_a_version_and_the_earlier_version_stays(server_of
         assert get(server, f"originals/template/{zlib.crc32(text.encode())}").json() == text
 
 
-def test_a_text_with_the_checksum_of_another_text_is_refused(tmp_path, monkeypatch):
+def test_archiving_source_code_is_refused_if_its_checksum_collides_with_an_archived_version(
+    tmp_path, monkeypatch
+):
     assert zlib.crc32(b"plumless") == zlib.crc32(b"buckeroo")
     monkeypatch.setattr(originals, "FOLDER", tmp_path)
     keep_originals.keep({"psvr": "plumless"})

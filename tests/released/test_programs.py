@@ -50,7 +50,9 @@ def test_a_script_of_1_0_0_prints_the_same_output_and_a_deprecation_warning(name
         ("2.1.0", True),  # the only program that uses Spark
     ],
 )
-def test_a_program_with_every_public_name_gets_the_same_results(files_of, tmp_path, version, spark):
+def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results(
+    files_of, tmp_path, version, spark
+):
     command = [sys.executable, files_of(version) / "program.py", tmp_path / "results"]
     env = os.environ | {"RINGCAST_DATA": str(tmp_path / "data")}
     done = subprocess.run(
@@ -103,7 +105,7 @@ def test_a_released_protocol_file_keeps_its_digest_and_legitimacy_samples(
     assert run.protocol.overlays == built_in.protocol.overlays
 
 
-def test_old_and_new_arguments_of_declarations_are_told_apart():
+def test_param_and_layer_accept_their_old_signatures_with_a_deprecation_warning():
     new = Param("p", 2.0, "Title", "Help")
     with pytest.deprecated_call():
         old = [

@@ -90,7 +90,7 @@ def test_a_node_shakes_hands_with_a_released_node_and_prints_its_messages(sock, 
 
 
 @each_version("names.json", having="testbed")
-def test_keys_of_the_testbed_report(ringcast, tmp_path, monkeypatch, version):
+def test_the_testbed_report_keeps_its_released_keys(ringcast, tmp_path, monkeypatch, version):
     monkeypatch.setattr("backend.cli.testbed.stop_as_with_ctrl_c", lambda: None)  # keeps pytest's signals
     events = [
         {"t": 0, "do": "subscribe", "node": "1", "channel": "x"},
@@ -115,7 +115,7 @@ def test_a_constant_of_a_2_2_0_node_keeps_its_value_with_a_warning(name, value):
         assert resolve_name(f"backend.real.{name}") == value
 
 
-def test_streams_with_the_arguments_of_2_2_0_repeat_a_lost_part():
+def test_the_deprecated_streams_class_of_2_2_0_still_retransmits_a_lost_record():
     with pytest.deprecated_call():
         streams = resolve_name("backend.real.streams:Streams")
     loop, taken, lost, ends = VirtualLoop(), [], [b"b"], []

@@ -25,7 +25,7 @@ def test_the_uptime_in_the_health_route_increases(server_of):
     wait_for(lambda: http.get("/api/health").json()["uptime_s"] > first >= 0, "a longer uptime")
 
 
-def test_formats_say_whether_they_are_writable(server_of):
+def test_the_formats_route_says_whether_each_network_file_format_is_writable(server_of):
     writable = {form["name"]: form["writable"] for form in server_of("1.0.0").http.get("/api/formats").json()}
     assert (writable["graphml"], writable["cooja"]) == (True, False)
 

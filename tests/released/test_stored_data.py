@@ -34,7 +34,9 @@ from tests.released.support import (
     "runs.json",
     fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace *-weak-links",
 )
-def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(report_of, version, name, then):
+def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_changed_it(
+    report_of, version, name, then
+):
     report = report_of(version, name)
     assert report["end_s"] == end_of(version, name)
     assert (report["digest"] == then["digest"]) == keeps_digest(version, name), "see corrected/README.md"
@@ -43,7 +45,9 @@ def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(report_of,
 
 
 @pytest.mark.parametrize(("name", "version"), SELECTS_LINKS.items())
-def test_a_file_with_weak_links_gets_link_selection_and_a_note(capfd, name, version):
+def test_a_released_scenario_with_lossy_links_gets_automatic_link_selection_and_a_notice(
+    capfd, name, version
+):
     file = HERE / version / "scenarios" / f"{name}.json"
     assert main(["run", str(file), "--until", "1", "--engine", "interpreted"]) == 0
     out, err = capfd.readouterr()
@@ -51,13 +55,15 @@ def test_a_file_with_weak_links_gets_link_selection_and_a_note(capfd, name, vers
     assert 'set link_selection to "off"' in err
 
 
-def test_every_correction_names_a_scenario_and_a_reason():
+def test_every_documented_digest_change_names_a_released_scenario_and_a_reason():
     assert set(CORRECTED) <= {path.stem for path in HERE.glob("*/scenarios/*.json")}
     assert all(CORRECTED.values())
 
 
 @each("runs.json", fast="1.0.0-flooding 2.0.0-aodv 2.2.0-my-flood 2.2.0-schedule")
-def test_a_released_share_link_opens_with_its_digest_or_a_note(server_of, version, name, then):
+def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_made_it(
+    server_of, version, name, then
+):
     server = server_of(version)
     assert get(server, f"links/{then['short']}").json()["fragment"] == then["link"]
     is_moment = (version, name) == ("2.1.0", "drawn")  # which opens 3 s before its end, and would run on
@@ -111,7 +117,7 @@ def test_a_stored_session_is_restored_with_its_branches(server_of, version, name
 
 @pytest.mark.slow
 @each_version("debug.json")
-def test_a_stored_counterexample_keeps_its_verdict(server_of, version):
+def test_a_released_counterexample_session_still_reports_the_same_failure(server_of, version):
     server, id = server_of(version), frozen(version, "sessions.json")["counterexample"]["id"]
     get(server, f"sessions/{id}/report")  # waits for the replay
     verdict = get(server, f"sessions/{id}/verdict").json()["verdict"]
@@ -150,7 +156,9 @@ def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_
 
 
 @each_version("half-sweep")
-def test_an_unfinished_sweep_is_not_resumed_and_keeps_its_rows(tmp_path, monkeypatch, capsys, version):
+def test_an_unfinished_sweep_of_an_older_engine_is_not_resumed_and_keeps_its_rows(
+    tmp_path, monkeypatch, capsys, version
+):
     """A folder holds the results of one engine version. The command refuses before it starts Spark."""
     folder = shutil.copytree(HERE / version / "half-sweep", tmp_path / "half")
     before = {file: file.read_bytes() for file in folder.glob("rows/*/part.parquet")}
@@ -162,7 +170,7 @@ def test_an_unfinished_sweep_is_not_resumed_and_keeps_its_rows(tmp_path, monkeyp
 
 
 @each_version("half-sweep")
-def test_the_document_of_an_unfinished_sweep_gives_the_rows_of_the_finished_sweep(version):
+def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished_version(version):
     sweep = load_sweep(frozen(version, "half-sweep/sweep.json"))
     digests = [row["digest"] for row in map(Player(sweep).row, range(sweep.runs))]
     with pytest.warns(UserWarning, match="old definition"):
@@ -178,7 +186,7 @@ def test_an_exported_sweep_opens(version):
 
 
 @each("files.json")
-def test_a_network_file_gives_the_same_network(ringcast, version, name, then):
+def test_a_network_file_is_read_as_the_same_network_as_in_earlier_releases(ringcast, version, name, then):
     file, *options = name.split()
     topology = json.loads(ringcast("topology", HERE / version / "files" / file, *options, "--to", "json"))
     topology = topology.get("topology", topology)

@@ -35,19 +35,19 @@ def old_module(name):
         ("<graphml/>", ()),
     ],
 )
-def test_the_deprecated_fits_and_weigh_return_the_matching_formats(text, names):
+def test_the_deprecated_format_detectors_fits_and_weigh_return_a_tables_possible_formats(text, names):
     with pytest.deprecated_call():
         assert evidence.fits(content(text)) == names
         assert evidence.weigh(content(text)) == evidence.Evidence(names, None)
 
 
-def test_the_deprecated_weigh_explains_why_no_format_matches():
+def test_the_deprecated_format_detector_weigh_explains_why_no_file_format_matches():
     with pytest.deprecated_call():
         names, doubt = evidence.weigh(content("cost,size\n1.5,20\n2.5,30\n"))
     assert (names, type(doubt), doubt.candidates) == ((), UnclearFormat, ("edgelist", "csv"))
 
 
-def test_the_deprecated_odd_end_finds_a_remark_in_the_last_row():
+def test_the_deprecated_function_odd_end_detects_a_footer_row_in_an_edge_list():
     odd_end, text = old_module("ends").odd_end, "source,target\na,b\nb,c\n"
     assert odd_end(table_of(content(text)), (0, 1)) is None
     doubt = odd_end(table_of(content(text + "Exported by Bob,2024-03-01\n")), (0, 1))

@@ -43,7 +43,7 @@ def test_each_protocol_has_a_page_with_its_declaration_and_a_demo_run(site: Path
 
 
 @pytest.mark.slow
-def test_each_promise_that_is_not_made_links_to_a_run_that_breaks_it(site):
+def test_the_manual_links_each_guarantee_that_a_protocol_lacks_to_a_counterexample_run(site):
     table = re.search(r'<div class="promises">.*?</table>', (site / "checker.html").read_text("utf-8"), re.S)
     rows = re.findall(r'<tr>\s*<td><a href="systems/([\w-]+)\.html">(.*?)</tr>', table[0], re.S)
     assert [name for name, _ in rows] == [name for name, spec in PROTOCOLS.items() if spec.services]
@@ -59,7 +59,7 @@ def test_each_promise_that_is_not_made_links_to_a_run_that_breaks_it(site):
                 assert any(p.missing() for p in run.publications)
 
 
-def test_the_table_of_deadlines_shows_which_protocols_allow_a_single_leaver():
+def test_the_manuals_deadline_table_shows_which_protocols_assume_one_unsubscription_at_a_time():
     header, _, *rows = (line.strip("| ").split(" | ") for line in promises.deadlines().splitlines())
     cells = {re.search(r"systems/(.+)\.md", row[0])[1]: row[header.index("single leaver")] for row in rows}
     assert (cells["psvr"], cells["psvr2"], cells["ringps"]) == ("yes", "yes", "–")
@@ -99,7 +99,7 @@ def test_the_manual_counts_the_verdicts_on_papers_and_on_our_own_claims_correctl
     assert [*map(int, own.groups()), 0, 0] == counts("own")
 
 
-def test_the_page_on_trust_counts_each_paper_and_names_each_figure_that_does_not_agree():
+def test_the_trust_page_has_each_papers_verdict_counts_and_names_each_unreproduced_figure():
     text = (ROOT / "docs" / "trust.md").read_text("utf-8")
     rows = re.findall(
         r"^\| \[.+\]\(figures/(\w+)\.md\) \| (\d+) \| (\d+) \| (\d+) \| (\d+) \|$", text, re.MULTILINE
@@ -111,7 +111,7 @@ def test_the_page_on_trust_counts_each_paper_and_names_each_figure_that_does_not
 
 
 @pytest.mark.parametrize("name", FIGURES)
-def test_a_verdict_that_differs_or_is_undetermined_gives_its_cause_or_calls_it_open(name):
+def test_a_published_claim_that_is_not_reproduced_or_undetermined_has_a_stated_cause(name):
     for verdict in verdicts_of(name)[name]:
         assert verdict["verdict"] in ("agrees", "differs", "undetermined", "not-tested")
         needs_cause = verdict["verdict"] in ("differs", "undetermined")
@@ -187,13 +187,13 @@ def test_a_broken_link_is_found(tmp_path: Path, tag: str, address: str, problem:
 
 
 @pytest.mark.parametrize("name", ["README.md", "CONTRIBUTING.md"])
-def test_files_outside_the_site_link_to_files_that_exist(name: str) -> None:
+def test_readme_and_contributing_link_only_to_files_that_exist(name: str) -> None:
     targets = re.findall(r"\]\((?!http)([^)#]+)", (ROOT / name).read_text("utf-8"))
     assert targets
     assert [target for target in targets if not (ROOT / target).exists()] == []
 
 
-def test_a_docstring_is_divided_by_its_labels() -> None:
+def test_a_protocol_docstring_is_split_into_description_deviations_and_weaknesses() -> None:
     text = "Title.\n\nSource: X. Deviations:\n  1. One,\n     more.\n\n  SUB, UNSUB  go\n    up.\nWeakness, kept: slow."
     assert docstring.read(text) == docstring.Description(
         ["**Source:** X.", "- **SUB, UNSUB**: go up."],

@@ -80,7 +80,7 @@ def test_the_reference_lists_every_top_level_scenario_field():
 
 
 @pytest.mark.parametrize("name", sorted(SCHEMA["$defs"].keys() - {"JsonValue", "ShareOfNodes"}))
-def test_every_command_kind_and_part_is_listed_with_its_fields(name):
+def test_the_reference_lists_every_object_of_the_scenario_schema_with_its_fields(name):
     definition = SCHEMA["$defs"][name]
     tag = definition["properties"].get("kind") or definition["properties"].get("do")
     heading = f"`{tag['const']}`" if tag else PLACES[name]
@@ -132,7 +132,7 @@ def reported(value, path=""):
 
 
 @pytest.mark.slow
-def test_the_report_has_exactly_the_listed_fields(own_registry, tmp_path):
+def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_registry, tmp_path):
     found = set()
     register(Path(__file__).parents[2] / "examples" / "plumtree.py")
     (tmp_path / "measuring.py").write_text(measuring.CLASS, "utf-8")  # for `means`

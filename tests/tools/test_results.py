@@ -40,7 +40,7 @@ def runs(clone, tmp_path):
     return run
 
 
-def test_a_passed_check_is_counted_but_not_repeated(runs, capsys):
+def test_the_test_runner_counts_a_cached_pass_without_rerunning_the_check(runs, capsys):
     assert [runs(), runs()] == [1, 1]
     assert capsys.readouterr().out.splitlines()[-1] == "1 passed, 0 failed"
     assert runs(again=True) == 2
@@ -61,7 +61,7 @@ def test_a_passed_check_is_counted_but_not_repeated(runs, capsys):
         (lambda clone: (clone / "server.log").touch(), False),
     ],
 )
-def test_only_a_change_of_its_inputs_repeats_a_check(runs, clone, change, repeated):
+def test_the_test_runner_reruns_a_passed_check_only_if_its_input_files_change(runs, clone, change, repeated):
     runs()
     change(clone)
     assert runs() == 1 + repeated
@@ -113,7 +113,7 @@ def test_the_failed_flag_repeats_only_the_failed_tests_until_they_pass(clone, tm
 
 
 @pytest.mark.usefixtures("clone")
-def test_checks_that_need_a_failed_build_are_repeated(monkeypatch, capsys):
+def test_the_test_runner_reruns_checks_whose_frontend_build_had_failed(monkeypatch, capsys):
     def build():
         builds.append(works)
         if not works:

@@ -49,7 +49,7 @@ def junit(tests: int, failures: int = 0, errors: int = 0, skipped: int = 0) -> s
     return f'<?xml version="1.0"?><testsuites><testsuite name="pytest" {numbers}/></testsuites>'
 
 
-def test_a_check_without_a_report_counts_as_one_test(run: Run) -> None:
+def test_a_command_without_a_test_report_counts_as_one_test_in_the_runners_totals(run: Run) -> None:
     code, lines = run(a=suite("pass", "print(1)"), b=suite("2", alone=True))
     assert (code, lines[-1]) == (0, "3 passed, 0 failed")
 
@@ -125,7 +125,9 @@ def test_a_slow_suite_is_named_with_its_cpu_time(run: Run) -> None:
     assert lines[-2].startswith("Duration: ")
 
 
-def test_the_checks_of_a_suite_are_added_up_and_the_duration_comes_last(monkeypatch, capsys) -> None:
+def test_the_runners_summary_adds_up_times_by_suite_and_ends_with_the_total_duration(
+    monkeypatch, capsys
+) -> None:
     monkeypatch.setattr(summary, "elapsed_s", iter([42.0, 42.0 + 239.6]).__next__)
     monkeypatch.setattr(summary, "cpu_s", {"mypy": 20.0, "tsc": 5.0, "playwright": 90.0, "ruff": 0.1})
     made = summary.Summary()
@@ -187,7 +189,9 @@ def test_playwright_counts_flaky_tests_and_broken_files_as_failures(tmp_path: Pa
     assert read_playwright(report) == Counts(5, 3, 2)
 
 
-def test_a_silent_check_is_reported_with_its_progress(run: Run, monkeypatch, tmp_path: Path) -> None:
+def test_the_test_runner_prints_the_progress_of_a_check_that_is_still_running(
+    run: Run, monkeypatch, tmp_path: Path
+) -> None:
     said = tmp_path / "said"
 
     def say(text: str) -> None:
@@ -201,7 +205,7 @@ def test_a_silent_check_is_reported_with_its_progress(run: Run, monkeypatch, tmp
     assert run(a=silent, b=suite("pass"))[1][-1] == "2 passed, 0 failed"
 
 
-def test_all_adds_the_slow_half_of_each_suite_to_the_default() -> None:
+def test_the_suite_named_all_runs_the_default_tests_plus_the_slow_tests_of_each_suite() -> None:
     def checks(*names: str) -> list[Check]:
         return [check for suite in suites.select(names) for check in suite.checks]
 

@@ -61,6 +61,7 @@ def presets(variants):
 
 
 def _row(**more):
+    """Return an explicit topology of six nodes in a row, 40 m apart, with these further fields."""
     return {
         "kind": "explicit",
         "nodes": [{"id": f"n{k}", "x": 40 * k, "y": 9 * (k % 2)} for k in range(6)],
@@ -100,7 +101,7 @@ def served():
 
 
 def _step(part, value):
-    """An explicit network reaches the panel as a file that the server has read."""
+    """Return the panel action for choosing this value. An explicit network arrives as an uploaded file."""
     if part != "network" or value["kind"] != "explicit":
         return part, value
     nodes = len(value["nodes"])
@@ -114,6 +115,7 @@ class Pickers:
         self._ask("offer", *served())
 
     def _ask(self, *request):
+        """Send a request to the Node.js process as a line of JSON, and return its parsed reply."""
         self.node.stdin.write(json.dumps(request) + "\n")
         self.node.stdin.flush()
         return json.loads(self.node.stdout.readline())
@@ -131,7 +133,7 @@ class Pickers:
         return self.request(before, (part, value))["scenario"]
 
     def choose(self, before, part, value):
-        """The proposal, and the scenario that one click then starts: the choice itself, or the way out."""
+        """Select a value in the panel. Return the server's proposal, and the scenario that starts, with any offered fix."""
         request = self.request(before, (part, value))
         asked = request["scenario"]
         proposal = propose(asked, request["chosen"], SETTINGS, fit_power=request["fit_power"])
@@ -149,6 +151,7 @@ def start(document):
 
 @contextmanager
 def pickers():
+    """Start the set-up panel's code in Node.js, and yield a `Pickers` that drives it."""
     command = ["node", "--input-type=module", "-e", PANEL]
     with subprocess.Popen(
         command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True

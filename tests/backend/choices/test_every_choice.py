@@ -64,7 +64,7 @@ def assert_marked(obstacle, proposal):
 
 
 @pytest.mark.slow
-def test_ieee_802_15_4_on_leipzig_is_refused_with_a_remedy_that_delivers(user):
+def test_the_802_15_4_radio_on_a_mesh_without_positions_is_refused_with_a_working_alternative(user):
     proposal, document = user.choose(EXAMPLES["first-visit"], "radio", STANDARD)
     assert proposal.reason == "The radio needs distances, and this network has no positions in metres."
     assert document["radio"]["mac"] == "ieee802.15.4"
@@ -102,14 +102,14 @@ def test_settings_that_partition_the_network_give_a_warning(change, words):
     assert words in warning
 
 
-def test_a_random_network_that_is_too_sparse_gets_a_higher_degree_as_remedy(user):
+def test_a_disconnected_random_network_is_refused_with_the_offer_of_a_higher_mean_degree(user):
     proposal, document = user.choose(PLAIN, "network", {"kind": "gnp", "n": 60, "mean_degree": 1})
     assert proposal.way_out.label == "Start with 10 links per node"
     assert nx.is_connected(graph(load_scenario(document).network(drawn=False)))
 
 
 @pytest.mark.slow
-def test_the_propose_and_unavailable_routes_handle_valid_and_invalid_scenarios(server):
+def test_the_set_up_panels_api_routes_report_invalid_fields_and_unavailable_radios(server):
     def post(route, **body):
         return server.http.post(f"/api/scenarios/{route}", json=body)
 
@@ -126,7 +126,7 @@ def test_the_propose_and_unavailable_routes_handle_valid_and_invalid_scenarios(s
 
 @pytest.mark.slow
 @pytest.mark.parametrize("network", [long_unless(name != "iotlab-grenoble", name) for name in NETWORKS])
-def test_every_combination_of_network_radio_and_protocol_is_accepted_or_has_a_remedy(user, network):
+def test_any_network_radio_and_protocol_can_start_or_the_set_up_panel_offers_a_fix(user, network):
     """Each triple passes the checks of a session. The next test shows that these agree with a real start."""
     _, on_network = user.choose(PLAIN, "network", NETWORKS[network])
     own = graph(load_scenario(on_network).network(drawn=False))
@@ -157,7 +157,7 @@ def test_every_combination_of_network_radio_and_protocol_is_accepted_or_has_a_re
 
 @pytest.mark.slow
 @pytest.mark.parametrize("example", EXAMPLES)
-def test_every_choice_starts_from_every_example(user, example):
+def test_every_example_can_start_after_a_change_of_radio_protocol_mobility_traffic_or_seed(user, example):
     """A protocol in a comparison gets the same document, without the actions that it does not support."""
     before = EXAMPLES[example]
     choices = [("radio", radio) for radio in RADIOS.values()] + [("protocol", name) for name in BUILT_IN]
@@ -191,7 +191,7 @@ def test_any_network_can_be_chosen_after_the_radio_and_the_protocol(user, radio,
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS)
-def test_the_order_of_choosing_does_not_matter(user, radio):
+def test_network_radio_and_protocol_give_the_same_scenario_in_any_order_of_selection(user, radio):
     topology = NETWORKS["file with qualities"] if radio == "As measured" else SMALL
     for name in BUILT_IN:
         choices = [("network", topology), ("radio", RADIOS[radio]), ("protocol", name)]
@@ -235,7 +235,7 @@ def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
 
 
 @pytest.mark.slow
-def test_the_warning_about_measured_links_gives_the_cause():
+def test_the_partition_warning_for_a_measured_radio_names_lossy_links_as_the_cause():
     document = {
         "version": 1,
         "topology": {"kind": "builtin", "name": "leipzig"},

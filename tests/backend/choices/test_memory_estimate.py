@@ -21,7 +21,7 @@ SMALL = Settings(session_mb=200).model_copy(update={"session_mb": 1.0})
 
 
 @pytest.mark.parametrize("chosen", ["network", "radio"])
-def test_a_radio_that_needs_too_much_memory_is_refused_with_a_remedy(chosen, monkeypatch):
+def test_a_radio_that_needs_too_much_memory_is_refused_with_a_suggested_fix(chosen, monkeypatch):
     computed, mean_powers = [], Propagation.mean_powers
     monkeypatch.setattr(Propagation, "mean_powers", lambda *a: computed.append(len(a[3])) or mean_powers(*a))
     proposal = propose(DOCUMENT, chosen, SMALL, fit_power=True)

@@ -63,7 +63,7 @@ def test_a_lesson_step_shows_the_screen_parts_that_its_text_mentions(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_quiz_options_share_one_format_and_the_right_estimate_matches_the_result(name):
+def test_quiz_options_have_one_format_and_the_correct_estimate_is_near_the_simulated_value(name):
     for step in lessons.played(name).lesson.steps:
         if not step.prediction:
             continue
@@ -78,6 +78,7 @@ def test_quiz_options_share_one_format_and_the_right_estimate_matches_the_result
 
 
 def texts(step):
+    """Return all paragraphs, the question and the options of a lesson step, without placeholders."""
     asked = [step.question.title, *step.question.options] if step.question else []
     return [re.sub(r"\{.*?\}", "", text.text) for text in (*step.before, *asked, *step.after)]
 
@@ -90,7 +91,7 @@ def test_the_first_paragraph_that_uses_a_term_introduces_it_in_bold(term):
     assert re.search(rf"\*\*{term}s?\*\*", first)
 
 
-def test_every_step_declares_its_screen_parts_and_every_summary_fits_a_card():
+def test_every_lesson_step_lists_its_screen_parts_and_summaries_have_at_most_60_characters():
     for title in lessons.titles():
         assert len(title.summary) <= 60, title.name
         assert all(step.show for step in lessons.files(None)[title.name].steps), title.name
@@ -104,7 +105,7 @@ def test_the_first_lessons_show_one_picture_at_a_time():
     assert "unfolding" in lessons.played("from-tree-to-ring").steps[2].show
 
 
-def test_results_that_browsers_stored_under_version_2_2_0_still_count():
+def test_the_hashes_that_key_students_stored_lesson_results_are_those_of_2_2_0():
     assert [title.rules for title in lessons.titles()] == [
         *("8034fad4", "df999b3b", "6c921ce5", "9da97060", "989bc259", "2a9bab72", "bec4ca48"),
         *("36d969d1", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1"),

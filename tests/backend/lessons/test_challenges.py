@@ -55,7 +55,7 @@ def published_at(player, node, seconds=20.0):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_every_challenge_refuses_its_failing_attempts(name):
+def test_every_lesson_challenge_rejects_the_wrong_attempts_that_its_file_lists(name):
     player = lessons.played(name)
     assert player.refused
     for attempt, _ in player.refused:
@@ -74,7 +74,7 @@ def test_every_challenge_refuses_its_failing_attempts(name):
         ("side-by-side", lambda p: len(p.delivered) == 3 and max(p.delivered.values())[0] - p.t < 1.5),
     ],
 )
-def test_a_challenge_verdict_matches_the_finished_run_for_every_publisher(name, solves):
+def test_a_lesson_challenge_is_solved_exactly_by_the_publishers_whose_run_meets_its_goal(name, solves):
     player = lessons.played(name)
     for node in player.runs[-1].network.ids:
         run, result = published_at(player, node, 8.0)
@@ -90,7 +90,7 @@ def test_an_attempt_with_duplicates_is_refused_only_when_their_count_is_final():
 
 
 @pytest.mark.slow
-def test_the_shortcuts_challenge_states_the_true_transmission_count():
+def test_the_lesson_on_shortcuts_quotes_the_simulated_number_of_transmissions():
     player = lessons.played("shortcuts")
     sends = published_at(player, "A")[0].publications[-1].messages
     assert f"takes {sends} transmissions" in player.steps[-1].before[0]
@@ -102,13 +102,13 @@ def test_a_publication_in_transit_on_a_slow_radio_does_not_count_as_missed():
     assert (measure("missed", replace(player.challenged, run=run)), result.state) == (0, "open")
 
 
-def test_a_goal_placeholder_is_replaced_by_the_number_in_the_goal():
+def test_a_goal_placeholder_in_a_lesson_text_is_replaced_by_the_goals_threshold():
     assert play(LESSON.replace("delay < 1", "delay < 1.2")).steps[0].before == [
         "Be there in less than 1.2 s."
     ]
 
 
-def test_a_goal_can_define_its_own_refusal_message():
+def test_a_challenge_goal_can_define_the_message_shown_for_a_failed_attempt():
     player = play(LESSON.replace("delay < 1", "delay < 1, else: It took {delay} s, **too long**."))
     assert published_at(player, "0")[1].reason == "It took 1.5 s, **too long**."
 
@@ -139,7 +139,7 @@ def test_an_error_in_a_challenge_names_its_line(usual, typed, line, problem):
     assert caught.value.path == f"x.md:{line}"
 
 
-def test_format_1_treats_goal_and_fails_as_text_and_until_as_the_goal():
+def test_lesson_format_1_treats_goal_lines_as_text_and_solves_a_challenge_when_it_ends():
     player = play(LESSON.removeprefix("Format: 2\n").replace("{goal delay}", "1"))
     assert player.steps[0].before[0].startswith("Goal: delivered = 1 and delay < 1 Fails: publish node=0")
     assert published_at(player, "0")[1].state == "solved"
@@ -147,19 +147,19 @@ def test_format_1_treats_goal_and_fails_as_text_and_until_as_the_goal():
 
 
 @pytest.mark.parametrize(("header", "hides"), [("", False), ("Format: 2\n", False), ("Format: 5\n", True)])
-def test_the_closing_text_waits_for_the_solution_only_in_format_5(header, hides):
+def test_only_lesson_format_5_hides_the_closing_text_until_the_challenge_is_solved(header, hides):
     text = LESSON.replace("Format: 2\n", header).replace("{goal delay}", "1")
     assert play(text).challenge.hides_closing_text == hides
 
 
-def test_the_rules_digest_changes_with_the_goal_but_not_with_the_text():
+def test_the_hash_of_a_challenges_rules_changes_with_its_goal_but_not_with_its_prose():
     rules = LessonFile("x.md", LESSON).rules
     assert rules
     assert LessonFile("x.md", LESSON.replace("delay < 1", "delay < 2")).rules != rules
     assert LessonFile("x.md", LESSON.replace("Be there", "Arrive")).rules == rules
 
 
-def test_the_command_line_prints_the_refusals(tmp_path, capsys):
+def test_the_lesson_command_prints_why_each_wrong_challenge_attempt_is_rejected(tmp_path, capsys):
     (tmp_path / "x.md").write_text(LESSON, "utf-8")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
     assert capsys.readouterr().out.endswith("Refused: 1.5 s, but the goal is less than 1.\n")

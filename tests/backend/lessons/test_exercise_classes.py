@@ -48,6 +48,7 @@ def only_to(condition):
 
 
 def hop_limit(hops):
+    """Return the edits with which the flooding solution stops forwarding after this many hops."""
     return (
         FLOOD, "sender, p: Publication", "sender, p: Publication, hops: int", ".flood(p)\n\n", ".flood(p, 1)\n\n",
         ".flood(p)\n", ".flood(p, hops + 1)\n", OTHERS, f"self.neighbours - {{sender}} if hops < {hops} else ():",
@@ -55,14 +56,17 @@ def hop_limit(hops):
 
 
 def forgets_after(seconds):
+    """Return the edits with which the solution forgets a publication's id after this many seconds."""
     return remembering("set()", KNOWN, f"self.seen.add(p.id); self.after({seconds}, self.seen.discard, p.id)")
 
 
 def cleared_at(size):
+    """Return the edits with which the solution clears its list of seen ids when the list has this size."""
     return remembering("[]", KNOWN, f"if len(self.seen) == {size}: self.seen.clear(){BELOW}{NOTE}")
 
 
 def generations(size):
+    """Return the edits that keep seen ids in two sets of this size; when the newer set is full, the older is dropped."""
     note = f"if len(self.seen[0]) == {size}: self.seen = [set(), self.seen[0]]{BELOW}self.seen[0].add(p.id)"
     return remembering("[set(), set()]", "p.id in self.seen[0] | self.seen[1]", note)
 
@@ -72,7 +76,7 @@ def states(report):
 
 
 @pytest.mark.parametrize("name", [FLOOD, ONCE])
-def test_the_task_is_the_same_as_for_declared_code(name):
+def test_the_class_based_and_declarative_versions_of_an_exercise_have_the_same_grading_task(name):
     """The browser stores a result under `rules`, so an exercise that was solved in the declared style stays solved."""
     now, before = lessons.exercise(name).exercise, declared(name).exercise
     assert (now.rules, now.task) == (before.rules, before.task)
@@ -90,7 +94,7 @@ def test_the_task_is_the_same_as_for_declared_code(name):
         ),
     ],
 )
-def test_the_starting_code_fails_the_first_goal_and_other_goals_are_not_checked(name, sentence):
+def test_an_exercises_starting_code_fails_the_delivery_goal_and_later_goals_are_skipped(name, sentence):
     first, *others = graded(name, lessons.exercise(name).code["start"].text).goals
     assert (first.sentence, {goal.state for goal in others}) == (sentence, {"not checked"})
     assert verdict(load_scenario(first.failure.scenario)).fails
@@ -185,7 +189,7 @@ SAMPLE = {*WRONG, "is cleared at 1,000"} - {"never clears a flag", "remembers ch
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", [long_unless(title in SAMPLE, title) for title in WRONG | AT_LIMITS])
-def test_a_wrong_answer_fails_the_first_goal(title):
+def test_a_wrong_flooding_answer_fails_the_delivery_goal_and_later_goals_are_skipped(title):
     words, name, *edits = (WRONG | AT_LIMITS)[title]
     report = judged(name, plain(name, *edits), cases=1 if title in AT_LIMITS else 48)
     assert (report.outcome, states(report)[0], set(states(report)[1:])) == (
@@ -197,7 +201,7 @@ def test_a_wrong_answer_fails_the_first_goal(title):
 
 
 @pytest.mark.slow
-def test_shrinking_an_almost_correct_answer_stops_after_limited_work(monkeypatch):
+def test_shrinking_the_counterexample_of_an_almost_correct_answer_stops_at_a_message_limit(monkeypatch):
     """This answer fails only under about 20 simultaneous publications, so most attempts to shrink it cause a storm."""
     shrinking = Checker.shrinking
 
@@ -216,7 +220,7 @@ def test_shrinking_an_almost_correct_answer_stops_after_limited_work(monkeypatch
 
 
 @pytest.mark.slow
-def test_each_failed_goal_has_a_scenario_that_fails_only_with_the_wrong_answer():
+def test_each_failed_exercise_goal_has_a_counterexample_that_the_reference_solution_passes():
     report = judged(ONCE, plain(ONCE, NEW, "set()", "append", "add", SEND, TO_EACH), cases=1)
     assert (report.outcome, states(report)) == ("failed", ["passed", "failed", "failed"])
     # Three publications cross six links in both directions, and six nodes say hello in each of three seconds.

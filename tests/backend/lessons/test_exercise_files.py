@@ -52,7 +52,7 @@ def test_an_error_in_an_exercise_file_names_its_line(old, new, place, problem):
 
 
 @pytest.mark.parametrize("setting", ["Leases: required", "Line: 24", "Hop: 2", "Memory: 64"])
-def test_format_3_has_none_of_the_settings_of_format_4(setting):
+def test_exercise_format_3_refuses_the_settings_that_format_4_introduced(setting):
     old = TEXT.replace("Format: 4", "Format: 3")
     sentence = f"{setting} or so."
     exercise = read_lesson("x.md", old.replace("Line: 24", sentence).encode()).exercise
@@ -66,7 +66,7 @@ def test_an_exercise_in_utf_16_with_crlf_is_read_unchanged():
     assert read_lesson("x.md", saved).exercise == ExerciseFile("x.md", TEXT).exercise
 
 
-def test_the_rules_digest_changes_with_the_budget_but_not_with_the_text():
+def test_the_hash_of_an_exercises_rules_changes_with_the_message_budget_but_not_the_prose():
     def rules(old, new):
         return ExerciseFile("x.md", TEXT.replace(old, new)).exercise.rules
 
@@ -91,7 +91,7 @@ def test_removing_the_solution_leaves_the_rest_of_an_exercise_unchanged(path):
     ],
     ids=["right", "budget", "start", "syntax"],
 )
-def test_the_lesson_command_requires_that_the_start_fails_and_the_solution_passes(
+def test_the_lesson_command_requires_failing_starting_code_and_a_passing_solution(
     tmp_path, old, new, status, words
 ):
     (tmp_path / "mine.md").write_text(TEXT.replace(old, new).replace("Cases: 48", "Cases: 6"), "utf-8")
@@ -184,14 +184,14 @@ def test_grading_writes_a_report_even_if_the_answer_crashes_or_hangs(
 
 
 @pytest.mark.slow
-def test_a_report_without_an_exercise_has_the_protocols_own_promises(tmp_path):
+def test_a_check_without_an_exercise_reports_on_the_guarantees_that_the_protocol_declares(tmp_path):
     assert ringcast(tmp_path, "check", "shen", "--cases", "1", "--report", "r.json").returncode == 0
     states = {x["promise"]: x["state"] for x in json.loads((tmp_path / "r.json").read_text())["promises"]}
     assert [states[p] for p in ("quiet", "reboot", "corruption")] == ["ok", "not tested", "not promised"]
 
 
 @pytest.mark.slow
-def test_check_uses_the_budget_of_an_exercise_file_and_refuses_the_promise_flag(tmp_path):
+def test_check_uses_the_message_budget_of_an_exercise_file_and_refuses_the_promise_flag(tmp_path):
     (tmp_path / "mine.md").write_text(TEXT.replace("Budget: 40", "Budget: 20"), "utf-8")
     words = ["check", "flooding", "--exercise", "mine.md", "--cases", "3"]
     assert "and the budget is 20." in ringcast(tmp_path, *words).stdout
@@ -199,7 +199,7 @@ def test_check_uses_the_budget_of_an_exercise_file_and_refuses_the_promise_flag(
 
 
 @pytest.mark.slow
-def test_the_command_stops_an_endless_loop_at_its_line(tmp_path):
+def test_the_lesson_command_stops_an_endless_loop_in_a_solution_and_names_its_line(tmp_path):
     text = TEXT.replace("if k != j:", "while k != j:").replace(
         "            net.unicast(v, k, m)", "            pass"
     )
@@ -230,7 +230,7 @@ def test_an_exercise_warns_that_the_check_ignores_loss_and_reordering(tmp_path, 
 
 
 @pytest.mark.slow
-def test_slow_links_do_not_make_the_solution_late(tmp_path):
+def test_the_delivery_deadline_of_an_exercise_grows_with_the_link_delay_of_its_scenario(tmp_path):
     """The farthest subscriber is four hops away, which now takes 8 s instead of the allowed 1 s."""
     text = TEXT.replace('"delay_s": 0.2', '"delay_s": 2').replace("Cases: 48", "Cases: 3")
     (tmp_path / "mine.md").write_text(

@@ -20,6 +20,7 @@ BY_TRAFFIC, BY_ITSELF = "Publications keep the route", "Every route must end"
 
 
 def counts_down_if(condition):
+    """Return the edit with which the solution counts a lease down only under this extra condition."""
     return POSITIVE, f"{POSITIVE[:-1]} and {condition}:"
 
 
@@ -85,7 +86,7 @@ def test_an_answer_whose_publications_extend_leases_gets_a_counterexample():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", [long_unless(title not in SIMILAR, title) for title in WRONG])
-def test_a_route_that_outlives_its_renewals_is_found(title):
+def test_the_grader_fails_an_answer_whose_routes_persist_after_subscription_renewals_stop(title):
     words, *edits = WRONG[title]
     report = judged(LEASES, code(LEASES, "solution", *edits), cases=1)
     assert (report.outcome, words in report.sentence) == ("failed", True), report.sentence

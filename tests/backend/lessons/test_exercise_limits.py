@@ -23,6 +23,7 @@ POSITIVE = "if st.routes.behind[v][c][j] > 0:"
 
 
 def hop_limit(hops):
+    """Return the edits with which the flooding solution stops forwarding after this many hops."""
     return (
         FLOOD, "# its number", "\n    hops: int = 1", "k != j", f"k != j and m.hops < {hops}",
         "unicast(v, k, m)", "unicast(v, k, m._replace(hops=m.hops + 1))",
@@ -30,6 +31,7 @@ def hop_limit(hops):
 
 
 def forgets_after(seconds):
+    """Return the edits with which the solution forgets a publication's id after this many seconds."""
     return (
         ONCE, "    notes: ", '    at: Annotated[Table[float], "256"]\n    notes: ',
         f"{NOTE} == m.publication", f"{NOTE} == m.publication and net.now() - {AT} < {seconds}",
@@ -53,6 +55,7 @@ GROWS_IN_HELPER = (
 
 
 def gives_up_after(seconds):
+    """Return the edits with which the solution stops forwarding a publication that is this many seconds old."""
     return (
         ONCE, "# its number, from 1 on", "\n    at: int", "Pub(m.channel, m.publication)",
         "Pub(m.channel, m.publication, int(net.now()))", "    net.broadcast(v, m)",
@@ -97,7 +100,7 @@ PASSES = "passes 1 of 1 cases"
         ((LEASES, COUNT_DOWN, ""), "A stale route does not end"),
     ],
 )
-def test_the_grade_of_an_answer_changes_exactly_at_the_stated_limit(answer, words):
+def test_an_answer_passes_at_the_exercises_hop_time_or_table_limit_and_fails_just_beyond(answer, words):
     name, *edits = answer
     assert words in judged(name, code(name, "solution", *edits), cases=1).sentence
 
@@ -123,7 +126,7 @@ BEYOND_REACH = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("answer", BEYOND_REACH.values(), ids=BEYOND_REACH)
-def test_an_answer_that_falls_just_short_of_a_stated_limit_fails(answer):
+def test_an_answer_that_supports_slightly_smaller_networks_than_the_exercise_requires_fails(answer):
     name, *edits = answer
     task = lessons.exercise(name).task
     checker = Checker(registered(code(name, "solution", *edits)), task.promises, task.params, task.times)
@@ -134,7 +137,7 @@ def test_an_answer_that_falls_just_short_of_a_stated_limit_fails(answer):
 
 
 @pytest.mark.slow
-def test_flooding_that_serves_eight_slots_fails_at_the_ninth():
+def test_an_answer_that_floods_only_eight_neighbours_gets_a_ten_node_counterexample():
     report = judged(FLOOD, code(FLOOD, "solution", "k != j", "k != j and k < 8"), cases=1)
     assert (report.failure.kind, len(report.failure.scenario["topology"]["nodes"])) == ("missed", 10)
 
@@ -143,6 +146,6 @@ def test_flooding_that_serves_eight_slots_fails_at_the_ninth():
 @pytest.mark.parametrize(
     "answer", [gives_up_after(46), in_generations(47)], ids=["routes of 46 s", "generations of 47"]
 )
-def test_an_answer_just_within_the_limits_passes(answer):
+def test_an_answer_with_just_enough_message_lifetime_or_duplicate_memory_passes(answer):
     name, *edits = answer
     assert judged(name, code(name, "solution", *edits), cases=1).outcome == "passed"

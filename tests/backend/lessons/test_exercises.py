@@ -65,6 +65,7 @@ def code(name, part, *edits):
 
 
 def edited(text, *edits):
+    """Return the text with replacements applied; `edits` alternates between old and new strings."""
     for old, new in zip(edits[::2], edits[1::2], strict=True):
         assert old in text
         text = text.replace(old, new)
@@ -134,7 +135,7 @@ def test_the_starting_code_fails_in_the_example_scenario_of_its_exercise(name):
 
 
 @pytest.mark.slow
-def test_the_starting_code_of_add_leases_passes_without_corruption():
+def test_the_starting_code_of_the_lease_exercise_passes_if_no_faults_are_injected():
     assert judged(LEASES, code(LEASES, "start"), promises=(Promise.QUIET,), example=None).outcome == "passed"
 
 
@@ -245,7 +246,7 @@ def test_an_alternative_correct_answer_passes(title):
     "title",
     ["a wait before passing on", "distances along the ring", "leases on a stopwatch", "leases as times"],
 )
-def test_an_answer_with_other_timers_or_state_passes_the_first_five_cases(title):
+def test_a_correct_answer_with_different_timers_or_state_passes_five_random_test_cases(title):
     answer = OTHER_SOLUTIONS[title]
     report = judged(answer[0], code(*answer), cases=5)
     assert report.outcome == "passed", report.sentence
@@ -257,7 +258,7 @@ def test_the_lease_solution_passes_with_a_renamed_publication_field():
 
 
 @pytest.mark.slow
-def test_a_storm_right_after_corruption_does_not_fail_a_right_answer():
+def test_a_brief_message_storm_after_state_corruption_does_not_fail_a_correct_answer():
     """In this case the given rule for publications floods a corrupt tree. Outside an exercise, that is a failure."""
     task, name = lessons.exercise(LEASES).task, registered(code(LEASES, "solution"))
     assert Checker(name, task.promises, task.params, task.times).search([4], 1) is None
@@ -468,7 +469,7 @@ def test_a_wrong_answer_fails_with_a_message_that_gives_the_reason(title):
 
 @pytest.mark.long
 @pytest.mark.parametrize("title", [title for title, answer in WRONG.items() if answer[1] == LEASES])
-def test_a_wrong_lease_answer_fails_with_its_reason_when_all_cases_run(title):
+def test_a_wrong_answer_to_the_lease_exercise_fails_the_full_check_with_the_expected_reason(title):
     words, name, *rest = WRONG[title]
     report = graded_in_full(name, code(name, *rest))
     assert report.outcome != "passed"
@@ -477,7 +478,7 @@ def test_a_wrong_lease_answer_fails_with_its_reason_when_all_cases_run(title):
 
 @pytest.mark.parametrize("name", NAMES)
 @pytest.mark.parametrize("part", ["start", "solution"])
-def test_declared_code_imports_only_from_one_module(name, part):
+def test_declarative_exercise_code_imports_only_public_names_from_ringcast_declare(name, part):
     imports = [x for x in ast.walk(ast.parse(code(name, part))) if isinstance(x, ast.Import | ast.ImportFrom)]
     assert {getattr(x, "module", None) for x in imports} == {"ringcast.declare"}
     assert {alias.name for x in imports for alias in x.names} <= set(declare.__all__)
@@ -521,7 +522,7 @@ def test_an_answer_whose_routes_never_expire_fails_the_lease_exercise():
 
 
 @pytest.mark.slow
-def test_a_judge_declared_in_an_answer_does_not_affect_its_grade():
+def test_an_answers_own_state_checking_function_does_not_affect_its_grade():
     judge = "FLOOD = Layer('flood', judge=Judge(at_node=lambda st, truth, v: 1), "
     text = code(FLOOD, "solution", 'FLOOD = Layer("flood", ', f"from ringcast.declare import Judge\n{judge}")
     assert judged(FLOOD, text, cases=3).outcome == "passed"
@@ -529,6 +530,6 @@ def test_a_judge_declared_in_an_answer_does_not_affect_its_grade():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [RULE, LEASES])
-def test_flooding_is_over_the_budget_even_without_hellos(name):
+def test_flooding_without_hellos_exceeds_the_message_budget_of_the_ring_and_lease_exercises(name):
     text = code(ONCE, "solution", "(NEIGHBOURHOOD, SUB", "(SUB")
     assert judged(name, text, cases=1).outcome == "over budget"

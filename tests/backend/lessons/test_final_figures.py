@@ -43,7 +43,7 @@ def play(text):
     return Player(LessonFile("x.md", text))
 
 
-def test_a_quiz_answer_uses_the_final_transmission_count():
+def test_a_quiz_answer_uses_the_transmission_count_after_the_publication_has_finished():
     assert play(HEAD + QUESTION).steps[0].prediction.right == 1
 
 
@@ -56,16 +56,16 @@ def test_a_quiz_answer_uses_the_final_transmission_count():
         "## Next\n\nUntil: time > 9\n\n## Last\n\n{1: sends}",
     ],
 )
-def test_a_placeholder_uses_the_final_transmission_count(rest):
+def test_a_lesson_placeholder_shows_the_transmission_count_after_the_publication_has_finished(rest):
     last = play(HEAD + rest).steps[-1]
     assert last.before + last.after == ["5"]
 
 
-def test_a_step_that_quotes_no_publication_metric_does_not_wait_for_final_counts():
+def test_a_lesson_step_that_quotes_no_message_count_does_not_wait_for_messages_in_transit():
     assert play(HEAD + "---\n\n{nodes}").seen[0]["delivered"] == 1
 
 
-def test_format_1_keeps_an_unfinished_count_and_warns(tmp_path, capsys):
+def test_lesson_format_1_warns_if_it_quotes_a_count_while_the_publication_is_in_transit(tmp_path, capsys):
     (tmp_path / "x.md").write_text(HEAD.removeprefix("Format: 2\n\n") + QUESTION, "utf-8")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
     out, errors = capsys.readouterr()
@@ -73,7 +73,7 @@ def test_format_1_keeps_an_unfinished_count_and_warns(tmp_path, capsys):
     assert "x.md:15: `sends` is not final" in errors
 
 
-def test_an_attempt_ends_although_until_was_true_for_a_moment_only():
+def test_a_challenge_attempt_ends_even_if_its_end_condition_held_only_briefly():
     rules = "Goal: delay < 2\nBest: least delay\nFails: publish node=0 channel=news\n"
     assert play(HEAD.replace("node=0", "node=2") + rules).challenge.best.text == "1.0 s"
 
@@ -91,7 +91,9 @@ def test_an_attempt_ends_although_until_was_true_for_a_moment_only():
         (["fail-node t=0.1 node=3", "unsubscribe t=20 node=4 channel=news"], 1, 1),
     ],
 )
-def test_a_subscriber_who_left_meanwhile_has_not_been_missed(commands, missed, lacks):
+def test_a_subscriber_that_leaves_while_a_publication_is_in_transit_is_not_counted_as_missed(
+    commands, missed, lacks
+):
     lines = "".join(f"Do: {command}\n" for command in commands)
     player = play(HEAD.replace("Until: delivered = 1", f"{lines}Until: time >= 25"))
     now = replace(player.challenged, run=player.runs[-1])
@@ -115,7 +117,9 @@ def news(do, node):
         ("walking-away", [{"do": "fail-node", "node": "b5"}, news("publish", "p")], "nothing else"),
     ],
 )
-def test_an_attempt_that_does_not_do_what_the_text_asks_is_refused(name, commands, reason):
+def test_a_challenge_attempt_that_ignores_the_lessons_instructions_is_rejected_with_a_reason(
+    name, commands, reason
+):
     player = lessons.played(name)
     run = Run(load_scenario(player.lesson.scenarios[-1]))
     for k, command in enumerate(commands, 1):

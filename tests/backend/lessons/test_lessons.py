@@ -96,7 +96,7 @@ There were {1: messages}.
 
 
 @pytest.mark.parametrize(("function", "runs"), [("on_pub", True), ("on_unsubscribe", False)])
-def test_the_lines_that_ran_are_marked(function: str, runs: bool) -> None:
+def test_a_lessons_code_listing_marks_the_lines_executed_during_the_step(function: str, runs: bool) -> None:
     steps = f"## News\n\nDo: publish node=0 channel=news\nCode: flooding.{function}\nUntil: delivered = 1\n"
     first, *lines = play(steps).lesson.steps[0].code
     assert first.text.startswith(f"def {function}(")
@@ -187,7 +187,7 @@ def test_the_server_judges_a_challenge_from_a_session_or_a_share_link(server: Se
 
 
 @pytest.mark.slow
-def test_a_challenge_verdict_does_not_depend_on_how_often_it_is_requested() -> None:
+def test_the_score_of_a_challenge_attempt_does_not_depend_on_earlier_scoring_requests() -> None:
     player = lessons.played("healing")  # its goal no longer holds when the network has healed
     assert player.challenge is not None
     solution, begin = load_scenario(player.challenge.solution), player.challenged.begin

@@ -78,7 +78,9 @@ def test_the_base_lesson_of_the_limit_tests_is_accepted(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "line"), IN_LESSON, ids=lambda value: str(value)[:24])
-def test_a_lesson_beyond_a_limit_is_refused_with_its_line(tmp_path, capsys, old, new, line):
+def test_a_lesson_that_exceeds_a_size_or_time_limit_is_refused_with_the_line_number(
+    tmp_path, capsys, old, new, line
+):
     assert refusal(tmp_path, capsys, LESSON.replace(old, new)).startswith(f"ringcast: mine.md:{line}: ")
 
 
@@ -92,13 +94,15 @@ def test_a_lesson_beyond_a_limit_is_refused_with_its_line(tmp_path, capsys, old,
     ],
     ids=["deep", "digits", "parameters", "late"],
 )
-def test_an_exercise_beyond_a_limit_is_refused_with_its_line(tmp_path, capsys, old, new, place):
+def test_an_exercise_that_exceeds_a_size_or_time_limit_is_refused_with_the_line_number(
+    tmp_path, capsys, old, new, place
+):
     assert old in EXERCISE
     line = EXERCISE[: EXERCISE.index(place)].count("\n") + 1
     assert refusal(tmp_path, capsys, EXERCISE.replace(old, new)).startswith(f"ringcast: mine.md:{line}: ")
 
 
-def test_all_steps_share_a_limit_of_events(tmp_path, capsys, monkeypatch):
+def test_a_lesson_whose_steps_together_simulate_too_many_events_is_refused(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(play, "MOST_EVENTS", 500)
     text = LESSON.replace("flooding", "psvr").replace("time >= 20", "time >= 250")
     assert "mine.md:9: the lesson has simulated more than 500 events" in refusal(tmp_path, capsys, text)

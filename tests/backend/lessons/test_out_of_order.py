@@ -32,6 +32,7 @@ def schedule(document):
 
 
 def attempt(event):
+    """Apply one command at the start of the challenge, and return the scenario and its result 80 s later."""
     player = lessons.played(NAME)
     run = Run(load_scenario(player.lesson.scenarios[-1]))
     run.advance(player.steps[-1].start)
@@ -56,7 +57,7 @@ def test_the_checker_finds_the_same_message_order_as_the_lesson_solution():
 
 
 @pytest.mark.slow
-def test_exactly_the_actions_that_give_the_checkers_schedule_solve_the_challenge():
+def test_the_reordering_challenge_is_solved_only_by_the_message_order_that_the_checker_finds():
     player, found = lessons.played(NAME), schedule(lessons.counterexample(NAME).scenario)
     run = Run(load_scenario(player.lesson.scenarios[-1]))
     run.advance(player.steps[-1].start)
@@ -76,11 +77,12 @@ def test_exactly_the_actions_that_give_the_checkers_schedule_solve_the_challenge
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "status"), [(NAME, 200), ("publish-subscribe", 404), ("nothing", 404)])
-def test_only_a_challenge_that_reorders_has_a_counterexample(server, name, status):
+def test_the_counterexample_route_gives_404_except_for_the_lesson_on_message_reordering(server, name, status):
     assert server.http.get(f"/api/lessons/{name}/counterexample").status_code == status
 
 
 def act(do, message, **more):
+    """Return the command that delivers, drops or delays (`do`) this message in flight from B to A."""
     return {"do": f"{do}-message", "from": "B", "to": "A", "message": message, **more}
 
 
@@ -94,7 +96,7 @@ def paused_after(*events):
     return player, run
 
 
-def test_the_lesson_step_without_reordering_has_no_warning():
+def test_reordered_beacons_cause_no_warning_in_the_lesson_on_message_reordering():
     player = lessons.played(NAME)
     run = player.runs[player.steps[1].run]
     assert run.simulation.interventions.reordered_s is not None  # by the beacons
@@ -120,7 +122,7 @@ def test_challenge_commands_are_counted_while_the_run_is_paused(last):
         ([act("deliver", "SUB"), {"do": "subscribe", "node": "A", "channel": "x"}], "refused"),
     ],
 )
-def test_a_student_may_act_several_times_but_on_one_message_only(events, state):
+def test_the_reordering_challenge_allows_several_commands_but_only_on_a_single_message(events, state):
     player, run = paused_after(*events)
     result = player.judge(run.scenario, run.now + 80)
     assert (result.state, result.value) == (state, len(events))

@@ -26,7 +26,7 @@ def steps(text, head=HEAD):
     return Player(LessonFile("x.md", head + text)).lesson.steps
 
 
-def test_a_step_inherits_the_parts_of_the_previous_step_but_not_its_labels():
+def test_a_lesson_step_inherits_the_previous_steps_screen_parts_but_not_its_map_labels():
     found = steps("## A\n## B\nshow: Story, map map\nLabel: a = x\n## C\n## D\nShow: layers ring")
     assert [step.show for step in found] == [
         WHOLE,
@@ -109,7 +109,7 @@ def test_an_invalid_show_or_label_line_is_reported_with_its_line_and_remedy(text
     assert caught.value.path == f"x.md:{line}"
 
 
-def test_the_command_line_prints_what_a_step_shows(tmp_path, capsys):
+def test_the_lesson_command_prints_the_screen_parts_and_map_labels_of_a_step(tmp_path, capsys):
     (tmp_path / "x.md").write_text(HEAD + "## A\nShow: count map\nLabel: a b = a link", "utf-8")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
     assert capsys.readouterr().out.endswith("## A\n\n  Shows: map count\n  Label at a–b: a link\n")

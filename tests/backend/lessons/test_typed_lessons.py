@@ -59,12 +59,12 @@ def test_alternative_markdown_spellings_give_the_same_lesson(usual, typed):
     assert (other.intro, other.steps) == (one.intro, one.steps)
 
 
-def test_the_key_best_in_lower_case_makes_a_challenge():
+def test_the_lesson_keyword_best_is_also_recognised_in_lower_case():
     assert LessonFile("x.md", LESSON + "best: fewest faults").steps[0].best.text == "fewest faults"
 
 
 @pytest.mark.parametrize("line", ["Hint: look at d", "Note: a", "Test: b", "Node: c", "https://example.org"])
-def test_other_words_with_a_colon_are_text(line):
+def test_a_lesson_line_that_begins_with_a_non_keyword_and_a_colon_is_ordinary_text(line):
     assert LessonFile("x.md", f"{LESSON}\n{line}").steps[0].after[-1].text == line
 
 

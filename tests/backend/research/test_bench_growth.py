@@ -15,7 +15,7 @@ def test_the_growth_benchmark_shows_ten_times_the_flooding_messages_for_ten_time
     assert 9 < messages < 11, "in a flood every node sends once"
 
 
-def test_a_network_too_small_for_the_scenario_is_refused(capsys):
+def test_the_growth_benchmark_refuses_fewer_than_ten_nodes(capsys):
     with pytest.raises(SystemExit):
         main(["growth", "--nodes", "5"])
     assert "take at least 10" in capsys.readouterr().err

@@ -24,7 +24,7 @@ def test_the_waits_benchmark_also_runs_another_version_and_adds_ratio_columns(tm
     assert len(row.split("|")) == 7
 
 
-def test_a_ratio_cell_is_this_versions_time_divided_by_the_other_versions_time():
+def test_the_waits_benchmark_divides_this_versions_times_by_the_other_versions_times():
     assert waits.cells(waits.Took(1.0, 3.0), waits.Took(4.0, 6.0)) == ["1", "3", "0.25", "0.5"]
     assert waits.cells(waits.Took(1.0, None), waits.Took(2.0, None)) == ["1", "", "0.5", ""]
 

@@ -61,7 +61,7 @@ def made(small: None, shared: Path) -> Callable[[str], Path]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("figure", [name for name in FIGURES if not name.startswith(BY_THEMSELVES)])
-def test_a_figure_writes_reproducible_csv_svg_and_verdict_files(
+def test_a_paper_figure_writes_identical_csv_svg_and_verdict_files_when_made_twice(
     figure: str, made: Callable[[str], Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     first = made(figure)
@@ -135,7 +135,7 @@ def test_mean_route_lengths_match_an_independent_model() -> None:
     assert routes.share([1, 2, 3, 4], 2, 3) == 0.5
 
 
-def test_the_verdicts_of_psvr_figures_9_and_10_depend_on_the_results() -> None:
+def test_the_psvr_papers_route_length_claims_fail_if_the_results_show_no_gain_over_the_tree() -> None:
     """With made-up results in which the tree is as good as PSVR, or the gain falls with density, the verdict differs."""
 
     def routed(hops: float) -> list[Cell]:
@@ -177,7 +177,9 @@ def test_the_verdicts_of_psvr_figures_9_and_10_depend_on_the_results() -> None:
         ((-5, -40), (30, 50), "differs"),
     ],
 )
-def test_the_ringps_claim_needs_a_gain_over_flooding_that_falls_with_more_subscribers(weak, strong, word):
+def test_the_claim_that_ringps_saves_messages_over_flooding_mostly_with_few_subscribers_is_checked(
+    weak, strong, word
+):
     cells = []
     for fading_db, gains in ((0.4, weak), (2.0, strong)):
         for subscribers, gain in zip((1, 20), gains, strict=True):
@@ -195,7 +197,9 @@ def test_the_ringps_claim_needs_a_gain_over_flooding_that_falls_with_more_subscr
         ((9, 12), (1, 1), ["differs", "differs"]),
     ],
 )
-def test_the_verdicts_on_psvrs_overhead_and_on_network_density_depend_on_the_results(percent, slopes, words):
+def test_psvrs_claims_of_under_8_percent_overhead_and_a_density_effect_are_judged_from_the_data(
+    percent, slopes, words
+):
     """`percent`: the overhead for each kind of shortcuts. `slopes`: its slope for few and many subscribers."""
     cells = []
     for way, (kind, level), s in product(
@@ -220,7 +224,7 @@ def test_a_box_plot_result_has_the_quantiles_of_its_sample() -> None:
 
 
 @pytest.mark.slow
-def test_the_ringps_figure_counts_control_messages_by_layer_and_one_flood_message_per_node(
+def test_the_ringps_versus_flooding_figure_has_the_expected_message_rates_for_each_layer(
     made: Callable[[str], Path],
 ) -> None:
     with (made("ringps-flooding") / "ringps-flooding.csv").open(encoding="utf-8") as file:

@@ -105,7 +105,7 @@ def verdicts(module: str, axis: str, at: dict[int, dict[tuple[str, str], float]]
     return found
 
 
-def test_the_hash_figures_give_the_expected_verdicts_for_closed_form_results() -> None:
+def test_the_hash_papers_cost_claims_get_the_expected_verdicts_on_closed_form_message_counts() -> None:
     """The paper's claims about order hold without copies and with few matches; the one about four attributes does not."""
     highest, lowest = verdicts("hash_2", "zones_per_side", {z: expected(z) for z in (10, 20, 60)})
     assert (highest.verdict, lowest.verdict) == ("agrees", "agrees")
@@ -136,7 +136,7 @@ def test_the_hash_figures_give_the_expected_verdicts_for_closed_form_results() -
         ((100, 110, 120), ["agrees", "agrees"]),
     ],
 )
-def test_the_claim_on_hashs_mobility_cost_accepts_linear_but_not_faster_growth(
+def test_the_hash_papers_mobility_claim_holds_if_messages_grow_linearly_but_not_if_faster(
     of_hash: tuple[int, ...], words: list[str]
 ) -> None:
     others = {("spine", "messages"): 100, ("spine, no threshold", "messages"): 100}
@@ -144,7 +144,7 @@ def test_the_claim_on_hashs_mobility_cost_accepts_linear_but_not_faster_growth(
     assert [verdict.verdict for verdict in verdicts("hash_8", "crossings", at)] == words
 
 
-def test_a_claim_about_a_whole_curve_must_hold_at_every_point():
+def test_the_claim_that_rb_costs_more_than_spine_fails_if_they_are_equal_at_one_point():
     def costs(rb):
         names = {"sf": 100, "sf, shortest tree": 100, "spine": 100, "rb": rb}
         return [(name, [x, x]) for name, x in names.items()]
@@ -156,7 +156,7 @@ def test_a_claim_about_a_whole_curve_must_hold_at_every_point():
         assert spine_12.compare(Points("x", cells), "Fig. 13", "characters")[1].verdict == word
 
 
-def test_spines_claims_on_churn_are_judged_on_the_protocol_as_published():
+def test_the_spine_papers_churn_claims_are_judged_on_the_published_protocol_not_our_variant():
     params = spine_16.document(1.0, 0, spine_16.PAPER)["protocol"]["params"]
     assert (params["zones"], params["takeover"], params["renewal"]) == ("joined", "can", "never")
     for variant, departure in ((spine_16.PAPER, "leave"), (spine_16.CRASHES, "fail-node")):
@@ -169,7 +169,7 @@ def test_spines_claims_on_churn_are_judged_on_the_protocol_as_published():
 
 
 @pytest.mark.parametrize(("spine", "word"), [(50, "agrees"), (150, "undetermined"), (300, "differs")])
-def test_the_claim_that_spine_costs_as_much_as_sf_is_undetermined_if_sfs_tree_decides_it(spine, word):
+def test_a_spine_versus_sf_cost_claim_is_undetermined_if_it_depends_on_sfs_spanning_tree(spine, word):
     costs = {"sf": 100, "sf, shortest tree": 200, "spine": spine, "rb": 1000}
     cells = [cell(name, {"x": 1}, "underlay", [x, x]) for name, x in costs.items()]
     assert spine_12.compare(Points("x", cells), "Fig. 13", "characters")[0].verdict == word

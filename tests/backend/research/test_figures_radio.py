@@ -195,7 +195,7 @@ def words_8(apart: dict[str, float], hops: float = -1.0) -> list[str]:
     return [v.verdict for v in psvr_8_claims.verdicts(cells)][:5]
 
 
-def test_the_verdicts_on_equal_throughput_depend_on_the_gap_between_psvr_and_shen() -> None:
+def test_the_claim_that_psvr_delivers_as_much_as_shen_fails_if_their_delivery_ratios_differ() -> None:
     assert words_8({}) == ["agrees"] * 5
     assert words_8(dict.fromkeys(psvr_8.SETTINGS, 0.06)) == ["differs"] * 5
     assert words_8({}, hops=0.5) == ["agrees"] * 2 + ["differs"] + ["agrees"] * 2
@@ -225,7 +225,7 @@ def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
     return cells
 
 
-def test_the_verdicts_on_psvr2_agree_for_good_results_and_differ_for_bad_results() -> None:
+def test_claims_on_psvr2s_delivery_healing_and_overhead_hold_for_good_results_and_fail_for_bad() -> None:
     good, bad = cells_of_psvr2(0.02, 5.0, 2.4), cells_of_psvr2(0.1, 15.0, 2.9)
     assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 6
     assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 6
@@ -247,7 +247,7 @@ def cells_11(small: float, large: float, during: float) -> list[Cell]:
     return cells
 
 
-def test_the_verdicts_of_the_testbed_figure_depend_on_the_delivery_ratios() -> None:
+def test_the_psvr_papers_testbed_claims_hold_or_fail_according_to_the_delivery_ratios() -> None:
     def words(small: float, large: float, during: float) -> list[str]:
         """Return the verdicts for the made-up results of `cells_11`."""
         return [v.verdict for v in psvr_11._verdicts(cells_11(small, large, during))]
@@ -257,7 +257,7 @@ def test_the_verdicts_of_the_testbed_figure_depend_on_the_delivery_ratios() -> N
     assert words(0.98, 0.92, 0.0) == ["differs", "agrees", "differs"]
 
 
-def test_testbed_verdicts_are_undetermined_if_they_depend_on_node_choice_or_transmit_power() -> None:
+def test_psvr_testbed_claims_are_undetermined_if_they_depend_on_node_choice_or_transmit_power() -> None:
     cells = cells_11(0.88, 0.82, -0.5)
     other_power = [
         replace(c, mean=0.99) if (c.series, c.metric) == ("by power", "ratio") else c for c in cells

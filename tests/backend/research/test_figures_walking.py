@@ -62,7 +62,9 @@ def test_the_mft_authors_data_supports_all_their_claims_except_the_lead_over_aod
 
 
 @pytest.mark.parametrize(("received", "higher", "word"), [(400, 0, "differs"), (600, 25, "agrees")])
-def test_delivery_rates_are_compared_with_the_same_denominator(received, higher, word, monkeypatch):
+def test_mft_and_aodv_delivery_rates_are_both_measured_against_all_subscribed_deliveries(
+    received, higher, word, monkeypatch
+):
     """MFT-PubSub delivers all that its brokers routed, AODV half of everything."""
 
     def play(system, *point):
@@ -77,7 +79,7 @@ def test_delivery_rates_are_compared_with_the_same_denominator(received, higher,
     assert verdict.cause.endswith("MFT-PubSub has the higher rate at 25 combinations.")
 
 
-def test_the_claim_that_delivery_rates_overstate_mfts_lead_fails_if_all_subscribers_count(monkeypatch):
+def test_mfts_published_delivery_rate_is_not_called_inflated_if_it_counts_all_subscribers(monkeypatch):
     def play(*point):
         """Return the authors' results, but as if publications had been routed to all subscribers."""
         return [with_ratios({**row, "routed": row["subscribed"]}) for row in as_published(*point)]
@@ -86,7 +88,9 @@ def test_the_claim_that_delivery_rates_overstate_mfts_lead_fails_if_all_subscrib
     assert mft_3.measure("full", lambda share: None).verdicts[-1].verdict == "differs"
 
 
-def test_claims_fail_if_the_results_of_mft_and_aodv_are_swapped(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_mft_papers_claims_fail_if_the_results_of_mft_and_aodv_are_swapped(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     def changed(system: str, *point: Any) -> list[Mapping[str, Any]]:
         """Return the authors' results for the other protocol."""
         rows = as_published("aodv" if system == "mft" else "mft", *point)
@@ -106,7 +110,7 @@ def test_claims_fail_if_the_results_of_mft_and_aodv_are_swapped(monkeypatch: pyt
 @pytest.mark.parametrize(
     ("flat", "word"), [((), "agrees"), ((FITTED,), "undetermined"), (("mft", FITTED), "differs")]
 )
-def test_a_claim_about_node_speed_is_judged_with_the_default_and_the_fitted_settings(
+def test_an_mft_claim_about_node_speed_must_hold_with_both_default_and_calibrated_settings(
     figure, flat, word, monkeypatch
 ):
     def play(system, size, speed, count):
@@ -123,7 +127,9 @@ def test_a_claim_about_node_speed_is_judged_with_the_default_and_the_fitted_sett
 @pytest.mark.parametrize(
     ("slow", "word"), [((), "agrees"), ((AGAIN,), "undetermined"), (("mft", AGAIN), "differs")]
 )
-def test_the_claim_of_a_lower_delay_must_hold_beyond_the_largest_network(scale, slow, word, monkeypatch):
+def test_the_claim_that_mft_has_less_delay_than_aodv_fails_if_mft_is_slow_in_a_smaller_network(
+    scale, slow, word, monkeypatch
+):
     def play(system, size, *point):
         """Return the authors' results, with a delay of 20 s in the network C16 for the series in `slow`."""
         rows = as_published(system, size, *point)

@@ -23,7 +23,7 @@ def test_delivery_and_delay_agree_with_ns3(case):
     assert beside_the_records(case, "interpreted").disagreements() == []
 
 
-def test_a_payload_that_is_too_long_for_ns3_is_delivered_in_two_fragments():
+def test_a_payload_that_ns3_drops_as_too_long_is_delivered_by_ringcast_in_two_fragments():
     found = beside_the_records(TOO_LONG, "interpreted")
     assert (found.delivery(found.ns3), found.delivery(found.ringcast)) == (0, 100)
     longest = TOO_LONG._replace(payload_bytes=116)

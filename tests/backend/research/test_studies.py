@@ -82,7 +82,7 @@ def test_the_joining_study_reports_each_network_size_and_finds_no_failure(
 
 
 @pytest.mark.slow
-def test_random_networks_are_of_every_kind_and_can_be_built() -> None:
+def test_the_random_networks_of_studies_cover_six_topology_kinds_and_can_be_built() -> None:
     drawn = [random_topology(Stream(1, "test", k)) for k in range(60)]
     assert {topology["kind"] for topology in drawn} == {"line", "ring", "star", "grid", "gnp", "geometric"}
     assert all(load_topology(topology).build(1).n == node_count(topology) for topology in drawn)
@@ -111,7 +111,7 @@ def scenario_file(folder: Path) -> Path:
 
 
 @pytest.mark.slow
-def test_the_worst_command_writes_a_scenario_that_reproduces_its_stabilisation_time(
+def test_the_worst_case_search_writes_a_scenario_that_reproduces_its_stabilisation_time(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     found, report = tmp_path / "worst.json", tmp_path / "report.json"

@@ -96,7 +96,7 @@ def test_the_break_even_rate_is_where_a_protocol_sends_as_many_bytes_as_flooding
     assert runs.break_even(wasteful, hellos=True) == []
 
 
-def test_a_folder_without_all_results_of_the_sweep_is_refused(tmp_path):
+def test_the_protocol_comparison_refuses_the_folder_of_an_unfinished_or_different_sweep(tmp_path):
     folder = Folder(tmp_path / "results")
     folder.claim(sweep(ROOT))
     with pytest.raises(ScenarioError, match="not the results of this sweep"):
@@ -210,7 +210,7 @@ def test_mpl_delivers_everything_and_costs_more_than_flooding_at_a_high_rate():
     assert f"it sends {mpl / flooding:.1f} times as many bytes as flooding" in PAGE
 
 
-def test_only_five_protocols_deliver_over_40_percent_under_uniform_loss():
+def test_the_published_comparison_has_five_protocols_above_40_percent_delivery_on_lossy_links():
     found = {system for system in SYSTEMS if mean(system, "delivered", LOSSY) > 40}
     assert found == {"mpl", "psvr2", "mft", "flooding", "aodv"}
 
@@ -241,7 +241,7 @@ def test_the_two_sweeps_on_weak_links_differ_only_in_link_selection():
     assert unselected["axes"] == selected["axes"]
 
 
-def test_deliveries_still_stored_for_later_count_as_failures_only_once():
+def test_the_comparisons_delivery_percentage_does_not_count_buffered_deliveries_twice():
     """Deliveries that are stored for later (`kept`) are already part of `expected`."""
     delivered = COLUMNS["delivered"].value
     assert delivered({"delivery_ratio": 0.6, "expected": 10, "kept": 2}) == pytest.approx(60)

@@ -71,7 +71,7 @@ def test_tuning_picks_the_cheapest_candidate_that_heals_and_delivers_like_the_de
     assert tuning.front(SCORES) == ["quick", "better", "slow"]
 
 
-def test_the_recorded_tuning_choices_follow_from_the_published_results():
+def test_the_recorded_tuned_parameters_are_those_that_the_published_tuning_results_select():
     means = {}
     for row in rows(gen_tuning.RESULTS):
         if row["seeds"] == "tuning":
@@ -92,7 +92,7 @@ def test_every_tuning_candidate_has_the_same_unscaled_routing_parameters():
     assert [system for system in tuning.SYSTEMS if tuning.routing(system)] == ["hash", "spine", "rb"]
 
 
-def test_only_the_five_known_protocols_are_tuned_to_an_edge_of_the_parameter_grid():
+def test_only_five_listed_protocols_have_tuned_timers_at_the_edge_of_the_search_grid():
     def having(*factors):
         """Return the protocols whose chosen candidate has one of these factors."""
         return {system for system, label in tuning.CHOSEN.items() if {*factors} & {*label.split(", ")}}
@@ -161,7 +161,7 @@ def test_a_protocol_beats_psvr2_only_if_it_always_heals_as_fast_with_less_overhe
     assert [v.verdict == "agrees" for v in verdicts] == agree
 
 
-def test_the_claim_limited_to_tree_protocols_names_the_other_protocols_that_beat_psvr2():
+def test_the_claim_that_psvr2_beats_tree_protocols_names_non_tree_protocols_that_do_better():
     verdicts = figure.verdicts({"psvr2": curve(4, 2, 60), "shen": curve(5, 3, 70), "mft": curve(1, 1, 30)})
     assert [v.verdict for v in verdicts] == ["agrees"] * 4
     assert ["fails for protocols without that tree: MFT-PubSub" in v.why for v in verdicts[2:]] == [

@@ -12,11 +12,13 @@ from backend.research.figures.result import OPEN, FigureResult, Verdict, agreeme
     ("settings", "word"),
     [([True, True], "agrees"), ([False, False], "differs"), ([True, False, True], "undetermined")],
 )
-def test_a_claim_is_undetermined_if_it_holds_for_only_some_settings(settings, word):
+def test_a_papers_claim_is_undetermined_if_it_holds_for_only_some_simulation_settings(settings, word):
     assert agreement_over(iter(settings)) == word
 
 
-def test_only_verdicts_that_differ_or_are_undetermined_publish_a_cause(tmp_path, monkeypatch):
+def test_the_verdict_file_gives_a_cause_only_for_claims_that_are_not_reproduced_or_undetermined(
+    tmp_path, monkeypatch
+):
     monkeypatch.setattr(result, "save", lambda *picture: None)
     words = ("agrees", "differs", "undetermined", "not-tested")
     verdicts = [Verdict("claim", "source", "measured", word, cause=OPEN) for word in words]

@@ -52,7 +52,7 @@ def output(sandbox, text, scenario=LINE):
         ("print(m, m.source, m.publication)", "Pub(channel=0, publication=1, source=c) c 1"),
     ],
 )  # fmt: skip
-def test_print_shows_the_names_of_nodes(sandbox, code, printed):
+def test_print_in_edited_protocol_code_shows_node_names_instead_of_indices(sandbox, code, printed):
     text = WITH_HOOD.replace(DELIVER, code).replace(
         "(m.channel, m.publication))", "(m.channel, m.publication, v))"
     )
@@ -69,13 +69,13 @@ def digest(text, engine="interpreted"):
     return run.digest
 
 
-def test_printing_changes_no_digest(own_registry, capsys):
+def test_a_print_call_in_protocol_code_does_not_change_the_runs_digest(own_registry, capsys):
     assert digest(SOURCE.replace(DELIVER, f"print(v, j, m); {DELIVER}")) == digest(SOURCE)
     assert capsys.readouterr().out == "8 5 (slot 0) Pub(channel=0, publication=1)\n"
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
-def test_the_sender_is_the_node_that_has_sent_the_message(own_registry, engine):
+def test_net_sender_returns_the_node_that_sent_the_received_message(own_registry, engine):
     """Both versions deliver under the number of the sender, which one of them reads from the message."""
     text = SOURCE.replace("publication: int", "publication: int\n    last: int")
     text = text.replace("(m.channel, m.publication))", "(m.channel, m.publication, NONE))")
@@ -85,7 +85,7 @@ def test_the_sender_is_the_node_that_has_sent_the_message(own_registry, engine):
     assert digest(asked, engine) == digest(text.replace("WHO", "m.last"))
 
 
-def test_an_error_names_the_node(sandbox):
+def test_a_runtime_error_in_edited_code_names_the_node_at_which_it_occurred(sandbox):
     mistake = output(sandbox, SOURCE.replace(DELIVER, "1 / 0"))["mistake"]
     assert mistake["message"] == "this divides by 0 (at node b)"
 
@@ -235,7 +235,7 @@ def test_a_message_storm_is_stopped_while_it_is_small(sandbox, storm, most, side
     assert sum(run.simulation.sim.sent_by) < most
 
 
-def test_a_message_storm_verdict_gives_the_time_at_which_the_editor_stops_the_run(sandbox):
+def test_a_no_error_expectation_fails_at_the_time_at_which_the_editor_stops_a_message_storm(sandbox):
     run = run_in_editor(sandbox, NO_STOP, expect={"what": "no-error", "by_s": 3})
     found = verdict(run.scenario)
     run.advance(found.t)
@@ -245,7 +245,7 @@ def test_a_message_storm_verdict_gives_the_time_at_which_the_editor_stops_the_ru
 
 
 @pytest.mark.slow
-def test_a_stopped_message_storm_has_the_same_counts_for_any_slice_size(sandbox):
+def test_a_message_storm_is_stopped_at_the_same_event_for_any_event_budget_per_call(sandbox):
     text = NO_STOP.replace(DELIVER, f"{DELIVER}; print(v)")
     shown = set()
     for budget in (None, 1, 50, 700):
@@ -383,7 +383,9 @@ def test_messages_that_differ_only_in_a_list_field_are_not_a_message_storm(sandb
         ("def judge(st, truth):\n    for w in range(len(truth)):\n        st.flood.seen[w]", "pass", None),
     ],
 )
-def test_a_missing_node_index_is_found_in_helper_functions(sandbox, helpers, call, first):
+def test_a_helper_function_that_indexes_state_without_the_node_index_is_reported_at_load(
+    sandbox, helpers, call, first
+):
     mistake = sandbox.load(BARE.format(top=f"{ROW}\n{helpers}", rule=call, state=STATE))["mistake"]
     expected = first and f"the first index of st.flood.seen must be the node v, but is {first}"
     assert (mistake and mistake["message"]) == expected
@@ -441,7 +443,7 @@ ROW = (
         ),
     ],
 )
-def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
+def test_valid_python_that_misuses_node_state_or_the_net_api_gets_advice_in_the_editor(sandbox, rule, advice):
     mistake = output(sandbox, BARE.format(top=ROW, rule=rule, state=STATE))["mistake"]
     assert (mistake["line"], mistake["remedy"][: len(advice)]) == (8, advice)
 
@@ -466,7 +468,7 @@ def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
         "pass\ndef is_self(st, v, j):\n    return j == v",
     ],
 )
-def test_correct_code_that_resembles_a_misuse_gets_no_advice(sandbox, rule):
+def test_correct_protocol_code_that_resembles_a_common_error_loads_without_a_complaint(sandbox, rule):
     assert sandbox.load(BARE.format(top=ROW, rule=rule, state=STATE))["mistake"] is None
 
 
@@ -479,7 +481,7 @@ def test_correct_code_that_resembles_a_misuse_gets_no_advice(sandbox, rule):
         ("net.tell(v, m)", "AttributeError: net has no attribute 'tell'"),
     ],
 )
-def test_an_error_does_not_name_the_class_of_net(sandbox, rule, detail):
+def test_an_error_about_the_net_object_calls_it_net_instead_of_its_internal_class_name(sandbox, rule, detail):
     assert output(sandbox, BARE.format(top=ROW, rule=rule, state=STATE))["mistake"]["detail"].startswith(
         detail
     )
@@ -492,7 +494,7 @@ def test_an_error_does_not_name_the_class_of_net(sandbox, rule, detail):
         "def is_own(st, v, j):\n    other = j\n    return other == v\n",
     ],
 )
-def test_helper_parameters_of_unknown_kind_are_not_reported_as_slot_misuse(sandbox, helper):
+def test_comparing_a_helper_functions_parameters_is_not_reported_as_mixing_slots_and_nodes(sandbox, helper):
     text = declared("write-flooding").code["solution"].text
     assert sandbox.load(f"{text}\n\n{helper}")["mistake"] is None
 

@@ -22,7 +22,7 @@ def test_a_check_reports_its_progress_and_each_passed_promise(sandbox):
 
 
 @pytest.mark.slow
-def test_the_counterexample_of_a_broken_psvr_opens_just_before_the_publication(sandbox):
+def test_the_counterexample_for_an_edited_faulty_psvr_opens_paused_3_s_before_the_publication(sandbox):
     text = sandbox.ask("GET", "protocols/psvr/editable")["text"]
     sandbox.load(text.replace("in_open(ns, cur if printed else p,", "in_open(ns, cur,"))
     states = sandbox.check()
@@ -61,7 +61,7 @@ def test_a_check_ends_when_it_is_cancelled_or_the_code_changes(sandbox):
         sandbox.ask("POST", "workbench/check/next", status=409)
 
 
-def test_unknown_promises_and_parameters_are_refused(sandbox):
+def test_a_check_request_with_an_unknown_promise_or_protocol_parameter_gets_422(sandbox):
     sandbox.load(SOURCE)
     assert (
         "'quiet'" in sandbox.ask("POST", "workbench/check", {"promises": ["quit"]}, 422)["error"]["allowed"]

@@ -41,7 +41,9 @@ def test_the_in_browser_server_outside_the_sandbox_has_no_workbench_routes(sandb
     sandbox.ask("POST", "workbench/code", CODE, status=405)
 
 
-def test_a_server_serves_the_template_for_editing_but_not_its_plug_ins(server, tmp_path, own_registry):
+def test_the_server_serves_the_protocol_template_as_editable_code_but_refuses_plug_in_code(
+    server, tmp_path, own_registry
+):
     assert server.http.get("/api/protocols/template/editable").json() == {**CODE, "file": "my-flood.py"}
     register(written(tmp_path))
     assert [server.http.get(f"/api/protocols/{x}/editable").status_code for x in ("my-flood", "x")] == [
@@ -50,7 +52,7 @@ def test_a_server_serves_the_template_for_editing_but_not_its_plug_ins(server, t
     ]
 
 
-def test_the_server_refuses_code(server):
+def test_the_server_refuses_python_code_in_scenarios_links_and_uploads(server):
     bodies = [
         *({"scenario": document} for document in DOCUMENTS),
         {"link": LINK},
@@ -65,7 +67,7 @@ def test_the_server_refuses_code(server):
         )
 
 
-def test_the_command_line_refuses_code(tmp_path, capsys):
+def test_the_command_line_refuses_python_code_in_its_input_and_suggests_the_plugin_flag(tmp_path, capsys):
     file, document = str(written(tmp_path)), tmp_path / "run.json"
     document.write_text(json.dumps(DOCUMENTS[1]))
     for words in (
@@ -88,14 +90,14 @@ def test_the_command_line_refuses_code(tmp_path, capsys):
         {"axes": [{"path": "protocol.code", "values": [SOURCE]}]},
     ],
 )
-def test_a_sweep_with_code_is_refused(part):
+def test_a_sweep_document_that_contains_python_code_is_refused(part):
     with pytest.raises(ScenarioError, match="--plugin"):
         load_sweep(
             {"version": 1, "base": scenario(), "axes": [{"path": "duration_s", "values": [9]}], **part}
         )
 
 
-def test_the_source_of_an_event_is_not_taken_for_code(server):
+def test_a_field_named_source_in_a_scenario_event_is_reported_as_unknown_and_not_as_code(server):
     event = {"t": 1, "do": "publish", "node": "0", "channel": "a", "source": "0"}
     error = server.http.post("/api/sessions", json={"scenario": scenario(events=[event])}).json()["error"]
     assert error["message"] == "unknown field"

@@ -68,7 +68,7 @@ def test_the_printed_lines_of_an_undone_command_disappear(edited, spread_s):
         assert texts(edited, undone) == []
 
 
-def test_a_run_from_a_snapshot_has_the_earlier_lines_but_not_those_of_another_branch(edited):
+def test_a_run_resumed_from_a_snapshot_shows_earlier_print_output_but_not_another_branchs(edited):
     def scenario(*times):
         events = [{"t": t, "do": "publish", "node": "0", "channel": "a"} for t in times]
         return load_scenario({**GRID, "events": events, "duration_s": 5})
@@ -100,7 +100,7 @@ def test_printed_lines_stay_when_a_live_command_adds_table_sizes_to_the_scenario
 
 
 @pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
-def test_a_command_in_the_past_keeps_the_lines_printed_earlier_at_that_time(edited, do):
+def test_a_command_after_rewinding_keeps_the_output_already_printed_at_that_time(edited, do):
     events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}]
     scenario = load_scenario({**GRID, "events": events, "duration_s": 5})
     command = {"do": do, "from": "0", "to": "1", "message": "PUB"}

@@ -46,7 +46,7 @@ def in_editor(sandbox, exercise, text):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", [long_unless(title not in LONG, title) for title in ANSWERS])
-def test_the_editor_and_the_grader_give_the_same_report_on_declared_code(sandbox, title):
+def test_the_editor_and_the_cli_grader_give_the_same_report_on_a_declarative_answer(sandbox, title):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])
     assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")
 
@@ -67,7 +67,9 @@ def test_the_editor_and_the_grader_give_the_same_report_on_a_protocol_class(sand
         pytest.param("never clears a flag", marks=pytest.mark.long),
     ],
 )
-def test_the_command_and_the_editor_reject_a_plausible_answer(sandbox, tmp_path, title):
+def test_the_check_command_and_the_editor_reject_a_subtly_wrong_answer_with_the_same_report(
+    sandbox, tmp_path, title
+):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])
     answer, report = tmp_path / "answer.py", tmp_path / "report.json"
     answer.write_text(text, "utf-8")
