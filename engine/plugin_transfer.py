@@ -128,7 +128,10 @@ def _dumps(spec: ProtocolSpec, cloudpickle: Any, stored: list[CodeType] | None) 
 
 
 def _untracked(reduced: tuple[Any, ...]) -> tuple[Any, ...]:
-    """Remove cloudpickle's id from a reduced class. With the id, unpickling would overwrite the original class."""
+    """Remove cloudpickle's tracking id from the `__reduce__` tuple of a class. Other tuples are returned unchanged.
+
+    With the id, unpickling in the same process would overwrite the original class.
+    """
     make, arguments, *rest = reduced
     if make.__name__ not in ("_make_skeleton_class", "_make_skeleton_enum"):
         return reduced

@@ -179,7 +179,7 @@ def is_built_in(spec: ProtocolSpec) -> bool:
 
 
 def lacks_plugin(name: str) -> bool:
-    """Whether no plug-in has this name, although a built-in protocol may have it."""
+    """Return True if no plug-in is registered under this name, which is then unknown or belongs to a built-in protocol."""
     spec = protocols().get(name)
     return spec is None or is_built_in(spec)
 

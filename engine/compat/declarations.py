@@ -54,6 +54,7 @@ def _judge(count: Callable[[Truth, Any], Sequence[int]], key: str) -> Judge:
     """Wrap a judge function of version 1.0.0, which returns each node's number of wrong values, in a `Judge`."""
 
     def everywhere(st: Any, truth: Any, wrong: Any) -> None:
+        """Fill `wrong` with each node's number of wrong values, by calling the old judge with an old-style ground truth."""
         old = getattr(truth, key)
         if old.parent != truth.parent:  # the ground truth adapts when nodes keep other valid parents
             vars(old).update(vars(Truth(truth)))
@@ -87,6 +88,10 @@ def _param(*args: Any, **given: Any) -> Arguments:
 
 
 def _is_old_layer(args: Sequence[Any], given: Arguments) -> bool:
+    """Return whether these arguments of `Layer` have the form of version 1.0.0.
+
+    In that version, the judge was a function, and the 8th and 9th positional arguments were the parameters and the gate.
+    """
     has_params = len(args) > 7 and any(isinstance(x, Param) for x in args[7])
     has_gate = len(args) > 8 and isinstance(args[8], str)
     return callable(given.get("judge")) or has_params or has_gate
@@ -101,6 +106,7 @@ def _layer(*args: Any, **given: Any) -> Arguments:
 
 
 def _is_old_spec(args: Sequence[Any], given: Arguments) -> bool:
+    """Return whether these arguments of `ProtocolSpec` have the form of version 1.0.0, whose 5th argument was `state`."""
     return "state" in given or (len(args) > 4 and isinstance(args[4], type))
 
 

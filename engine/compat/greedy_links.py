@@ -4,7 +4,10 @@ from engine.layers.neighbourhood import NEVER, HoodState, slots, trusts
 
 
 def narrow(st: HoodState, v: int, most: int) -> tuple[int, int]:
-    """Limit node v to the first `most` links that it wants. Return the size of its hello and its number of used links."""
+    """Limit node v to the first `most` links that it wants, and rebuild the neighbour list of its hello message.
+
+    Return the length of that list, and the number of links that remain in use.
+    """
     hood, wanted, size, used = st.hood, 0, 0, 0
     peer, last, want, in_use, said = hood.peer[v], hood.last[v], hood.want[v], hood.up[v], hood.said[v]
     for j in slots(st, v):

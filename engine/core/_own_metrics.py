@@ -32,7 +32,10 @@ def new_totals(spec: ProtocolSpec) -> dict[str, float]:
 
 
 def add_to_total(totals: dict[str, float], part: str, name: object, amount: object) -> None:
-    """Add `amount` to the total `part.name`. Raises ProtocolBug for an unknown name, or an amount that is not finite."""
+    """Add `amount` to a running total of the protocol's metric `name`. `part` is "count", "sum" or "observations".
+
+    Raises ProtocolBug for an unknown name, or an amount that is not finite.
+    """
     if not (isinstance(name, str) and (key := f"{part}.{name}") in totals):
         call, kind = ("count", "Count") if part == "count" else ("observe", "Mean")
         remedy = (
@@ -65,7 +68,10 @@ def totals_in_state(spec: ProtocolSpec, st: Any, nodes: Iterable[int]) -> dict[s
 
 
 def _sum(values: list[Any]) -> float:
-    """Return the sum as an int if all values are whole. The engines then agree even if their types of entries differ."""
+    """Return the sum: an int if all values are whole, and NaN if any value is not finite.
+
+    The interpreted and the compiled engine thus agree, even if one stores integers and the other floats.
+    """
     if not all(map(isfinite, values)):
         return float("nan")
     return sum(map(int, values)) if all(x == int(x) for x in values) else fsum(values)

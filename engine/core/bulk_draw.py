@@ -10,7 +10,10 @@ from engine.core.rng import GOLD, UNIT, Stream, mix
 
 
 def draw(kind: Kind, stream: Stream, env: Env, width: NDArray[np.int64]) -> Any:
-    """Return the result of one `kind.draw` for each entry of `width`, which is the number of slots of that entry's node."""
+    """Draw an array of random values for a state variable of this `kind`, as repeated calls of `kind.draw` would.
+
+    `width` has an entry for each value to draw: the number of neighbour slots of the node that gets the value.
+    """
     if type(kind).draw not in (Kind.draw, Slot.draw, Seconds.draw):  # a kind of the protocol's own
         return np.array([kind.draw(stream, env, int(w)) for w in width])
     words = stream_words(stream, len(width))

@@ -61,7 +61,11 @@ class _Echoes:
         self._counts: Counter[Any] = Counter()
 
     def count(self, sim: SimulatorState, v: int, j: int, m: Any) -> int:
-        """Record that node v sends m to slot j. Return how often it has echoed m there in the window; 0 if m is no echo."""
+        """Record that node v sends message m to its neighbour slot j, and return how often it has echoed m there recently.
+
+        An echo is sent while the node handles a message of the same type and publication. Return 0 if m is no echo.
+        The counts restart every ECHO_S seconds.
+        """
         if sim.now // ECHO_S != self._window:
             self._window = int(sim.now // ECHO_S)
             self._sent = {sim.cause: self._sent.get(sim.cause, (object, 0))}
@@ -114,6 +118,7 @@ class CheckedPort(Port):
         return origin is not None and origin.in_editor
 
     def unicast(self, v: int, j: int, m: Any) -> None:
+        """Send message m from node v to neighbour slot j. Raises ProtocolBug for bad arguments or a message storm."""
         if not self._is_made_by_ringcast:
             self._check_message(v, m)
         sim = self._sim
@@ -142,6 +147,7 @@ class CheckedPort(Port):
         if int(sim.now) != self._second:
             self._second = int(sim.now)
             repeats.clear()
+        # Messages are compared without unused list entries and without hop counts.
         content = (*m[:-1], *m[-1][: m.size]) if sim.listed[kind] else m
         content = without_hops(m) if sim.packed[kind] else content
         same, generous = (v, j, kind, content), 5 * MOST_REPEATS + 4 * sim.n
@@ -164,6 +170,7 @@ class CheckedPort(Port):
             raise MessageStorm(f"messages multiply into a {STORM}: {what}", remedy=self._remedies.storm)
 
     def send(self, v: int, m: Any) -> None:
+        """Send message m from node v to the distant node `m.to`. Raises ProtocolBug if m is invalid or lacks `to`."""
         self._check_message(v, m)
         if not hasattr(m, "to"):
             remedy = "Give it a field `to`, or send it to a neighbour with net.unicast(v, j, m)"
@@ -171,6 +178,7 @@ class CheckedPort(Port):
         super().send(v, m)
 
     def after(self, v: int, delay: float, m: Any) -> None:
+        """Deliver message m to node v itself in `delay` seconds. Raises ProtocolBug if timers are set without end."""
         if not self._is_made_by_ringcast:
             self._check_message(v, m)
         sim = self._sim
@@ -185,6 +193,7 @@ class CheckedPort(Port):
         super().after(v, delay, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
+        """Deliver a publication to node v's application. Raises ProtocolBug for a non-integer or an unknown channel."""
         self._check_numbers("net.deliver", {"v": v, "channel": channel, "publication": publication})
         if not (self._sim.spec.by_content or 0 <= channel < self._sim.st.env.channels):
             raise ProtocolBug(

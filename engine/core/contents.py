@@ -64,7 +64,10 @@ def hops_in(m: Any) -> dict[int, int]:
 
 
 def without_hops(m: Any) -> tuple[Any, ...]:
-    """Return the numbers of a `Packed` message without the hop counts, which its protocol cannot see."""
+    """Return the integers of an encoded (`Packed`) message without its trailing hop counts.
+
+    The protocol cannot see the hop counts, so copies that differ only in them count as the same message.
+    """
     return *m[:-1], *m.words[: len(m.words) - m.payloads]
 
 
@@ -93,7 +96,7 @@ def given_as(value: Any) -> Given | None:
 
 
 def is_node_object(value: Any) -> bool:
-    """Whether this is the `self` of a protocol's class."""
+    """Return whether the value is an instance of a protocol's class, which is the object that represents one node."""
     return any("_ringcast_id" in vars(base) for base in type(value).__mro__)
 
 

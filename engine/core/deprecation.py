@@ -131,7 +131,7 @@ def takes_old_arguments(declare: T) -> T:
 
     @wraps(current)
     def either(*args: Any, **given: Any) -> Any:
-        """Make the call. If it has the arguments of 1.0.0, warn and convert them first."""
+        """Call the decorated function. If the arguments have the form of version 1.0.0, warn and convert them first."""
         is_old, convert = import_module(DECLARATIONS).CALLS[name]
         if not is_old(args[own:], given):
             return current(*args, **given)

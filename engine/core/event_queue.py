@@ -40,7 +40,7 @@ class EventQueue:
         return chain(self.near, *self.far.values())
 
     def push(self, event: Event) -> None:
-        """Add an event."""
+        """Add an event: to the heap `near` if its time bucket is already due, and otherwise to that bucket in `far`."""
         position = event[0] * self.inverse
         bucket = int(position) if position < LATEST else LATEST
         if bucket <= self.at:
@@ -59,7 +59,7 @@ class EventQueue:
         return event
 
     def refill(self) -> None:
-        """Move the next bucket into `near`, which is empty."""
+        """Move the earliest time bucket of `far` into the heap `near`. Call this only when the heap is empty."""
         if self.far:
             self.at += 1
             if self.at not in self.far:

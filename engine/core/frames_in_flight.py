@@ -136,15 +136,21 @@ class FramesInFlight:
         return self._signal_of[v].get(w, NONE)
 
     def in_reach(self, e: int, v: int) -> bool:
-        """Whether v's broadcasts are for the node behind its link e."""
+        """Return whether the neighbour at the other end of node v's link e is in range of v's broadcasts."""
         return e - self.offset[v] in self.sim.in_reach[v]
 
     def link_loss(self, e: int, v: int) -> int:
-        """Why v's link e loses a frame now, apart from the medium; NONE if it does not."""
+        """Return why node v's link e loses a frame now (dead node, dead link or configured loss), or NONE if it does not.
+
+        Fading and collisions are decided elsewhere.
+        """
         return self.sim.loss_reason(v, e - self.offset[v])
 
     def fade_index(self, pair: int, period: int) -> int:
-        """The index in `fades` for a pair of nodes and a coherence time."""
+        """Return a pseudo-random index (0 to 255) into the table of fading factors, fixed for this node pair and period.
+
+        `pair` encodes two nodes as one number, and `period` numbers the coherence intervals.
+        """
         key = mix((self.fade_base + pair * GOLD) & MASK)
         return mix((key + (period + 1) * GOLD) & MASK) >> 56
 
@@ -244,6 +250,7 @@ class FramesInFlight:
         v, j, kind, seq, m = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ], self.messages[x]
         sim.cause = seq
         slots = sim.in_reach[v] if j == NONE else (j,)
+        # `clear`: a broadcast whose links all work. Without interference, it can take the fast path.
         clear = j == NONE and not (sim.lossy or sim.unreachable[v])
         simple = clear and frame[M_STATE] != DELAYED and rules is medium
         if simple and not transmissions.others_send(self, v, self.start_s[x], t):
@@ -264,6 +271,7 @@ class FramesInFlight:
         sim, frame, frame_loss = self.sim, self.frames[x], self.rules.frame_loss
         v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
         delayed, again = frame[M_STATE] == DELAYED, frame[M_RECEIVED] == 1
+        # `awaited`: the sender waits for an ACK. `again`: the receiver already has an earlier copy.
         awaited = not delayed and j != NONE and self.mac[medium.ACKS] == 1
         gate, heard, offset, back = sim.gates[kind], 0, self.offset[v], sim.reverse_slots[v]
         reached: list[tuple[int, int]] = []
@@ -321,7 +329,10 @@ class FramesInFlight:
         return reached
 
     def _probability(self, v: int, e: int, bits: int, period: int) -> float:
-        """The probability that so many bits from v get through its link e without interference, or ALWAYS or NEVER."""
+        """Return the probability that a frame of `bits` bits crosses node v's link e when no other node sends.
+
+        `period` is the current fading interval. A certain outcome gives ALWAYS or NEVER, so that no random number is drawn.
+        """
         if self.link_period[e] != period:
             medium.update_link(self, v, self.link[e][0], e, period)
         hazard = self.link_hazard[e] * bits
@@ -382,7 +393,11 @@ def plain(
     air: dict[str, Any],
     link_period: list[int] | None,
 ) -> tuple[dict[str, Any], dict[int, int]]:
-    """Return the frames in flight as plain data that is equal for both engines, and a map from old to new frame indices."""
+    """Return the radio's frames and queues as snapshot data, and a map from old to new frame indices.
+
+    Unused frames are left out and the others are renumbered in order of sending, so both engines give equal data.
+    `air` has the ongoing transmissions (see `plain_air`), and `link_period` is the per-link state of an unfair scheduler.
+    """
     used = [x for x, frame in enumerate(frames) if frame[M_STATE] != UNUSED]
     used.sort(key=lambda x: (frames[x][M_SEQ], frames[x][M_SLOT]))
     number = {x: i for i, x in enumerate(used)} | {NONE: NONE}

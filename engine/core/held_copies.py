@@ -55,7 +55,10 @@ class HeldCopies:
         return [self.copies[self._places(v, w, entry)[0]] for entry in entries]
 
     def note_arrival(self, seq: int, v: int, w: int, kind: int) -> None:
-        """Mark the copies that frame `seq` of v overtakes by reaching w."""
+        """Record that frame `seq` from node v has reached node w: mark older delayed copies on that hop as overtaken.
+
+        The mark is WITHIN_LAYER if a copy is in the same order group as the frame's message `kind`, else ACROSS_LAYERS.
+        """
         for group, mark in ((None, ACROSS_LAYERS), (self._spec.order_groups[kind], WITHIN_LAYER)):
             waiting = self._not_overtaken.get((v, w, group))
             while waiting and waiting[0][0] < seq:

@@ -144,7 +144,10 @@ def start_fragment(net: Any, x: int, t: float, fragment: float) -> None:
 
 
 def back_off(net: Any, x: int, t: float) -> None:
-    """Let frame x wait for up to 2^BE - 1 backoff periods, and then for CCA."""
+    """Start a random CSMA backoff for frame x, which is followed by a clear channel assessment (CCA).
+
+    The backoff lasts up to 2^BE - 1 periods. The exponent BE grows each time that the channel was busy.
+    """
     frame, bit_s = net.frames[x], net.radio[BIT_S]
     v = frame[M_NODE]
     periods = int((1 << min(MIN_EXPONENT + frame[M_BACKOFFS], MAX_EXPONENT)) * net.chance(v))
@@ -155,7 +158,7 @@ def back_off(net: Any, x: int, t: float) -> None:
 
 
 def sleep(net: Any, x: int, t: float) -> None:
-    """Let frame x wait for the end of its CCA, but no longer than it could take to receive a frame and ACK it.
+    """Schedule frame x's next step for the end of its channel assessment (CCA), or earlier if its node may send an ACK.
 
     Sending an ACK cancels the backoff. The event queue cannot cancel an entry, so the frame wakes early to check.
     """
@@ -198,7 +201,10 @@ def continue_frame(net: Any, x: int, t: float) -> int:
 
 
 def assess_channel(net: Any, x: int, t: float) -> None:
-    """Handle the end of CCA for frame x: turn around to send, back off, or give up. Sending an ACK restarts CSMA."""
+    """Handle a wake-up of frame x during CSMA: start sending if the channel is clear, else back off again or give up.
+
+    If the node has sent an ACK meanwhile (CCA_END is NONE), CSMA restarts. If the wake-up is early, the frame sleeps on.
+    """
     frame = net.frames[x]
     v = frame[M_NODE]
     if net.transceiver[v][CCA_END] == NONE:
@@ -258,6 +264,7 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
         if mw <= weakest or mw < net.radio[SENSITIVITY]:
             continue
         radio = net.transceiver[w]
+        # A busy receiver switches only to a stronger frame that begins at the same moment.
         if radio[IDLE_AT] > t:
             follows = radio[FOLLOWED] != NONE and radio[SINCE] > t - SAME_MOMENT_S and mw > radio[POWER]
         elif alone:
@@ -270,7 +277,10 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
 
 
 def find_listeners(net: Any, v: int, t: float, weakest: float) -> int:
-    """List in `net.reached` the signals of v whose receivers may be able to lock on at time t, and return their number."""
+    """Find the nodes that may lock on to a frame that node v starts at time t, and return their number.
+
+    `net.reached` gets the index of v's signal at each such node. `weakest` is the power in mW that a signal must exceed.
+    """
     reached, signal_mw, count, left = net.reached, net.signal_mw, 0, 0
     least = weakest if net.radio[COHERENCE_S] == 0.0 else -1.0  # fading may strengthen any signal
     for signal in range(net.signals_at[v], net.signals_at[v + 1]):
@@ -369,7 +379,10 @@ def retry(net: Any, x: int, t: float) -> None:
 
 
 def reception_loss(net: Any, v: int, w: int, e: int, end: float, bits: int) -> int:
-    """Return why w, at the other end of link e, missed v's transmission that ends now, or NONE if it was received."""
+    """Return why node w missed a transmission of `bits` bits from node v over link e, or NONE if w received it.
+
+    The transmission ends now, at time `end`. The reason is FADING, COLLISION or DEAD_NODE.
+    """
     period, radio = fading_period(net, end), net.transceiver[w]
     if net.link_period[e] != period:
         update_link(net, v, w, e, period)
@@ -386,8 +399,9 @@ def reception_loss(net: Any, v: int, w: int, e: int, end: float, bits: int) -> i
 
 
 def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: float, end: float) -> float:
-    """Return the hazard of a frame with the power `signal` at w, under interference from the first `count` in `net.nearby`.
+    """Return the hazard, -ln(probability of no bit error), of a frame that node w receives from `begin` to `end`.
 
+    `signal` is the frame's power at w, and the first `count` transmissions in `net.nearby` interfere.
     As in ns-3, a stretch of time ends only where another frame begins, and has the interference of its last moment.
     """
     t, total = begin, 0.0

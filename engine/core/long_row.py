@@ -28,7 +28,7 @@ class LongRows(list["LongRow"]):
         self.changes = 0  # counts the changes of whole rows
 
     def add(self, j: int, size: int, start: Any) -> None:
-        """Insert a new row before row j."""
+        """Insert a row of `size` entries with the value `start` before row j. The row gets the next unused row number."""
         self.insert(
             j, LongRow(self, 1 + max((row.first >> PLACE for row in self), default=NONE), size, start)
         )
@@ -100,6 +100,7 @@ class LongRow:
         return self.size
 
     def __getitem__(self, i: int) -> Any:
+        """Return entry i: the value written to it, else a random value if the row is corrupted, else `start`."""
         rows, place = self.rows, self.first + i
         found = rows.stored.get(place)
         if found is None:

@@ -63,6 +63,7 @@ def _fused(handler: Callable[..., None]) -> Fused:
     rule = tree.body[0]
     if not isinstance(rule, ast.FunctionDef) or rule.decorator_list:
         raise _Unfit
+    # The source must compile to the running code, or else the file has changed since it was loaded.
     again = [c for c in compile(tree, code.co_filename, "exec").co_consts if isinstance(c, CodeType)]
     if [_content(c) for c in again] != [_content(code)]:
         raise _Unfit
@@ -72,6 +73,7 @@ def _fused(handler: Callable[..., None]) -> Fused:
         raise _Unfit
     _assigned(rule.body, frozenset(), frozenset(stored), inner=False)
 
+    # Wrap the body in a loop over the receivers, and move the expressions that are equal for all before the loop.
     constants = _Constants(st, net, m, {name for name, times in stored.items() if times == 1})
     loop = ast.parse(f"for {v}, {j} in 0: 0").body[0]
     assert isinstance(loop, ast.For)
@@ -99,7 +101,7 @@ def _content(code: CodeType) -> tuple[Any, ...]:
 
 
 def _assigned(body: Sequence[ast.stmt], known: Names, local: Names, *, inner: bool) -> Names:
-    """Return the locals that certainly have a value after `body`, given that those in `known` had a value before.
+    """Return which `local` variables are certainly assigned after `body`, if those in `known` were assigned before.
 
     If `body` never reaches its end, return all locals. Raises _Unfit if it reads any other local, has a `return` within a
     loop, or has a kind of statement that is not listed here.
@@ -166,6 +168,7 @@ class _Constants(ast.NodeTransformer):
         return None
 
     def visit(self, node: ast.AST) -> Any:
+        """Replace an expression that is equal for all receivers by a local variable whose name is the expression's text."""
         if isinstance(node, ast.expr) and (text := self.constant(node)) is not None:
             self.found.setdefault(text, node)
             return ast.copy_location(ast.Name(text, ast.Load()), node)
@@ -175,7 +178,10 @@ class _Constants(ast.NodeTransformer):
         return ast.copy_location(ast.Continue(), node)
 
     def visit_Assign(self, node: ast.Assign) -> ast.stmt:
-        """Drop assignments of constants to names; keep the others."""
+        """Remove assignments such as `tree = st.tree`, whose value is equal for all receivers, and record them as aliases.
+
+        In a tuple assignment, the other pairs stay. If nothing is left, the statement becomes `pass`.
+        """
         match node:
             case ast.Assign([ast.Tuple(lefts)], ast.Tuple(rights)) if len(lefts) == len(rights):
                 pairs = list(zip(lefts, rights, strict=True))

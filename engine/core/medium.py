@@ -215,7 +215,10 @@ def try_to_send(net: Any, x: int, t: float) -> None:
 
 
 def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
-    """Complete frame x, or wait for its ACK if it is a unicast. `heard` is 1 if the receiver got the frame, else 0."""
+    """Handle the end of frame x's transmission over link e: finish the frame, or wait for its ACK if it is a unicast.
+
+    `heard` is 1 if the receiver got the frame, and then the ACK is transmitted; otherwise it is 0.
+    """
     frame = net.frames[x]
     if frame[M_STATE] == DELAYED:
         net.free_frame(x)
@@ -309,7 +312,9 @@ def transmit(net: Any, x: int, v: int, bits: int, now: float, begin: float, end:
 
 
 def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:
-    """Decide at random whether a frame with this hazard is lost on v's link e. Return FADING, COLLISION, or NONE if not.
+    """Decide at random whether a frame of `bits` bits is lost on node v's link e. Return FADING, COLLISION, or NONE if not.
+
+    The frame survives with probability e^-hazard. A loss is a COLLISION if it would not have happened without interference.
 
     The power of the link must be up to date (see `update_link`).
     """
@@ -343,7 +348,11 @@ def nearby_power(net: Any, w: int, count: int, begun: float, t: float) -> float:
 
 
 def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: float, end: float) -> float:
-    """Return the hazard of a frame with the power `signal` at w, while the first `count` in `net.nearby` interfere."""
+    """Return the hazard, -ln(probability of no bit error), of a frame that node w receives from `begin` to `end`.
+
+    `signal` is the frame's power at w, and the first `count` transmissions in `net.nearby` interfere. The hazard is
+    summed over the intervals in which the set of interferers is constant.
+    """
     t, total = begin, 0.0
     while t < end:
         until, noise, period = end, net.radio[NOISE], fading_period(net, t)
@@ -365,14 +374,17 @@ def fading_period(net: Any, t: float) -> int:
 
 
 def update_link(net: Any, v: int, w: int, e: int, period: int) -> None:
-    """Work out the power over link e in this coherence time, and the hazard of a bit without interference."""
+    """Cache the faded signal power of link e from node v to node w for the fading interval `period`.
+
+    Also cache the link's hazard per bit without interference, which is -ln(1 - bit error rate).
+    """
     net.link_period[e] = period
     net.link_mw[e] = net.mean_mw[e] * fading(net, v, w, period)
     net.link_hazard[e] = bit_hazard(net, net.link_mw[e] / net.radio[NOISE])
 
 
 def fading(net: Any, v: int, w: int, period: int) -> float:
-    """The factor of slow fading between two nodes, the same both ways."""
+    """Return the factor by which fading scales the power between nodes v and w during the interval `period`."""
     if net.radio[COHERENCE_S] == 0.0:
         return 1.0
     return net.fades[net.fade_index(min(v, w) << PAIR_BITS | max(v, w), period)]

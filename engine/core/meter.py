@@ -77,7 +77,10 @@ def frame_sizes(
 
 
 def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
-    """Count a frame between a client and its router, which nobody overhears. What a node sends to itself is no frame."""
+    """Count a frame of `size` bytes from node v to node w on the link between a client and its router.
+
+    `row` says whether it is control overhead or a publication. Nobody overhears it, and it is not counted if v is w.
+    """
     if v != w:
         net.traffic[row][v] += size
         net.traffic[SETTLED][v] += size
@@ -86,7 +89,11 @@ def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
 
 
 def occupy(radio_s: Any, w: int, now: float, begin: float, end: float) -> None:
-    """Record that node w's radio is busy from `begin` to `end`, and add any overlap with earlier frames to OVERLAP."""
+    """Record that node w's radio is busy from `begin` to `end`, and add any overlap with earlier frames to OVERLAP.
+
+    A frame such as an ACK is recorded at `now`, before it begins. The idle gap before it is kept in PAUSE_BEGIN and
+    PAUSE_END, so that a later frame within that gap does not count as overlapping.
+    """
     until = radio_s[BUSY_UNTIL][w]
     if until > begin:
         overlap = min(until, end) - begin
@@ -111,5 +118,5 @@ def settle(traffic: Any, v: int, receivers: Iterable[int]) -> None:
 
 
 def switch(radio_s: Any, v: int, on: bool, t: float) -> None:
-    """Record that node v is switched on or off at time t, from which its uptime is computed."""
+    """Record that node v is switched on or off at time t. The sum of off times minus on times gives its uptime."""
     radio_s[SWITCHED][v] += -t if on else t

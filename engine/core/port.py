@@ -27,7 +27,10 @@ class Port:
         self.unicast(v, -1, m)
 
     def unicast(self, v: int, j: int, m: Any) -> None:
-        """Send to the neighbour at slot j."""
+        """Send message m from node v to its neighbour slot j: count it, add it to the digest and trace, and transmit it.
+
+        The slot -1 means a broadcast, and lower slots mean the link between a client and its router.
+        """
         sim = self._sim
         kind = sim.kinds[type(m)]
         if j >= len(sim.peers[v]):
@@ -139,7 +142,10 @@ class Port:
         return names[w] if 0 <= w < len(names) else str(w)
 
     def slot_of(self, v: int, w: int) -> int | None:
-        """The slot through which v sends to w; None if the message is lost and counted. Raises ProtocolBug."""
+        """Return the neighbour slot through which node v sends to node w. Raises ProtocolBug if w is not a neighbour.
+
+        A real node's port may instead return None, which means that the message is lost and has been counted.
+        """
         peers = self._sim.peers[v]
         if w != v and w in peers:
             return peers.index(w)

@@ -32,7 +32,7 @@ def mix(z: int) -> int:
 
 
 def stream_base(seed: int, purpose: str) -> int:
-    """The part of the key that all streams of a purpose share; 64 bits."""
+    """Hash a purpose such as "timer" (with FNV-1a) and the seed into 64 bits, the base of each node's stream key."""
     h = 0xCBF29CE484222325
     for byte in purpose.encode():
         h = ((h ^ byte) * 0x100000001B3) & MASK
@@ -94,7 +94,10 @@ class Streams:
         return row.pop() if row else self.more(v)
 
     def more(self, v: int) -> float:
-        """Compute a new batch for node v, whose precomputed numbers are used up, and return its next number."""
+        """Compute a new batch of random numbers for node v, whose batch is used up, and return the first of them.
+
+        With numpy, the same call also refills the other nodes of v's block of NODES_PER_BATCH that have few numbers left.
+        """
         rows, computed = self.rows, self._computed
         if not NUMPY:
             rows[v] = uniforms_of(self._keys[v], computed[v] + 1, FIRST_BATCH)[::-1]

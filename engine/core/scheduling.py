@@ -31,7 +31,10 @@ def in_flight(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
 
 
 def nth_in_flight(sim: Simulator, v: int, w: int, name: str, nth: int) -> MessageCopy | None:
-    """The nth copy of this message in `in_flight`, counted from 1; None if there are fewer."""
+    """Return the nth oldest message called `name` that is in flight or delayed from node v to node w, or None.
+
+    `nth` counts from 1. Only the delayed copies that can be the nth are fetched, because there may be very many.
+    """
     carried = [copy for copy in _not_delayed(sim, v, w) if sim.spec.messages[copy.kind].name == name]
     skipped = max(0, nth - 1 - len(carried))  # so many delayed copies come before the nth in any case
     rest = sorted([*sim.held.oldest(v, w, name, slice(skipped, nth)), *carried], key=lambda copy: copy.seq)
@@ -62,7 +65,10 @@ def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:
 
 
 def release(sim: Simulator) -> int:
-    """Make the first delayed copy, which is due now, the next event. Returns its worst `disorder`."""
+    """Turn the first delayed message, which is due now, into the next frame to arrive, or drop it if its link is gone.
+
+    Return how far it arrives out of order: IN_ORDER, ACROSS_LAYERS or WITHIN_LAYER.
+    """
     copy = sim.delayed[0]
     sim.held.remove(copy)
     _, seq, v, w, kind, m, is_access, overtaken = copy
@@ -97,7 +103,10 @@ def _not_delayed(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
 
 
 def _receivers(sim: Simulator, v: int, j: int) -> list[int]:
-    """The nodes to which a frame of v for slot j is addressed."""
+    """Return the nodes that a frame from node v to slot j addresses.
+
+    The slot NONE means a broadcast, and lower slots mean the link between a client and its router.
+    """
     if j < NONE:
         return [access_slot(j)]
     return [sim.peers[v][slot] for slot in (sim.in_reach[v] if j == NONE else (j,))]

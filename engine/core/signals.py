@@ -31,7 +31,10 @@ class Signals(NamedTuple):
 
 
 def steps_up_to(farthest_m2: float) -> Any:
-    """Return the squared distances at which `power_mw` has an entry, up to two steps beyond `farthest_m2`."""
+    """Return the squared distances at which the table `power_mw` has an entry, up to two steps beyond `farthest_m2`.
+
+    They are the floats from 1.0 on whose lowest STEP bits are zero, so the leading bits of a float give its table index.
+    """
     last = int(np.float64(max(farthest_m2, 1.0)).view(np.int64)) >> STEP
     return (np.arange(FIRST, last + 3, dtype=np.int64) << STEP).view(np.float64)  # browsers have 32 bits
 
@@ -69,9 +72,11 @@ def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
     a, b, number = pairs
     dx, dy, dz = positions[:, a] - positions[:, b]
     squared = dx * dx + dy * dy + dz * dz
+    # The leading bits of the squared distance are the table index, and the other bits interpolate.
     bits = np.maximum(np.minimum(squared, signals.farthest_m2), 1.0).view(np.int64)
     step = (bits >> STEP) - FIRST
     share = (bits & ((1 << STEP) - 1)) * UNIT_OF_STEP
+    # A hash of the two grid cells, in sorted order, selects the shadowing factor.
     cell, key = node_keys(signals, positions[0], positions[1])
     first = cell[a] <= cell[b]
     word = mix(np.where(first, key[a], key[b]) + (np.where(first, cell[b], cell[a]) + 1) * np.uint64(GOLD))

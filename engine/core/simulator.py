@@ -98,7 +98,10 @@ class Simulator(SimulatorState):
             self._start_timers(v)
 
     def _dispatch(self) -> tuple[list[Any], list[Any]]:
-        """Return each message kind's handler, and the gate that filters the kind (None in the gate's layer and below)."""
+        """Return two lists indexed by message kind: the handler, and the gate that filters the kind, or None.
+
+        A gate is a layer's table of flags per neighbour. It filters the messages of the layers above that layer.
+        """
         handlers: dict[int, Any] = {}
         gates: dict[int, Any] = {}
         gate = None
@@ -156,7 +159,11 @@ class Simulator(SimulatorState):
     # --- running
 
     def run(self, until: float, budget: int | None = None) -> bool:  # noqa: C901
-        """Simulate all events up to and including time `until`. Return False if it stopped after `budget` events."""
+        """Simulate all events up to and including time `until`. Return False if it stopped after `budget` events.
+
+        Each iteration handles the earliest event: either the first frame in flight, or the first entry of the event queue.
+        For speed, attributes are copied into locals, and the common cases are inlined.
+        """
         until = float(until)  # the digest treats times and numbers differently
         if self.pending_receivers is not None:
             self._finish_frame()
@@ -179,6 +186,7 @@ class Simulator(SimulatorState):
         try:
             while True:
                 finished = events
+                # The next event is a frame: find its receivers, and call their handlers.
                 if frames and (not near or frames[0] < near[0]):
                     if frames[0][0] > until:
                         break
@@ -186,6 +194,7 @@ class Simulator(SimulatorState):
                     self.now = t
                     self.cause = seq
                     handler, gate = handlers[kind], gates[kind]
+                    # Fast path: a broadcast that no link can lose. Only the gate may filter it.
                     if j == NONE and undisturbed and not unreachable[v]:
                         receivers = receivers_of[v]
                         events += len(receivers)
@@ -214,6 +223,7 @@ class Simulator(SimulatorState):
                     self.now = t
                     self.cause = seq
                     events += 1
+                    # A periodic timer fires, and restarts with a jittered period.
                     if j == TIMER:
                         if alive[v]:
                             timers[kind](st, net, v)
@@ -261,7 +271,10 @@ class Simulator(SimulatorState):
         self.handlers[kind](self.st, self.net, v, j, m)
 
     def _let_through(self, t: float, seq: int, v: int, kind: int, gate: Any) -> list[tuple[int, int]]:
-        """Return the receivers of a lossless broadcast that only the gate filters: a fast path of `_receivers_of`."""
+        """Return the (node, slot) pairs that accept node v's lossless broadcast, and record a drop for each other receiver.
+
+        Node w accepts it if `gate[w][slot]`, its flag for the sender, is set. This is a fast path of `_receivers_of`.
+        """
         reached, words = [], self.digest.words if self.observing else []
         words.append(seq)
         for receiver in self.receivers[v]:
@@ -325,7 +338,10 @@ class Simulator(SimulatorState):
     def hand_over(
         self, t: float, seq: int, v: int, kind: int, m: Any, receivers: list[tuple[int, int]]
     ) -> None:
-        """Call the handler of v's message at each of these receivers."""
+        """Call the handler of node v's message m at each receiver, which is given as (node, its slot for v).
+
+        A fused handler, if there is one, serves all receivers in a single call.
+        """
         if self.delayed:
             self.note_overtaking(seq, v, kind, receivers)
         if self.traced[kind]:
@@ -356,6 +372,7 @@ class Simulator(SimulatorState):
                 return False
             self.run(self.event_queue.near[0][0], 1)
             return True
+        # The next event is a frame. Its first step finds the receivers, and each step serves one of them.
         t, seq, v, j, kind, m = self.frames_in_flight[0]
         self.now = t
         self.cause = seq
@@ -390,6 +407,7 @@ class Simulator(SimulatorState):
     # --- changes of the network, between calls of `run`
 
     def set_alive(self, v: int, alive: bool) -> None:
+        """Switch node v on or off. A crash discards its pending one-shot timers; a restart creates its node object anew."""
         if alive != self.alive[v]:
             switch(self.radio_s, v, alive, self.now)
         if not alive:
@@ -463,6 +481,7 @@ class Simulator(SimulatorState):
             ends = []
             for a, b in ((v, w), (w, v)):
                 j = bisect_left(self.peers[a], b)
+                # The neighbours from slot j on move up by one slot, so their reverse slots change.
                 for x, back in zip(self.peers[a][j:], self.reverse_slots[a][j:], strict=True):
                     self.reverse_slots[x][back] += 1
                     changed.add(x)

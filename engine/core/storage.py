@@ -33,7 +33,10 @@ FEW, TOGETHER = 64, 1 << 16
 
 
 def widths(field: Field, v: int, peers: Peers, env: Env, par: Any) -> list[Any]:
-    """The sizes of node v's part of a field: an int per axis, or a list where rows differ."""
+    """Return the length of each axis of a state field at node v. A field that this run does not need has the lengths 0.
+
+    The axis "near" has a row for each neighbour, as long as that neighbour's degree, so it gives a list of lengths.
+    """
     if field.kind.needs and not field.kind.is_needed(env, par):
         return [0 for _ in field.axes]
     return [
@@ -72,7 +75,10 @@ def entries(spec: ProtocolSpec, degrees: Sequence[int], env: Env, par: Any, know
 
 
 def make(field: Field, v: int, peers: Peers, env: Env, par: Any) -> Any:
-    """Return node v's part of a field with its values at power-on."""
+    """Return the initial value of a state field at node v: a number, a list, or a table, depending on the field's axes.
+
+    A large table with a row per neighbour is stored sparsely, as `LongRows`.
+    """
     start = field.kind.initial(env, v)
     sizes = widths(field, v, peers, env, par)
     if not sizes:
@@ -94,13 +100,16 @@ def columns(spec: ProtocolSpec) -> Iterator[tuple[str, Field]]:
 
 
 def crowded(spec: ProtocolSpec, par: Any, degree: int) -> int:
-    """Return `Env.crowded` for this maximum degree: 1 if it exceeds the neighbour limit and some field needs CROWDED."""
+    """Return 1 if the largest `degree` exceeds the protocol's neighbour limit and the protocol has fields for that case.
+
+    Otherwise return 0. The result is stored in `Env.crowded`, and decides whether these fields are allocated.
+    """
     is_over = degree > getattr(par, spec.name_of(Role.MOST_NEIGHBOURS), degree)
     return int(is_over and any(field.kind.needs == CROWDED for _, field in columns(spec)))
 
 
 def make_crowded(spec: ProtocolSpec, st: Any, peers: Peers) -> None:
-    """Mark the network as crowded, and allocate the fields that need CROWDED at all nodes."""
+    """Allocate, at all nodes, the state fields that are needed only once a node exceeds the protocol's neighbour limit."""
     st.env.crowded = 1
     for key, field in columns(spec):
         if field.kind.needs == CROWDED:
@@ -246,7 +255,10 @@ def make_room_for_positions(
 
 
 def _widen(row: list[Any], field: Field, v: int, peers: Peers, st: Any, j: int) -> None:
-    """Enlarge node v's part of a field to its present size: with a new slot at j, other entries at the end."""
+    """Enlarge `row`, node v's list or table of a state field, to the size that the network now requires.
+
+    New entries get the initial value. They are inserted at index j on the axis of neighbour slots, and else appended.
+    """
     start, (size, *inner) = field.kind.initial(st.env, v), widths(field, v, peers, st.env, st.par)
     fresh = [[start] * inner[0] if inner else start for _ in range(size - len(row))]
     _insert(row, fresh, field.axes[0], j)
@@ -298,6 +310,7 @@ def corrupt(  # noqa: C901
             for v, x in zip(nodes, drawn, strict=True):
                 column[v] = x
             continue
+        # The rows of a table are collected and filled in batches, which is faster than drawing row by row.
         rows: list[list[Any]] = []
         slots: list[int] = []
         waiting = 0  # entries of these rows

@@ -28,7 +28,10 @@ LEAST_ROOM = 8
 
 
 def add_transmission(net: Any, v: int, now: float, begin: float, end: float) -> None:
-    """Add a transmission by node v. Forget those that ended before `tx_since`: they overlap none that is still going on."""
+    """Add node v's transmission from `begin` to `end` to the ring buffer, and drop those that can no longer interfere.
+
+    A transmission is dropped once it ended before `tx_since`, the earliest start of any transmission still going on.
+    """
     counters, times, mask = net.tx_counters, net.tx_time, len(net.tx_node) - 1
     i = counters[NEXT] & mask
     net.tx_node[i] = v
@@ -63,7 +66,7 @@ def others_send(net: Any, v: int, begin: float, end: float) -> bool:
 
 
 def lasts_beyond(net: Any, end: float, t: float) -> bool:
-    """Whether a transmission with this end is not over at t, and not forgotten."""
+    """Return whether a transmission that ends at `end` is still on the air after time t, and is still tracked."""
     return end > t and end >= net.tx_since[0]
 
 
@@ -80,6 +83,7 @@ def find_nearby(net: Any, w: int, but: int, t: float) -> int:
         fill_lists(net)
     heard, nearby, nearby_mw, nodes, times = net.heard, net.nearby, net.nearby_mw, net.tx_node, net.tx_time
     room, top, since = counters[ROOM], net.heard_count[w], net.tx_since[0]
+    # Walk w's list from the newest entry. Each entry is a pair (number of the transmission, mean power).
     for k in range(top - 1, max(0, top - room) - 1, -1):
         at = 2 * (w * room + (k & (room - 1)))
         number = int(heard[at])
@@ -91,6 +95,7 @@ def find_nearby(net: Any, w: int, but: int, t: float) -> int:
         count += (nodes[i] != but) & (end > t) & (end >= since)
     if top <= room:
         return count
+    # The list was too short to reach back far enough: ask for longer lists, and search everything.
     counters[CROWDED] = 1
     return search_all(net, w, but, t, 0)
 

@@ -17,7 +17,11 @@ def refuse_python(text: str, name: str) -> None:
 
 
 def holds_code(place: Loc, value: object) -> bool:
-    """Return whether the unknown field at this path is meant to hold code. In a network or an event, `source` is a node."""
+    """Return whether an unknown field of a document, at the path `place`, looks like an attempt to embed Python code.
+
+    A field `code` always does. `source`, `plugin`, `script` and `python` do too, but in a network, event, workload or
+    mobility model only if the value has several lines or ends in ".py", because `source` may name a node there.
+    """
     *above, name = place
     if name not in ("source", "plugin", "script", "python"):
         return name == "code"

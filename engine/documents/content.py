@@ -113,7 +113,7 @@ def _includes(wide: Any, narrow: Any) -> bool:
 
 
 def key(name: str, value: Any) -> int:
-    """Return the 31-bit hash under which an attribute's value meets the filters that may match it.
+    """Return a 31-bit hash of an attribute and its value, which is equal for an event and the filters that may match it.
 
     For a number, only the attribute's name is hashed, because filters give ranges. For text, the name and the first topic
     level are hashed, because wildcards may follow.

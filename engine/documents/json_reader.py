@@ -108,6 +108,10 @@ def check_tree(tree: object, what: str = "scenario", *, finite: bool = True) -> 
 
 
 def _check_scalar(value: object, place: _Location | None, what: str) -> None:
+    """Raise ScenarioError unless the value is valid Unicode text, a finite number of printable size, a Boolean or None.
+
+    `place` is the value's location in the document, and `what` is the document's name, for the error message.
+    """
     if isinstance(value, str) and not _is_valid_text(value):
         raise ScenarioError(_path(place, what), ascii(value), "valid Unicode text", "an unpaired surrogate")
     if isinstance(value, float) and not math.isfinite(value):
@@ -120,6 +124,10 @@ def _check_scalar(value: object, place: _Location | None, what: str) -> None:
 
 
 def _check_keys(fields: dict[Any, Any], place: _Location | None, what: str) -> None:
+    """Raise ScenarioError if a JSON object repeats a key, or has a key that is not valid Unicode text.
+
+    `place` is the object's location in the document, and `what` is the document's name, for the error message.
+    """
     if isinstance(fields, _WithRepeatedKey):
         path = _path(_Location(fields.key, place), what)
         raise ScenarioError(path, fields.key, "each field at most once", "field given twice")
@@ -134,7 +142,7 @@ def _is_valid_text(text: str) -> bool:
 
 
 def _is_surely_valid(value: object) -> bool:
-    """A fast check that is true for most values of a big document."""
+    """Return True for None, ASCII text and ordinary numbers, which need no further check. False means "check it fully"."""
     if isinstance(value, str):
         return value.isascii()
     if isinstance(value, float):

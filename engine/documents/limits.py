@@ -89,6 +89,6 @@ def most_links() -> int:
 
 
 def reason() -> str:
-    """Return the end of an error message that names the memory behind `most_nodes` and `most_links`, or ""."""
+    """Return a suffix such as " with 8 GB of memory" for an error about a network's size; "" without a memory limit."""
     size = memory()
     return "" if size is None else f" with {size / 1e9:.3g} GB of memory"

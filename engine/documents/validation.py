@@ -198,5 +198,6 @@ def _tag_of(model: Any, tag: str) -> str:
 
 
 def _field_names(spec: Any) -> list[str]:
+    """Return the JSON field names of the first pydantic model in a type annotation, or [] if it contains no model."""
     model = next((m for m in _members(spec) if _is_model(m)), None)
     return [f.alias or n for n, f in model.model_fields.items()] if model is not None else []

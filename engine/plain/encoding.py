@@ -96,7 +96,10 @@ class Declared:
         self.readers: dict[int, Callable[[Reader], Any]] = {}
 
     def allow(self, form: Form) -> None:
-        """Add a form under a new tag. Raises CannotSend if another form already encodes the same type."""
+        """Register `form`, the encoder and decoder for one type that this annotation allows, under a numeric tag.
+
+        Raises CannotSend if a different encoder is already registered for that type, as in `list[int] | list[str]`.
+        """
         tag, write = self.writers.get(form.types[0], (len(self.readers), form.write))
         if write is not form.write:
             raise CannotSend(f"{self.text}, which has two kinds of {form.types[0].__name__}")
@@ -104,7 +107,10 @@ class Declared:
         self.readers[tag] = form.read
 
     def small_tags(self) -> dict[type, int]:
-        """Return the tags of the types whose values below `SMALL` take one word and one field. None is written as 0."""
+        """Return the type tag for each of None, bool, int and NodeId that this annotation allows.
+
+        A value of these types below `SMALL` takes one word, so `Signature.pack` encodes it on a fast path. None is 0.
+        """
         return {kind: self.writers[kind][0] for kind in (NoneType, bool, int, NodeId) if kind in self.writers}
 
     def write(self, value: Any, out: Writer) -> None:
@@ -136,7 +142,7 @@ class Types:
         return self._known[hint]
 
     def _forms(self, hint: Any) -> Iterator[Form]:
-        """Yield a form for each type that the annotation allows."""
+        """Yield an encoder and decoder (`Form`) for each type that the annotation allows, descending into unions."""
         origin, given = get_origin(hint) or hint, get_args(hint)
         self.has_publications |= hint is Publication
         if hint in (Any, object) or origin in (Union, UnionType, Literal):
@@ -160,7 +166,7 @@ class Types:
             yield self._own_form(hint)
 
     def _own_form(self, kind: Any) -> Form:
-        """Return the form for a named tuple, dataclass or enumeration. Raises CannotSend for any other type."""
+        """Return the encoder and decoder for a named tuple, dataclass or enum. Raises CannotSend for any other type."""
         is_tuple = isinstance(kind, type) and issubclass(kind, tuple) and hasattr(kind, "_fields")
         if not (isinstance(kind, type) and (is_tuple or is_dataclass(kind) or issubclass(kind, Enum))):
             raise CannotSend(_as_written(kind))
@@ -214,6 +220,7 @@ def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Decl
     """Return the form for lists, tuples, deques or sets of `item`. Values of `types` are decoded as `arrives`."""
 
     def write(values: Any, out: Writer) -> None:
+        """Encode a collection as its length and then its items. A deque's `maxlen` comes first, and sets are sorted."""
         out.has_containers = True
         if arrives is deque:
             out.words.append(-1 if values.maxlen is None else values.maxlen)
@@ -222,6 +229,7 @@ def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Decl
             item.write(value, out)
 
     def read(source: Reader) -> Any:
+        """Decode a collection: a deque's `maxlen` (-1 for none), then the length, then the items."""
         limit = [maxlen] if arrives is deque and (maxlen := next(source.words)) >= 0 else []
         return arrives([item.read(source) for _ in range(next(source.words))], *limit)
 
@@ -232,6 +240,7 @@ def _dictionary(kind: type, keys: Declared, values: Declared) -> Form:
     """Return the form for dictionaries of the class `kind` with these codecs for keys and values."""
 
     def write(entries: Any, out: Writer) -> None:
+        """Encode a dictionary as its length and its keys and values. The index of a defaultdict's factory comes first."""
         out.has_containers = True
         if kind is defaultdict:
             factory = SortedSet if entries.default_factory is set else entries.default_factory
@@ -247,6 +256,7 @@ def _dictionary(kind: type, keys: Declared, values: Declared) -> Form:
             values.write(value, out)
 
     def read(source: Reader) -> Any:
+        """Decode a dictionary: the index of a defaultdict's factory, then the length, then the keys and values."""
         factory = [_FACTORIES[next(source.words)]] if kind is defaultdict else []
         return kind(*factory, {keys.read(source): values.read(source) for _ in range(next(source.words))})
 
@@ -259,6 +269,7 @@ def _record(
     """Return the form for a value with fixed fields. `split` gives its fields' values, and `build` is the reverse."""
 
     def write(record: Any, out: Writer) -> None:
+        """Encode the fields of a record in order. Raises Unfit if a tuple has another length than its annotation."""
         out.has_containers = True
         if kind is tuple and len(record) != len(parts):
             raise Unfit(record, f"tuple[{', '.join(part.text for part in parts)}]")
@@ -266,6 +277,7 @@ def _record(
             part.write(value, out)
 
     def read(source: Reader) -> Any:
+        """Decode the fields of a record in order, and build the record from them."""
         return build([part.read(source) for part in parts])
 
     return Form((kind,), write, read)
@@ -302,38 +314,49 @@ def _write_int(value: int, out: Writer) -> None:
 
 
 def _read_int(source: Reader) -> int:
+    """Decode an integer: either a single word, or the marker `_LONG` followed by the bytes of a large integer."""
     word = next(source.words)
     return word if word != _LONG else int.from_bytes(_read_bytes(source), "little", signed=True)
 
 
 def _write_float(value: float, out: Writer) -> None:
+    """Encode a float exactly, as the two 32-bit halves of its IEEE 754 form, and add its size on the air."""
     out.words += _HALVES.unpack(_DOUBLE.pack(value))
     out.fields += 64 // FIELD_BITS
 
 
 def _read_float(source: Reader) -> Any:
+    """Decode a float from two words, which are the 32-bit halves of its IEEE 754 form."""
     return _DOUBLE.unpack(_HALVES.pack(next(source.words), next(source.words)))[0]
 
 
 def _write_bytes(data: bytes, out: Writer) -> None:
+    """Encode bytes as their length and one word per byte. On the air, the length takes a field and two bytes share one."""
     out.words += (len(data), *data)
     out.fields += 1 + (8 * len(data) + FIELD_BITS - 1) // FIELD_BITS
 
 
 def _read_bytes(source: Reader) -> bytes:
+    """Decode bytes, which are stored as their length followed by one word per byte."""
     return bytes(islice(source.words, next(source.words)))
 
 
 def _read_none(source: Reader) -> None:
+    """Decode None by skipping its placeholder word."""
     next(source.words)
 
 
 def _read_node(source: Reader) -> NodeId:
+    """Decode a node from its number, and look up its name."""
     number = next(source.words)
     return node_id(number, source.name_of(number))
 
 
 def _write_publication(p: Publication, out: Writer) -> None:
+    """Encode a publication's id, channel and publisher, and list the receiver's copy, which has one more hop, in `out`.
+
+    Raises Unfit if one of the three is not a non-negative 63-bit integer.
+    """
     parts: tuple[object, ...] = p.id, p.channel, p.publisher
     if not all(isinstance(x, int) and 0 <= x < 1 << 63 for x in parts):
         raise Unfit(p, "a publication that `publish` or a message has given")
@@ -343,6 +366,7 @@ def _write_publication(p: Publication, out: Writer) -> None:
 
 
 def _read_publication(source: Reader) -> Publication:
+    """Decode a publication from its id, channel and publisher, and give it the next of the message's hop counts."""
     return copy_after(next(source.hops), next(source.words), next(source.words), _read_node(source))
 
 

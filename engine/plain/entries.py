@@ -92,7 +92,10 @@ def _attributes(value: Any) -> dict[str, Any]:
 
 
 def _hidden_parts(value: Any) -> list[Any]:
-    """The contents of an object without attributes, such as an array, an iterator or a partial function."""
+    """Return the contents of an object without attributes, such as an array or an iterator, so that they count as memory.
+
+    A buffer gives one byte per item. Other objects give what pickle would save, or else what the garbage collector sees.
+    """
     with suppress(TypeError, ValueError), memoryview(value) as items:
         return [bytes(items.nbytes // items.itemsize)]
     if type(value).__module__ != "itertools":  # pickling these is deprecated

@@ -56,7 +56,10 @@ class Objects:
         self._names = {name for code in own.codes for name in code.co_names}
 
     def on_start(self, st: Any, net: Any, v: int, j: int, m: Start) -> None:
-        """Give node v a new object, and start it."""
+        """Create the object that represents node v, at power-on or after a reboot, and call its `__init__` and `start`.
+
+        The object gets its links to the engine and the parameters. Then `subscribe` is called for each subscribed channel.
+        """
         node = st.own.node[v] = object.__new__(self.cls)
         node._ringcast_st, node._ringcast_net, node._ringcast_id = st, net, v
         node._ringcast_node, node._ringcast_known = node_id(v, net.node_name(v)), ()
@@ -70,6 +73,10 @@ class Objects:
             self.cls.subscribe(node, channel)
 
     def variables(self, st: Any, v: int, *, copied: bool = False) -> Mapping[str, Any]:
+        """Return the attributes of node v's object by name, except parameters that still have their configured value.
+
+        With `copied`, return copies if the node can be saved. A node that has not started is stored as 0, and has none.
+        """
         given, node = self._parameters.values(st.par), st.own.node[v]
         if copied and node != 0:
             with suppress(ProtocolBug):
@@ -82,12 +89,14 @@ class Objects:
         }
 
     def neighbours(self, st: Any, v: int, name_of: Callable[[int], str]) -> Set[int] | None:
+        """Return the nodes with which node v has a working link, or None if the protocol has no neighbourhood layer."""
         if (hood := getattr(st, "hood", None)) is None:
             return None
         peers = (w for w, up in zip(hood.peer[v], hood.up[v], strict=True) if up and w != v)
         return SortedSet(node_id(w, name_of(w)) for w in peers)
 
     def why_not_delivered(self, st: Any, node: Any, p: Any) -> str | None:
+        """Return why `node.deliver(p)` does nothing; None if it delivers, or if the class overrides `deliver`."""
         if type(p) is not Publication or getattr(type(node), "deliver", None) is not Protocol.deliver:
             return None
         v, name = node._ringcast_id, node._ringcast_node
@@ -96,26 +105,36 @@ class Objects:
         return None if st.own.wants[v] >> p.channel & 1 else f"{name} does not subscribe"
 
     def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
+        """Return the call that each pending timer of node v will make, keyed by the timer's expiry message."""
         pending = getattr(st.own.node[v], "_ringcast_timers", {})
         return {timer._fire: call_of(timer, self._arguments) for timer in pending.values()}
 
     def is_cancelled(self, st: Any, v: int, m: Any) -> bool:
+        """Return whether m is the expiry message of a timer that is no longer pending at node v."""
         return type(m) is Fire and m.timer not in getattr(st.own.node[v], "_ringcast_timers", ())
 
     def publications(self, st: Any, v: int) -> Sequence[int]:
+        """Return the ids of the publications in the attributes and pending timers of node v."""
         return publications_held(st.own.node[v])
 
     def count_values(self, st: Any, v: int) -> int:
+        """Count the scalar values in the attributes of node v, as a measure of its memory use."""
         return count_values(self.variables(st, v).values())
 
     def entries(self, st: Any, v: int, most: int) -> dict[str, int]:
+        """Return node v's memory use per attribute, in 64-bit entries; empty if the node has not started.
+
+        Counting stops above `most`.
+        """
         node = st.own.node[v]
         return {} if node == 0 else entries_of(node, self._names.union(dir(self.cls)), most)
 
     def saved(self, node: Any) -> str:
+        """Serialise a node's object as text for a snapshot. A node that has not started gives ""."""
         return self._saver.saved(node) if isinstance(node, Protocol) else ""
 
     def restored(self, saved: str, st: Any, net: Any) -> Any:
+        """Rebuild a node's object from `saved`, and connect it to the run. "" gives 0, a node that has not started."""
         if not saved:
             return 0
         node = self._saver.restored(saved)
@@ -188,6 +207,7 @@ def _sender(signature: Signature) -> Callable[..., None]:
     pack, count = signature.pack, len(signature.names)
 
     def send(self: Recipients, /, *values: Any, **named: Any) -> None:
+        """Encode the arguments as a message, and broadcast it (`self.all`) or send it to one neighbour (`self.to`)."""
         node = self._node
         m = pack(signature.bound(values, named) if named or len(values) != count else values)
         v, net = node._ringcast_id, node._ringcast_net
@@ -203,6 +223,7 @@ def _receiver(signature: Signature) -> Handler:
     method, unpack = signature.method, signature.unpack
 
     def receive(st: Any, net: Any, v: int, j: int, m: Any) -> None:
+        """Call the `@message` method of node v with the sender, who is in slot j, and the decoded arguments of m."""
         w, values = net.sender(v, j), m.shared_values or unpack(m, net.node_name)
         method(_node(st, net, v), node_id(w, net.node_name(w)), *values)
 
@@ -266,6 +287,7 @@ def on_timer(st: Any, net: Any, v: int, j: int, m: Fire) -> None:
 
 
 def on_corrupt(st: Any, net: Any, v: int, j: int, m: Corrupt) -> None:
+    """Handle a memory fault at node v by calling the `corrupt` method that the protocol's class defines."""
     node = _node(st, net, v)
     type(node).corrupt(node)
 

@@ -144,6 +144,7 @@ class _Arguments(Packed):
         return dict(zip(self.signature.names, self.signature.unpack(self, name_of), strict=True))
 
     def is_well_formed(self: Any) -> bool:
+        """Return whether decoding and encoding this message gives the same words, and its hop counts are in range."""
         try:
             again = self.signature.pack(self.signature.unpack(self, str))
             hops = self.words[len(self.words) - self.payloads :]
@@ -152,6 +153,10 @@ class _Arguments(Packed):
             return False
 
     def check_received(self, channels: int, ids: int) -> None:
+        """Validate a message from a real network. Raises ValueError if it is malformed or nested too deeply.
+
+        Its channels must be below `channels`, and its node ids below `ids`.
+        """
         try:
             arguments = self.arguments(str)
         except Exception as error:  # the words may be anything
@@ -169,6 +174,7 @@ class _Arguments(Packed):
             raise ValueError("its words are not those of its values")
 
     def corrupted(self: Any, stream: Stream, env: Env) -> Any:
+        """Return a well-formed message of the same type whose arguments have random values, to simulate corruption."""
         values = self.signature.unpack(self, str)
         m = self.signature.pack([_scrambled(value, stream, env) for value in values])
         m.shared_values = None  # the nodes among them lack their names

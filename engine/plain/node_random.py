@@ -25,6 +25,7 @@ class NodeRandom(Random):
         bits = 0
         for _ in range(0, k, _BITS):
             bits = bits << _BITS | int(self.random() * (1 << _BITS))
+        # Drop the surplus bits of the last 32-bit draw.
         return bits >> -k % _BITS
 
     def choice(self, seq: Any) -> Any:
@@ -54,4 +55,5 @@ class NodeRandom(Random):
 
 
 def _indexable(items: Iterable[Any]) -> Any:
+    """Return the items as a sequence that `random.choice` can index. A set, for example, becomes a list."""
     return items if isinstance(items, list | tuple | range | str) else list(items)

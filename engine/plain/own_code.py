@@ -76,7 +76,11 @@ class OwnCode:
         return any(step.opname in ("LOAD_ATTR", "LOAD_METHOD") and step.argval == name for step in steps)
 
     def needs_neighbours(self) -> bool:
-        """Whether the code reads a node's `neighbours`. An attribute of that name in another class does not count."""
+        """Return whether the protocol's bytecode uses a node's `neighbours`, so that it needs the neighbourhood layer.
+
+        `self.neighbours` in a method of the protocol always counts. Any other `x.neighbours` counts only if no helper
+        class has such an attribute and no code assigns it (`is_taken`), because x may then be something else.
+        """
         own_scopes = tuple(f"{base.__qualname__}." for base in self._bases)
         others = [cls for cls in self.classes if cls not in self._bases]
         other_scopes = tuple(f"{cls.__qualname__}." for cls in others)
@@ -97,7 +101,10 @@ class OwnCode:
         return is_read and not is_taken
 
     def metric_names(self, method: str) -> list[str]:
-        """Return the string literals in the calls of a method of `self` or `node`, such as `count`, found in bytecode."""
+        """Return the metric names that the protocol passes as string literals to `method`, which is "count" or "observe".
+
+        The bytecode is searched for calls such as `self.count("retries")` and `node.count("retries")`.
+        """
         found = set()
         for code in self.codes:
             steps = list(dis.get_instructions(code))
@@ -138,7 +145,11 @@ def _loaded_name(load: dis.Instruction) -> object:
 
 
 def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) -> list[str]:
-    """The string constants between the parentheses after a method's name, except operands and formatted strings."""
+    """Return the string literals among the arguments of a method call, from its bytecode.
+
+    `method` is the instruction that loads the method, and `following` are the instructions after it. Operands, as in
+    `x == "a"`, are left out. A call that contains an f-string gives nothing.
+    """
 
     def span(step: dis.Instruction) -> tuple[tuple[int, int], tuple[int, int]]:
         """Return the (line, column) at which an instruction's source begins, and at which it ends."""

@@ -252,7 +252,10 @@ def _start_timer(
     arguments: tuple[Any, ...],
     period_s: float | None,
 ) -> Timer:
-    """Create a timer of the node, and schedule its first call `first_s` seconds from now."""
+    """Create a timer that calls `function(*arguments)` in `first_s` seconds, and then every `period_s` unless that is None.
+
+    The expiry message of a one-shot timer names the first publication among the arguments, which is thus in transit.
+    """
     node._ringcast_last_timer = number = node._ringcast_last_timer + 1
     held = next((x.id for x in arguments if type(x) is Publication), NONE) if period_s is None else NONE
     timer = Timer(_new_tuple(Fire, (number, held)), node, function, arguments, period_s)

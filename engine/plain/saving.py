@@ -75,6 +75,11 @@ class _Pickler(pickle.Pickler):
         self._places, self._without = places, without
 
     def reducer_override(self, value: Any) -> Any:
+        """Tell pickle how to rebuild the values that it cannot store by name, or return NotImplemented for all others.
+
+        The protocol's own classes and functions are stored by index. Nodes, lambdas, bound methods, `itertools.count`
+        and closure cells are rebuilt from their parts.
+        """
         if (place := self._places.get(id(value))) is not None:
             return _own, (place,)
         if isinstance(value, Protocol):
@@ -105,6 +110,7 @@ class _Unpickler(pickle.Unpickler):
         self._things = things
 
     def find_class(self, module: str, name: str) -> Any:
+        """Look up a global as usual, but give `_own` the list of the protocol's classes and functions to index."""
         if (module, name) == (__name__, _own.__name__):
             return partial(_own, things=self._things)
         return super().find_class(module, name)
@@ -132,6 +138,7 @@ def _function(
 
 
 def _method(function: FunctionType, owner: object) -> MethodType:
+    """Rebuild a bound method, while unpickling."""
     return MethodType(function, owner)
 
 
@@ -140,6 +147,7 @@ def _set_defaults(function: FunctionType, defaults: tuple[Any, Any]) -> None:
 
 
 def _cell() -> CellType:
+    """Create an empty closure cell, while unpickling."""
     return CellType()
 
 

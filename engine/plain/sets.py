@@ -107,6 +107,7 @@ def _returning(result: type, operation: Callable[..., Any]) -> Callable[..., Any
 
 
 def _refuse_change(*_: Any) -> NoReturn:
+    """Raise ProtocolBug. This replaces every mutating method of the read-only `GivenSet`."""
     remedy = "Make a copy that you can change, as in self.peers = set(self.neighbours)"
     raise ProtocolBug("self.neighbours and self.subscriptions cannot be changed", remedy=remedy)
 

@@ -68,12 +68,16 @@ LIMITS = (
 
 
 def completed(spec: ProtocolSpec) -> ProtocolSpec:
-    """Return the protocol with the missing fields and parameters that its imported built-in functions need."""
+    """Return the plug-in's protocol with the state fields and parameters that its imported built-in functions need.
+
+    A plug-in for an earlier version declares its own state, and lacks what these functions have started to use since.
+    """
     spec, used = _with_variables(spec), _functions(spec.rules)
     read = {name for f in used if is_built_in(f) for name in names(f.__code__)}
     layers, declared = [], {p.name for p in spec.all_params()}
     for layer in spec.layers:
         hints = _hints(layer.state)
+        # Add the bookkeeping fields of this layer's tables, if a built-in function reads them.
         kinds = {name: kind for table, x in STATISTICS.items() if table in hints for name, kind in x.items()}
         added = tuple(
             (k, Annotated[Table[int], "1", x] if x.needs else Annotated[Column[int], x])
@@ -83,6 +87,7 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
         if layer.key == NEIGHBOURHOOD.key and "heard_group" in read:
             missing = (f.name for f in fields_of(Hood) if f.kind.needs == CROWDED and f.name not in hints)
             added += tuple((name, _hints(Hood)[name]) for name in missing)
+        # A parameter is needed if it is the size of a table. Those that functions read go to the top layer.
         needed = {axis for f in fields_of(layer.state) for axis in f.axes} | (
             read if layer is spec.layers[-1] else set()
         )
@@ -96,7 +101,10 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
 
 
 def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
-    """Add the missing fields and parameters that version 2.2.0 introduced, and name them in a DeprecationWarning."""
+    """Add the fields and parameters that built-in functions need since version 2.2.0 to a plug-in that imports them.
+
+    `ADDED` lists them for each built-in module. A DeprecationWarning names whatever the plug-in had not declared.
+    """
     used, timed = _functions(spec.rules), _functions(timer for x in spec.layers for timer in x.every)
     own_names = {name for f in used if not is_built_in(f) for name in names(f.__code__)}
     for module, (model, added) in ADDED.items():
@@ -104,6 +112,7 @@ def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
         layer = next((x for x in spec.layers if x.key == model.key), None)
         if layer is None or read.isdisjoint(added):
             continue
+        # A counter that neither the plug-in nor an imported timer resets must never reach its limit.
         is_reset = own_names.union(*(names_read(timer) for timer in model.every if timer in timed))
         needed, hints = [name for name in added if name in read], _hints(model.state)
         fields = {
@@ -156,6 +165,7 @@ def _held_by(f: FunctionType) -> Iterator[object]:
 
 
 def _hints(state: type) -> dict[str, Any]:
+    """Return the annotation of each field of a state class, including its `Annotated` metadata."""
     return get_type_hints(state, include_extras=True)
 
 

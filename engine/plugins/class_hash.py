@@ -39,7 +39,7 @@ class _Description:
         self._seen: dict[int, tuple[int, Any]] = {}  # it keeps the values alive, so their ids stay unique
 
     def _is_own(self, thing: Any) -> bool:
-        """Whether the author wrote this class, function or module. Installed libraries are described by name only."""
+        """Return whether this class, function or module is the protocol author's, and not Ringcast's or a library's."""
         module = thing.__name__ if isinstance(thing, ModuleType) else getattr(thing, "__module__", None)
         file = getattr(sys.modules.get(str(module)), "__file__", None) or ""
         named = type("Named", (), {"__module__": module})

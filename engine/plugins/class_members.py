@@ -112,6 +112,7 @@ def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mist
         if not _fits(method, name):
             yield name, f"{name} has the wrong arguments", f"Write def {name}({_ARGUMENTS[name]})"
     elif not name.startswith("_"):
+        # A method such as `on_start` is a misspelt hook if it fits an undefined hook, and nothing calls it.
         spelt = re.sub(r"^(on|handle)_?", "", name.lower())
         meant = get_close_matches(_HOOK_MEANT.get(spelt, spelt), HOOKS, 1, 0.85)
         if (

@@ -131,6 +131,7 @@ def _mentions(x: ast.expr, attribute: str) -> bool:
 
 
 def _sets_timer(x: ast.AST) -> bool:
+    """Return whether this syntax node is a call such as `self.after(seconds, function)` or `self.every(…)`."""
     return isinstance(x, ast.Call) and getattr(x.func, "attr", "") in ("after", "every") and len(x.args) > 1
 
 

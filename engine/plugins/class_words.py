@@ -182,7 +182,7 @@ def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects |
 
 
 def _type(text: str) -> Words:
-    """Explain a TypeError with this message."""
+    """Return the plain explanation and remedy for a TypeError with the message `text`; empty if none is known."""
     if text.startswith("message() missing"):
         return Words("@message takes no parentheses", "Write @message on the line above the method")
     return words_for(_TYPES, text) or Words()

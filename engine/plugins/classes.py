@@ -73,7 +73,11 @@ def name_of(cls: type) -> str:
 
 
 def spec_of(cls: type[Protocol]) -> ProtocolSpec:
-    """The declaration of a protocol's class. Raises PluginError."""
+    """Validate a subclass of `Protocol`, and convert it to the `ProtocolSpec` that the engine runs. Raises PluginError.
+
+    On the way, its functions are recompiled with sorted sets and with a limit on loop iterations.
+    """
+    # `own` has the members that the author wrote, as opposed to those inherited unchanged from Protocol.
     members = {name: inspect.getattr_static(cls, name) for base in cls.__mro__[::-1] for name in vars(base)}
     own = {name: x for name, x in members.items() if x is not inspect.getattr_static(Protocol, name, None)}
     for name, problem, remedy in mistakes_in(cls, own):
@@ -110,6 +114,7 @@ class _Objects(Objects):
     """Adds a source line to errors in saving a node. Saving happens outside any rule, so the traceback has none."""
 
     def saved(self, node: Any) -> str:
+        """Serialise a node. If that fails, raise a PluginError at the line that probably stored the offending value."""
         try:
             return super().saved(node)
         except ProtocolBug as error:

@@ -228,7 +228,7 @@ def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
 
 
 def _instead_of_field(layer: Layer, field: str) -> str:
-    """An example of what to write if this field of the state is declared as a set, a dictionary or a list of these."""
+    """Return advice on what to declare instead, if this state field is a set, dictionary or similar; otherwise ""."""
     hint = _entry_type(layer.state, field)
     container = container_named(getattr(get_origin(hint) or hint, "__name__", ""))
     return container and instead_of(container, layer.key, field, has_state=True)

@@ -68,6 +68,7 @@ def load_answer(
 
 
 def _no_input(prompt: object = "") -> str:
+    """Replace the built-in `input` in a plug-in: raise EOFError instead of waiting for a user."""
     raise EOFError("input() is not available here")
 
 

@@ -91,10 +91,12 @@ def _is_over_a_dictionary(node: ast.AST) -> bool:
 
 @cache
 def _built_in_source() -> str:
+    """Return the source of all built-in protocols as one text, to recognise code that a plug-in has copied unchanged."""
     return "".join(file.read_text("utf-8") for file in sorted(PROTOCOLS.glob("*.py")))
 
 
 def _call(name: str) -> ast.Call:
+    """Return the syntax tree of the call `name()`."""
     return ast.Call(ast.Name(name, ast.Load()), [], [])
 
 
@@ -106,6 +108,7 @@ def _placed(new: Any, at: ast.stmt | ast.expr) -> Any:
 
 
 def _calls_itself(function: ast.FunctionDef) -> bool:
+    """Return whether the function is directly recursive, by its own name or through `self`."""
     called = (node.func for line in function.body for node in ast.walk(line) if isinstance(node, ast.Call))
     return any(ast.unparse(name) in (function.name, f"self.{function.name}") for name in called)
 
@@ -115,6 +118,7 @@ def counter() -> Callable[[], bool]:
     left, watch = STRIDE, _Watch()
 
     def count() -> bool:
+        """Count one loop iteration, and check the limit when the countdown ends. Return True, to serve as a filter too."""
         nonlocal left
         left -= 1
         if left <= 0:
@@ -134,7 +138,11 @@ class _Watch:
         self._outermost = (sys.maxsize, 0)  # depth and line
 
     def look(self, frame: FrameType) -> int:
-        """Check the running loop against its limit, and return the iterations until the next check. Raises ProtocolBug."""
+        """Check whether the loop in `frame` has run too long, and return the number of iterations until the next check.
+
+        Iterations add up while the outermost call with a loop stays the same. Past the limit, each iteration is checked
+        for a while, to find the outermost loop that still runs. ProtocolBug is then raised in that loop.
+        """
         stack = (above for above, _ in walk_stack(frame))
         in_event = takewhile(lambda above: above.f_globals.get("__name__") != "engine.core.simulator", stack)
         looping = [above for above in in_event if COUNTER in above.f_code.co_names]
@@ -150,6 +158,7 @@ class _Watch:
         is_rule = "net" in function.f_code.co_varnames or self._held is not None
         if is_new:
             self._most = limit(0, is_rule=is_rule)
+        # Only when the basic limit is reached is it raised to fit the network and the node's state.
         if self._rounds == self._most:
             self._most = max(limit(_nodes(call), is_rule=is_rule), 20 * (self._held or 0))
         most = self._most

@@ -58,7 +58,10 @@ def with_warning(spec: ProtocolSpec) -> ProtocolSpec:
 
 
 def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> list["_Function"]:
-    """Analyse the functions of a file. A helper function's parameter has the meaning on which all its calls agree."""
+    """Return an analyser for each function among a file's syntax `nodes`. `declared` has the state's fields.
+
+    Whether a helper's parameter is a node, a slot or a plain number is inferred from its calls, if they all agree.
+    """
     defined = [x for x in nodes if isinstance(x, ast.FunctionDef)]
     uses = Counter(x.id for x in nodes if isinstance(x, ast.Name))
     uses.update(x.name for x in defined)
@@ -79,7 +82,7 @@ def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> 
 
 
 def _agreed(calls: list[dict[str, str]]) -> dict[str, str]:
-    """Return each parameter's meaning if it is the same in all calls. Calls that pass NONE do not count."""
+    """Return what each parameter stands for (node, slot or number) if all calls agree. Passing NONE does not count."""
     kinds = {name: {call.get(name, "") for call in calls} - {"NONE"} for name in calls[0]}
     return {name: found.pop() for name, found in kinds.items() if len(found) == 1}
 
@@ -128,7 +131,7 @@ class _Function:
         )
 
     def arguments(self, call: ast.Call, called: ast.FunctionDef) -> dict[str, str]:
-        """Return the meaning of each argument in this function's `call` of the function `called`, by parameter name."""
+        """Return, by parameter name, whether each argument in a `call` of `called` is a node, a slot or a plain number."""
         if any(isinstance(x, ast.Starred) for x in call.args):
             return {}
         given = dict(zip((x.arg for x in called.args.args), call.args, strict=False))
@@ -136,7 +139,7 @@ class _Function:
         return {name: self._as_argument(x) for name, x in given.items()}
 
     def _as_argument(self, x: ast.expr) -> str:
-        """Return the meaning that an argument passes to a parameter, or "NONE" for the constant NONE."""
+        """Classify an argument as NODE, SLOT or NUMBER, as "NONE" for the constant NONE, or as "" if it is unknown."""
         if getattr(x, "id", "") == "NONE":
             return "NONE"
         return self._meaning(x) or (NUMBER if self._is_no_node(x) else "")
@@ -208,7 +211,10 @@ class _Function:
         return False
 
     def _is_no_node(self, x: ast.expr) -> bool:
-        """Whether this is a slot, a channel, a counter or the number of a publication, or its remainder."""
+        """Return whether the expression is certainly not a node.
+
+        That holds for a slot, a channel, a loop counter or a publication's number, also modulo something.
+        """
         match self._value(x):
             case ast.BinOp(left, ast.Mod()):
                 x = left
@@ -267,6 +273,7 @@ class _Function:
         return None
 
     def _is_node(self, x: ast.expr) -> bool:
+        """Return whether the expression is certainly a node: `net.sender(…)`, or a state field that holds nodes."""
         match self._value(x):
             case ast.Call(ast.Attribute(ast.Name("net"), "sender")):
                 return True

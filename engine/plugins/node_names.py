@@ -95,6 +95,10 @@ class _Arguments(ast.NodeTransformer):
         self._variables = variables
 
     def visit(self, node: Any) -> Any:
+        """Wrap an expression that may be a node or a slot in a call of `NAMED`, so that `print` shows its name.
+
+        Other expressions are searched recursively, except where the value would be passed on instead of being formatted.
+        """
         if not isinstance(getattr(node, "ctx", ast.Load()), ast.Load):
             return node
         more: list[ast.expr] = []
@@ -184,6 +188,7 @@ def _of_field(f: Field) -> str:
 
 
 def _name(sim: SimulatorState, v: int) -> str:
+    """Return the name of node v, or its number as text if it has no name."""
     return sim.names[v] if 0 <= v < len(sim.names) else str(v)
 
 

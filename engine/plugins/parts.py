@@ -15,7 +15,7 @@ NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_name
 
 
 def is_foreign(thing: Any) -> bool:
-    """Whether a function or class is neither Ringcast's nor Python's."""
+    """Return whether a function or class may be a plug-in's: it is not from Ringcast, numpy or the standard library."""
     return str(getattr(thing, "__module__", "")).partition(".")[0] not in NOT_PLUGINS
 
 

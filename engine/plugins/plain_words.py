@@ -166,7 +166,11 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:  # noqa: C90
 
 
 def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, words: Words) -> Words | None:
-    """Explain an error from using the state as a set, dictionary or list, or from declaring it wrongly; else None."""
+    """Explain an error from using a layer's state as a set, dictionary or list, or from misdeclaring it; else None.
+
+    Each `st.KEY.FIELD` in the failing line is compared with the declared fields, to guess which container was meant.
+    `words` is the general explanation, whose problem is kept if there is no better description.
+    """
     line = linecache.getline(at.tb_frame.f_code.co_filename, at.tb_lineno)
     layers, text = {layer.key: layer for layer in spec.layers}, str(error)
     missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []

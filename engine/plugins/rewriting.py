@@ -35,7 +35,11 @@ def rewrite(own: OwnCode) -> bool:
 
 
 def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType]:
-    """Rewrite these functions of one file. Return the functions that its source lacks, for example after an edit."""
+    """Recompile these functions of one file with sorted sets and counted loops, and replace their code in place.
+
+    The file is compiled both unchanged and transformed. The unchanged version shows which code object belongs to each
+    function. Return the functions that are not found in it, for example because the file has been edited.
+    """
     text = "".join(linecache.getlines(path, functions[0].__globals__))
     try:
         written = _codes(ast.parse(text, path), path)
@@ -115,7 +119,10 @@ def _sort_constants(own: OwnCode) -> None:
 
 
 def _sorted(value: Any, depth: int = 0) -> Any:
-    """The value with sorted sets. A list or a dictionary is changed in place."""
+    """Return the value with each set in it replaced by a set that iterates in sorted order.
+
+    Nested lists and dictionaries are changed in place, and tuples are rebuilt, down to the depth `_DEEPEST_CONSTANT`.
+    """
     kind = type(value)
     if kind is set or kind is frozenset:
         return sorted_kind(kind)(value)
@@ -131,6 +138,7 @@ def _sorted(value: Any, depth: int = 0) -> Any:
 
 
 def _call(name: str, argument: Any) -> ast.expr:
+    """Return the syntax tree of `name(argument)`, with the source position of the argument."""
     return ast.copy_location(ast.Call(ast.Name(name, ast.Load()), [argument], []), argument)
 
 
@@ -138,19 +146,23 @@ class _SortedSets(ast.NodeTransformer):
     """Makes each expression that creates a set create a sorted set. Type tests stay, so they accept a library's sets."""
 
     def visit_Name(self, node: ast.Name) -> ast.expr:
+        """Wrap the names `set` and `frozenset` in a call that gives the sorted class at run time."""
         is_kind = node.id in ("set", "frozenset") and isinstance(node.ctx, ast.Load)
         return _call("sorted kind", node) if is_kind else node  # the name may have another meaning here
 
     def visit_Call(self, node: ast.Call) -> Any:
+        """Transform a call, but keep the types in `isinstance(x, set)`, so that it still accepts ordinary sets."""
         if getattr(node.func, "id", "") == "isinstance" and node.args:
             node.args[0] = self.visit(node.args[0])
             return node
         return self.generic_visit(node)
 
     def visit_MatchClass(self, node: ast.MatchClass) -> ast.MatchClass:
+        """Leave a pattern such as `case set():` unchanged, so that it still matches ordinary sets."""
         return node
 
     def visit_Set(self, node: ast.expr) -> ast.expr:
+        """Wrap a set literal or a set comprehension in a conversion to a sorted set."""
         return _call("sorted set", self.generic_visit(node))
 
     visit_SetComp = visit_Set  # noqa: N815

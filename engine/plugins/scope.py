@@ -34,6 +34,7 @@ class Scope:
         owner: type | None = None,
         assigned: Collection[str] = (),
     ) -> None:
+        """Collect the names in f that refer to shared values: globals, closures, defaults, `given`, and their aliases."""
         self._owner, self._assigned = owner, assigned
         self._nodes = nodes = list(ast.walk(tree))
         in_place = {node.target for node in nodes if isinstance(node, ast.AugAssign)}

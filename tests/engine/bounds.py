@@ -30,7 +30,10 @@ def check(numbers):
 
 
 def play(number, counts):
-    """Simulate a case, corrupt all state, and then issue requests. An index out of range raises ProtocolBug."""
+    """Simulate random scenario `number` in the compiled engine, corrupt all state, and then subscribe and publish.
+
+    An index out of range raises ProtocolBug. The result is always [], the "no problems" that `play_all` expects.
+    """
     document, middle, command = case(number)
     run = made(document, "compiled")
     if isinstance(run, str):

@@ -82,7 +82,11 @@ def made(document: Document, engine: str) -> Run | str:
 
 
 def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
-    """Simulate case `number` on both engines, and return their differences. `counts` collects statistics."""
+    """Simulate random scenario `number` on both engines, and return descriptions of their differences.
+
+    The runs are compared in the middle and at the end. In the middle, both get a live command, and runs resumed from the
+    compiled run join the comparison. `counts` collects statistics.
+    """
     document, middle, command = case(number)
     counts = Counter() if counts is None else counts
     slow, fast = made(document, "interpreted"), made(document, "compiled")

@@ -85,11 +85,13 @@ def stray(st: Any, net: Net, v: int) -> None:
 
 
 def on_ping(st: Any, net: Net, v: int, j: int, m: Ping) -> None:
+    """Count the message, and mix its number into a checksum that depends on the order of arrival."""
     st.odd.heard[v] += 1
     st.odd.latest[v] = (st.odd.latest[v] * 31 + m.number) % 1000003
 
 
 def on_roll(st: Any, net: Net, v: int, j: int, m: Roll) -> None:
+    """Count the message, and mix its list into a checksum that depends on the order of arrival."""
     st.odd.heard[v] += 1
     for i in range(m.size):
         st.odd.latest[v] = (st.odd.latest[v] * 31 + m.who[i]) % 1000003
@@ -161,6 +163,7 @@ def ask(st: Any, net: RoutedNet, v: int) -> None:
 
 
 def on_ask(st: Any, net: RoutedNet, v: int, j: int, m: Ask) -> None:
+    """Count the message, and send a reply if it is a request."""
     st.odd.heard[v] += 1
     if m.answers == 1:
         net.send(v, Ask(m.sender, v, 0))

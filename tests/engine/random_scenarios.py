@@ -313,7 +313,7 @@ def with_qualities(r: Random, network: Network) -> Document:
 
 
 def any_network(r: Random, radio: str) -> tuple[int, Document, Network]:
-    """A seed, a topology that suits this kind of radio, and the network that these make."""
+    """Draw random topologies until one suits this kind of radio. Return its seed, its document and the built network."""
     while True:
         seed, drawn = r.randrange(2**31), topology(r)
         try:

@@ -186,6 +186,7 @@ class Guarded(list[Any]):
     sim: Simulator | None = None
 
     def _check(self, v: Any) -> None:
+        """Raise ProtocolBug if a rule is running at a node other than v, whose entry it accesses."""
         acting = NONE if Guarded.sim is None else Guarded.sim.acting_node
         if acting not in (NONE, v):
             raise ProtocolBug(f"node {acting} reaches for node {v}")

@@ -44,7 +44,7 @@ def delay(t, nth):
 
 
 @pytest.mark.slow
-def test_nth_in_flight_finds_each_message_whichever_messages_are_delayed():
+def test_nth_in_flight_finds_the_nth_oldest_message_on_a_link_even_if_some_are_delayed():
     for chosen in range(16):
         events = [*[publish("0", 5)] * 4, *(delay(5, k + 1) for k in range(4) if chosen >> k & 1)]
         run = play(document_of("flooding", {"kind": "line", "n": 2}, events, 6), 5)
@@ -55,7 +55,7 @@ def test_nth_in_flight_finds_each_message_whichever_messages_are_delayed():
 
 
 @pytest.mark.slow
-def test_the_work_grows_only_linearly_with_the_number_of_delayed_messages():
+def test_executed_lines_grow_only_linearly_with_the_number_of_delayed_messages():
     def lines(count):
         """Return how many lines of Python it takes to simulate `count` delayed publications."""
         events = [subscribe("3")]

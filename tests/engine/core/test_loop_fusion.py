@@ -173,12 +173,12 @@ def written(rule: str, shown: str = "") -> Handler:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("body", UNFIT.values(), ids=UNFIT.keys())
-def test_a_handler_whose_behaviour_could_change_is_not_fused(body: str) -> None:
+def test_loop_fusion_skips_a_handler_if_fusing_could_change_its_behaviour(body: str) -> None:
     assert fuse(written(f"def rule(st, net, v, j, m):\n    {STORES}\n"))
     assert not fuse(written(f"def rule(st, net, v, j, m):\n    {body}\n"))
 
 
-def test_only_plain_functions_with_unchanged_source_are_fused() -> None:
+def test_loop_fusion_skips_decorated_nested_variadic_edited_and_sourceless_handlers() -> None:
     rule = f"def rule(st, net, v, j, m): {STORES}\n"
     assert fuse(written(rule))
     assert not fuse(written(f"def same(f): return f\n@same\n{rule}"))
@@ -198,7 +198,7 @@ def test_only_plain_functions_with_unchanged_source_are_fused() -> None:
 # --- in the simulator
 
 
-def test_every_handler_of_psvr_can_be_fused() -> None:
+def test_loop_fusion_accepts_every_message_handler_of_psvr() -> None:
     assert all(fuse(handler) is not None for layer in PSVR.layers for handler in layer.on.values())
 
 
@@ -228,7 +228,7 @@ def test_single_stepping_does_not_use_fused_handlers() -> None:
         sim.run(7.0)
 
 
-def test_a_replaced_handler_runs_instead_of_the_fused_original() -> None:
+def test_replacing_a_handler_in_the_simulator_also_disables_its_loop_fused_version() -> None:
     sim = psvr([[1, 2], [0, 2], [0, 1]], 1, 0.0)
     heard = []
     sim.handlers[sim.kinds[Beacon]] = lambda st, net, v, j, m: heard.append(v)

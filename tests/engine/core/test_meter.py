@@ -57,7 +57,7 @@ def test_a_unicast_to_a_failed_node_uses_all_retries_but_a_broadcast_is_sent_onc
     assert sim.meter().traffic[HEARD] == [0, 0]
 
 
-def test_an_ack_counts_for_its_sender_and_overhearing_counts_as_receive_time():
+def test_the_radio_meter_counts_ack_bytes_as_sent_and_overhearing_as_receive_time():
     sim = disk()
     sim.net.unicast(1, 0, Ping(1))
     sim.run(1.0)

@@ -225,9 +225,9 @@ def test_an_invalid_default_of_a_state_field_is_refused_with_a_remedy(hint, defa
     assert refusal.value.remedy
 
 
-def test_the_default_of_a_message_field_is_not_checked_against_its_domain():
+def test_an_out_of_range_default_of_a_message_field_is_not_refused():
     assert start_of(Annotated[int, Flag()], 7) == 0
 
 
-def test_a_state_that_the_loader_extends_keeps_its_defaults():
+def test_a_state_class_keeps_its_defaults_when_the_plug_in_loader_adds_a_field():
     assert fields(_extended(Kept, "nowhere", (("handled", UNLIMITED),)))[:-1] == fields(Kept)

@@ -124,7 +124,9 @@ def test_an_unacknowledged_unicast_is_returned_to_its_sender_unchanged(radio: di
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda radio: radio.get("order", radio["kind"]))
-def test_returned_messages_are_the_same_in_both_engines_and_after_a_snapshot(radio: dict[str, Any]) -> None:
+def test_unicasts_returned_to_their_sender_give_equal_runs_in_both_engines_and_on_resume(
+    radio: dict[str, Any],
+) -> None:
     straight, fast = play(document(radio)), play(document(radio), engine="compiled")
     assert not differences(seen(straight), seen(fast))
     resumed = Run.resume(json.loads(json.dumps(play(document(radio), 10.003).snapshot())))

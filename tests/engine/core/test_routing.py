@@ -167,7 +167,7 @@ def test_the_bytes_of_a_routing_table_count_as_control_overhead(radio: dict[str,
     assert [upkeep[v] for v in range(36) if sent[v] == 1] == [size] * sent.count(1)
 
 
-def test_each_working_router_sends_one_table_per_period_also_after_a_restart() -> None:
+def test_each_live_router_sends_one_routing_table_per_period_also_after_a_restart() -> None:
     events = [
         {"t": 10, "do": "fail-node", "node": "a"},
         {"t": 10, "do": "restore-node", "node": "a"},
@@ -186,7 +186,7 @@ def test_each_working_router_sends_one_table_per_period_also_after_a_restart() -
     assert sim.sizes[[m.name for m in HASH.messages].index("ROUTES")][1] == 17 + 4 * 6
 
 
-def test_the_period_of_routing_tables_does_not_change_the_length_of_a_round() -> None:
+def test_the_routing_table_period_is_ignored_in_the_length_of_a_timer_round() -> None:
     assert started(TRIANGLE, {"route_table_s": 15.0}).round_s == pytest.approx(1.1)
 
 
@@ -198,13 +198,13 @@ def test_a_too_short_period_for_routing_tables_is_refused() -> None:
 # --- which protocols have the routing parameters
 
 
-def test_exactly_the_protocols_with_routed_messages_have_the_routing_parameters() -> None:
+def test_a_protocol_has_the_routing_parameters_exactly_if_it_sends_multi_hop_messages() -> None:
     for spec in BUILT_IN.values():
         names = {p.name for p in spec.all_params()}
         assert (names >= {"route_metric", "route_table_s"}) == spec.has_far_messages == spec.has_routing
 
 
-def test_a_plugin_gets_the_routing_parameters_once_and_keeps_its_message_numbers() -> None:
+def test_loading_a_plugin_adds_routing_parameters_without_duplicates_or_renumbered_messages() -> None:
     own = replace(HASH, name="mine", layers=(NEIGHBOURHOOD, BROKER))
     for spec in (load.from_object(own), load.from_object(replace(HASH, name="mine"))):
         assert spec.has_routing

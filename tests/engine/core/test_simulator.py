@@ -34,7 +34,7 @@ def whole() -> Run:
     return play(DOCUMENT)
 
 
-def test_advancing_in_small_event_budgets_gives_the_same_run(whole: Run) -> None:
+def test_simulating_a_few_events_at_a_time_equals_the_uninterrupted_run(whole: Run) -> None:
     run = Run(load_scenario(DOCUMENT))
     while not run.advance(18.0, budget=13):
         pass
@@ -115,7 +115,7 @@ def test_a_snapshot_in_the_middle_of_a_broadcast_resumes_to_the_same_digest(whol
 
 
 @pytest.mark.slow
-def test_another_process_gives_the_same_digest(whole: Run) -> None:
+def test_the_same_scenario_gives_the_same_digest_in_another_process(whole: Run) -> None:
     code = (
         "import sys; from engine.run.run import Run; from engine.scenario.scenario import load_scenario;"
         "run = Run(load_scenario(sys.stdin.buffer.read())); run.advance(18.0); print(run.digest)"
@@ -137,7 +137,7 @@ def test_tracing_all_messages_does_not_change_the_digest(whole: Run) -> None:
     assert len(sends) == sum(run.counts.values())
 
 
-def test_live_commands_replay_exactly() -> None:
+def test_replaying_a_scenario_with_recorded_live_commands_gives_the_same_digest() -> None:
     live = Run(load_scenario({**DOCUMENT, "events": []}))
     live.advance(4.23)
     live.command({"do": "subscribe", "node": "3", "channel": "c"})

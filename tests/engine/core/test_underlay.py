@@ -22,7 +22,7 @@ def simulator(peers: list[list[int]], home: list[int], **more: Any) -> Simulator
     return Simulator(HASH, peers, as_tuple(HASH, values), home=home, **more)
 
 
-def test_access_slot_is_its_own_inverse_and_maps_none_to_none() -> None:
+def test_the_encoding_of_client_links_as_negative_slots_is_its_own_inverse() -> None:
     assert [access_slot(access_slot(w)) for w in (0, 7)] == [0, 7]
     assert access_slot(NONE) == NONE
     assert all(access_slot(w) < NONE for w in range(3))
@@ -53,7 +53,7 @@ def test_a_message_to_a_nonexistent_node_has_no_route_and_is_dropped(to: int) ->
     assert sum(sim.dropped) == 1
 
 
-def test_a_routed_message_counts_once_and_its_hops_are_counted_separately() -> None:
+def test_a_multi_hop_message_counts_as_one_message_with_separate_router_and_client_hops() -> None:
     """From client 3 at router 0 to client 4 at router 2."""
     sim = simulator([[1], [0, 2], [1], [], []], [0, 1, 2, 0, 2], delay_s=0.1)
     for v in range(5):
@@ -79,7 +79,7 @@ def document(events: list[dict[str, Any]], protocol: str = "hash") -> dict[str, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["hash", "psvr"])
-def test_a_client_is_reached_at_its_new_router(protocol: str) -> None:
+def test_a_subscribed_client_gets_publications_after_moving_to_another_router(protocol: str) -> None:
     events = [
         {"t": 8, "do": "subscribe", "node": "c0", "channel": "news"},
         {"t": 12, "do": "attach", "node": "c0", "to": "r0-0"},
@@ -109,7 +109,7 @@ def test_a_snapshot_preserves_messages_in_flight_between_a_client_and_its_router
         assert again.digest == run.digest
 
 
-def test_attach_refuses_a_router_as_its_node_and_a_client_as_its_target() -> None:
+def test_the_attach_command_refuses_to_move_a_router_or_to_attach_to_a_client() -> None:
     for node, to, path in (("r0-0", "r1-1", "events[0].node"), ("c0", "c1", "events[0].to")):
         with pytest.raises(ScenarioError) as refused:
             Run(load_scenario(document([{"t": 1, "do": "attach", "node": node, "to": to}])))

@@ -68,7 +68,7 @@ def test_fractions_and_huge_floats_are_refused_in_integer_fields(fields):
         load_scenario(BASE | fields)
 
 
-def test_a_sweep_axis_refuses_the_same_value_as_an_integer_and_a_float():
+def test_a_sweep_axis_with_both_4_and_4_point_0_is_refused_for_a_duplicate_value():
     with pytest.raises(ScenarioError, match="value given twice"):
         load_sweep({"version": 1, "base": BASE, "axes": [{"path": "topology.n", "values": [4, 4.0]}]})
 

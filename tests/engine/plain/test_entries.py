@@ -72,7 +72,7 @@ def count(node, most=10**6):
     ],
     ids=lambda x: type(x).__name__,
 )
-def test_an_attribute_counts_as_many_memory_entries_as_an_equal_declared_table(value, entries):
+def test_the_memory_count_of_a_node_attribute_is_the_number_of_items_that_it_holds(value, entries):
     assert count(Node(x=value)) == count(Node(in_slot=value)) == entries
 
 

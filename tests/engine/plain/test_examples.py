@@ -30,7 +30,7 @@ def arrivals(run):
 
 
 @pytest.mark.parametrize(("file", "name"), [("plumtree", "plumtree"), ("mpl", "my-mpl"), ("dvmrp", "dvmrp")])
-def test_an_example_has_at_most_60_lines_of_code(file, name):
+def test_each_example_protocol_has_at_most_60_lines_of_code(file, name):
     path = EXAMPLES / f"{file}.py"
     text = path.read_text("utf-8")
     docstrings = [
@@ -96,7 +96,7 @@ def test_dvmrp_prunes_its_reverse_path_tree_and_grafts_it_again():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("loss", "buffer"), [(0.0, 32), (0.3, 32), (0.0, 2)])
-def test_the_mpl_example_sends_and_delivers_the_same_as_mpl_in_the_declared_style(loss, buffer):
+def test_mpl_as_a_python_class_sends_and_delivers_the_same_as_mpl_with_declared_layers(loss, buffer):
     events = [*(subscribe(str(v)) for v in (3, 7, 11)), *(publish(str(k % 3), 1 + 4 * k) for k in range(6))]
     plain, declared = (
         simulate(file, GRAPH, events, 60, radio={"kind": "ideal", "loss": loss}, params={"buffer": buffer})

@@ -62,7 +62,7 @@ def test_the_corrupt_command_calls_the_corrupt_method_once_at_each_node(layer, h
     assert finished(WITH, corrupt(layer)).simulation.sim.own_counters == {"count.hits": hits}
 
 
-def test_a_fault_storm_calls_the_corrupt_method():
+def test_a_fault_storm_with_corruptions_calls_the_corrupt_method_of_a_protocol_class():
     assert finished(WITH, STORM).simulation.sim.own_counters["count.hits"] > 0
 
 
@@ -81,13 +81,13 @@ def test_the_neighbourhood_layer_and_messages_can_be_corrupted_without_a_corrupt
 
 
 @pytest.mark.parametrize(("source", "reason"), [(WITHOUT, NO_METHOD), (WITH, "no judge tells")], ids=range(2))
-def test_the_worst_start_search_refuses_a_class_unless_limited_to_the_neighbourhood(source, reason):
+def test_the_worst_initial_state_search_can_corrupt_only_the_neighbourhood_of_a_class(source, reason):
     with pytest.raises(ScenarioError, match=reason):
         worst(document(source), tries=1)
     assert worst(document(source), tries=1, layer="neighbourhood").tries == 1
 
 
-def test_a_corrupted_class_is_not_reported_as_healed_when_only_its_neighbourhood_is():
+def test_a_corrupted_protocol_class_has_no_recovery_time_though_its_lower_layer_recovers():
     assert Results(finished(WITH, {"do": "subscribe", "node": "b", "channel": "x"})).healed_s is not None
     run = finished(WITH, corrupt("*"))
     assert Results(run).healed_s is None

@@ -31,7 +31,7 @@ def test_the_second_protocol_of_the_guide_prints_the_documented_output(tmp_path,
 
 
 @pytest.mark.slow
-def test_the_second_protocol_of_the_guide_delivers_all_on_the_documented_radio(tmp_path):
+def test_the_guides_repairing_protocol_delivers_everything_in_the_guides_fault_scenario(tmp_path):
     _, with_faults = re.findall(r"```py\n(.*?)```", GUIDE, re.DOTALL)
     program = SECOND + with_faults.replace("ringcast.run", "run = ringcast.run")
     (tmp_path / "repairing.py").write_text(program, "utf-8")
@@ -39,7 +39,7 @@ def test_the_second_protocol_of_the_guide_delivers_all_on_the_documented_radio(t
     assert delivery["delivered"] == delivery["expected"] > 0
 
 
-def test_a_class_without_source_code_gives_a_warning_and_keeps_its_counters():
+def test_a_protocol_class_without_source_code_warns_but_its_counters_are_still_found():
     source = SECOND.replace("self.known = {}", "self.known = {}; 'a'.count('b')")
     with pytest.warns(UserWarning, match="has not kept the source"):
         exec(source, {})

@@ -61,7 +61,7 @@ class MyFlood(Protocol):
             self.all.flood(p)
 
 
-def test_flooding_reaches_the_other_subscribers_without_hellos():
+def test_a_flooding_class_delivers_to_remote_subscribers_and_sends_no_hello_messages():
     run = simulate(MyFlood, [subscribe("0"), subscribe("3"), subscribe("2", "other"), publish("0", 1)], n=4)
     assert run.protocol.name == "my-flood"
     assert run.publications[0].delivered == {3: (pytest.approx(1.03), 3)}
@@ -175,7 +175,7 @@ def test_hellos_are_sent_only_if_the_class_reads_the_neighbours_of_a_node(cls, h
     assert ("HELLO" in simulate(cls, [publish("0", 1)], 2).counts) == has_hellos
 
 
-def test_a_class_that_sends_no_publication_has_empty_counters_and_no_warning():
+def test_a_protocol_class_that_never_sends_reports_a_miss_but_no_counters_or_warnings():
     class Silent(Logging):
         @message
         def unused(self, sender):
@@ -190,7 +190,7 @@ def test_passing_a_protocol_instance_instead_of_its_class_is_refused():
         ringcast.run(protocol=MyFlood(), topology={"kind": "line", "n": 2}, duration_s=1)
 
 
-def test_each_receiver_gets_its_own_copy_of_the_arguments():
+def test_each_receiver_of_a_broadcast_gets_its_own_copy_of_the_message_arguments():
     class Copies(Logging):
         def publish(self, p):
             self.mine = [1]
@@ -268,7 +268,7 @@ def test_overriding_a_message_method_without_the_decorator_is_refused():
         simulate(Quiet, [publish("0", 1)])
 
 
-def test_annotated_attributes_with_a_default_are_parameters():
+def test_annotated_class_attributes_with_a_default_become_protocol_parameters():
     class Tuned(Logging):
         wait_s: Annotated[float, "How long to wait.", (0.5, 2)] = 1
         eager: bool = False
@@ -324,7 +324,7 @@ def digest_of_unordered():
     return simulate(Unordered, duration=4).digest
 
 
-def test_sets_iterate_in_sorted_order():
+def test_sets_in_a_protocol_class_iterate_in_sorted_order():
     log = nodes(simulate(Unordered, duration=4))[0].log
     assert len(log) > 5
     for *sortable, mixed in log:

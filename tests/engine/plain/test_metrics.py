@@ -57,7 +57,7 @@ def test_reports_and_comparisons_list_counters_only_for_protocols_that_have_them
 
 
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "unit-disk"}], ids=str)
-def test_a_batch_counts_as_one_frame_with_a_payload_and_a_hop_per_publication(radio):
+def test_a_message_with_several_publications_is_one_frame_but_counts_each_payload_and_hop(radio):
     row = row_of(Batcher, radio=radio)
     assert (row["messages"], row["count.batches"], row["transmissions"]) == (3, 3, 9)
     assert (row["delivered"], row["hops"], row["most_hops"]) == (3, 6, 2)
@@ -90,7 +90,7 @@ def test_each_retry_of_a_unicast_adds_to_the_bytes_sent():
     assert (row["transmissions"], row["missed"]) == (1, 1)
 
 
-def test_subscription_overhead_is_unknown_for_a_class_that_sends_control_messages():
+def test_the_subscription_overhead_metric_is_none_for_a_class_with_control_messages():
     row = row_of(Direct, n=2, publications=1)
     assert (row["upkeep.subscriptions"], row["upkeep.structure"]) == (None, 1 / (2 * 5))
     shown = figures(finished(document(Direct, n=2, publications=1)))

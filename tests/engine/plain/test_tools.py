@@ -143,7 +143,7 @@ def test_the_debugger_shows_the_call_of_a_timer_and_what_it_sends_and_cancels():
     )
 
 
-def test_the_debugger_shows_each_change_by_a_message_even_in_a_truncated_value():
+def test_the_debugger_lists_each_attribute_that_a_handler_changes_even_if_shown_truncated():
     loaded()
     call = next_call(played(LINE, 3.4))
     assert (call["node"], call["sender"], call["rule"]["function"], call["neighbours"]) == (
@@ -171,7 +171,7 @@ def test_the_debugger_shows_each_change_by_a_message_even_in_a_truncated_value()
     ]
 
 
-def test_a_cancelled_timer_runs_no_rule():
+def test_the_debugger_shows_no_call_when_a_cancelled_timer_comes_due():
     loaded()
     run = played(LINE, 49)
     assert run.step_event()
@@ -181,7 +181,7 @@ def test_a_cancelled_timer_runs_no_rule():
 @pytest.mark.parametrize(
     ("words", "t"), [("self.deliver(p)", 3.5), ("self.alarm.cancel", 3), ("self.channel =", 1)]
 )
-def test_a_breakpoint_stops_in_a_method(words, t):
+def test_a_breakpoint_in_a_method_of_a_protocol_class_stops_the_run_when_it_is_reached(words, t):
     spec, run = loaded(), played(LINE, 0)
     search = Search(from_start(run), Files(spec), Target({"mine.py": [line_of(words)]}), lambda: False)
     assert search.forwards(Position(0, run.events), 10).hit.t == t
@@ -219,7 +219,7 @@ def test_the_trace_lists_the_arguments_of_a_message_by_name():
 
 
 @pytest.mark.parametrize("number", [1, 2])
-def test_the_why_view_explains_the_route_of_each_publication_in_a_batch(number):
+def test_the_delivery_explanation_shows_the_route_of_each_publication_in_a_shared_message(number):
     def answer(document):
         run = played(document, 99)
         return as_plain(why(from_start(run), run.publications[number - 1], run.now))
@@ -237,7 +237,7 @@ def test_the_why_view_explains_the_route_of_each_publication_in_a_batch(number):
     assert (row["kind"], row["text"]) == ("lost", "A sent it to B. The link had failed.")
 
 
-def test_the_why_view_finds_when_a_neighbour_hook_set_an_attribute():
+def test_the_origin_of_an_attribute_is_traced_to_the_time_when_neighbour_down_set_it():
     hooks = "    def neighbour_down(self, node):\n        self.gone = node\n        self.count('gone')\n"
     spec = loaded(BATCHER + hooks)
     run = played(LINE | {"events": [{"t": 10, "do": "fail-node", "node": "a"}]}, 0)

@@ -123,7 +123,7 @@ def test_sets_from_closures_defaults_and_constants_iterate_in_sorted_order():
     assert (node.orders, node.hidden, node.is_set) == ([NUMBERS] * 6, 7, [True] * 3)
 
 
-def test_a_set_of_timers_iterates_in_order_of_creation_whatever_the_node_holds():
+def test_a_set_of_timers_iterates_in_creation_order_even_if_their_node_has_cyclic_data():
     class Many(Logging):
         def start(self):
             super().start()
@@ -152,7 +152,7 @@ class Option(Flag):
     URGENT = 2
 
 
-def test_a_message_carries_combined_flags():
+def test_a_message_argument_of_combined_enum_flags_arrives_unchanged():
     class Flags(Logging):
         def publish(self, p):
             self.all.tell([Option.ACK | Option.URGENT, Option(0)])
@@ -164,7 +164,7 @@ def test_a_message_carries_combined_flags():
     assert nodes(simulate(Flags, [publish("0", 1)]))[1].log == [(1.01, Option(3), Option(0))]
 
 
-def test_counter_names_exclude_dictionary_keys_and_class_parameters_are_listed_first():
+def test_a_dict_key_in_self_count_is_no_metric_name_and_own_parameters_are_listed_first():
     class Counting(Logging):
         limit: int = 3
 
@@ -176,7 +176,7 @@ def test_counter_names_exclude_dictionary_keys_and_class_parameters_are_listed_f
 
 
 @pytest.mark.slow
-def test_the_digest_buffer_stays_bounded_for_a_class_without_hellos():
+def test_the_buffer_of_unhashed_digest_data_stays_bounded_if_only_class_timers_fire():
     class Chatty(Logging):
         def start(self):
             self.every(0.01, self.all.text, "x" * (CHUNK // 2))

@@ -321,7 +321,7 @@ RADIOS = [{"kind": "ideal"}, {"kind": "ideal", "order": "random"}, {"kind": "uni
 @pytest.mark.usefixtures("low_limits")
 @pytest.mark.parametrize("in_editor", [True, False])
 @pytest.mark.parametrize("radio", RADIOS, ids=str)
-def test_an_endless_flood_is_stopped_on_every_radio(radio, in_editor):
+def test_a_flood_without_duplicate_check_is_stopped_with_an_error_on_every_radio_model(radio, in_editor):
     (spec,) = load_answer("mine.py", NO_STOP, BUILT_IN.values())
     add([replace(spec, origin=replace(spec.origin, in_editor=in_editor))])
     run = Run(load_scenario({**GRID, "radio": radio, "duration_s": 30}), drawn=False)

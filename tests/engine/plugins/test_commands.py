@@ -70,7 +70,7 @@ def test_an_error_in_a_plug_in_prints_one_line_and_exits_with_status_2(folder):
     assert (done.returncode, done.stderr) == (2, f"ringcast: {expected}\n")
 
 
-def test_a_plug_in_of_version_2_0_1_that_declares_stabilises_is_checked_for_corruption(folder):
+def test_ringcast_check_tests_a_self_stabilising_2_0_1_plug_in_under_memory_corruption(folder):
     source = (Path(__file__).parents[2] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
     (folder / "mine.py").write_text(source.replace('"token-ring"', '"my-token"'), "utf-8")
     done = ringcast(folder, "check", "my-token", "--plugin", "mine.py", "--cases", 10)

@@ -24,7 +24,7 @@ def simulate(text, **changes):
     Run(load_scenario(document), drawn=False).advance(document["duration_s"])
 
 
-def test_the_iteration_limit_of_a_rule_grows_with_the_network():
+def test_the_loop_iteration_limit_of_a_message_handler_grows_with_the_network_size():
     large = {"kind": "grid", "rows": 12, "cols": 12}
     text = SOURCE.replace(DELIVER, "for _ in range(300_000): pass")
     with pytest.raises(PluginError, match=r"mine\.py:30: this loop exceeded 200,000 iterations"):
@@ -56,7 +56,7 @@ def test_an_endless_loop_that_calls_a_copied_built_in_function_is_reported_at_it
         )
 
 
-def test_the_iteration_limit_of_a_judge_grows_with_the_network():
+def test_the_loop_iteration_limit_of_a_state_checking_judge_grows_with_the_network_size():
     judge = "from ringcast.declare import Judge\ndef judge(st, truth, wrong):\n    for _ in range(2_100_000): pass\n"
     text = SOURCE.replace("FLOOD = ", f"{judge}FLOOD = ").replace(
         "state=", "judge=Judge(everywhere=judge), state="

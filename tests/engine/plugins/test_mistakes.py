@@ -180,7 +180,7 @@ def test_plug_in_and_scenario_errors_survive_pickling(tmp_path):
 
 
 @pytest.mark.slow
-def test_compiled_code_checks_indices_and_names_the_rule(tmp_path):
+def test_an_index_out_of_range_in_a_compiled_plug_in_is_reported_with_its_handler(tmp_path):
     error = failure(written(tmp_path, "% 256", "% 256 + 255 * v"), "compiled")
     assert (error.path, "index out of range, in `on_pub` of node 1" in error.problem) == ("mine.py:25", True)
 
@@ -233,7 +233,7 @@ def with_promises(tmp_path, arguments):
         ("reconstructed=(Promise.CHURN,)", "'churn', which is not one of the weaknesses", "first argument"),
     ],
 )  # fmt: skip
-def test_an_invalid_argument_of_promises_is_reported_with_its_line_and_a_remedy(
+def test_an_invalid_argument_of_the_promises_constructor_is_reported_with_line_and_remedy(
     tmp_path, arguments, problem, remedy
 ):
     error = failure(with_promises(tmp_path, arguments))

@@ -35,7 +35,7 @@ def test_the_plug_in_template_has_at_most_35_lines_and_one_import():
 
 
 @pytest.mark.slow
-def test_the_template_floods_alike_in_both_engines_after_its_file_is_deleted(tmp_path):
+def test_the_plug_in_template_runs_identically_in_both_engines_after_its_file_is_deleted(tmp_path):
     file = written(tmp_path)
     register(file)
     file.unlink()
@@ -49,7 +49,7 @@ def test_the_template_floods_alike_in_both_engines_after_its_file_is_deleted(tmp
 
 
 @pytest.mark.slow
-def test_the_template_keeps_the_promises_that_its_stabilises_flag_implies(tmp_path):
+def test_the_plug_in_template_passes_the_fault_checks_that_stabilises_true_enables(tmp_path):
     register(written(tmp_path))
     checker = Checker("my-flood")
     assert checker.search(range(30)) is None
@@ -114,7 +114,7 @@ def test_a_snapshot_is_not_resumed_after_its_plug_in_changes(tmp_path):
     assert not Run.can_resume(saved)
 
 
-def test_a_share_link_names_the_plug_ins_of_compared_runs_too(tmp_path):
+def test_a_share_link_records_the_file_and_hash_of_a_plug_in_used_only_for_comparison(tmp_path):
     (spec,) = register(written(tmp_path))
     document = {**GRID, "protocol": {"name": "psvr"}, "compare": [{"protocol": GRID["protocol"]}]}
     link = decode(encode(sharing.shared(load_scenario(document))))
@@ -124,7 +124,7 @@ def test_a_share_link_names_the_plug_ins_of_compared_runs_too(tmp_path):
     assert "another version of the plug-in mine.py" in sharing.differences(link)
 
 
-def test_the_inspector_shows_a_table_that_the_layer_declares(tmp_path):
+def test_the_node_inspector_shows_the_entries_of_a_plug_ins_state_tables(tmp_path):
     register(written(tmp_path))
     run = played()
     assert [fact[:2] for fact in views.facts(run.simulation, run.protocol.layers[-1], 4)] == [
