@@ -48,6 +48,7 @@ class Admission:
                 del self._open[address]
 
     def _is_operator(self, scope: Scope) -> bool:
+        """Whether the request's Authorization header has the key of the server's operator."""
         return secrets.compare_digest(Headers(scope=scope).get("authorization", "").encode(), self._operator)
 
     async def _refuse(self, of_address: bool, scope: Scope, receive: Receive, send: Send) -> None:

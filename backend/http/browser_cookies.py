@@ -69,7 +69,10 @@ class BrowserCookies:
         return f"{cookie}; Path={self.settings.public_path('/')}{secure}"
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Store the verified browser id in the scope. If a GET request has none, let its HTML response set an id cookie."""
+
         async def send_with_cookie(message: Message) -> None:
+            """Send a response, and add a new id cookie if it is an HTML page and the address may have another id."""
             if message["type"] == "http.response.start":
                 headers = MutableHeaders(scope=message)
                 is_page = headers.get("content-type", "").startswith("text/html")

@@ -113,6 +113,7 @@ def install(app: FastAPI) -> None:
 
     @app.exception_handler(Exception)
     async def _unexpected(request: Request, error: Exception) -> JSONResponse:
+        """Answer 422 if a plug-in caused the error. Otherwise log it, and answer 500 with its reference number."""
         if mistake := plugin_mistake(error):
             return answer(422, Problem(**mistake.as_dict()))
         number = secrets.token_hex(4)

@@ -29,6 +29,7 @@ class Forwarded:
         return address is not None and _plain(address) in self._uvicorn.trusted_hosts
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Normalise the forwarding headers and Host of a request from a trusted proxy, then call uvicorn's middleware."""
         if client := scope.get("client"):
             scope["client"] = (_plain(client[0]), client[1])
             if self.is_proxy(client[0]):
@@ -69,7 +70,11 @@ def _translate_forwarded(headers: MutableHeaders) -> None:
 
 
 def _public_host(headers: Headers, scheme: str) -> str:
-    """Return the host and port in the browser's address bar. `scheme` is empty if the proxy does not state it."""
+    """Reconstruct the host and port in the browser's address bar from a proxy's headers, for use as the Host header.
+
+    The port comes from X-Forwarded-Host or Host, else from X-Forwarded-Port, else from an Origin with the same name.
+    A default port is left out. `scheme` is empty if the proxy does not state it.
+    """
     name, port = split_host(_first(headers, "x-forwarded-host") or headers.get("host", ""))
     page = parse_origin(headers.get("origin", ""))
     # 80 is also the port of a proxy behind a load balancer that terminates TLS.

@@ -56,6 +56,10 @@ class Guard:
         self.hosts = {host_name(host) for host in settings.allowed_hosts | own_names(state.host)}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:  # noqa: C901
+        """Refuse a request with a foreign Host or Origin, or with too large a body. Pass other requests to the application.
+
+        The body's size is checked both by Content-Length and while it is read. Every HTTP response gets security headers.
+        """
         if scope["type"] not in ("http", "websocket"):
             await self.app(scope, receive, send)
             return
@@ -146,6 +150,7 @@ class Guard:
             pass
 
     def _add_headers(self, headers: MutableHeaders, scope: Scope) -> None:
+        """Add the security headers to a response. Only the embeddable web UI may be shown in a frame."""
         headers.setdefault("Content-Security-Policy", self.policy)
         headers.setdefault("X-Content-Type-Options", "nosniff")
         if not is_embedded(scope):

@@ -48,9 +48,10 @@ def parse_origin(text: str) -> Origin:
 
 
 def same_origin(headers: Headers, settings: Settings, scheme: str = "http") -> bool:
-    """Whether the request comes from no page, from a page of this server, or from an allowed origin.
+    """Whether the request has no Origin header, or its Origin matches its Host or is allowed in the settings.
 
-    `scheme` is the request's. An https page may ask by http, since a proxy need not say that it terminates TLS.
+    `scheme` is the request's scheme. An https origin is accepted for an http request, because a proxy may have terminated
+    TLS without saying so. An http origin is not accepted for an https request.
     """
     if "origin" not in headers:
         return True

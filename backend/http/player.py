@@ -50,7 +50,11 @@ def _on_lost_thread(report: object) -> NoReturn:
 
 
 def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
-    """End the process if it is near its memory limit, at which Python may abort. Otherwise schedule the next check."""
+    """End the process if it cannot allocate RESERVE more bytes, as Python may abort at the memory limit. Then repeat.
+
+    The next check comes sooner if the process used over 10 % CPU since the last check, which was `waited_s` seconds ago
+    at the CPU time `cpu_before`.
+    """
     try:
         mmap.mmap(-1, RESERVE, access=mmap.ACCESS_COPY).close()
     except OSError:
@@ -95,6 +99,7 @@ class Player:
         os._exit(0 if self._stopping else 1)  # `_stop` has closed the pipe, or the server has died
 
     def _begin_to_stop(self) -> None:
+        """Start saving the session and exiting the process, unless that has begun already."""
         self._stopping = self._stopping or asyncio.ensure_future(self._stop())
 
     async def _stop(self) -> None:
@@ -140,7 +145,10 @@ class Player:
     def _reply(
         self, id: int, kind: str, data: str | bytes, status: int, headers: dict[str, str]
     ) -> asyncio.Future[None] | None:
-        """Send a response or WebSocket event to the server. Return a future to wait for if too many are in transit."""
+        """Send the main server a response or WebSocket event for the request or socket `id`.
+
+        For flow control, return a future to wait for if too many of the socket's messages are not yet forwarded.
+        """
         if kind == "message" and id not in self._on_the_way:  # a welcome
             self._report()
         self._pipe.send("reply", id, kind, data, int(status), headers)

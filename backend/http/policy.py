@@ -65,6 +65,7 @@ class Router:
             options["responses"] = refusals(*implied) | options.get("responses", {})
 
         def add(endpoint: F) -> F:
+            """Register the endpoint with FastAPI, and record its process and its rate limit cost."""
             if methods is None:
                 self.api.add_api_websocket_route(path, endpoint, **options)
             else:
@@ -94,6 +95,7 @@ class Dispatcher:
         return Where.SERVER, Cost.FREE, ""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Apply the route's rate limit and the browser's concurrency limit, then handle the request here or forward it."""
         where, cost, id = self._find(scope)
         VISITOR.set(Visitor(networks_of(scope)[0], scope.get(BROWSER)))
         try:

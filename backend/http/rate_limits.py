@@ -109,7 +109,11 @@ class Rates:
         self.reserves = Limit(browsers * rate / 40, browsers * RESERVE_BURST, clock)
 
     def check(self, scope: Scope) -> list[Bucket]:
-        """Return the buckets that this request would use, without taking tokens. Raises Refusal (429) over the limit."""
+        """Return the token buckets that this request would use, without taking tokens. Raises Refusal (429) over the limit.
+
+        A browser with an id needs a token from its own bucket, and also from either its address's shared ceiling or its
+        small reserve. Clients without an id share the buckets of their address.
+        """
         browser = scope.get(BROWSER)
         if browser is None:
             choices = [self.without_id.of_address(scope)]

@@ -32,7 +32,10 @@ def _refusal(message: str) -> Refusal:
 async def _may_sweep(
     server: Server, request: Request, given: Annotated[str, Header(alias=HEADER, description=ABOUT)] = ""
 ) -> bool:
-    """Whether the request may use the cluster. Raises Refusal for a wrong key, and for any after many wrong ones."""
+    """Whether the request may start sweeps: the server needs no key, or the request's header has the right key.
+
+    Raises Refusal for a wrong key (403), and for any key after too many wrong guesses (429).
+    """
     key = server.settings.sweep_key
     if not key:
         return True

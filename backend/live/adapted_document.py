@@ -28,7 +28,10 @@ class AdaptedDocument:
         ] = {}  # by the id of the command, which is kept with it
 
     def settle(self, run: Run) -> None:
-        """Fix the table sizes at those of this run, so that scenarios derived later fit the run's snapshots."""
+        """Adopt the run's protocol parameters, including its automatic table sizes, for all scenarios derived later.
+
+        A snapshot of the run can be resumed only by a scenario whose node tables have the same sizes.
+        """
         self.protocol = run.sized_document().protocol
 
     def of(self, scenario: Scenario) -> Scenario:

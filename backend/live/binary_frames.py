@@ -60,7 +60,11 @@ def section(tag: int, id: int, count: int, *columns: bytes) -> bytes:
 def frame(
     kind: int, number: int, t: float, n: int, m: int, epoch: int, sections: Sequence[bytes], left_out: int = 0
 ) -> bytes:
-    """Encode a frame for `n` nodes and `m` links. `left_out` counts the messages in flight that did not fit."""
+    """Encode a state frame at virtual time t for `n` nodes and `m` links, from its already encoded sections.
+
+    `kind` is FULL or DELTA, and `number` is the frame's sequence number. `epoch` identifies the version of the network.
+    `left_out` counts the messages in flight that did not fit.
+    """
     head = HEADER.pack(
         MAGIC,
         VERSION,
@@ -82,7 +86,10 @@ def column_full(id: int, values: Sequence[int]) -> bytes:
 
 
 def column_changes(id: int, old: Sequence[int], new: Sequence[int]) -> bytes | None:
-    """Encode the changed values of a node column, or the full column if that is shorter. Return None if equal."""
+    """Encode the changed values of the per-node variable `id`, or all its values if that is shorter.
+
+    Return None if nothing changed. A change takes 8 bytes (index and value), and a value in a full column takes 4.
+    """
     if old == new:
         return None
     index = [i for i, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
@@ -97,7 +104,10 @@ def links_full(values: bytes) -> bytes:
 
 
 def links_changes(old: bytes, new: bytes) -> bytes | None:
-    """Encode the changed link states, or all link states if that is shorter. Return None if nothing changed."""
+    """Encode the changed link states, or all link states if that is shorter. Return None if nothing changed.
+
+    A change takes 5 bytes (index and state), whereas the full list takes 1 byte for each link.
+    """
     if old == new:
         return None
     index = [k for k, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
@@ -159,7 +169,11 @@ def events(
     delivered: Sequence[Delivery] = (),
     rescheduled: Sequence[Rescheduled] = (),
 ) -> list[bytes]:
-    """Encode what happened since the last frame, with one section for each kind of event that occurred."""
+    """Encode what happened since the last frame, with one section for each kind of event that occurred.
+
+    The events are sent and lost messages, samples of the wrong variables in each of the `layers` protocol layers,
+    deliveries, and messages whose arrival time a command has changed.
+    """
     found = [
         table(SENDS, "dfIIiiiB", flights) if flights else b"",
         table(RESCHEDULED, "ddIIiB", rescheduled) if rescheduled else b"",

@@ -59,14 +59,17 @@ class Branch:
         return common_events(self.scenario.events, other.scenario.events)
 
     def passes(self, other: Branch) -> bool:
-        """Return whether this branch passes through the state at which the other branch ends."""
+        """Return whether the other branch is a prefix of this branch, so that replaying this branch can recreate it.
+
+        That holds if this branch has all the other's commands, and continues to the other's end time without a new one.
+        """
         events, given = self.scenario.events, len(other.scenario.events)
         if self.common(other) < given:
             return False
         return other.t <= (self.t if given == len(events) else events[given].t)
 
     def leaves_at(self, other: Branch) -> float:
-        """Return the time at which the two branches diverge, or at which either of them ends."""
+        """Return the time of the first command that the two branches do not share, or the end of either if earlier."""
         given = self.common(other)
         following = [branch.scenario.events[given:] for branch in (self, other)]
         return min([self.t, other.t, *(events[0].t for events in following if events)])
@@ -100,7 +103,10 @@ class Branches:
         current.id = next(self.ids)
 
     def undoable(self, scenario: Scenario) -> int:
-        """Return a lower bound on the number of possible undos, given the current branch's up-to-date scenario."""
+        """Return a lower bound on the number of possible undos, given the current branch's up-to-date scenario.
+
+        Each command given on this branch counts once, and so does the return to the branch that it forked from.
+        """
         return len(scenario.events) - self.current.own + (self.current.before is not None)
 
     # --- changing to another branch; the caller must first update the time `t` of the current branch

@@ -48,7 +48,10 @@ class Breakpoint:
         return any(p.delivered.get(self._index, (0.0, 0))[0] > before for p in run.publications)
 
     def _somebody_missed(self, run: Run) -> bool:
-        """Return whether another subscriber has missed a publication since the last call."""
+        """Return whether another subscriber has definitely missed a publication since the last call.
+
+        Only new publications, and earlier publications with deliveries that were still undecided, are examined.
+        """
         published, found = run.publications, False
         before = self._missed | {p.number: 0 for p in published[self._published :]}
         self._published, self._missed = len(published), {}
@@ -60,7 +63,7 @@ class Breakpoint:
         return found
 
     def _layer_broke(self, run: Run) -> bool:
-        """Return whether the watched layer is wrong now, and was legitimate at the previous call."""
+        """Return whether the watched protocol layer has wrong variables now, but had none at the previous call."""
         is_wrong = bool(run.samples) and run.samples[-1][1][self._index] > 0
         broke = is_wrong and self._was_right
         self._was_right = not is_wrong

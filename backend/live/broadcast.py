@@ -78,7 +78,10 @@ class Broadcast:
         self.replace_run(run)
 
     def replace_run(self, run: Run) -> None:
-        """Make this run the present of the current branch. Call `resync` once it has reached the moment to be shown."""
+        """Continue the current branch with another run, and cut the branch's history curves and log at that run's time.
+
+        Call `resync` once the run has reached the moment to be shown.
+        """
         self.present = run
         branch = self.branches.current
         branch.curves = (
@@ -89,7 +92,10 @@ class Broadcast:
         self.show_run(run)
 
     def show_run(self, run: Run) -> None:
-        """Show this run from now on. It is either the present run, or a replay at a moment of its past."""
+        """Stream this run to the viewers from now on, and reset all that was cached about the previously shown run.
+
+        The run is either the session's latest state (`present`), or a replay at an earlier time.
+        """
         self.run = run
         self.reader = TraceReader(run)
         self.meter = RadioMeter(run)
@@ -104,12 +110,12 @@ class Broadcast:
 
     @property
     def looks_back(self) -> bool:
-        """Whether a moment of the past is shown."""
+        """Whether viewers see a replay of an earlier time, instead of the session's latest state (`present`)."""
         return self.run is not self.present
 
     @property
     def replaying(self) -> bool:
-        """Whether the session, or this track alone, is being replayed towards a goal."""
+        """Whether the session, or this run alone, is being simulated at full speed to reach a given virtual time."""
         return self.playback.replaying or self.goal is not None
 
     # --- viewers
@@ -181,7 +187,11 @@ class Broadcast:
         self.trace()
 
     def trace(self) -> None:
-        """Tell the run to trace only the messages and nodes that the current viewers may want to see."""
+        """Set which messages the engine records in its trace, because recording costs time.
+
+        Most replays record only publications. Otherwise all messages are recorded if the network is small or a viewer
+        wants every loss, and else only subscriptions and the kinds that viewers have chosen.
+        """
         run, kinds = self.run, self.run.protocol.messages
         selected = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
         shown = frozenset().union(*(viewer.show for viewer in self.viewers))
@@ -245,6 +255,7 @@ class Broadcast:
     def _latest_warnings(self) -> list[str]:
         """Return the run's warnings, recomputed only when its network, scenario, scheduling or overflows change."""
         simulation = self.run.simulation
+        # `changes` is the cache key. It sums up everything on which the warnings depend.
         scheduled = len(simulation.interventions.without_effect) + simulation.has_reordered()
         scenario = self.run.scenario
         until = max(scenario.duration_s, self.present.now, self.playback.goal or 0.0, self.goal or 0.0)
@@ -269,6 +280,7 @@ class Broadcast:
             self._logged_until = run.now
 
     def _latest_publications(self) -> list[messages.Publication]:
+        """Return a WebSocket `publication` message for each of the shown run's latest publications."""
         return [run_messages.publication(self.run, p) for p in self.run.publications[-LATEST_PUBLICATIONS:]]
 
     def catch_up(self, viewer: Viewer) -> None:
@@ -314,9 +326,9 @@ class Broadcast:
     # --- what is new
 
     def emit(self, now: float, at_once: bool = False) -> None:
-        """Send every viewer a frame and the messages about all that happened since the last frame.
+        """Send every viewer a state frame and the messages about all that happened since the last frame.
 
-        `at_once` also sends the messages that are usually throttled, as is needed after a command or a step.
+        `now` is the wall time. `at_once` also sends the throttled messages, as is needed after a command or a step.
         """
         batch, self._emitted = self._read(), (self.run.now, self.run.events)
         if not self.viewers:
@@ -358,7 +370,10 @@ class Broadcast:
         return batch
 
     def _events(self, batch: TraceBatch) -> None:
-        """Send the commands that took effect, preceded by the run state if they changed the outlook for recovery."""
+        """Send viewers an `event` message for each command in the batch, with the command's source.
+
+        If the commands changed whether the protocol promises to recover (the outlook), the run's status is sent first.
+        """
         if batch.commands and (state := outlook(self.run).state) != self._outlook:
             self._outlook = state
             self.send(self.run_state())
@@ -391,16 +406,24 @@ class Broadcast:
         self._progress = {p.number: (_progress(self.run, p), 0.0) for p in self._followed(self.run.copies)}
 
     def _followed(self, open_numbers: Iterable[int]) -> list[Publication]:
-        """Return the latest publications, preceded by the older ones in the history that `open_numbers` lists."""
+        """Return the publications about which viewers get updates: the latest, and older ones that may still change.
+
+        `open_numbers` are the numbers of those that may still change. Only the last MAX_HISTORY are considered.
+        """
         published = self.run.publications
         first, last = max(0, len(published) - MAX_HISTORY), len(published) - LATEST_PUBLICATIONS
         older = [published[number - 1] for number in sorted(open_numbers) if first < number <= last]
         return older + published[-LATEST_PUBLICATIONS:]
 
     def _publications(self, batch: TraceBatch, now: float, at_once: bool) -> None:
-        """Send the new and changed publications. Updates of those with over 100 deliveries are throttled."""
+        """Send viewers each publication that is new or has progressed, and add log lines about it to the batch.
+
+        Updates of an unfinished publication with over 100 deliveries are throttled by the wall time `now`, unless
+        `at_once` is set.
+        """
         previous, self._progress = self._progress, {}
         for p in self._followed(number for number, ((_, final, *_), _) in previous.items() if not final):
+            # The progress that was last sent, and the wall time before which throttled updates wait.
             sent, due = previous.get(p.number, (None, 0.0))
             progress = done, final, *_ = _progress(self.run, p)
             waits = len(p.delivered) > 100 and now < due and not (at_once or done or final)
@@ -422,6 +445,7 @@ class Broadcast:
         log += chosen
         del log[:-MAX_LOG]
         self._logged_until = self.run.now
+        # The encoded log lines about each selected node, so that viewers of one node share the work.
         more: dict[int, str] = {}
         for viewer in self.viewers:
             if text:
@@ -435,7 +459,10 @@ class Broadcast:
                     viewer.send_log(more[v])
 
     def _inspections(self, now: float, at_once: bool) -> None:
-        """Send each viewer `inspect` about its selected node if that is due, less often when many have a selection."""
+        """Send each viewer the internal state of its selected node, if the update interval has passed or `at_once` is set.
+
+        `now` is the wall time. The interval grows when more than 16 viewers have selected a node.
+        """
         asking = [viewer for viewer in self.viewers if viewer.selected is not None]
         pause = 0.0 if at_once else INSPECT_S * max(1.0, len(asking) / 16)
         answers: dict[tuple[int, str | None], str] = {}

@@ -15,8 +15,9 @@ def plugin_hashes(run: Run) -> dict[str, str]:
 
 
 def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
-    """Return the session's note, extended by what has changed since the engine version `engine` stored the session.
+    """Return the notice for viewers of a restored session, with a sentence for each change of the engine or a plug-in.
 
+    `start` has the stored notice and plug-in hashes, and `engine` is the version that stored the session.
     `replayed`: the main run was not resumed from a snapshot. Compared runs are always replayed.
     Raises ScenarioError if a built-in protocol would replace the main run's plug-in.
     """
@@ -53,7 +54,10 @@ def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
 
 
 def _was_plugin(start: Start, engine: str, name: str) -> bool:
-    """Whether a name that now means a built-in protocol meant a plug-in when the session was stored."""
+    """Whether a name that now means a built-in protocol meant a plug-in when the session was stored.
+
+    It did if the session stored a plug-in hash for it, or if its `engine` version did not yet have that protocol.
+    """
     if name not in REPLACEABLE or not lacks_plugin(name):
         return False
     return name in map(str.lower, start.plugins) or engine.startswith(("1.", "2.0.", "2.1.", "2.2."))

@@ -91,7 +91,7 @@ class Slices:
 
     @property
     def budget(self) -> int:
-        """The number of engine events that the next slice may simulate."""
+        """How many engine events to simulate before yielding to other tasks; fewer if over three runs are busy."""
         share = min(1.0, max(SHORTEST_SHARE, 3.0 / max(1, self.load.busy)))
         return max(1, int(self._rate * self.slice_s * share))
 
@@ -101,7 +101,10 @@ class Slices:
         self._busy = busy
 
     def learn(self, events: int, took: float) -> None:
-        """Update the event rate from a slice that took `took` seconds. The rate falls quickly, and at most doubles."""
+        """Update the estimated events per second from a slice of simulation with `events` events that took `took` seconds.
+
+        The estimate falls quickly (harmonic mean) and rises slowly, so that slices rarely take too long.
+        """
         if events == 0 or took <= 0.0:
             return
         rate = events / took

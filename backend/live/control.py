@@ -64,10 +64,15 @@ def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
 
 
 async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -> None:  # noqa: C901
-    """Carry out a viewer's request, or send the viewer an error message. Call this in the session's task."""
+    """Carry out a viewer's WebSocket request, or send the viewer an error message. Call this in the session's task.
+
+    The request is first checked for permission, and postponed if it must wait for a replay. It is then dispatched by
+    its type. `track` is the run to which the viewer's socket is connected.
+    """
     ref = getattr(message, "ref", None)
 
     def done(index: int) -> None:
+        """Confirm the request to the viewer. `index` is the position in the scenario's events that it affected."""
         viewer.send(Done(ref=message.ref, index=index))
 
     try:

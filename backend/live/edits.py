@@ -21,9 +21,10 @@ from engine.scenario.scenario import Variant
 
 
 async def command(session: Session, event: dict[str, Any], seq: int | None = None) -> int:
-    """Apply a command now, and return its index in the scenario's events. If the past is shown, fork the run there.
+    """Apply a command such as `fail-node` now, show and save the result, and return its index in the scenario's events.
 
-    `seq`: the sequence number of the message that a scheduling command is meant for.
+    If an earlier time is shown, the command starts a new branch of the session's history at that time.
+    `seq`: for a command that delays, drops or delivers a message in flight, the sequence number of that message.
     """
 
     def give(run: Run) -> int:
@@ -126,7 +127,9 @@ async def _go_to(
 
 
 async def _go_on(session: Session, run: Run, change: Callable[[], None]) -> int:
-    """Call `change` to make another branch current, continue that branch with `run`, and save the session.
+    """Switch the session to another branch of its history, update the viewers, and save the session.
+
+    `change` makes that branch current in `Branches`, and `run` is the run that continues it.
 
     Return the number of leading events that the old and new scenarios share.
     """

@@ -60,7 +60,10 @@ class LayerLines:
         self._since: list[float | None] = [None] * len(layers)
 
     def read(self, samples: Iterable[tuple[float, Sequence[int]]]) -> list[Line]:
-        """Return one line for each layer whose legitimacy changed in these samples, about its last change."""
+        """Return one log line for each layer that became correct or incorrect in these samples, about its last change.
+
+        A sample is a time and the number of wrong variables in each layer. A line about recovery says how long it took.
+        """
         found: dict[int, Line] = {}
         for t, wrong in samples:
             for k, count in enumerate(wrong):
@@ -97,7 +100,7 @@ def of_publication(p: Publication, channel: str) -> Line:
 def of_completion(p: Publication, final: bool = False) -> Line:
     """Return the log line which says that all expected subscribers have received a publication.
 
-    For `final`, see `engine.run.delivery_states.is_at_rest`.
+    `final`: no copy of the publication is left in the network, so its message and duplicate counts cannot change.
     """
     last = max(t for t, _ in p.delivered.values())
     return CompletionLine(

@@ -7,9 +7,10 @@ from engine.run.run import Run
 
 
 def outlook_of(run: Run, present: Run) -> Outlook | None:
-    """Return whether the protocol promises to recover, or None if no layer is judged.
+    """Return whether the protocol promises to recover from the faults so far, or None if no layer has a correctness check.
 
-    While a fault is hidden in `present`, the reason and the damage are left out, because they would reveal its kind.
+    `run` is the run shown, and `present` is the session's latest state. While users are still guessing a hidden fault
+    there, the reason and the damage are left out, because they would reveal the fault's kind.
     """
     if not run.layers:
         return None
@@ -20,7 +21,7 @@ def outlook_of(run: Run, present: Run) -> Outlook | None:
 
 
 def flooded(run: Run) -> Flooded | None:
-    """Return the latest publication's number and the reason if a fallback message carried it, or else None."""
+    """Return the latest publication's number and the reason if the protocol fell back on flooding for it, or else None."""
     counts = run.counts
     reasons = {m.type: m.fallback for m in run.protocol.messages if m.fallback and counts[m.name]}
     if not reasons or not run.publications:

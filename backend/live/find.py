@@ -22,7 +22,11 @@ CPU_S = 3.0
 
 
 async def find(session: Session, asked: Find) -> None:
-    """Pause, and go to the next or previous matching step. If there is none, raise ScenarioError and do not move."""
+    """Pause, and go to the next or previous step that executes the requested source lines or sends the requested message.
+
+    The search replays a copy of the run in a worker thread. It also stops where protocol code raises an error.
+    If there is no such step, raise ScenarioError and do not move.
+    """
     track = track_of(session, asked)
     files = shown_files(track)
     target = target_of(track, files.texts, asked)
@@ -33,6 +37,7 @@ async def find(session: Session, asked: Find) -> None:
     until, events_per_s = min(here.t + AHEAD_S, session.playback.end_s), track.run.events_per_s
 
     def search() -> Outcome:
+        """Search forwards or backwards from the starting position, for at most CPU_S seconds of CPU time."""
         deadline = cpu_time() + CPU_S
         made = Search(past.start, files, target, lambda: cpu_time() > deadline)
         if asked.back:
@@ -87,7 +92,11 @@ def target_of(track: Track, texts: Mapping[str, str], asked: Find | Breakpoints)
 
 
 def _origin(session: Session, track: Track, asked: Find) -> Position:
-    """Return the position at which the search begins, chosen so that the step shown is not found again."""
+    """Return the position (time, engine events done) at which a debugger search begins.
+
+    It is the position in the request, or else the moment shown, adjusted so that the step shown is not found again.
+    An event count of -1 means before all events of that time.
+    """
     run = track.run
     if asked.from_s is not None:
         events = track.present.events if asked.back else -1
@@ -124,7 +133,10 @@ async def _go_to_error(session: Session, t: float) -> None:
 
 
 async def go_to_step(session: Session, t: float, events: int | None, back: bool) -> None:
-    """Show the step at time t after which `events` engine events are done. If `events` is None, show the end of t."""
+    """Show the step at time t after which `events` engine events are done. If `events` is None, show the end of t.
+
+    A step in the past is reached by a replay, and a later step by advancing the run. `back`: a backward search found it.
+    """
     main, present = session.main, session.main.present
     # A present that was not reached by a step shows its whole instant, so even its last step needs a replay.
     is_shown_alone = events == present.events and present.before_step is not None

@@ -32,10 +32,15 @@ class Follower:
         self._source = main.present.scenario  # the main track's scenario, as far as it was applied here
         self._jumps = None if main.present.now else main.broadcast.jumps  # the main track's jumps so far
         self._refused = False  # the run has refused a command, which the adapted scenario now leaves out
+        # Pending work: more slices, a seek into the past, resending the history, and caching a snapshot.
         self._busy = self._seeks = self._new_history = self._keeps = False
 
     def is_behind(self) -> bool:
-        """Whether this track must catch up before the main track may continue."""
+        """Whether this compared run must catch up before the main run may continue.
+
+        It must if its time or commands differ from the main run's, or after a jump in time. It need not while the main
+        run is still replaying, or if an error has stopped it and there was no jump since.
+        """
         main = self.main
         has_jumped = self._jumps != main.broadcast.jumps  # perhaps to a moment before the problem
         return not (main.broadcast.replaying or (self.problem and not has_jumped)) and (
@@ -46,7 +51,10 @@ class Follower:
         )
 
     async def follow(self) -> None:
-        """Simulate one slice towards the main track's time, and update the viewers once that time is reached."""
+        """Simulate one slice of the compared run towards the main run's time, and update its viewers once it is there.
+
+        A command that the compared run rejects is left out in the next attempt. Any other error is kept in `problem`.
+        """
         self.problem = ""
         try:
             self._busy = not await self._play()
@@ -67,7 +75,10 @@ class Follower:
             track.broadcast.emit(track.shared.clock(), at_once=True)
 
     async def _play(self) -> bool:
-        """Follow any jump of the main track, and simulate one slice. Return True once the track has caught up."""
+        """Simulate one slice of the compared run towards the moment that the main run shows. Return True once it is there.
+
+        First it follows any jump in time and catches up with the latest state. Then it seeks back if the past is shown.
+        """
         main, track = self.main, self.track
         if self._refused or self._jumps != main.broadcast.jumps:
             await self._jump()
@@ -81,11 +92,16 @@ class Follower:
         return not track.looks_back or await self._advance(main.run.now)
 
     async def _jump(self) -> None:
-        """Begin a replay after the main track has jumped. Rebuild the present run if it cannot reach the new moment."""
+        """Prepare the compared run's replay after the main run has jumped to another time or branch.
+
+        The run is rebuilt from a snapshot if it is ahead of the main run, has other commands, or has rejected a command.
+        A long replay is shortened by a cached snapshot or by the compiled engine.
+        """
         main, track, build = self.main, self.track, self.track.shared.load.build
         source, goal, now = main.present.scenario, main.present.now, track.present.now
         self._jumps, self._seeks, track.broadcast.goal = main.broadcast.jumps, main.looks_back, main.run.now
         common = common_events(self._source.events, source.events)
+        # The times of the first commands that the old and the new scenario do not share.
         parting = [events[common].t for events in (self._source.events, source.events) if events[common:]]
         self._source = source
         if parting or goal < now or self._refused:
@@ -107,7 +123,10 @@ class Follower:
                 await track.fast_forward(goal)
 
     async def _play_present(self) -> bool:
-        """Apply the main track's next command, or simulate a slice towards its present. Return True when caught up."""
+        """Advance the compared run by one slice, and apply the main run's next command once its time is reached.
+
+        Return True when all commands are applied and the run has reached the main run's latest time.
+        """
         present, run = self.main.present, self.track.present
         given = len(self._source.events)
         if given == len(present.scenario.events):
@@ -209,7 +228,10 @@ class Comparison:
         return [follower.track for follower in before]
 
     async def _made(self, variant: Variant, number: int | None = None) -> Follower:
-        """Build a follower for this variant, with its run at time 0. Raises ScenarioError."""
+        """Build the compared run for this protocol or radio variant at time 0, and return its `Follower`.
+
+        `number` is the k of its track id `ID.k`; by default it gets an unused number. Raises ScenarioError.
+        """
         main, shared, source = self.main, self.main.shared, self.main.present.scenario
         document = AdaptedDocument(source, variant)
         run = await shared.load.build(

@@ -35,7 +35,10 @@ class Frames:
         self._world: World | None = None  # None: no frame was taken yet
 
     def replace_run(self, run: Run, present: Run) -> None:
-        """Use this run from now on. If it is a past moment of `present`, complete frames include its latest sample."""
+        """Build frames from this run from now on, and reset the cached state and messages in flight.
+
+        `present` is the session's latest state. It differs from `run` while a replay of an earlier time is shown.
+        """
         self.run, self._present = run, present
         self._kinds = {m.type: k for k, m in enumerate(run.protocol.messages)}
         self.traffic = frozenset(k for k, m in enumerate(run.protocol.messages) if m.shape in TRAFFIC)
@@ -54,12 +57,15 @@ class Frames:
 
     @property
     def world(self) -> World:
-        """The `world` message, which describes the network of the latest frame."""
+        """The `world` message, which describes the nodes and links as of the latest frame."""
         assert self._world is not None
         return self._world
 
     def _has_new_world(self) -> bool:
-        """Update `world`, and return whether the network differs from that of the latest frame, even of another run."""
+        """Update the description of the network (`world`), and return whether it has changed since the latest frame.
+
+        It is compared by content, because another run may have the same network. Each change gets the next epoch number.
+        """
         network, before = (self.run.network.epoch, len(self.run.channels)), self._world
         if network == self._network:
             return False
@@ -72,7 +78,7 @@ class Frames:
 
     @property
     def state(self) -> State:
-        """The state as of the last frame."""
+        """The node variables, link states and positions as of the last frame, masked so as not to reveal a hidden fault."""
         if self._state is None:
             simulation, network = self.run.simulation, self.run.network
             places = None if simulation.movement is None else (list(network.x), list(network.y))
@@ -94,7 +100,10 @@ class Frames:
         return new
 
     def encode(self, batch: TraceBatch, shown: Shown) -> bytes:
-        """Return the captured frame, with the batch's events for the traffic and for the `shown` kinds of message."""
+        """Return the binary frame for the state that `take` captured, with the sends, losses and deliveries in `batch`.
+
+        Publications and subscriptions are always included. `shown` has the further message kinds that viewers chose.
+        """
         sends, drops, left_out = self._flights(batch, shown)
         if not shown:
             self._in_flight.extend(sends)
@@ -109,7 +118,10 @@ class Frames:
         return self._frame(self.complete, [*self._sections, *events], left_out)
 
     def for_newcomers(self) -> bytes:
-        """Return a complete frame for a viewer who joins: the latest captured state, and the traffic then in flight."""
+        """Return a complete frame for a viewer who joins or has lagged. It is cached until the next frame.
+
+        It has the latest captured state, the route of the latest publication, and the messages that are still in flight.
+        """
         if self._newcomers is None:
             state, path = self.state, self._latest_path()
             drawn = set(path)
@@ -127,7 +139,10 @@ class Frames:
         return self._takes_off != AIRBORNE and not self.run.simulation.compiled
 
     def _not_among(self, rows: list[Send]) -> list[Send]:
-        """Return rows for the traffic in flight that `rows` lacks because it was sent during a replay."""
+        """Return a `Send` row for each publication or subscription message that is in flight but missing from `rows`.
+
+        Such messages were sent during a replay, which produced no frames, so they are read from the engine's queue.
+        """
         if not self._knows_flights:
             return []
 
@@ -141,12 +156,16 @@ class Frames:
             if kind in self.traffic and len(missing) < MAX_SENDS:
                 to = sim.peers[v][j] if j >= 0 else access_slot(j)  # of a broadcast: -1
                 for row in self._rows(due - self._delay_s, self._delay_s, v, to, kind, m):
+                    # Equal rows may repeat, so a row is missing only once its matches in `rows` are used up.
                     known[arrival(row)] -= 1
                     missing += [row] * (known[arrival(row)] < 0)
         return missing
 
     def _with_delayed(self, rows: list[Send]) -> list[Send]:
-        """Return the rows, extended so that traffic that a command has delayed is in flight until it is due."""
+        """Return the `Send` rows, with each message that a command has delayed lasting until its new arrival time.
+
+        A delayed message keeps the start time of its existing row. If it has no row, it gets a row that starts now.
+        """
         rows, delayed = [*rows], list[Send]()
         for due, _, v, w, kind, m, *_ in self.run.simulation.sim.delayed[:MAX_SENDS]:
             if kind in self.traffic:
@@ -171,6 +190,7 @@ class Frames:
         flying = {(copy.sender, copy.receiver, copy.kind) for copy in copies}
 
         def is_lost(row: Send) -> bool:
+            """Whether this hop of the latest publication is over, although its receiver never got the publication."""
             start, flight, v, w, _, _, number, kind = row
             has_ended = start + flight < self.run.now or (self._knows_flights and (v, w, kind) not in flying)
             return number == latest.number and has_ended and w not in reached and not messages[kind].is_far
@@ -191,7 +211,11 @@ class Frames:
         ]
 
     def _rows(self, t: float, delay: float, v: int, to: int, kind: int, m: Any, only: int = -1) -> list[Send]:
-        """Return the rows that draw a message: one for each receiver and publication, or for the publication `only`."""
+        """Return the `Send` rows that draw a message: one for each receiver and each publication that it carries.
+
+        Node v sends the message `m` at time t to node `to` (negative for a broadcast), and it travels for `delay` seconds.
+        If `only` is a publication's number, the rows are limited to that publication.
+        """
         goal = m.to if self.run.protocol.messages[kind].is_far else getattr(m, "goal", -1)
         first, position = getattr(m, "publication", -1), getattr(m, "from_pos", -1)
         numbers = (only,) if only >= 0 else publications_in(m) or (first,)
@@ -206,7 +230,10 @@ class Frames:
         return binary_frames.frame(kind, self.number, state.t, n, m, self.world.epoch, sections, left_out)
 
     def _flights(self, batch: TraceBatch, shown: Shown) -> tuple[list[Send], list[Drop], int]:
-        """Return the batch's sends and losses of traffic and `shown` messages, and how many sends did not fit."""
+        """Convert the batch's trace records into rows for a frame. Return the sends, the losses, and how many did not fit.
+
+        Publications and subscriptions are always included, and other messages only if their kind is in `shown`.
+        """
         records = batch.traffic
         if shown:  # traffic first: it must not be crowded out
             records = records + [r for r in batch.records if self._is_shown(r, shown)]
@@ -229,7 +256,10 @@ class Frames:
         return sends, drops, left_out
 
     def _is_shown(self, record: Record, shown: Shown) -> bool:
-        """Whether a trace record is the send or loss of a message that is not traffic, but that `shown` asks for."""
+        """Whether a trace record is the send or loss of a control message that a viewer has chosen to see (`shown`).
+
+        Publications and subscriptions (`traffic`) give False, because every viewer gets them anyway.
+        """
         if record[0] == self._takes_off:
             return record[6] in shown and record[6] not in self.traffic
         if record[0] != DROP or record[5] in self.traffic:

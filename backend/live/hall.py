@@ -77,7 +77,10 @@ class Hall:
         self._show(Poll(id=secrets.token_hex(4), asked=asked, votes=0, result=None))
 
     def vote(self, viewer: Viewer, vote: Vote) -> None:
-        """Count an answer. A connection has one vote, whatever voters it names. Raises ScenarioError."""
+        """Record a viewer's answer to the open poll, replacing its earlier answer, and send the presenter the vote count.
+
+        A connection has one vote, even if it sends several voter ids. Raises ScenarioError for an invalid poll or answer.
+        """
         poll = self._poll
         if poll is None or poll.id != vote.poll or poll.result is not None:
             raise ScenarioError(

@@ -38,7 +38,10 @@ class Curves:
             del self.attached[: MAX_ATTACHED // 2]
 
     def add(self, t: float, wrong: Sequence[int]) -> None:
-        """Append a sample; its t must not lie before the last one."""
+        """Append a sample with the number of wrong variables in each layer. t must not lie before the last sample.
+
+        `stride` samples are merged into each row. When there are too many rows, they are merged in pairs.
+        """
         row = tuple(wrong)
         if 0 < self.fill < self.stride:
             self.rows[-1] = (t, _larger(self.rows[-1][1], row))
@@ -59,7 +62,10 @@ class Curves:
         return copy
 
     def end_with(self, t: float, wrong: Sequence[int]) -> None:
-        """Make this sample the last row. Remove the rows that contradict it, which belong to another branch."""
+        """Make this sample (wrong variables by layer at time t) the last row, after a switch to another branch.
+
+        Later rows, and differing rows of the same time, are removed because they belong to the previous branch.
+        """
         rows, sample = self.rows, (t, tuple(wrong))
         # A merged row also stands for earlier samples, so it stays.
         while rows and (rows[-1][0] > t or (rows[-1][0] == t and rows[-1] != sample and self.stride == 1)):

@@ -101,6 +101,7 @@ class SessionHost(ABC, Generic[Live]):
         await asyncio.to_thread(self.saving.close)
 
     def _lock(self, id: str) -> asyncio.Lock:
+        """Return the lock for this session id, and create it if nobody holds or awaits it."""
         return self._locks.setdefault(id, asyncio.Lock())
 
     def _check_open(self) -> None:
@@ -120,10 +121,14 @@ class SessionHost(ABC, Generic[Live]):
         self._holders.setdefault(live, VISITOR.get())
 
     def _to_park(self, newcomer: Visitor) -> Iterator[str]:
-        """Yield the ids of the sessions that may be parked for the newcomer: unwatched sessions, then by `Shares`."""
+        """Yield the ids of the sessions that may be moved to disk to free a slot for the newcomer, the best choice first.
+
+        Unwatched sessions come first. Then come the sessions of visitors who hold more than their fair share of the slots.
+        """
         holders = {id: self._holders[live] for id, live in self.live.items()}
         places, now = [*holders.values(), *self._opening], self.clock()
         for since, id in self._unwatched():
+            # Skip a session that was watched just now if its holder could immediately claim the slot back.
             after = places.copy()
             after.remove(holders[id])
             if now - since > RETURN_S or not Shares(after).must_yield(newcomer, holders[id]):

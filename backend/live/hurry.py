@@ -40,7 +40,12 @@ class Hurry:
         self._has_started = False
 
     def limit(self, run: Run) -> float | None:
-        """Return the virtual time up to which the run may hurry before it asks again, or None if the hurry is over."""
+        """Return the virtual time up to which the run may be fast-forwarded before this is called again.
+
+        Return None once the normal speed should apply: the protocol's start-up is over and no command is due soon, or a
+        command that the user wants to see is due within LEAD_S.
+        """
+        # The start-up ends when the links are measured and the layers are correct, and at the latest at `settled`.
         measured = measured_at(run)
         settled = measured + AFTER_MEASURING_S
         if not run.scenario.radio.shares_medium:
@@ -52,6 +57,7 @@ class Hurry:
         if due is None or due > settled + AHEAD_S:
             return None if self._has_started else settled
         index, command = run.schedule.peek()
+        # A negative index marks a command of the generated workload. The cases below do not end the fast-forward.
         is_early_traffic = isinstance(command, Publish) and index < 0 and not self._has_started
         if due == 0 or is_early_traffic or isinstance(command, Subscribe | Unsubscribe | ChangeLinks):
             return due

@@ -20,9 +20,10 @@ _latest: WeakKeyDictionary[Run, tuple[tuple[float, Progress], list[Flight]]] = W
 
 
 def page(track: Track, names: Collection[str], node: str | None, held: bool, offset: int) -> dict[str, Any]:
-    """Return one page of the matching messages in flight, as the fields of `InFlight`. Call this in the session's task.
+    """Return one page of the messages in flight, as the fields of `InFlight`. Call this in the session's task.
 
-    If `names` is empty, every kind of message matches. Raises Refusal if there are too many copies.
+    The filters are the message `names` (empty means all), the sending or receiving `node`, and `held` for only those
+    that a command has delayed. The page is empty while the run advances. Raises Refusal if there are too many messages.
     """
     run = track.run
     found = [] if track.shared.playback.state in (State.PLAYING, State.STEPPING) else _flights(run)

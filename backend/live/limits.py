@@ -29,7 +29,10 @@ def most_nodes(spec: ProtocolSpec, settings: Settings) -> int:
 
 
 def _pairwise(spec: ProtocolSpec) -> bool:
-    """Whether every node keeps something about every other node, or may have any of them as a contact."""
+    """Whether the protocol's state may grow with the square of the number of nodes.
+
+    It does if a variable has an entry for every other node, or if an overlay may link a node to any node (`contacts`).
+    """
     return any("node" in field.axes for _, field in columns(spec)) or any(
         "contacts" in overlay for layer in spec.layers for overlay in layer.overlays.values()
     )

@@ -70,6 +70,7 @@ class LineBreakpoints:
         self._checked = self._position()
 
     def _position(self) -> Position:
+        """Return the shown run's virtual time and the number of engine events that it has processed."""
         return Position(self._track.run.now, self._track.run.events)
 
     def _applies(self) -> bool:
@@ -94,7 +95,10 @@ class LineBreakpoints:
         return self._ahead.clear_until if self._ahead and is_current else -inf
 
     async def check(self) -> None:
-        """Look ahead of the next slice, and pause at a breakpoint if the session has come up to it."""
+        """Pause the session at a source line breakpoint if it has reached one.
+
+        A traced copy of the run first searches ahead in a worker thread, far enough to cover the session's next slice.
+        """
         if not self._applies():
             self._ahead = None
             return
@@ -122,7 +126,10 @@ class LineBreakpoints:
             session.block(error)
 
     def _lookahead(self) -> _Lookahead:
-        """Return the lookahead, and create a new one if there is none or the run has jumped or received a command."""
+        """Return the copy of the run that searches ahead for breakpoints.
+
+        A new copy is made if there is none, or if the run has jumped in time or received a command since the last call.
+        """
         track = self._track
         scenario, jumps = track.present.scenario, track.broadcast.jumps
         went_on = self._ahead is not None and jumps == self._jumps

@@ -102,9 +102,10 @@ class Prepared:
         return found
 
     def may_replay(self, key: str, session: str) -> bool:
-        """Take or renew the lease on replaying this run. Return False if another session holds the lease.
+        """Return whether this session may simulate the run with this cache key, or False if it should wait for another.
 
-        The holder must keep calling this during its replay.
+        A lease file with an expiry time keeps several processes from doing the same replay. This call takes or renews the
+        lease, so the holder must keep calling it during its replay.
         """
         now, path = self.clock(), self._file("lease", key)
         if now < self._renewed.get((key, session), -LEASE_S) + LEASE_S / 4:
@@ -156,6 +157,7 @@ class Prepared:
             _remove(path)
 
     def _file(self, kind: str, key: str) -> Path:
+        """Return the cache file for a key. `kind` is "example", "shared" or "lease"."""
         return self.folder / f"{kind}-{hashlib.sha256(key.encode()).hexdigest()}.run"
 
     def _write(self, path: Path, run: PreparedRun) -> None:

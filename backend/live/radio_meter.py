@@ -34,7 +34,7 @@ class RadioMeter:
                 self.send(viewer)
 
     def send(self, viewer: Viewer) -> None:
-        """Send the viewer the `radio-use` message, if the viewer has asked for totals or for a tint."""
+        """Send the viewer the `radio-use` message, if it asked for totals or for a metric that colours nodes (`tint`)."""
         if viewer.totals or viewer.tint is not None:
             if viewer.tint not in self._texts:
                 self._texts[viewer.tint] = self._message(viewer.tint).model_dump_json()
@@ -46,7 +46,7 @@ class RadioMeter:
         return Usage.model_validate(use.of(v))
 
     def _count(self) -> tuple[float, energy.RadioUse]:
-        """Return the time and result of the cached count. Count again if there is none, or if nodes have joined."""
+        """Return the virtual time and the radio use of all nodes. Both are cached until `forget`, or until nodes join."""
         if self._counted is None or len(self._counted[1].bytes) != len(self.run.network.ids):
             self._counted = self.run.now, energy.radio_use(self.run.simulation)
         return self._counted

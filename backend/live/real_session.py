@@ -34,6 +34,7 @@ class RealPace(Pace):
         self._clock = testbed.mirror_of(run).clock
 
     def target(self, wall: float, t: float) -> float:
+        """Return the current time of the testbed's clock, but no earlier than the run's time t. `wall` is not needed."""
         return max(t, round(self._clock(), 4))
 
 
@@ -49,6 +50,7 @@ class RealSession(Session):
         self.record.sound = False  # never save it: it would be loaded as a simulation
 
     def check(self, message: Any) -> None:
+        """Raise ScenarioError for a viewer's request that a testbed of real processes cannot carry out, such as a pause."""
         if not isinstance(message, IN_REAL_TIME):
             problem = "a testbed runs in real time, so it cannot be paused or replayed"
             raise ScenarioError(message.type, "a testbed", "a simulated run", problem)

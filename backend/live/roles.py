@@ -25,10 +25,14 @@ Finder = Callable[[int, int], int]
 
 
 def _brokers(simulation: Simulation, part: Sequence[int]) -> Finder:
-    """Return a finder of the first broker candidate for a key in a component. `part` has each node's component."""
+    """Return a function that finds the hashed broker for a key within a connected component, or NONE.
+
+    The broker is the first node of the key's candidate sequence in that component. `part` has each node's component.
+    """
     state = simulation.state()
 
     def find(key: int, component: int) -> int:
+        """Return the first of the key's broker candidates that lies in this component, or NONE."""
         choices = (candidate(state, 0, key, k) for k in range(1 + SIDES + len(part)))
         return next((v for v in choices if v != NONE and part[v] == component), NONE)
 
@@ -42,6 +46,7 @@ def _rendezvous(_: Simulation, part: Sequence[int]) -> Finder:
         circles.setdefault(part[v], []).append(v)
 
     def find(key: int, component: int) -> int:
+        """Return the component's first node at or after the key's position on the Chord ring, wrapping around."""
         circle = circles[component]
         return circle[bisect_left(circle, place_of(key), key=id_of) % len(circle)]
 
@@ -60,7 +65,10 @@ ROLES = (Role("broker", BROKER, _brokers), Role("rendezvous", RENDEZVOUS, _rende
 
 
 def _role_in(layers: Sequence[Layer]) -> Role | None:
-    """Return the role whose layer, or a copy with the same key and variables, is among the layers, or else None."""
+    """Return the role (broker or rendezvous node) that a protocol with these layers has, or None.
+
+    An edited copy of the role's layer counts too, if it has the same key and at least the same state variables.
+    """
     for role in ROLES:
         variables = set(role.layer.state.__annotations__)
         if any(
@@ -71,7 +79,10 @@ def _role_in(layers: Sequence[Layer]) -> Role | None:
 
 
 def special_nodes(run: Run) -> list[SpecialNode]:
-    """Return the nodes that are responsible for the present subscriptions, in each component with a subscriber."""
+    """Return the brokers or rendezvous nodes that are responsible for the current subscriptions, to mark on the map.
+
+    For each subscribed filter, the node is computed from the filter's hash in each component that has a subscriber.
+    """
     role, simulation = _role_in(run.protocol.layers), run.simulation
     topics = simulation.topics
     if role is None or topics.tables is None or not topics.subscriptions:

@@ -51,7 +51,10 @@ class Record:
             self._on_saved()
 
     def progress(self) -> Progress:
-        """Return the present's virtual time and whether it is running. During a replay, the time is the replay's goal."""
+        """Return the virtual time at which to restore the session after a crash, and whether it is running.
+
+        This is the session's latest time even while its past is shown. During any other replay it is the replay's goal.
+        """
         id, playback = self.main.id, self.main.shared.playback
         if playback.present is not None:
             return Progress(id, playback.present.t, playback.present.playing)
@@ -104,7 +107,7 @@ class Saving:
         self._thread = ThreadPoolExecutor(1, "saving")
 
     async def command(self, record: Record, index: int) -> None:
-        """Write the latest command, which has this index in the scenario's events."""
+        """Store the latest command, which has this index in the scenario's events. On failure, save everything later."""
         event = record.main.present.scenario.events[index]
         plain = event.model_dump(mode="json", by_alias=True, exclude_none=True)
         if not await self._write([record], partial(self.store.add_command, record.progress(), index, plain)):

@@ -131,6 +131,7 @@ class Session(Actor):
 
     @property
     def run(self) -> Run:
+        """The run that the main track shows: its latest state, or a replay of an earlier time."""
         return self.main.run
 
     @property
@@ -145,7 +146,7 @@ class Session(Actor):
 
     @property
     def plays_for_crowd(self) -> bool:
-        """Whether the session is running for so many sockets that updates should wait for the next regular frame."""
+        """Whether the session is running with over CROWD WebSockets, so updates wait for the next regular frame."""
         return self.playback.state is State.PLAYING and self.playback.sockets.total() > CROWD
 
     def check(self, message: Any) -> None:
@@ -254,14 +255,18 @@ class Session(Actor):
         return await self.call(lambda: action(self.track(id)), lambda act: self.post(lambda: attempt(act)))
 
     def replay(self, quiet_s: float = REPLAY_FRAME_S, on_arrival: Callable[[], None] | None = None) -> None:
-        """Note that a replay has begun. It sends no frame for `quiet_s`, and calls `on_arrival` after its last frame."""
+        """Note that a replay has begun: send no frame for `quiet_s` seconds, and call `on_arrival` when it has finished."""
         self._arrived = on_arrival
         self._next_frame = self.clock() + quiet_s
 
     # --- time
 
     def play_slice(self) -> bool:  # noqa: C901
-        """Simulate one slice of the main track towards its target time. Return True if another slice is due at once."""
+        """Simulate the main run for a few milliseconds towards its target time. Return True if more is due at once.
+
+        The target comes from the playback state, and is limited by the fast start-up and by line breakpoints. Afterwards
+        this handles whatever the run has reached: an error, an `until` condition, the end of a replay, or the present.
+        """
         playback, run = self.playback, self.run
         limit = self._hurry_limit()
         target = playback.target(self.clock(), run.now)
@@ -301,7 +306,10 @@ class Session(Actor):
         return target == limit
 
     def _hurry_limit(self) -> float:
-        """Return the virtual time up to which the next slice may hurry. Also set the speed, or end the hurry."""
+        """Return the virtual time up to which the start-up may be fast-forwarded now, or infinity if no limit applies.
+
+        This also sets the fast-forward speed, or returns to the normal speed when the start-up is over.
+        """
         if self._hurry is None or self.playback.state is not State.PLAYING:
             return inf
         limit = self._hurry.limit(self.run)
@@ -312,12 +320,12 @@ class Session(Actor):
         return limit
 
     def stop_hurrying(self) -> None:
-        """End the hurry through the start-up permanently, and return to the requested speed."""
+        """Stop fast-forwarding through the protocol's start-up for good, and return to the requested speed."""
         self._hurry = None
         self._hurry_at(None)
 
     def _hurry_at(self, speed: float | None) -> None:
-        """Set the hurrying speed (None means the requested speed), and tell the viewers if it has changed."""
+        """Set the fast-forward speed of the start-up (None means the requested speed), and tell the viewers of a change."""
         pace = self.playback.pace
         if speed != pace.hurrying:
             pace.hurrying = speed
@@ -373,7 +381,10 @@ class Session(Actor):
             track.broadcast.send(track.broadcast.run_state(), "run")
 
     def join(self, viewer: Viewer, track: Track) -> None:
-        """Welcome a viewer whom `Playback.enter` has already counted. Call this in the session's task."""
+        """Send a new viewer the initial state of its track, and update the viewer count that the others see.
+
+        `Playback.enter` has already counted the viewer. Call this in the session's task.
+        """
         count, record = len(self.viewers), self.record
         if track is self.main:
             moment = None if record.moment is None else asdict(record.moment)

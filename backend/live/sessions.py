@@ -54,6 +54,7 @@ class Sessions(SessionHost[Session]):
         self._testbed: str | None = None  # the id of the testbed's session, if there is one
 
     def start(self, prune: bool = True) -> None:
+        """Start the housekeeping task, and with `compile_ahead` also cache the default example in the background."""
         super().start(prune)
         if self.settings.compile_ahead:  # so that the first visitor need not wait
             first = examples.ORDER[0]
@@ -64,6 +65,7 @@ class Sessions(SessionHost[Session]):
         return {id: len(session.viewers) for id, session in self.live.items()}
 
     def _left_at(self, live: Session) -> float | None:
+        """Return when the session was last watched or requested. Return None if it has a viewer or shows a testbed."""
         return None if live.playback.viewers or live.real_commands else live.playback.left_at
 
     # --- from disk to memory
@@ -126,6 +128,7 @@ class Sessions(SessionHost[Session]):
         return run, replace(start, curves=curves), None
 
     async def _wake(self, id: str) -> Session:
+        """Load a stored session into a free slot and start it. Raises Refusal if it is unknown or the server is full."""
         parked = await asyncio.to_thread(self.store.load, id)
         if parked is None:
             raise unknown(id)
@@ -236,15 +239,18 @@ class Sessions(SessionHost[Session]):
     # --- from memory to disk
 
     async def _park(self, id: str, live: Session) -> None:
+        """Stop a session and write it to disk with a snapshot. If the write fails, start the session again in memory."""
         await live.stop("the session was saved to disk; open it again to continue", Close.GOING_AWAY)
         if not await self.saving.park(live.record, snapshot=True):
             live.notice()  # better in memory than lost; the next try is a while off
             self._admit(live)
 
     async def _end(self, live: Session, reason: str) -> None:
+        """Stop a session without saving it, and disconnect its viewers with this reason."""
         await live.stop(reason, Close.ENDED)
 
     async def _save(self, now: float) -> None:
+        """Store the virtual time of each session, and every SAVE_S seconds store the changed sessions completely."""
         await self.saving.progress([session.record for session in self.live.values()])
         if now - self._saved_at >= SAVE_S:
             self._saved_at = now

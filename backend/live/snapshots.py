@@ -52,7 +52,10 @@ class Snapshot:
     data: bytes
 
     def leads_to(self, scenario: Scenario, t: float) -> bool:
-        """Whether a run of this scenario passes through the snapshot's state before or at time t."""
+        """Whether a run of this scenario passes through the snapshot's state by time t, and so can resume from it.
+
+        The scenario must begin with the snapshot's commands, and have no further command before the snapshot's time.
+        """
         events, given = scenario.events, self.given
         if self.t > t or len(events) < given or (given and events[given - 1] is not self.latest):
             return False
@@ -78,13 +81,13 @@ class Snapshots:
         self._played_s += seconds
 
     def take(self, run: Run) -> None:
-        """Take a snapshot if a replay from the latest one would take long."""
+        """Take a snapshot if enough CPU time was spent simulating since the last one, compared with a snapshot's cost."""
         rarer = 1.0 if self.engine == "compiled" else max(1.0, self._cost_s / LONG_S)
         if self._played_s >= max(REPLAY_S, COST * self._cost_s * rarer):
             self.add(run)
 
     def add(self, run: Run) -> Snapshot | None:
-        """Take a snapshot now, unless the state is too large or cannot be saved, or the run is not judged.
+        """Take and return a snapshot now. Return None if the state is too large or cannot be saved, or is never sampled.
 
         Without snapshots, the past is replayed from the start.
         """
@@ -106,7 +109,10 @@ class Snapshots:
         return taken
 
     def _thin_out(self, nodes: int) -> None:
-        """Drop snapshots until the limits hold, each time the snapshot that leaves the smallest gap for its age."""
+        """Drop snapshots until they fit the memory limits. `nodes` is the size of the network. The newest always stays.
+
+        Each iteration drops the snapshot whose removal leaves the smallest gap in time relative to its age.
+        """
         kept, size = self.all, sum(len(snapshot.data) for snapshot in self.all)
         while (size > self.most_bytes or nodes * len(kept) > self.most_nodes) and len(kept) > 1:
             now = kept[-1].t + RECENT_S
@@ -135,7 +141,11 @@ class Snapshots:
         return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved)
 
     def run_before(self, scenario: Scenario, t: float, events: int) -> Run:
-        """Return a run shortly before the engine event number `events`, which occurs by time t. For worker threads."""
+        """Return a run that has processed at most `events` engine events, and that single steps soon take to that count.
+
+        The event with that number occurs by time t. Call this in a worker thread.
+        """
+        # How far before t the compiled engine stops. It is increased if the run has then passed the event.
         before_s = STEPS / max(self.events_per_s, STEPS)
         while True:
             # A snapshot between two commands of time t would divide the step that they form in a replay.
@@ -162,6 +172,7 @@ class Snapshots:
             return None
 
         def refuse(title: str) -> None:
+            """Abort building the run if the protocol has to be compiled first, which would take too long."""
             raise OutsideSubset(title, ["its machine code is not there yet"])
 
         try:
@@ -176,7 +187,10 @@ def is_fast_forwarding(run: Run) -> bool:
 
 
 def commands_given(run: Run, planned: int) -> int:
-    """Return how many events the scenario had at the run's current moment. Only `planned` were there from the start."""
+    """Return how many of the scenario's events existed at the run's current moment, leaving out later live commands.
+
+    The first `planned` events were in the scenario from the start, so they always count.
+    """
     return max(planned, 1 + max(run.applied, default=-1))
 
 

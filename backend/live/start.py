@@ -20,7 +20,9 @@ class ExpectedDigest:
     verified: bool | None = None
 
     def is_due(self, run: Run, until: float, planned: int) -> bool:
-        """Whether the digest must be compared now: the run passes t before `until`, and has received no command.
+        """Whether advancing the run to `until` passes the time t of this digest, so that the digests must be compared.
+
+        They are compared only once, and only if no command was added to the scenario, which would change the digest.
 
         `planned`: how many events the scenario had at first.
         """

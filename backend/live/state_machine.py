@@ -187,7 +187,10 @@ class Playback:
             raise ScenarioError(trigger.value, self.state.value, allowed, problem)
 
     def fire(self, trigger: Trigger, goal: float | None = None) -> None:
-        """Change the state; `goal` goes with STEP, SWITCH and SEEK. Raises ScenarioError for an illegal trigger."""
+        """Make the state transition for this trigger. Raises ScenarioError if the trigger is illegal in the current state.
+
+        `goal` is the virtual time to simulate to, for the triggers STEP, SWITCH and SEEK.
+        """
         self.check(trigger)
         self.state = TRANSITIONS[self.state][trigger]
         if goal is not None:

@@ -29,7 +29,10 @@ class StepQuestion:
     """The arguments of the error with which a rule has stopped the run."""
 
     def find(self) -> dict[str, Any]:
-        """Return the step's trace, replayed on the first call. For one worker thread at a time. Raises ScenarioError."""
+        """Return which protocol code ran in the step. The first call replays the step, and caches the trace or the error.
+
+        Call this in one worker thread at a time. Raises ScenarioError.
+        """
         if self.answer is None:
             try:
                 trace = trace_failure if self.mistake else trace_step

@@ -67,7 +67,10 @@ def store(branches: Branches) -> StoredBranches:
 
 
 def restore(branches: Branches, stored: StoredBranches) -> None:
-    """Add the stored branches to `branches`, which must contain only the current branch."""
+    """Rebuild the stored branches, their undo links and the redo stack in `branches`, which has only the current branch.
+
+    The first stored entry describes the current branch. Each other entry has only the events in which it differs.
+    """
     if not stored.all:
         return
     current, known = branches.current, dict[str, Any]()

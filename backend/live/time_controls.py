@@ -29,6 +29,7 @@ async def step(session: Session, what: str, back: bool) -> None:
     if back and what != "event":
         await seek(session, max(0.0, run.now - seconds))
     elif back:
+        # Going back by one event means replaying up to the event count before the latest step.
         t, before = run.now, run.before_step
         events = run.simulation.sim.events_before
         events = events if before is None else min(events, before.events)

@@ -60,7 +60,10 @@ class TraceReader:
         self._layers = event_log.LayerLines(run.layers)
 
     def read(self) -> TraceBatch:
-        """Return the trace records, samples and log lines that are new since the last call."""
+        """Return the trace records, samples and log lines that are new since the last call.
+
+        The records are sorted by their type into the lists of the batch; `engine.core.trace` defines their fields.
+        """
         batch = TraceBatch(records=self.run.drain())
         self.remembered.extend(batch.records[-REMEMBERED:])
         traffic = self.traffic
@@ -91,7 +94,10 @@ class TraceReader:
         return batch
 
     def _is_out_of_contact(self, drop: Record) -> bool:
-        """Whether a frame missed a node that a trace of links keeps apart from the sender. The map shows no such link."""
+        """Whether a drop record only means that, by the network's recorded link trace, two nodes had no link at that time.
+
+        The map shows no link between such nodes, so the drop is not shown as a loss.
+        """
         network, (w, v) = self.run.network, drop[3:5]
         return drop[6] == DEAD_LINK and network.is_silent(v, w) and network.is_silent(w, v)
 
@@ -110,6 +116,7 @@ class TraceReader:
         """
         if record[0] == DELIVER:
             return 0
+        # The kind of message is at index 6 of a send record, and at index 5 of a drop record.
         kind = record[6] if record[0] in (SEND, AIRBORNE) else record[5]
         return (1 if record[0] == DROP else 2) + (0 if kind in self.publications else 2)
 

@@ -67,12 +67,12 @@ class Track:
 
     @property
     def present(self) -> Run:
-        """The run at the latest time that the track has reached, even while its past is shown."""
+        """The run at the latest virtual time simulated so far. It stays there while viewers see a replay of its past."""
         return self.broadcast.present
 
     @property
     def run(self) -> Run:
-        """The run that is shown."""
+        """The run that viewers see: `present`, or a replay of an earlier time."""
         return self.broadcast.run
 
     @property
@@ -149,7 +149,10 @@ class Track:
     # --- jumps in time: `resync` follows each, once the run is at the moment to be seen
 
     async def seek(self, t: float) -> None:
-        """Show a run that is at or before the past time t. The caller then advances that run to t."""
+        """Prepare to show the past time t, by showing a run at or before t. The caller then advances that run to t.
+
+        The replay that is shown already is reused if it lies between the nearest snapshot and t.
+        """
         scenario = self.present.scenario
         nearest = self.snapshots.nearest(scenario, t)
         since = 0.0 if nearest is None else nearest.t

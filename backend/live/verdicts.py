@@ -32,7 +32,10 @@ class VerdictQuestion:
     answer: dict[str, Any] | None = None
 
     def find(self) -> dict[str, Any]:
-        """Return the verdict as plain data, computing it on the first call. For one worker thread at a time."""
+        """Return the checker's verdict on whether the protocol meets the scenario's expectation, cached after one call.
+
+        The verdict is None if the scenario is too large, invalid or takes too long. For one worker thread at a time.
+        """
         deadline = cpu_time() + CPU_S
 
         def check_time() -> None:
@@ -52,7 +55,10 @@ _asked: WeakKeyDictionary[Track, VerdictQuestion] = WeakKeyDictionary()
 
 
 def verdict_question(track: Track) -> VerdictQuestion:
-    """Return the track's cached request for a verdict. Call this in the session's task."""
+    """Return the cached request to check whether the protocol meets the expectation (`expect`) in the track's scenario.
+
+    Commands given during the session are left out, and a large scenario is not checked. Call this in the session's task.
+    """
     if track not in _asked:
         run = track.present
         scenario = run.scenario.model_copy(

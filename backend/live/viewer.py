@@ -80,7 +80,10 @@ class Viewer:
             self._put(Item(text, skippable=True))
 
     def send_frame(self, data: bytes, full: bool) -> None:
-        """Queue a state frame. A delta frame is skipped if the viewer has missed a frame, or if too many are queued."""
+        """Queue a binary state frame, which is complete if `full` is set, and otherwise a delta to the previous frame.
+
+        If too many frames are queued, they and the log lines are dropped. Deltas are then skipped until a complete frame.
+        """
         if full:
             self.wants_full = False
         elif self.wants_full:

@@ -42,7 +42,10 @@ class Past:
     snapshots: Snapshots
 
     def start(self, t: float) -> Run:
-        """Return a run at or before time t, from the nearest snapshot or from the start. The run may be unjudged."""
+        """Return a replay run at or before time t, from the nearest snapshot or from the start.
+
+        The run may skip the correctness checks of its layers (the judges), which a replay for an explanation does not need.
+        """
         run = self.snapshots.run_towards(self.scenario, t, judged=False)
         if run.engine == "compiled" and run.now < t:  # far quicker than the engine that will watch the rules
             run.advance(t)
@@ -120,7 +123,7 @@ def what_was_said(track: Track, layer: str, t: float) -> Callable[[], dict[str, 
 
 
 def _latest(run: Run) -> float:
-    """The latest time that a replay can reach. The moment at which a rule raised an error has no end."""
+    """Return the latest time that a replay can reach: the run's time, or just before it if protocol code failed there."""
     return nextafter(run.now, 0.0) if has_stopped(run) else run.now
 
 

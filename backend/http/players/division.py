@@ -50,9 +50,11 @@ class Players(SessionHost[PlayerProcess]):
         return {id: process.viewers for id, process in self.live.items()}
 
     def _left_at(self, live: PlayerProcess) -> float | None:
+        """Return when the process last had a viewer or a request, or None while it has an open WebSocket."""
         return None if live.sockets else live.left_at
 
     async def _wake(self, id: str) -> PlayerProcess:
+        """Assign a process to a stored session. Raises Refusal if it is unknown or keeps failing, or if no slot is free."""
         if not await asyncio.to_thread(self.store.has_session, id):
             raise unknown(id)
         if len(faults := self._faults.get(id, [])) >= MOST_FAULTS:
@@ -68,10 +70,12 @@ class Players(SessionHost[PlayerProcess]):
         return process
 
     async def _park(self, id: str, live: PlayerProcess) -> None:
+        """Have the process save its session to disk and exit. If the write fails, keep the process running."""
         if not await live.park():
             self._admit(id, live)
 
     async def _end(self, live: PlayerProcess, reason: str) -> None:
+        """Kill the session's process without saving, tell its viewers the reason, and wait until it has exited."""
         live.end(reason, Close.ENDED)
         await asyncio.wait([live.task])
 
@@ -85,17 +89,22 @@ class Players(SessionHost[PlayerProcess]):
         self._faults = {id: faults for id, faults in self._faults.items() if now - faults[-1][0] <= FORGIVE_S}
 
     async def _park_all(self) -> None:
+        """Wait until the spare process has started, and then have every process save its session and exit."""
         await asyncio.wait([self._next])
         await asyncio.gather(*(process.stop() for process in list(self._all)))
 
     # --- processes
 
     def start(self, prune: bool = True) -> None:
+        """Start the housekeeping task and a spare session process."""
         super().start(prune)
         self._next = asyncio.create_task(self._start())  # always one more, started before it is needed
 
     async def _start(self) -> PlayerProcess:
-        """Start a session process. The first process prepares the first example; none parks its session by itself."""
+        """Start and return a session process that has no session yet.
+
+        Only the first process caches the default example. This host, not the process, decides when to unload a session.
+        """
         prepares = self.settings.compile_ahead and not self._all
         changes = {"processes": False, "compile_ahead": prepares, "park_s": float("inf")}
         process = PlayerProcess(self.settings.model_copy(update=changes), self.clock)

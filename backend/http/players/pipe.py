@@ -38,6 +38,7 @@ class Pipe:
             self._flush()
 
     def _flush(self) -> None:
+        """Write the queued messages to the socket as one batch, prefixed with its length."""
         batch, self._batch = self._batch, []
         if batch and not self._writer.is_closing():
             data = marshal.dumps(batch)

@@ -74,6 +74,7 @@ class PlayerProcess:
 
     @property
     def viewers(self) -> int:
+        """The number of viewers that the process has reported, but at most the number of WebSockets that are still open."""
         return min(self._viewers, len(self.sockets))  # the process reports departures late
 
     # --- the life cycle of the process

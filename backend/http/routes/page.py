@@ -190,7 +190,10 @@ async def own_page(server: Server, request: Request, path: str) -> Response:
 
 
 def _is_newer(file: FilePath, published: FilePath) -> bool:
-    """Whether the file is newer than its published copy. `./run` rebuilds the file while the server runs."""
+    """Whether the standalone HTML file is newer than its unpacked copy, as after a rebuild while the server runs.
+
+    A modification time in the future gives False, so that the file is not unpacked again for every request.
+    """
     try:
         return published.stat().st_mtime < file.stat().st_mtime <= time.time()
     except OSError:

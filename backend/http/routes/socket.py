@@ -113,7 +113,7 @@ async def _text(websocket: WebSocket, settings: Settings) -> str:
 
 
 async def _serve(websocket: WebSocket, viewer: Viewer, session: Session, track: Track) -> None:
-    """Serve one viewer until it goes, is dismissed, or the session ends."""
+    """Add a viewer to the session, and relay messages both ways until it disconnects, is dismissed, or the session ends."""
     viewer.drained = lambda: session.post(lambda: track.broadcast.catch_up(viewer))
     session.playback.enter(track.id)
     session.post(lambda: session.join(viewer, track))

@@ -149,7 +149,10 @@ async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
 
 
 async def _count(server: Server, request: Request) -> None:
-    """Count the request against the rate limit. Unlike `Cost.COUNTED`, this holds no queue slot during a download."""
+    """Count the request against the rate limit.
+
+    Unlike `Cost.COUNTED`, this does not occupy one of the browser's concurrent requests during a long download.
+    """
     server.rates.take(request.scope)
 
 
@@ -168,7 +171,10 @@ UNLESS_SMALL = [Depends(_count_unless_small)]
 
 
 def _answers(model: Any) -> dict[str, Any]:
-    """Return the options of a route whose JSON of this model is serialised in a thread, because it may be long."""
+    """Return the FastAPI options of a route that documents `model` as its response, but returns ready-made JSON.
+
+    The JSON may be long, so the route serialises it in a thread instead of leaving that to FastAPI.
+    """
     return {"responses": {200: {"model": model}, **refusals(404)}, "response_model": None}
 
 

@@ -52,7 +52,7 @@ def test_300_students_pass_the_rate_limit_while_two_clients_at_their_address_flo
 
 
 @pytest.mark.slow
-def test_many_browser_ids_hit_the_address_ceiling_without_locking_out_others():
+def test_a_flood_with_many_browser_ids_is_rate_limited_without_locking_out_others():
     limits = Limits()
     dropped = sum(limits.passed(50, f"dropped {k}") for k in range(599))
     assert limits.passed(10, "student") == 3
@@ -62,7 +62,7 @@ def test_many_browser_ids_hit_the_address_ceiling_without_locking_out_others():
     assert dropped + 3 + hoarded == 3_600
 
 
-def test_retry_after_is_the_time_until_a_request_passes():
+def test_retry_after_gives_the_time_until_the_rate_limit_admits_a_request():
     limits = Limits()
     limits.rates = Rates(0.1, 1, 600, clock=lambda: limits.now)
     assert [limits.retry_s("a"), limits.retry_s("a")] == [0, 10]

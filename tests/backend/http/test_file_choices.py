@@ -71,7 +71,7 @@ def test_a_file_preview_is_short_and_printable(server):
     )
 
 
-def test_the_preview_names_the_columns_that_give_delivery_ratios(server):
+def test_the_upload_preview_names_the_table_columns_that_give_delivery_ratios(server):
     found = server.http.post("/api/networks", content=b"src,dst,sent,lost\na,b,10,1\n").json()
     assert found["preview"]["columns"] == ["source", "target", "sent", "lost"]
 
@@ -149,7 +149,7 @@ def test_movements_in_degrees_are_projected_around_the_origin_of_the_network(ser
         ("source,target,-,-", ["-", "-"]),
     ],
 )
-def test_the_preview_has_the_roles_that_follow_from_the_chosen_columns(server, columns, roles):
+def test_the_upload_preview_shows_the_column_meanings_that_the_user_chose(server, columns, roles):
     data = b"source,target,pdr,loss\na,b,0.7,0.2\nb,c,0.6,0.1\n"
     found = server.http.post("/api/networks", params={"columns": columns}, content=data).json()
     assert found["preview"]["columns"] == ["source", "target", *roles]

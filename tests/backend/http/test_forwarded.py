@@ -87,7 +87,7 @@ def test_the_operator_routes_need_the_key_whatever_the_client_address(proxied, h
 
 
 @pytest.mark.parametrize("text", ["*", "proxy.example", "10.0.0.1/8"])
-def test_a_proxy_must_be_an_address_or_a_network(text):
+def test_the_trusted_proxy_setting_must_be_an_ip_address_or_network(text):
     with pytest.raises(ScenarioError, match="RINGCAST_PROXIES"):
         Settings.from_env({"RINGCAST_PROXIES": text})
 

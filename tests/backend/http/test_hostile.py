@@ -136,13 +136,13 @@ def test_an_invalid_message_gets_an_error_and_the_connection_stays_usable(
         assert kind(viewer.command(4, do="fail-node", node="1")) == "done"
 
 
-def test_a_refused_command_is_answered_with_its_ref(server: Serving) -> None:
+def test_the_error_for_a_refused_command_repeats_its_request_id(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.ws.send('{"type": "command", "ref": 77, "event": []}')
         assert viewer.until("error")["ref"] == 77
 
 
-def test_deeply_nested_events_are_refused(server: Serving) -> None:
+def test_a_command_with_deeply_nested_json_is_refused(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         deep: Any = 1
         for _ in range(100):

@@ -95,7 +95,7 @@ def test_the_api_lists_all_protocols_and_serves_the_json_schemas(server: Serving
     refused(server.http.get("/api/schemas/sweeps"), 404)
 
 
-def test_a_network_file_is_read(server: Serving) -> None:
+def test_uploading_a_network_file_returns_the_parsed_network(server: Serving) -> None:
     response = server.http.post("/api/networks?filename=edges.txt", content=b"a b\nb c\n")
     found = response.json()
     assert found["facts"] | {"diameter": 2} == found["facts"]
@@ -107,7 +107,7 @@ def test_a_network_file_is_read(server: Serving) -> None:
     assert walk["mobility"]["paths"]["1"] == [[0, 30, 10], [5, 30, 20]]
 
 
-def test_a_movement_file_is_read(server: Serving) -> None:
+def test_uploading_a_movement_file_returns_the_parsed_node_movements(server: Serving) -> None:
     file = {"text": "0 10 10 5 20 20\n0 30 10", "filename": "walk.movements"}
     found = server.http.post("/api/mobility", json=file).json()
     assert (found["facts"]["nodes"], found["needs_range"]) == (2, True)
@@ -255,7 +255,7 @@ def test_an_unknown_host_header_is_refused(server: Serving, host: str) -> None:
 
 
 @pytest.mark.parametrize("host", ["localhost", "LOCALHOST:1234", "127.0.0.1:80", "[::1]:8000"])
-def test_names_of_this_machine_are_accepted(server: Serving, host: str) -> None:
+def test_host_headers_that_name_this_machine_are_accepted(server: Serving, host: str) -> None:
     assert server.http.get("/api/health", headers={"Host": host}).status_code == 200
 
 

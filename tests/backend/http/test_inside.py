@@ -69,7 +69,7 @@ async def client(folder: Path, **changes: Any) -> AsyncIterator[Client]:
     await made.server.stop()
 
 
-def test_a_session_can_be_created_watched_and_shared_without_a_network(tmp_path: Path) -> None:
+def test_the_in_process_server_creates_streams_and_shares_a_session_without_sockets(tmp_path: Path) -> None:
     async def journey() -> None:
         async with client(tmp_path) as page:
             answer = await page.ask("POST", "/api/sessions", {"example": "psvr-fig5"})
@@ -90,7 +90,9 @@ def test_a_session_can_be_created_watched_and_shared_without_a_network(tmp_path:
 
 
 @pytest.mark.slow
-def test_a_long_replay_needs_no_compiled_engine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_share_link_with_a_long_replay_opens_when_numba_is_unavailable(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """A browser has no compiled engine."""
     monkeypatch.setattr(snapshots, "HAS_NUMBA", False)
     monkeypatch.setattr(snapshots, "LONG_EVENTS", 0)
@@ -114,7 +116,7 @@ def test_a_long_replay_needs_no_compiled_engine(tmp_path: Path, monkeypatch: pyt
     asyncio.run(journey())
 
 
-def test_errors_without_a_network_have_the_same_statuses_and_close_codes(tmp_path: Path) -> None:
+def test_the_in_process_server_reports_errors_with_http_statuses_and_close_codes(tmp_path: Path) -> None:
     async def journey() -> None:
         async with client(tmp_path) as page:
             assert (await page.ask("GET", "/api/nowhere")).status == 404

@@ -35,7 +35,7 @@ def verified(server: Serving, link: str) -> tuple[dict[str, Any], dict[str, Any]
         return viewer.all("welcome")[0], run
 
 
-def test_a_link_opens_the_identical_run(server: Serving) -> None:
+def test_a_share_link_opens_a_run_identical_to_the_original(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
         viewer.send(type="speed", value=30)
@@ -63,7 +63,9 @@ def test_a_link_opens_the_identical_run(server: Serving) -> None:
             assert {p["data"] for p in welcome["publications"] + other.all("publication")} == {"hello"}
 
 
-def test_making_a_link_finishes_the_instant_so_viewers_see_the_same_digest(server: Serving) -> None:
+def test_making_a_share_link_runs_the_remaining_events_of_the_current_time_for_viewers(
+    server: Serving,
+) -> None:
     """The events at time 0 have not run yet, just as a single step may leave events of an instant."""
     session = server.create(events=[{"t": 0, "do": "subscribe", "node": "4", "channel": "c"}])
     with server.viewer(session) as viewer:
@@ -200,7 +202,7 @@ def test_an_altered_link_is_refused(server: Serving) -> None:
         assert refused(server.http.post(address, json=body), 422)["path"] == "link"
 
 
-def test_the_same_fragment_always_gets_the_same_short_link(server: Serving) -> None:
+def test_shortening_the_same_share_link_twice_gives_the_same_short_link(server: Serving) -> None:
     first = server.http.post("/api/links", json={"fragment": WHOLE})
     assert first.status_code == 201
     again = server.http.post("/api/links", json={"fragment": "#" + WHOLE}).json()

@@ -20,7 +20,7 @@ AIRY: dict[str, Any] = scenario(
 )
 
 
-def test_the_world_message_has_link_qualities_from_the_network_or_the_radio(server: Serving) -> None:
+def test_viewers_get_link_qualities_from_the_network_or_the_radio_model(server: Serving) -> None:
     def quality(document: dict[str, Any]) -> tuple[dict[str, Any], list[float]]:
         """Return the `world` message of a new session, and the link qualities in it."""
         with server.viewer(server.create({"scenario": document, "play": False})) as viewer:
@@ -54,7 +54,7 @@ def test_moving_a_node_changes_the_quality_of_only_its_own_links() -> None:
 
 
 @pytest.mark.slow
-def test_every_loss_is_streamed_with_its_reason_on_demand(server: Serving) -> None:
+def test_a_viewer_can_ask_to_be_sent_every_lost_message_with_its_reason(server: Serving) -> None:
     with server.viewer(server.create({"scenario": AIRY, "play": False})) as viewer:
         viewer.send(type="show", messages=[], losses=True)
         viewer.send(type="speed", value=20)

@@ -119,7 +119,9 @@ def test_a_killed_process_loses_no_confirmed_command(server: Serving) -> None:
         assert viewer.all("welcome")[0]["run"]["undoable"] == 3
 
 
-def test_a_process_ends_when_its_session_is_on_disk(own_server: Callable[..., Serving], now) -> None:
+def test_a_session_process_exits_once_its_session_is_moved_to_disk(
+    own_server: Callable[..., Serving], now
+) -> None:
     server = own_server(park_s=0.01)
     session = server.create()
     pid = _pid(server, session)
@@ -152,7 +154,7 @@ def test_stopping_the_server_saves_sessions_and_ends_their_processes(tmp_path):
 
 
 @pytest.mark.slow
-def test_requests_are_retried_separately_when_the_shared_process_dies(own_server):
+def test_requests_are_retried_one_by_one_when_their_shared_worker_process_dies(own_server):
     server = own_server(session_mb=200.0)
     upload = partial(server.http.post, "/api/networks", content=b"a b\nb c", timeout=120)
     large = scenario(topology={"kind": "gnp", "n": 15_000, "mean_degree": 12.0})

@@ -10,7 +10,7 @@ from backend.http.policy import Cost, Where
 pytestmark = pytest.mark.hosts("local", "processes")
 
 
-def test_every_route_declares_its_process_and_its_rate_limit_cost():
+def test_every_route_declares_which_process_handles_it_and_its_rate_limit_cost():
     for router in ROUTERS:
         assert [route for route, _, _ in router.declared] == router.api.routes
         for route, where, cost in router.declared:

@@ -29,7 +29,7 @@ def test_the_metrics_of_an_unknown_session_get_404(server: Serving) -> None:
     assert server.http.get("/api/sessions/nowhere/figures").status_code == 404
 
 
-def test_compared_tracks_count_the_same_publications_at_the_same_moment(server: Serving) -> None:
+def test_the_metrics_of_side_by_side_runs_cover_the_same_publications_and_time(server: Serving) -> None:
     slow = {"protocol": {"name": "flooding"}, "radio": {"kind": "ideal", "delay_s": 0.5}}
     events = [*EVENTS[:2], {"t": 29, "do": "publish", "node": "0", "channel": "c"}]
     asked = {"scenario": scenario(events=events, compare=[slow]), "from_s": 30, "play": False}

@@ -53,7 +53,7 @@ def test_the_source_of_a_plugin_is_shown_only_if_the_operator_allows_it(
 
 
 @pytest.mark.hosts("local", "processes")
-def test_the_step_trace_follows_steps_forward_and_back_on_each_track(server):
+def test_the_debugger_trace_matches_each_forward_and_backward_step_in_compared_runs(server):
     other = {"protocol": {"name": "flooding", "params": {"memory": 4}}}
     session = server.create({"scenario": {**LINE, "compare": [other]}, "play": False})
     with server.viewer(session) as viewer:
@@ -107,7 +107,7 @@ def test_a_step_trace_is_computed_once_and_only_while_the_run_is_paused(server, 
     assert len(replays) == 1
 
 
-def test_a_link_request_with_stay_does_not_advance_the_run_past_its_step(server):
+def test_requesting_a_share_link_with_the_stay_option_does_not_advance_a_stepped_run(server):
     session = server.create({"scenario": LINE, "play": False})
     address = f"/api/sessions/{session['id']}/link"
     with server.viewer(session) as viewer:
@@ -119,7 +119,9 @@ def test_a_link_request_with_stay_does_not_advance_the_run_past_its_step(server)
         assert latest(server, session["id"])["events"] == before["events"] + 1
 
 
-def test_edited_code_is_traced_like_the_original_and_replays_do_not_print_again(own_server, own_registry):
+def test_an_edited_protocol_can_be_debugged_and_replays_do_not_repeat_its_print_output(
+    own_server, own_registry
+):
     file, text = copy_of(BUILT_IN["flooding"])
     edited = Edited(Code(file=file, text=text.replace("m.hops < st.env.n", "print(v) or m.hops < st.env.n")))
     add([edited.spec])

@@ -29,7 +29,7 @@ def ask(server: Serving, session: dict[str, Any], number: int) -> Any:
     return found[0]
 
 
-def test_why_explains_the_route_of_a_delivery_and_the_cause_of_a_loss(server: Serving) -> None:
+def test_the_why_endpoint_explains_the_route_of_a_delivery_and_the_cause_of_a_loss(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     first, second = (ask(server, session, number).json() for number in (1, 2))
     (row,) = first["rows"]
@@ -50,7 +50,7 @@ def test_why_explains_the_route_of_a_delivery_and_the_cause_of_a_loss(server: Se
     assert second["hops"][row["way"][-1]]["outcome"] == "dead-link"
 
 
-def test_a_background_why_request_for_an_unknown_publication_gets_204(server: Serving) -> None:
+def test_explaining_an_unknown_publication_with_the_background_option_gets_204(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     assert ask(server, session, 3).status_code == 422
     path = f"/api/sessions/{session['id']}/publications/{{}}/why?background=true"
@@ -60,7 +60,7 @@ def test_a_background_why_request_for_an_unknown_publication_gets_204(server: Se
 
 
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_repeated_why_request_is_answered_from_the_cache(server: Serving) -> None:
+def test_a_repeated_request_to_explain_a_publication_is_answered_from_the_cache(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     ask(server, session, 1)
     kept = len(server.sessions.answers)
@@ -68,7 +68,7 @@ def test_a_repeated_why_request_is_answered_from_the_cache(server: Serving) -> N
     assert len(server.sessions.answers) == kept
 
 
-def test_a_why_request_for_an_unknown_publication_gets_422(server: Serving) -> None:
+def test_a_request_to_explain_an_unknown_publication_gets_422(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     response = ask(server, session, 3)
     assert response.status_code == 422
@@ -87,7 +87,7 @@ def test_the_origin_route_explains_which_message_set_a_node_variable(server: Ser
         assert (response.status_code, response.json()["error"]["path"]) == (422, wrong)
 
 
-def test_the_messages_of_a_layer_are_linked_to_their_causes(server: Serving) -> None:
+def test_listed_messages_of_a_protocol_layer_refer_to_the_messages_that_caused_them(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     ask(server, session, 1)  # waits for the replay
     path = f"/api/sessions/{session['id']}/layers/pubsub/messages"

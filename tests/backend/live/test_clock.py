@@ -19,7 +19,7 @@ def test_a_run_that_falls_behind_does_not_catch_up_on_the_lost_time() -> None:
     assert pace.target(60.1, 3.5) == pytest.approx(4.5), "the minute is forgotten, not caught up"
 
 
-def test_the_target_time_is_never_before_the_current_time_of_the_run() -> None:
+def test_real_time_pacing_never_asks_a_run_to_go_back_in_virtual_time() -> None:
     pace = Pace(1.0)
     pace.target(0.0, 0.0)
     assert pace.target(1.0, 7.0) == 7.0
@@ -34,7 +34,7 @@ def test_the_achieved_speed_is_measured_from_recent_progress() -> None:
     assert pace.achieved() == pytest.approx(5.0)
 
 
-def test_slices_get_shorter_when_many_runs_are_busy() -> None:
+def test_cpu_time_slices_get_shorter_when_many_runs_are_busy() -> None:
     load = Load()
     runs = [Slices(0.01, load) for _ in range(12)]
     alone = runs[0].budget
@@ -48,7 +48,7 @@ def test_slices_get_shorter_when_many_runs_are_busy() -> None:
     assert (load.busy, runs[0].budget) == (0, alone)
 
 
-def test_the_event_budget_of_a_slice_adapts_to_the_measured_event_rate() -> None:
+def test_the_number_of_events_per_time_slice_adapts_to_the_measured_event_rate() -> None:
     slices = Slices(0.008)
     for _ in range(30):
         slices.learn(slices.budget, slices.budget / 250_000)
@@ -61,7 +61,7 @@ def test_the_event_budget_of_a_slice_adapts_to_the_measured_event_rate() -> None
     assert slices.budget == 1, "but there is always some progress"
 
 
-def test_the_slice_budget_drops_to_one_event_after_a_slow_event_and_recovers() -> None:
+def test_a_time_slice_shrinks_to_one_event_after_a_slow_event_and_grows_again() -> None:
     slices = Slices(0.008)
     slices.learn(slices.budget, 0.5)
     slices.learn(1, 0.5)

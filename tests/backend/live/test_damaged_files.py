@@ -34,7 +34,7 @@ def test_a_damaged_cached_snapshot_counts_as_missing(tmp_path):
 
 
 @pytest.mark.parametrize("content", [b"", b"\xff\xfe", b"other 1e30", b"other nan"])
-def test_a_damaged_example_snapshot_and_lease_file_are_rebuilt(tmp_path, content):
+def test_a_damaged_example_snapshot_and_its_lock_file_are_rebuilt(tmp_path, content):
     built = []
 
     def example():

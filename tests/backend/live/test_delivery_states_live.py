@@ -24,7 +24,7 @@ def published(t):
     return {"t": t, "do": "publish", "node": "0", "channel": "c"}
 
 
-def test_the_miss_breakpoint_ignores_a_late_delivery_and_fires_once_for_a_loss():
+def test_pausing_on_a_missed_delivery_ignores_a_late_one_and_fires_once_for_a_loss():
     run = Run(load_scenario({**SLOW, "events": [WANTED, published(10), published(30), CUT]}))
     breakpoint, stops = Breakpoint(run, Until(type="until", what="miss")), []
     while run.now < 60:

@@ -20,7 +20,7 @@ NODE_FIELDS = {
 
 
 @pytest.mark.parametrize("protocol", NODE_FIELDS)
-def test_fields_that_hold_nodes_show_their_names(protocol: str) -> None:
+def test_the_event_log_shows_node_names_instead_of_indices_in_message_fields(protocol: str) -> None:
     brokers = "leader" in NODE_FIELDS[protocol]
     subscriber, publisher = ("c0", "c1") if brokers else ("a", "d")
     document: dict[str, Any] = {

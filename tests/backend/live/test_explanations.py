@@ -22,14 +22,14 @@ def declaring(monkeypatch, promises):
     return start("psvr", {}, 1)
 
 
-def test_a_protocol_without_declared_promises_does_not_promise_recovery(monkeypatch):
+def test_no_recovery_is_predicted_for_a_protocol_that_declares_no_guarantees(monkeypatch):
     run = declaring(monkeypatch, None)
     assert outlook(run).state == "promised"
     run.command(CUT)
     assert outlook(run) == ("unpromised", "The protocol does not stabilise.")
 
 
-def test_a_link_change_counts_as_partition_or_merge_only_for_a_bridge(monkeypatch):
+def test_cutting_or_restoring_a_link_counts_as_partition_or_merge_only_for_a_cut_edge(monkeypatch):
     run = declaring(monkeypatch, Promises({Promise.PARTITION: "apart", Promise.MERGE: "together"}))
     reasons = []
     for command in CUT, BRIDGE, {**CUT, "do": "restore-link"}, {**BRIDGE, "do": "restore-link"}:
@@ -39,7 +39,7 @@ def test_a_link_change_counts_as_partition_or_merge_only_for_a_bridge(monkeypatc
     assert reasons == ["", "apart", "", "together"]
 
 
-def test_an_earlier_fault_affects_the_outlook_until_the_run_has_recovered():
+def test_an_earlier_fault_affects_the_recovery_forecast_until_the_run_has_recovered():
     run = start("shen", {}, 1)
     run.command({"do": "corrupt", "node": "a", "layer": "tree"})
     corrupted = run.now
@@ -51,7 +51,7 @@ def test_an_earlier_fault_affects_the_outlook_until_the_run_has_recovered():
     assert (outlook(run).state, outlook(run, at=corrupted).state) == ("promised", "unpromised")
 
 
-def test_a_promise_that_is_not_kept_in_time_is_overdue():
+def test_a_guaranteed_recovery_that_takes_too_long_is_reported_as_overdue():
     run = start("psvr", {}, 1)
     run.protocol = replace(run.protocol, promises=Promises(settle_s=0.5))
     run.command(CUT)
@@ -61,14 +61,14 @@ def test_a_promise_that_is_not_kept_in_time_is_overdue():
 
 
 @pytest.mark.parametrize(("protocol", "state"), [("psvr", "promised"), ("simple-routing", "unpromised")])
-def test_the_outlook_in_a_fault_storm_follows_from_its_individual_faults(protocol, state):
+def test_the_recovery_forecast_for_a_random_fault_series_follows_from_each_fault(protocol, state):
     run = start(protocol, {}, 1)
     run.command({"do": "storm", "duration_s": 10, "link_flaps_per_s": 2})
     run.advance(run.now + 5)
     assert outlook(run).state == state
 
 
-def test_the_outlook_does_not_reveal_the_kind_of_a_hidden_fault():
+def test_the_recovery_forecast_does_not_reveal_the_kind_of_a_hidden_fault():
     run = start("simple-routing", {}, 1)
     run.command({"do": "plant", "fault": "silent-node", "where": ["b"]})
     assert outlook_of(run, run).model_dump() == {"state": "unpromised", "reason": "", "damage": []}
@@ -77,7 +77,7 @@ def test_the_outlook_does_not_reveal_the_kind_of_a_hidden_fault():
     assert outlook_of(run, run).damage == ["links"]
 
 
-def test_a_run_without_judges_has_no_outlook():
+def test_a_protocol_without_correctness_checks_gets_no_recovery_forecast():
     run = Run(load_scenario(as_document(start("flooding", {}, 1).scenario)), judged=False)
     assert outlook_of(run, run) is None
 

@@ -29,7 +29,7 @@ def at(server, id):
     return round(trace["t"], 6), [call["node"] for call in trace["calls"]]
 
 
-def test_find_can_start_from_a_given_step_within_an_instant(server):
+def test_the_debugger_search_can_start_between_events_of_the_same_virtual_time(server):
     """After an edit, the debugger repeats the run up to the end of the instant that was shown."""
     first, *others = (server.create({"scenario": LINE, "play": False}) for _ in range(3))
     with server.viewer(first) as viewer:
@@ -47,7 +47,7 @@ def test_find_can_start_from_a_given_step_within_an_instant(server):
 
 
 @pytest.mark.hosts("local", "processes")
-def test_find_moves_through_the_past_and_the_present_without_changing_the_run(server):
+def test_the_debugger_search_moves_backwards_and_forwards_without_changing_the_run(server):
     session, plain = (server.create({"scenario": LINE, "play": False}) for _ in range(2))
     deliver = {FLOODING: [line_of("net.deliver(")]}
     with server.viewer(session) as viewer, server.viewer(plain) as other:
@@ -71,7 +71,7 @@ def test_find_moves_through_the_past_and_the_present_without_changing_the_run(se
         assert at(server, session["id"]) == (10.002, ["2"])
 
 
-def test_find_can_search_a_compared_run(server):
+def test_the_debugger_search_works_in_a_side_by_side_comparison_run(server):
     session = server.create(
         {"scenario": {**LINE, "compare": [{"protocol": {"name": "psvr"}}]}, "play": False}
     )
@@ -82,7 +82,7 @@ def test_find_can_search_a_compared_run(server):
 
 
 @pytest.mark.hosts("local")
-def test_find_reports_invalid_targets_no_match_and_its_time_limit(server, monkeypatch):
+def test_the_debugger_search_reports_invalid_targets_no_match_and_its_time_limit(server, monkeypatch):
     with server.viewer(server.create({"scenario": LINE, "play": False})) as viewer:
         for fields, path in [
             ({}, "find.lines"),
@@ -98,7 +98,7 @@ def test_find_reports_invalid_targets_no_match_and_its_time_limit(server, monkey
 
 
 @pytest.mark.hosts("local", "processes")
-def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
+def test_checking_a_scenarios_expected_delivery_ignores_commands_given_in_the_session(server):
     def verdict(scenario, *commands):
         """Create a session, give these commands, and return its verdict."""
         session = server.create({"scenario": scenario, "play": False})
@@ -119,7 +119,7 @@ def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
     }
 
 
-def test_a_share_link_keeps_the_expectation_only_while_the_owner_gave_no_command(server):
+def test_a_share_link_omits_the_scenarios_expected_outcome_after_a_live_command(server):
     scenario = LINE | {"expect": {"what": "delivery", "by_s": 11}}
     session = server.create({"scenario": scenario, "play": False})
     with server.viewer(session) as viewer:
@@ -156,7 +156,7 @@ def test_a_newer_search_replaces_the_searches_that_are_still_queued(server, monk
 @pytest.mark.parametrize(
     "about", [{"expect": {"what": "delivery", "by_s": 11}}, {"name": "Counterexample: missed"}]
 )
-def test_the_link_to_a_changed_counterexample_has_no_expectation(server, about):
+def test_the_share_link_of_a_modified_counterexample_omits_its_expected_outcome(server, about):
     session = server.create({"scenario": LINE | about, "play": False})
 
     def expected():
@@ -172,7 +172,7 @@ def test_the_link_to_a_changed_counterexample_has_no_expectation(server, about):
 
 @pytest.mark.hosts("local")
 @pytest.mark.parametrize("last", [[], [{"do": "drop-message", "from": "1", "to": "2"}]])
-def test_a_backward_search_finds_the_rules_that_commands_ran_in_this_instant(server, last):
+def test_a_backward_search_finds_handlers_that_commands_ran_at_the_current_time(server, last):
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         find(viewer, sends="PUB")
@@ -190,7 +190,7 @@ def failing(own_server, own_registry):
     return own_server(show_plugins=True)
 
 
-def test_the_debugger_steps_into_a_rule_that_raises_and_back_out(failing):
+def test_the_debugger_steps_into_a_protocol_handler_that_raises_and_back_out(failing):
     server = failing
     session = server.create({"scenario": GRID, "play": False})
 
@@ -207,7 +207,7 @@ def test_the_debugger_steps_into_a_rule_that_raises_and_back_out(failing):
         viewer.until(lambda m: kind(m) == "run" and m["present"] is None and m["stopped"])
 
 
-def test_a_command_just_before_a_failing_event_shows_the_error(failing):
+def test_a_command_just_before_a_handler_raises_gets_an_error_and_stops_the_run(failing):
     session = failing.create({"scenario": GRID, "play": False})
     with failing.viewer(session) as viewer:
         for _ in range(2):
@@ -218,7 +218,7 @@ def test_a_command_just_before_a_failing_event_shows_the_error(failing):
             viewer.until(lambda m: kind(m) == "run" and m["stopped"])
 
 
-def test_a_compared_run_steps_into_its_error_and_back_out_of_it(failing):
+def test_the_debugger_steps_into_and_out_of_a_handler_error_in_a_side_by_side_run(failing):
     scenario = {**GRID, "protocol": {"name": "flooding"}, "compare": [{"protocol": {"name": "my-flood"}}]}
     session = failing.create({"scenario": scenario, "play": False})
 
@@ -236,7 +236,7 @@ def test_a_compared_run_steps_into_its_error_and_back_out_of_it(failing):
 
 
 @pytest.mark.parametrize(("back", "events", "t"), [(True, 1, 10.0), (False, 10**6, 10.002)])
-def test_find_skips_no_instant_when_from_events_does_not_fit_the_run(server, back, events, t):
+def test_a_debugger_search_from_an_inconsistent_event_count_skips_no_match(server, back, events, t):
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         play_to(viewer, 10.003)

@@ -81,7 +81,7 @@ def test_sends_drops_samples_and_deliveries_survive_encoding_and_decoding() -> N
     assert (found.number, found.epoch, found.left_out) == (7, 3, 2)
 
 
-def test_a_change_everywhere_is_sent_as_a_full_column() -> None:
+def test_a_variable_that_changes_at_all_nodes_is_sent_in_full_instead_of_as_a_delta() -> None:
     old, new = [0] * 100, [1] * 100
     changes = binary_frames.column_changes(4, old, new)
     assert changes == binary_frames.column_full(4, new)

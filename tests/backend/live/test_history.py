@@ -3,7 +3,7 @@
 from backend.live.history import Curves
 
 
-def test_history_curves_stay_within_their_limit_and_keep_short_faults() -> None:
+def test_downsampling_the_history_respects_its_size_limit_and_keeps_brief_error_peaks() -> None:
     curves = Curves(limit=100)
     for k in range(10_000):
         curves.add(k / 10, (1 if k == 4_321 else 0, k))
@@ -22,7 +22,7 @@ def test_every_sample_of_a_short_run_is_kept() -> None:
     assert [row for _, row in curves.rows] == [(k,) for k in range(2_000)]
 
 
-def test_history_curves_accept_new_samples_after_being_cut() -> None:
+def test_the_sample_history_accepts_new_samples_after_being_truncated() -> None:
     curves = Curves()
     for k in range(10):
         curves.add(float(k), (k,))

@@ -28,28 +28,28 @@ def hurried(**changes: Any) -> tuple[Run, float]:
     return run, wall
 
 
-def test_the_fast_start_up_ends_when_the_layers_are_legitimate_if_no_event_is_due() -> None:
+def test_start_up_fast_forward_ends_once_the_protocol_converges_if_no_event_is_due() -> None:
     run, _ = hurried()
     assert None not in run.since
     assert run.now - max(t or 0 for t in run.since) <= 0.5
 
 
 @pytest.mark.parametrize("event", [PUBLISH, {"t": 3, "do": "fail-node", "node": "2"}])
-def test_the_fast_start_up_ends_half_a_second_before_a_scenario_event(event: dict[str, Any]) -> None:
+def test_start_up_fast_forward_ends_half_a_second_before_a_scenario_event(event: dict[str, Any]) -> None:
     assert hurried(events=[*scenario()["events"], event])[0].now == event["t"] - 0.5
 
 
-def test_the_fast_start_up_does_not_skip_ahead_to_a_late_event() -> None:
+def test_start_up_fast_forward_does_not_continue_to_a_much_later_scenario_event() -> None:
     assert hurried(events=[{**PUBLISH, "t": 500}])[0].now < 30
 
 
-def test_the_fast_start_up_ends_even_if_the_layers_never_become_legitimate() -> None:
+def test_start_up_fast_forward_ends_even_if_the_protocol_never_converges() -> None:
     run, wall = hurried(radio={"kind": "ideal", "loss": 1.0})
     assert run.now == 60
     assert wall < 3
 
 
-def test_the_fast_start_up_continues_past_workload_traffic_during_link_measurement() -> None:
+def test_start_up_fast_forward_skips_generated_traffic_while_nodes_measure_their_links() -> None:
     params = {"quality_in": 0.9, "quality_out": 0.5}
     run, wall = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4},
@@ -82,7 +82,9 @@ def test_every_protocol_shows_a_publication_within_five_seconds_of_wall_time(nam
     [{"kind": "unit-disk"}, {"kind": "log-distance"}, {"kind": "log-distance", "mac": "ieee802.15.4"}],
     ids=["unit disk", "CSMA", "IEEE 802.15.4"],
 )
-def test_the_fast_start_up_on_a_shared_medium_is_paced_to_under_2_5_seconds(radio: dict[str, Any]) -> None:
+def test_start_up_fast_forward_on_a_shared_medium_is_paced_to_under_2_5_seconds(
+    radio: dict[str, Any],
+) -> None:
     params = suited_params(protocol("psvr"), load_radio(radio).protocol_hints)
     run, wall = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4},
@@ -95,7 +97,7 @@ def test_the_fast_start_up_on_a_shared_medium_is_paced_to_under_2_5_seconds(radi
     assert wall < 2.5
 
 
-def test_the_fast_start_up_on_a_shared_medium_ends_30_s_after_link_measurement() -> None:
+def test_start_up_fast_forward_on_a_shared_medium_ends_30_s_after_link_measurement() -> None:
     radio = {"kind": "unit-disk", "loss": 0.5}
     run, _ = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4}, radio=radio, events=[], link_selection="off"
@@ -104,7 +106,9 @@ def test_the_fast_start_up_on_a_shared_medium_ends_30_s_after_link_measurement()
     assert run.now == 3 + 30  # the handshake takes three hello periods
 
 
-def test_after_the_fast_start_up_a_session_has_normal_speed_and_the_same_digest(server: Serving) -> None:
+def test_start_up_fast_forward_returns_to_normal_speed_and_does_not_change_the_digest(
+    server: Serving,
+) -> None:
     document = scenario(events=[{**PUBLISH, "t": 4}])
     with server.viewer(server.create({"scenario": document, "hurry": True})) as owner:
         owner.until(lambda m: kind(m) == "run" and m["hurrying"] is None)
@@ -125,14 +129,16 @@ def test_after_the_fast_start_up_a_session_has_normal_speed_and_the_same_digest(
     ],
     ids=lambda message: message["type"],
 )
-def test_a_request_from_the_owner_ends_the_fast_start_up(server: Serving, message: dict[str, Any]) -> None:
+def test_a_request_from_the_session_owner_ends_the_start_up_fast_forward(
+    server: Serving, message: dict[str, Any]
+) -> None:
     document = scenario(radio={"kind": "ideal", "loss": 1.0})
     with server.viewer(server.create({"scenario": document, "hurry": True})) as owner:
         owner.send(**message)
         assert owner.until(lambda m: kind(m) == "run" and m["hurrying"] is None)["t"] < 60
 
 
-def test_a_link_leads_to_the_moment_shown_and_simulates_nothing(server: Serving) -> None:
+def test_requesting_a_share_link_encodes_the_shown_time_without_advancing_the_run(server: Serving) -> None:
     session = server.create({"scenario": scenario(), "from_s": 5, "play": False})
     with server.viewer(session) as owner:
 

@@ -34,7 +34,7 @@ def act(viewer, do, row, ref=1, **more):
     return viewer.until(lambda m: kind(m) in ("done", "error") and m["ref"] == ref)
 
 
-def test_a_listed_message_can_be_delayed_dropped_or_delivered_and_this_undone(server):
+def test_delaying_dropping_or_delivering_a_message_in_flight_works_and_can_be_undone(server):
     session = server.create(**flood(publications=2))
     id = session["id"]
     with server.viewer(session) as viewer:
@@ -107,7 +107,7 @@ def test_a_delayed_message_does_not_hide_other_messages_in_the_frame_after_a_see
 
 
 @pytest.mark.slow
-def test_pages_cover_thousands_of_messages_exactly_once(server):
+def test_paging_through_thousands_of_messages_in_flight_lists_each_exactly_once(server):
     events = [publish("0", 10)] * 40
     session = server.create(**document_of("flooding", {"kind": "star", "n": 60}, events, 20))
     with server.viewer(session) as viewer:
@@ -143,7 +143,7 @@ def test_each_compared_run_lists_its_own_messages_in_flight(server):
         assert summary(listed(server, f"{session['id']}.1")) == [("D", 1, 11, False), ("E", 1, 11, False)]
 
 
-def test_find_pauses_when_any_of_several_messages_is_in_flight(server):
+def test_a_debugger_search_for_several_message_types_pauses_when_any_is_in_flight(server):
     events = [{"t": 30, "do": "subscribe", "node": "0", "channel": "news"}]
     scenario = document_of("sf", {"kind": "line", "n": 2}, events, 60)
     session = server.create({"scenario": scenario, "play": False})
@@ -159,7 +159,7 @@ def test_find_pauses_when_any_of_several_messages_is_in_flight(server):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
-def test_stepping_back_shows_the_messages_in_flight_before_a_scheduling_command(server, do):
+def test_stepping_back_shows_the_messages_in_flight_before_a_command_rescheduled_them(server, do):
     session = server.create({"scenario": LINE, "play": False})
 
     def rows():

@@ -65,7 +65,9 @@ def visit(server: Serving, engine: str) -> list[Any]:
     return seen
 
 
-def test_a_viewer_sees_the_same_with_both_engines(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_viewer_gets_the_same_data_from_the_interpreted_and_the_compiled_engine(
+    server: Serving, monkeypatch: pytest.MonkeyPatch
+) -> None:
     expected = visit(server, "interpreted")
     monkeypatch.setattr("engine.run.setup.LARGE_NODES", 10)
     for one, other in zip(visit(server, "compiled"), expected, strict=True):

@@ -231,7 +231,7 @@ def test_a_session_stays_in_memory_while_writing_it_to_disk_fails(own_server, mo
         assert viewer.all("welcome")[0]["run"]["undoable"] == 1
 
 
-def test_a_session_that_cannot_be_written_to_disk_keeps_its_slot(own_server):
+def test_a_session_that_cannot_be_saved_is_not_evicted_to_make_room_for_another(own_server):
     server = own_server(max_sessions=1)
     session = server.create()
     with refusing_disk(server):

@@ -72,7 +72,7 @@ def test_a_command_in_a_running_session_hits_a_breakpoint_at_the_chosen_node(ser
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")
-def test_the_breakpoint_lookahead_releases_its_worker_thread_while_catching_up(server, monkeypatch):
+def test_the_search_for_the_next_breakpoint_frees_its_worker_thread_during_a_long_replay(server, monkeypatch):
     advance, reached = line_breakpoints._Lookahead.advance, []
 
     def noted(ahead, until):

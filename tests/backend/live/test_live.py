@@ -147,7 +147,7 @@ def test_two_viewers_see_the_same_state_and_only_the_owner_can_give_commands(ser
         assert watcher.mirror.state() == owner.mirror.state()
 
 
-def test_watchers_get_the_map_view_of_the_owner_and_followers_are_counted(server: Serving) -> None:
+def test_watchers_get_the_presenters_map_view_and_those_who_follow_it_are_counted(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         usual = {"type": "looked", "box": None, "pane": None, "selected": [], "lesson": None}
@@ -196,7 +196,9 @@ def test_frames_and_log_show_the_publication_route_of_figure_5_of_the_psvr_paper
         assert (ids[sent["to"]], sent["fields"]) == ("b", {"from_pos": 6, "goal": 7, "ep": 8})
 
 
-def test_legitimacy_samples_reach_viewers_in_frames_and_in_the_history(server: Serving) -> None:
+def test_counts_of_incorrect_node_variables_reach_viewers_in_frames_and_in_the_history(
+    server: Serving,
+) -> None:
     session = server.create(FIG5)
     with server.viewer(session) as viewer:
         viewer.send(type="speed", value=100)
@@ -345,7 +347,7 @@ def test_an_invalid_command_gets_an_error_with_allowed_values_and_changes_nothin
 
 
 @pytest.mark.slow
-def test_the_first_visit_example_is_legitimate_and_running_when_a_viewer_connects(server: Serving) -> None:
+def test_the_default_example_has_converged_and_is_running_when_a_viewer_connects(server: Serving) -> None:
     session = server.create({"example": "first-visit"})
     info = server.http.get(f"/api/sessions/{session['id']}").json()
     assert not info["playing"], "time must not pass before anybody watches"

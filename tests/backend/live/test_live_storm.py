@@ -85,7 +85,7 @@ def test_a_share_link_made_during_a_fault_storm_replays_to_the_same_digest(serve
         assert (run["verified"], run["digest"]) == (True, link["digest"])
 
 
-def test_commands_from_the_workload_are_marked_as_workload(server: Serving) -> None:
+def test_viewers_are_told_which_commands_came_from_the_traffic_generator(server: Serving) -> None:
     workload = {"publishers": 2, "subscribers": ["1", "4"], "start_s": 2.0, "rate_per_s": 1.0}
     body = {"scenario": scenario(events=[], workload=workload)}
     with server.viewer(server.create(body)) as viewer:

@@ -9,14 +9,14 @@ from tests.engine.support import play, publish, scenario, subscribe
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
 @pytest.mark.parametrize(("t", "hops"), [(20.14, [(0, 1), (1, 2), (2, 3)]), (20.5, [(0, 1), (1, 2)])])
-def test_a_lost_hop_is_drawn_only_while_it_is_in_flight(monkeypatch, engine, t, hops):
+def test_a_joining_viewer_sees_a_lost_transmission_only_while_it_is_in_flight(monkeypatch, engine, t, hops):
     events = [subscribe("4"), publish("0", 20.0), {"t": 20.12, "do": "fail-link", "link": ["2", "3"]}]
     radio = {"kind": "ideal", "delay_s": 0.05}
     run = play(scenario({"kind": "line", "n": 5}, events, radio=radio), t, engine=engine)
     assert hops_for_newcomers(monkeypatch, run) == hops
 
 
-def test_a_dropped_hop_is_not_drawn(monkeypatch):
+def test_a_joining_viewer_does_not_see_a_transmission_that_a_command_dropped(monkeypatch):
     radio = {"kind": "ideal", "delay_s": 0.05}
     run = play(scenario({"kind": "line", "n": 5}, [subscribe("4"), publish("0", 20.0)], radio=radio), 20.07)
     assert hops_for_newcomers(monkeypatch, run) == [(0, 1), (1, 2)]

@@ -48,7 +48,7 @@ def compared(welcome):
     return [(run["id"].partition(".")[2], run["variant"]["protocol"]["name"]) for run in welcome["compared"]]
 
 
-def test_a_compared_run_survives_a_restart_without_its_plugin_and_later_edits(visit, tmp_path):
+def test_a_comparison_run_stays_stored_while_its_plugin_is_missing_despite_later_edits(visit, tmp_path):
     register(written(tmp_path))
     with visit(compare=[MINE, SHEN]) as (viewer, _):
         play_to(viewer, 2)
@@ -71,7 +71,7 @@ def test_a_compared_run_survives_a_restart_without_its_plugin_and_later_edits(vi
         assert ask(viewer, "redo", 5)["undoable"] == 2
 
 
-def test_a_compared_run_survives_a_restart_with_lower_limits(visit):
+def test_a_comparison_run_stays_stored_when_the_server_restarts_with_lower_size_limits(visit):
     with visit(compare=[FLOODING]):
         pass
     with visit({"max_nodes": 4}) as (_, welcome):
@@ -80,7 +80,7 @@ def test_a_compared_run_survives_a_restart_with_lower_limits(visit):
         assert (compared(welcome), welcome["note"]) == ([("1", "flooding")], None)
 
 
-def test_unknown_stored_fields_and_an_earlier_note_are_kept(visit, tmp_path):
+def test_restoring_a_session_keeps_unknown_stored_fields_and_its_notice_to_viewers(visit, tmp_path):
     with visit() as (_, welcome):
         pass
     with stored(tmp_path, welcome) as parked:

@@ -151,7 +151,7 @@ def test_forking_in_the_past_keeps_the_original_run_as_a_branch(server: Serving)
 
 
 @pytest.mark.parametrize("t", [8.0, 12.0, 14.0])
-def test_a_branch_from_before_at_or_after_the_end_of_the_warmup_reports_as_a_fresh_run(
+def test_a_run_forked_around_the_end_of_the_warmup_gives_the_same_report_as_a_fresh_run(
     server: Serving, t: float
 ) -> None:
     session = server.create({"scenario": scenario(warmup_s=12), "play": False})
@@ -203,7 +203,7 @@ def test_the_history_curves_reflect_a_command_in_the_past_and_its_undo(server: S
         assert wrong_at_end() > 0
 
 
-def test_a_branch_counts_the_deliveries_of_a_finished_publication(server: Serving) -> None:
+def test_the_branch_list_shows_the_deliveries_of_the_latest_finished_publication(server: Serving) -> None:
     second = {"t": 15, "do": "publish", "node": "0", "channel": "news"}
     with server.viewer(
         server.create({"scenario": {**LINE, "events": [*LINE["events"], second]}, "play": False})
@@ -373,7 +373,7 @@ def test_seeking_keeps_the_digest_with_content_based_subscriptions(server: Servi
         ),
     ],
 )
-def test_until_pauses_the_run_at_a_broken_layer_a_receipt_or_a_miss(
+def test_run_until_pauses_at_an_incorrect_layer_a_delivery_or_a_missed_delivery(
     server: Serving, what: str, name: str, commands: list[dict[str, Any]], after: tuple[float, float]
 ) -> None:
     subscribers = [
@@ -396,7 +396,7 @@ def test_until_pauses_the_run_at_a_broken_layer_a_receipt_or_a_miss(
 
 
 @pytest.mark.parametrize("what", ["layer", "receive"])
-def test_until_refuses_an_unknown_layer_or_node(server: Serving, what: str) -> None:
+def test_a_run_until_request_with_an_unknown_layer_or_node_is_refused(server: Serving, what: str) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.send(type="until", what=what, name="nobody")
         assert viewer.until("error")["path"] == "until.name"

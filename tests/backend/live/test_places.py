@@ -57,7 +57,7 @@ def hall(own_server):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("address", [HALL, ELSEWHERE])
-def test_a_new_visitor_gets_the_least_watched_slot_of_a_visitor_with_more_sessions(hall, address):
+def test_a_full_server_evicts_the_least_watched_session_of_a_visitor_who_has_several(hall, address):
     host, lecturer, newcomer = hall(2, HALL, address)
     (lecture, _), (spare, tab) = lecturer.open(), lecturer.open()
     newcomer.connect(lecture).until("welcome")
@@ -79,7 +79,7 @@ def test_a_new_visitor_gets_the_least_watched_slot_of_a_visitor_with_more_sessio
 
 
 @pytest.mark.slow
-def test_a_full_server_never_takes_the_only_watched_session_of_a_browser(hall):
+def test_a_full_server_never_evicts_the_only_watched_session_of_a_browser(hall):
     _, first, second, near, far = hall(2, HALL, HALL, HALL, ELSEWHERE)
     first.open()
     second.open()
@@ -87,7 +87,7 @@ def test_a_full_server_never_takes_the_only_watched_session_of_a_browser(hall):
 
 
 @pytest.mark.slow
-def test_a_session_loaded_by_a_websocket_counts_against_the_connecting_browser(hall, monkeypatch):
+def test_a_session_loaded_by_a_websocket_counts_against_that_browsers_session_quota(hall, monkeypatch):
     monkeypatch.setattr("backend.live.host.RETURN_S", 0.0)
     host, first, second = hall(2, HALL, HALL)
     session = second.post().json()

@@ -57,7 +57,7 @@ def test_a_message_with_several_publications_is_drawn_logged_and_listed(own_serv
 
 
 @pytest.mark.slow
-def test_the_snapshots_of_a_growing_state_stay_within_the_limit():
+def test_snapshots_of_a_protocol_with_growing_state_stay_within_the_memory_limit():
     """The 100 nodes gain 25 kB of random bytes a second, so a single snapshot exceeds the limit before 40 s."""
     loaded(HOARDER)
     grid = {
@@ -79,7 +79,7 @@ def test_the_snapshots_of_a_growing_state_stay_within_the_limit():
         assert past.simulation.state().own.node[99].hoard == hoards[t]
 
 
-def test_a_state_that_cannot_be_saved_has_no_snapshots():
+def test_a_protocol_with_unserialisable_node_state_runs_without_snapshots():
     loaded(BATCHER.replace("self.channel = channel", "self.channel = (x for x in [channel])"))
     run = Run(load_scenario(LINE), trace="none")
     run.advance(2)

@@ -33,7 +33,7 @@ def check(viewer, t, tint, report):
 
 
 @pytest.mark.slow
-def test_the_radio_use_sent_to_watchers_equals_the_report_at_the_moment_shown(server):
+def test_the_bytes_and_energy_sent_to_viewers_equal_the_run_report_at_the_shown_time(server):
     session = server.create(events=EVENTS, compare=[FLOODING])
     with (
         server.viewer(session) as owner,
@@ -66,7 +66,7 @@ def test_the_radio_use_sent_to_watchers_equals_the_report_at_the_moment_shown(se
                 assert figures[name] == pytest.approx(expected["total"][name], abs=1e-9)
 
 
-def test_an_unknown_metric_for_tinting_nodes_is_refused(server):
+def test_an_unknown_metric_for_colouring_nodes_is_refused(server):
     with server.viewer(server.create()) as viewer:
         viewer.send(type="show", messages=[], tint="count")
         assert "tint" in viewer.until("error")["path"]

@@ -38,7 +38,7 @@ def keepers(run: Run, layer: str) -> set[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "role"), [("hash", "broker"), ("rb", "rendezvous")])
-def test_the_marked_broker_stores_the_subscription_and_is_replaced_when_it_fails(
+def test_the_broker_marked_on_the_map_stores_the_subscription_and_is_replaced_on_failure(
     protocol: str, role: str
 ) -> None:
     run = played(protocol)
@@ -61,7 +61,7 @@ def registered_copy(folder: Path, protocol: str, original: str = "", edited: str
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
 @pytest.mark.parametrize(("protocol", "role"), [("hash", "broker"), ("rb", "rendezvous")])
-def test_a_renamed_copy_of_a_protocol_still_has_its_broker_marked(
+def test_a_renamed_copy_of_a_protocol_still_has_its_broker_marked_on_the_map(
     tmp_path: Path, protocol: str, role: str
 ) -> None:
     run = played(registered_copy(tmp_path, protocol))
@@ -72,11 +72,13 @@ def test_a_renamed_copy_of_a_protocol_still_has_its_broker_marked(
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
-def test_no_node_is_marked_for_a_protocol_copy_with_another_hash_function(tmp_path: Path) -> None:
+def test_no_broker_is_marked_on_the_map_for_a_protocol_copy_with_another_hash_function(
+    tmp_path: Path,
+) -> None:
     run = played(registered_copy(tmp_path, "rb", "return 2 * key", "return 2 * (KEY - key)"))
     assert keepers(run, "rendezvous") not in (set(), keepers(played("rb"), "rendezvous"))
     assert special_nodes(run) == []
 
 
-def test_a_protocol_without_a_hash_has_no_special_nodes() -> None:
+def test_no_broker_is_marked_on_the_map_for_a_protocol_without_hashed_brokers() -> None:
     assert special_nodes(played("flooding")) == []

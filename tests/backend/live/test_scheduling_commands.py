@@ -53,7 +53,7 @@ def test_an_event_after_the_duration_causes_a_warning_until_the_session_reaches_
 
 
 @pytest.mark.slow
-def test_a_link_to_the_past_has_no_warning_about_commands_after_the_end(server):
+def test_a_share_link_to_an_earlier_time_does_not_warn_of_commands_after_the_duration(server):
     workload = {"subscribers": 1, "publishers": 1, "subscribe_s": 1, "start_s": 2, "rate_per_s": 1}
     session = server.create(**flood(workload=workload))
     with server.viewer(session) as viewer:

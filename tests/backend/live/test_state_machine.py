@@ -32,7 +32,7 @@ def sound(machine: Playback) -> bool:
     return (machine.goal is not None) == (machine.state in WITH_GOAL)
 
 
-def test_every_state_can_be_reached_and_left() -> None:
+def test_every_playback_state_can_be_reached_and_left() -> None:
     assert TRANSITIONS.keys() == set(State)
     for state in State:
         others = {
@@ -116,7 +116,7 @@ def test_seeking_is_refused_during_the_initial_replay() -> None:
     assert machine.present is None
 
 
-def test_a_session_ends_when_its_time_is_used_up() -> None:
+def test_a_session_ends_at_its_limit_of_virtual_time() -> None:
     machine = playback(t=99.9)
     machine.enter()
     machine.fire(Trigger.STEP, goal=101.0)
@@ -275,7 +275,7 @@ def test_random_viewer_requests_never_crash_a_session(
 @pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(st.lists(st.lists(MESSAGES, max_size=4), max_size=10), st.sampled_from([None, 3.0]))
-def test_after_random_requests_a_compared_track_equals_a_separate_run_of_its_scenario(bursts, goal):
+def test_after_random_requests_a_side_by_side_run_equals_a_separate_run_of_its_scenario(bursts, goal):
     flooding = {"protocol": {"name": "flooding"}}
 
     def seen(session, track):

@@ -54,7 +54,7 @@ def lines(viewer):
     return sorted(str(line) for log in viewer.all("log") for line in log["lines"] if line["kind"] != "layer")
 
 
-def test_a_compared_track_shows_the_same_as_a_separate_session_of_its_protocol(own_server):
+def test_a_side_by_side_run_shows_the_same_as_a_separate_session_of_its_protocol(own_server):
     server = own_server(snapshots_mb=0)  # the inspector remembers messages back to the snapshot
     alone, both = server.create(), server.create(protocol={"name": "flooding"}, compare=[PSVR])
     with (
@@ -99,7 +99,7 @@ def test_a_compared_track_shows_the_same_as_a_separate_session_of_its_protocol(o
 
 
 @pytest.mark.slow
-def test_a_request_for_a_compared_track_loads_its_session_and_waits_for_the_replay(own_server):
+def test_a_request_for_a_side_by_side_run_loads_its_session_and_waits_for_the_replay(own_server):
     server = own_server(max_sessions=1)
     body = {"from_s": 200, "play": False}
     alone = server.create({"scenario": scenario(), **body})["id"]
@@ -114,7 +114,7 @@ def test_a_request_for_a_compared_track_loads_its_session_and_waits_for_the_repl
         assert server.http.get(f"/api/sessions/{unknown}/scenario").status_code == 404
 
 
-def test_a_person_who_watches_four_tracks_counts_as_one_viewer(own_server):
+def test_a_person_who_watches_four_side_by_side_runs_counts_as_one_viewer(own_server):
     server = own_server(max_viewers=2)
     id = server.create(compare=OTHERS)["id"]
     tracks = [id, f"{id}.1", f"{id}.2", f"{id}.3"]
@@ -135,13 +135,13 @@ def test_a_person_who_watches_four_tracks_counts_as_one_viewer(own_server):
             viewer.until(lambda m: kind(m) == "run" and m["viewers"] == 1)
 
 
-def test_somebody_who_watches_only_a_compared_track_is_a_viewer(server):
+def test_a_socket_on_only_a_comparison_run_counts_as_a_viewer_of_the_session(server):
     id = server.create({"scenario": scenario(compare=OTHERS[:1]), "play": True})["id"]
     with watch(server, f"{id}.1") as viewer:
         assert viewer.until(lambda m: kind(m) == "run" and m["t"] > 0)["viewers"] == 1
 
 
-def test_a_vote_on_the_socket_of_a_compared_track_is_refused(server):
+def test_a_poll_vote_on_the_socket_of_a_comparison_run_is_refused(server):
     session = server.create(compare=OTHERS[:1])
     id = session["id"]
     with server.viewer(session) as presenter, watch(server, id) as main, watch(server, f"{id}.1") as other:
@@ -152,7 +152,7 @@ def test_a_vote_on_the_socket_of_a_compared_track_is_refused(server):
         assert result(presenter) == [{"answer": ["1"], "votes": 1}]
 
 
-def test_a_track_id_is_never_reused_for_another_compared_run(own_server):
+def test_the_id_of_a_removed_comparison_run_is_never_reused(own_server):
     server = own_server(max_sessions=1, pause_s=0.1)
     session = server.create({"scenario": scenario(compare=OTHERS), "play": False})
     id = session["id"]

@@ -55,7 +55,7 @@ async def settled() -> None:
         await asyncio.sleep(0)
 
 
-def test_messages_and_frames_keep_their_order() -> None:
+def test_a_viewer_receives_json_messages_and_binary_frames_in_the_order_queued() -> None:
     async def story(viewer: Viewer, wire: Wire) -> None:
         viewer.send(Pong(ref=1))
         viewer.send_frame(b"full", full=True)

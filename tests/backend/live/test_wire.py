@@ -49,7 +49,7 @@ def test_the_wire_documentation_lists_every_close_code() -> None:
             assert re.search(rf"^\| {code} ", DOC, re.MULTILINE), name
 
 
-def test_every_protocol_description_matches_the_wire_model() -> None:
+def test_every_protocol_description_validates_against_the_api_schema() -> None:
     for spec in protocols().values():
         declared = describe(spec)
         assert Protocol.model_validate(declared).model_dump() == declared
