@@ -18,7 +18,10 @@ from spark_batch.chunks import arrow_schema, to_parquet
 
 
 def decode_earlier(sweep: Sweep, data: bytes) -> pa.Table | None:
-    """Return the rows in a file of earlier rows with their run numbers in `sweep`, or None if the file is damaged."""
+    """Decode a Parquet file of results from before the sweep got more repetitions, and renumber its runs for `sweep`.
+
+    Return None if the file is damaged or empty.
+    """
     if matches_checksum(data) is False:
         return None
     schema = arrow_schema(sweep)

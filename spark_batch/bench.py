@@ -107,6 +107,7 @@ def race(session: Session, pool: Pool, kind: str, sweep: Sweep, count: int) -> N
     """Time each of `count` slices of the sweep on the pool and on Spark, in alternating order, and print the times."""
     run_s = calibrate(sweep).mean
     per_slice = sweep.runs * run_s / count / PROCESSES
+    # Choose the runs in a chunk so that each process gets a whole number of chunks in each slice.
     size = max(1, round(min(CHUNK_S, per_slice / 2) / run_s))
     size = -(-sweep.runs // (PROCESSES * count * max(1, round(sweep.runs / (PROCESSES * count * size)))))
     plan, document = Plan.of(sweep.runs, size, size, 1), json.dumps(sweep.plain)

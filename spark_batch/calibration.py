@@ -63,7 +63,7 @@ def calibrate(
 
 
 def plan_for(sweep: Sweep, run_s: float, slots: int) -> Plan:
-    """Divide the sweep into chunks, given that a run takes `run_s` seconds.
+    """Divide the sweep's runs into chunks (units of work), given that a run takes `run_s` and Spark has `slots` cores.
 
     Short sweeps get smaller chunks, so that all of Spark's task slots have work.
     """

@@ -53,7 +53,10 @@ def play_runs(sweep: Sweep, first: int, end: int, earlier: bytes = b"") -> pa.Ta
 
 
 def to_parquet(table: pa.Table, origin: str = "") -> bytes:
-    """Encode a table as a Parquet file with a checksum. For a chunk, pass the `Folder.origin` of its folder as `origin`."""
+    """Encode a table as a Parquet file with a checksum.
+
+    For a chunk, pass `Folder.origin` as `origin`, which identifies its sweep so that a foreign file can be detected.
+    """
     file = pa.BufferOutputStream()
     with pq.ParquetWriter(file, table.schema, compression="zstd") as writer:
         writer.write_table(table)

@@ -77,7 +77,9 @@ def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
 
 
 def _checked(rows: DataFrame, sweep: Sweep) -> DataFrame:
-    """Make a lazy DataFrame fail if it meets a row of an extension, which replaces the files and renumbers the runs.
+    """Add a filter that makes the lazy DataFrame fail if the sweep's files have since been replaced.
+
+    A later call with more repetitions extends the sweep, which rewrites the files and renumbers the runs.
 
     The check also makes the query differ from that of an extension, so Spark cannot answer with a cached earlier result.
     """

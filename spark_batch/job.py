@@ -111,6 +111,7 @@ class Job:
         check_disk(sweep, self.folder)
         earlier = EarlierRows(self.folder, sweep, self._stop_if_cancelled)
         check_workers(self.session, self.tag, self._report_step, self._cancelled.is_set)
+        # A new sweep has no plan yet, so time a few runs to choose the size of its chunks.
         run_s = inf
         if plan is None:
             timed = _last_repetition(sweep) if earlier else sweep
@@ -245,7 +246,9 @@ class _PartialSummaries:
 
 
 def _extend_folder(folder: Folder, sweep: Sweep) -> None:
-    """Prepare a claimed folder for a job of `sweep`, if `sweep` extends the folder's sweep. Raises: ScenarioError
+    """If the folder holds the same sweep with fewer repetitions, convert it so that `sweep` reuses its finished runs.
+
+    Raises: ScenarioError
 
     Call this only after Spark has started, so that a failed start leaves a complete sweep complete.
     """
@@ -256,7 +259,7 @@ def _extend_folder(folder: Folder, sweep: Sweep) -> None:
 
 
 def _last_repetition(sweep: Sweep) -> Sweep:
-    """Return a sweep of only the last seed, whose runs an extension has yet to simulate."""
+    """Return a copy of the sweep with only its last seed, for timing runs that an extended sweep has not done yet."""
     last_seed = sweep.seed(sweep.runs - 1)
     return replace(sweep, plain=sweep.plain | {"first_seed": last_seed, "repetitions": 1})
 

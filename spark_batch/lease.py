@@ -119,6 +119,7 @@ class Lease:
         # A contender may have deleted the lease just before this write.
         if time.time() - last_at > EXPIRY_S / 2:
             self._lost = True
+            # The line above leaves the lease marked as lost if this search for other writers raises.
             self._lost = bool(self._contend())
 
     def check(self) -> None:

@@ -89,7 +89,10 @@ class ChunkCounter:
         deprecated("ChunkCounter.expect", "ChunkCounter.store")
 
     def update(self, ahead: int = 0) -> Progress:
-        """Update the rate and return the progress. With `ahead`, also count chunks that others have written."""
+        """Update the rate of finished runs, and return the progress.
+
+        If `ahead` is not 0, first read the folder again, to count the chunks that other processes have written.
+        """
         if ahead:
             self._count_folder()
         self._note_time()

@@ -136,6 +136,7 @@ class S3Files(Files):
         raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), f"{self}/{name}")
 
     def read_each(self, names: Iterable[str]) -> Iterator[bytes]:
+        """Yield the contents of these files in order, downloading up to `READ_AHEAD` files in parallel."""
         with ThreadPoolExecutor(READ_AHEAD) as pool:
             pending = deque[Future[bytes]]()
             for name in names:

@@ -113,9 +113,10 @@ class Session:
         return slots
 
     def run_tagged(self, tag: str, action: Callable[[], T], pool: str = "") -> T:
-        """Run a Spark action in this thread, so that `cancel` can stop it. The tag and `pool` name its scheduler pool.
+        """Run a Spark action in this thread and return its result. `cancel(tag)` can stop the action.
 
-        Pools share the slots fairly. Within a pool, earlier actions go first.
+        `tag` and `pool` together name its scheduler pool. Pools share the cores fairly, and within a pool, earlier
+        actions go first.
         """
         if self.connect:
             self.spark.addTag(tag)

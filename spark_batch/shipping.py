@@ -144,6 +144,7 @@ def _remove_bad_bytecode(folder: Path, *, every: bool) -> None:
 
 
 def _is_bytecode(path: Path) -> bool:
+    """Return whether a .pyc file holds a complete, loadable code object after its header."""
     try:
         return hasattr(marshal.loads(path.read_bytes()[PYC_HEADER:]), "co_code")
     except Exception:

@@ -87,6 +87,7 @@ def by_point(
     high_is_better = [k for k, name in enumerate(metrics) if name.partition(".")[0] in HIGH_IS_BETTER]
     unhealed = value.isNull() & f.col("error").isNull() & _null_is_unhealed(metrics, sweep)
     infinite = f.when(unhealed, f.lit(float("inf")))
+    # Higher is worse for every metric, and a run that never healed is infinitely bad.
     badness = f.coalesce(f.when(metric.isin(high_is_better), -value).otherwise(value), infinite)
     quantiles = f.percentile(value, _numbers(QUANTILES))
     points = values.groupBy("point", "metric").agg(
@@ -116,6 +117,7 @@ def _null_is_unhealed(metrics: Sequence[str], sweep: Sweep | None) -> Column:
         )
     stride, specs = sweep.protocol_axis
     pairs = [k for k, (spec, name) in enumerate(product(specs, metrics)) if null_is_unhealed(name, spec)]
+    # `pairs` numbers the combinations of a protocol and a metric; compute the same number for each row.
     protocol = f.floor(f.col("point") / stride) % len(specs)
     return (protocol * len(metrics) + f.col("metric")).isin(pairs)
 
@@ -123,14 +125,17 @@ def _null_is_unhealed(metrics: Sequence[str], sweep: Sweep | None) -> Column:
 def differences(
     rows: DataFrame, metrics: Sequence[str], stride: int, size: int, *, single_partition: bool = False
 ) -> DataFrame:
-    """Paired differences b - a of points that differ on the compared axis only. Runs with the same seed form a pair.
+    """Return the mean paired difference b - a between points that differ only on the compared axis.
 
-    A row for each pair of points with a < b and each metric: `point_a`, `point_b`, `metric` (its name) and PAIR_COLUMNS.
-    single_partition: as in `by_point`.
+    A point is one parameter combination, and runs with the same seed form a pair. The compared axis has `size` values,
+    and one step on it adds `stride` to the point's number. For `single_partition`, see `by_point`.
+
+    The result has a row for each metric and a < b: `point_a`, `point_b`, `metric` (its name) and PAIR_COLUMNS.
     """
     from pyspark.sql import functions as f
 
     values, metric = to_long(rows, metrics, "point", "seed").where("value is not null"), f.col("metric")
+    # `digit` is the index on the compared axis, and `rest` identifies the values of all other axes.
     digit = f.floor(f.col("point") / stride) % size
     keyed = values.withColumn("rest", f.col("point") - digit * stride)
     a = keyed.select("seed", "rest", "metric", f.col("point").alias("point_a"), f.col("value").alias("a"))

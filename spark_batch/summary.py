@@ -124,7 +124,11 @@ class Summaries:
     def _compute(
         self, finished: set[int], points: range, done: int, *, pairs: bool
     ) -> tuple[pa.Table | None, list[dict[str, Any]]]:
-        """Return the statistics of these points (None without rows), and their paired differences if `pairs` is set."""
+        """Return the statistics of these points (None without rows), and their paired differences if `pairs` is set.
+
+        `finished` has the numbers of the chunks to read, and `done` is the number of finished runs. Rows that are lost
+        with an executor are uploaded again.
+        """
         uploads = 0
         while True:
             uploads += 1

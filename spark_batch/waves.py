@@ -32,7 +32,9 @@ Store = Callable[[int, bytes], None]
 
 
 def wave_shape(slots: int, chunk_bytes: int, *, local: bool) -> tuple[int, int]:
-    """Return how many waves to run at a time, and how many chunks to put in each wave.
+    """Return how many small Spark jobs (waves) to run at a time, and how many chunks of runs to put in each job.
+
+    The aim is `CHUNKS_PER_SLOT` chunks for each of the `slots` cores, with at most `WAVE_BYTES` of results in a job.
 
     On a cluster a wave has two chunks or more, because Spark finds a slow task by comparing it with others of its job.
     """

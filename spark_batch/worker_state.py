@@ -23,12 +23,13 @@ def parse_sweep(document: str) -> Sweep:
 
 
 def needed_code(sweep: Sweep) -> dict[str, int]:
-    """Map a name for each piece of compiled code that the sweep needs, by protocol and radio, to a run that needs it."""
+    """Return the variants of compiled code (protocol and radio) that the sweep needs, each with an example run's number."""
     if sweep.method == "interpreted":
         return {}
     if sweep.method == "routes":
         return {KERNELS: 0}
     runs: dict[str, int] = {}
+    # strides[k + 1] is the distance between points that differ by one step on axis k.
     strides = [1]
     for axis in reversed(sweep.axes):
         strides.insert(0, strides[0] * axis.size)

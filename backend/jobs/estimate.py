@@ -55,7 +55,7 @@ def megabytes(sweep: Sweep) -> float:
 
 
 def sample_runs(sweep: Sweep) -> list[int]:
-    """Return the number of the first run of the first, the last and the middle point."""
+    """Return the runs to time: the first run of the first, the last and the middle parameter combination."""
     points = dict.fromkeys((0, sweep.points - 1, sweep.points // 2))
     return [point * sweep.repetitions for point in points]
 

@@ -224,7 +224,10 @@ class Jobs:
         return job, True
 
     async def _extended_by(self, sweep: Sweep) -> Entry | None:
-        """Return the entry with the most finished runs among this engine version's sweeps that `sweep` extends."""
+        """Return a stored sweep whose runs `sweep` can reuse, because it differs only by having fewer repetitions.
+
+        Of several such sweeps, choose the sweep with the most finished runs. Return None if there is no such sweep.
+        """
         similar = {
             id: job.entry
             for id, job in self.all.items()
@@ -235,7 +238,10 @@ class Jobs:
         return similar[found] if found else None
 
     def _id_of(self, sweep: Sweep) -> str:
-        """Return the id of this engine version's job for the sweep, else an unused id. Other versions keep their ids."""
+        """Return the id under which a submitted sweep is stored, which is normally the hash of its document.
+
+        If results of another engine version have that id already, the current engine version is appended.
+        """
         plain = sweep_id(sweep)
         for id, job in self.all.items():
             if folders.document_id(id) == plain and not job.outdated:

@@ -67,7 +67,7 @@ def _summary_of_rows(path: Path) -> str:
 
 
 def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
-    """The statistics of every point of an abandoned sweep, also beyond those that its summary lists."""
+    """Yield the statistics of every parameter combination of a sweep that another engine version left unfinished."""
     return _stored_rows(folder).points()
 
 

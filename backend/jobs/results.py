@@ -42,7 +42,10 @@ def finished_chunks(folder: Folder) -> tuple[Plan | None, list[int]]:
 
 
 def _plan(folder: Folder, *, begun: bool) -> Plan | None:
-    """Return the folder's plan, or None if it has none yet. Raises DamagedFile if it has none although it has `begun`."""
+    """Return the folder's plan (how its runs are divided into chunk files), or None if it has none yet.
+
+    `begun` says that the folder has results, in which case a missing plan raises DamagedFile.
+    """
     plan = folder.plan(folders.sweep_of(folder.path.parent, folder.path.name).runs)
     if plan is None and begun:
         raise DamagedFile(str(folder), "plan.json", "it is missing")

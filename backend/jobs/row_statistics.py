@@ -42,22 +42,32 @@ class StoredRows:
 
     @cached_property
     def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:
-        """The stride and the protocols of the sweep's protocol axis, or None if a plug-in is missing."""
+        """The sweep's protocols, preceded by the number of consecutive points that share a protocol (the stride).
+
+        It is None if a plug-in is missing.
+        """
         try:
             return self._sweep.protocol_axis
         except ScenarioError:  # a plug-in that this server lacks
             return None
 
     def worst(self, point: int, columns: Columns, metric: str) -> tuple[int | None, int | None]:
-        """Return a point's worst run by this metric, and its number of unhealed runs (None if the protocol is unknown)."""
+        """Return the number of the worst run by this metric, and how many runs never recovered from their faults.
+
+        `columns` holds the rows of one `point` (parameter combination). The count is None if the protocol is unknown.
+        """
         sign, judged = -1 if declaration(metric).better == "more" else 1, self._is_judged(point, metric)
         rows = list(zip(columns["run"], columns["error"], columns[metric], strict=True))
+        # Rank by (badness, -run): a run that never healed is the worst, and the lowest run number wins a tie.
         unhealed = [(inf, -run) for run, error, x in rows if judged and x is None and error is None]
         ranked = unhealed or [(sign * x, -run) for run, _, x in rows if x is not None]
         return -max(ranked)[1] if ranked else None, None if judged is None else len(unhealed)
 
     def _is_judged(self, point: int, metric: str) -> bool | None:
-        """Whether a missing value of the metric at this point means that the run did not heal. None if that is unknown."""
+        """Return whether a missing value of the metric means that a run at this point never recovered from its faults.
+
+        That holds for recovery times that the point's protocol can measure. Return None if the protocol is unknown.
+        """
         if not declaration(metric).null_is_worst:
             return False
         if self._protocols is None:
@@ -109,6 +119,7 @@ class StoredRows:
         """Yield the mean paired difference for each metric and each two points that differ only on the compared axis."""
         stride, size = self._sweep.compared or (1, 1)
         for a in by_seed:
+            # The points that differ from point a only by a later value on the compared axis.
             later = range(a + stride, min(a + (size - a // stride % size) * stride, MAX_POINTS), stride)
             for b in filter(by_seed.__contains__, later):
                 for metric in self._sweep.metrics:

@@ -198,7 +198,10 @@ class Scheduler:
             self.set_state(job, "queued")
 
     def _check_start(self, last_line: str) -> None:
-        """If the process cannot start, fail all queued jobs."""
+        """After an unexpected exit of the batch process, fail all queued jobs if the process cannot work at all.
+
+        That is the case if it has said so, or has died `MAX_TRIES` times while starting. `last_line` ends its log.
+        """
         if self.trouble is None and not self.worker.was_ready:
             self._failed_starts += 1
             if self._failed_starts >= MAX_TRIES:

@@ -192,6 +192,7 @@ class WorkerProcess:
             )
 
     async def _read_messages(self, process: asyncio.subprocess.Process) -> None:
+        """Pass each JSON line from the batch process to `on_message` until its output ends, and log invalid lines."""
         assert process.stdout is not None
         while True:
             try:

@@ -13,7 +13,11 @@ CLOCK_DRIFT = 1e-3
 
 @dataclass(slots=True)
 class Incoming:
-    """Another node's stream. `next` is the number to take next, and `end` follows the highest known number."""
+    """The receiver's state for one stream, which is the numbered message parts that one node publishes on one channel.
+
+    `next` is the number of the part to pass on next, and `end` follows the highest known number. The stream's clock is
+    the age of its part 0.
+    """
 
     origin: int
     channel: int
@@ -41,9 +45,14 @@ class Incoming:
         return next(iter(self.unsettled), self.complete)
 
     def note_times(self, part: Part, now: float, subscribed_at: float) -> None:
-        """Update the stream's clock from a record, and find the parts that are younger than the subscription."""
+        """Update the estimate of the publisher's clock from the ages in a received part.
+
+        This also lowers `owed` to the first part that is known to have been published after `subscribed_at`. Only such
+        parts count as lost if they never arrive.
+        """
         (clock_s, _, age_s), subscribed_s = part.ages_s, now - subscribed_at
         first, before_first_s = part.older or (part.first, part.ages_s[1])
+        # Pairs of a part number and its age: part 0, the last discarded part, this part and the next part.
         ages = (0, clock_s), (first - 1, before_first_s), (part.number, age_s), (part.number + 1, 0.0)
         self.owed = min(self.owed, *(number for number, age in ages if age <= subscribed_s))
         self.began_s = min(now - clock_s, self.began_s + CLOCK_DRIFT * (now - self.heard_s))

@@ -55,7 +55,11 @@ class Claimant:
             self.found = json.decode(payload, type=Claim)
 
     def contest(self) -> None:
-        """Name a later node as the rival. Raise ScenarioError if an earlier node still uses the broker."""
+        """Settle which of two nodes on one broker has to stop, by comparing their start times; the earlier node wins.
+
+        Raise ScenarioError if the broker's claim names this node as the loser. If a later node wrote that claim, name
+        it as the loser (`rival_ns`) in this node's next claim.
+        """
         own, found = self._own, self.found
         if found and found.rival_ns == own.started_ns:
             problem = f"the node {printable(found.name[:64])} uses this broker already"
@@ -64,7 +68,7 @@ class Claimant:
             own.rival_ns = found.started_ns
 
     def resign(self, next_packet_id: int) -> None:
-        """Make the next claim the last claim of this node."""
+        """Mark the claim as that of a cleanly stopping node, by adding the first packet id that it has not acknowledged."""
         self._own.next_packet_id = next_packet_id
 
     def publication(self, memory: Memory, retained_s: dict[int, float] | None = None) -> Publication:
@@ -80,7 +84,7 @@ class Claimant:
 
     @property
     def retained_s(self) -> dict[int, float]:
-        """The times of publication that the previous connection has left."""
+        """When the unacknowledged retained messages were published, by packet id, according to the previous claim."""
         return (self.found or self._own).retained_s
 
     def absence_s(self) -> float | None:

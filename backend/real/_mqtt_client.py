@@ -66,6 +66,7 @@ class _Client(Client):
     packets = 0
 
     def _packet_handle(self) -> MQTTErrorCode:
+        """Override paho's packet dispatch: pass a PUBLISH on raw, and strip a PUBACK's reason code into `problem`."""
         self.packets += 1
         header, body = self._in_packet["command"], self._in_packet["packet"]
         if header & 0xF0 == PUBLISH:
@@ -156,9 +157,11 @@ class Connection:
         self._closed.set()
 
     def _on_written(self, _: Client, __: None, sock: Any) -> None:
+        """Stop watching the socket for writability, because paho has nothing left to send."""
         self._loop.remove_writer(sock)
 
     def _read(self) -> None:
+        """Let paho read up to `READS_AT_ONCE` packets from the socket, and close the socket on a malformed packet."""
         try:
             for _ in range(READS_AT_ONCE):
                 before = self._client.packets
@@ -170,6 +173,7 @@ class Connection:
             self._client._sock_close()
 
     def _on_connect(self, _: Client, __: None, flags: Any, reason: Any, properties: Any) -> None:
+        """Handle the CONNACK: record why the broker refuses, or else store its limits and tell the listener."""
         if reason.is_failure:
             self._problem = f"refuses the connection ({reason})"
             if reason == "Not authorized":

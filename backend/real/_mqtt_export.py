@@ -51,7 +51,7 @@ class Queued:
     waited_s: float | None = None  # at the broker, or None until the bridge knows
 
     def date(self, waited_s: float) -> None:
-        """Record how long the message has waited at the broker."""
+        """Record how long the message has waited at the broker, and for a retained message when it was published."""
         self.waited_s = waited_s
         if self.message.retain:
             self.receipt.retained_s = self.since_s - waited_s
@@ -163,6 +163,7 @@ class Exporter:
             self._publish(self._pop())
 
     def _publish(self, queued: Queued) -> None:
+        """Publish a queued broker message into the network. An expired message is lost, or a deletion if retained."""
         m, now_s = queued.message, self._context.time()
         if m.has_expired(now_s):
             self._context.lose(
@@ -210,7 +211,10 @@ class Exporter:
 
     @property
     def expects_confirmation(self) -> bool:
-        """Whether the oldest unacknowledged message has left the queue, so that waiting may avoid a duplicate."""
+        """Whether the oldest message that the broker still holds for this node has already been sent into the network.
+
+        A stopping bridge then waits for its confirmation, because the broker would otherwise send the message again.
+        """
         return bool(self._unacknowledged) and not self._unacknowledged[0].is_queued
 
     @property

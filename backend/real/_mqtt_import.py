@@ -58,7 +58,10 @@ class Importer:
             self._send()
 
     def _warn_if_revived(self, delivery: _inbox.Delivery) -> None:
-        """Name a retained value that the broker lacks although that value is older than the node's absence."""
+        """Warn if the network restores a retained value that a client may have deleted while this node was stopped.
+
+        That is possible if the value was published before the node stopped, and the broker does not have it now.
+        """
         m, published_s = delivery.message, delivery.published_s
         if (
             published_s is not None
@@ -113,6 +116,7 @@ class Importer:
         self._send()
 
     def _send(self) -> None:
+        """Send queued messages while the broker has room for them, and let `run` continue once the queue is empty."""
         while self._connection and self._queue and self._has_room(self._connection.limits):
             pending = self._queue.popleft()
             if self._adapt(pending, self._connection.limits):
@@ -160,6 +164,7 @@ class Importer:
         return True
 
     def _drop(self, pending: Pending, reason: str) -> None:
+        """Count a message as lost for this reason, and make sure that it is not sent to the broker again."""
         topic = pending.message.topic
         self._context.lose("refused by the broker", f"a message on {topic[:80]} is dropped: {reason}")
         if pending.delivery is None:
@@ -167,5 +172,6 @@ class Importer:
         self._settle(pending)
 
     def _settle(self, pending: Pending) -> None:
+        """Tell the node that this message is finished, so that it is not requested again after a restart."""
         if pending.delivery:
             self._node.topics.settle(pending.delivery)

@@ -96,6 +96,7 @@ def refusal(code: int) -> str | None:
 
 
 def _split_properties(data: bytes) -> Iterator[bytes]:
+    """Yield each encoded property of a PUBLISH packet, including the identifier in its first byte."""
     start = 0
     while start < len(data):
         kind, end = data[start], start + 1
@@ -121,4 +122,5 @@ def _read_integer(data: bytes, start: int) -> tuple[int, int]:
 
 
 def _write_integer(value: int) -> bytes:
+    """Encode a Variable Byte Integer (section 1.5.5): seven bits in each byte, and the top bit if more bytes follow."""
     return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + _write_integer(value >> 7)

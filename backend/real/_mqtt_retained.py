@@ -36,7 +36,7 @@ class RetainedCopies:
         return topic in self._copies
 
     def on_connect(self) -> None:
-        """Begin a new comparison with the broker."""
+        """Mark all copies as unconfirmed, until the newly connected broker sends the same retained messages."""
         self._connections += 1
         self._unconfirmed = set(self._copies)
         self._outdated.clear()
@@ -56,7 +56,11 @@ class RetainedCopies:
             self._bytes -= copy.cost
 
     def compare(self, stored: Publication, *, has_claim: bool) -> Verdict:
-        """Judge a message from the broker's store. A broker without the claim has no state from this node's time."""
+        """Return whether a retained message from the broker is the same as, newer or older than the bridge's copy.
+
+        `has_claim` says that the broker has kept state from an earlier connection of a node. If it has not, it has
+        restarted empty or from an old file, so a value that it did not have at the first connection must be new.
+        """
         topic, digest = stored.topic, hash((stored.topic, stored.payload))
         copy, is_first = self._copies.get(topic), self._connections == 1
         if is_first and len(self._initial) < MOST_INITIAL:

@@ -21,6 +21,7 @@ def split(whole: Whole, serial: int) -> list[bytes]:
 
 
 def ends_message(part: bytes) -> bool:
+    """Return whether this is the last part of its message. Byte 0 is its index, and byte 1 the number of parts."""
     return len(part) < HEADER_BYTES or part[0] + 1 >= part[1]
 
 

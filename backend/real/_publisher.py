@@ -45,6 +45,7 @@ class Session:
     positions: dict[int, int] = field(default_factory=dict)
 
     def advance(self, channel: int, number: int) -> None:
+        """Record that the subscriber needs no part before `number` on this channel. The position never decreases."""
         self.positions[channel] = max(number, self.positions.get(channel, 0))
 
 
@@ -74,20 +75,24 @@ class Publisher:
         return Ticket(channel, out.end - len(parts), out.end)
 
     def _header(self, out: Outgoing, number: int) -> Part:
-        """Return a record for this part, without its data."""
+        """Return the `Part` record for part `number` of a stream, with the stored range and the ages but no data."""
         now, first = self._context.time(), max(out.first, out.end - OLD_WINDOW)
         ages_s = now - out.began_s, now - out.published_s(first - 1), now - out.published_s(number)
         older = (out.first, now - out.discarded_s) if out.first < first else None
         return Part(self._origin, first, number, None, ages_s, confirmed=out.confirmed, older=older)
 
     def _send_part(self, channel: int, number: int) -> None:
+        """Send a stored part of a channel's stream, and record when it was last sent."""
         out = self._streams[channel]
         part, kept = self._header(out, number), out.kept[number - out.first]
         part.data, kept.sent_s = kept.data, part.ages_s[0]
         self._send(channel, part)
 
     def announce(self) -> None:
-        """Announce the latest number of each stream that is due, and count the losses of sessions."""
+        """Tell subscribers the latest part number of each stream, so that they notice a missing last part.
+
+        Idle streams are announced less often. This periodic call also counts the parts that absent subscribers have lost.
+        """
         now = self._context.time()
         if not self._link.neighbours:
             self._alone_s = now
@@ -115,6 +120,11 @@ class Publisher:
                 self._context.lose("session expired", text, count)
 
     def _wants_answer(self, out: Outgoing) -> bool:
+        """Return whether the stream's next announcement should ask all subscribers how far they have received it.
+
+        It does so when the node stops or a subscriber keeps the store full, and otherwise periodically: more often while
+        a confirmation is overdue.
+        """
         if self._is_closing or (self.store.bytes >= _store.STORE_BYTES and self.store.is_awaited(out)):
             return True
         now = self._context.time()
@@ -139,7 +149,7 @@ class Publisher:
     # --- requests and receipts
 
     def answer(self, ask: Ask) -> None:
-        """Tell a subscriber where to start, and send the parts that it lacks."""
+        """Answer a subscriber's retransmission request: tell it which old parts to skip, and resend the missing parts."""
         if ask.origin != self._origin or (out := self._streams.get(ask.channel)) is None:
             return
         if ask.gap_end is None:
@@ -158,7 +168,10 @@ class Publisher:
                     return
 
     def _start_for(self, ask: Ask, out: Outgoing) -> int:
-        """Return the number of the first stored part that is meant for the asker."""
+        """Return the number of the first stored part that the requesting subscriber should get.
+
+        A restarted bridge continues at its confirmed position. Other subscribers start at the time of their subscription.
+        """
         if not ask.session:
             return out.first_since(ask.since_s)
         session = self._session(ask.session, ask.asker, ask.is_resumed)
@@ -171,6 +184,10 @@ class Publisher:
         return start
 
     def _note_progress(self, ask: Ask, out: Outgoing, start: int) -> None:
+        """Record from a request how far the subscriber has received the stream. `start` is its first part.
+
+        The store uses this to decide whether to keep old parts, and a stopping node to decide whether to wait.
+        """
         if not ask.session:  # a session confirms only with receipts
             out.delivered = max(out.delivered, min(ask.taken, out.end))
         if ask.taken >= out.fastest:
@@ -212,6 +229,7 @@ class Publisher:
         return {name: session for name, session in self.sessions.items() if channel in session.channels}
 
     def _reachable_positions(self, channel: int) -> list[int]:
+        """Return the confirmed part number of each subscribed bridge that was heard within the last `KEEP_S`."""
         recently = self._context.time() - KEEP_S
         return [
             x.positions.get(channel, 0) for x in self._subscribed(channel).values() if x.heard_s > recently
@@ -220,7 +238,7 @@ class Publisher:
     # --- confirmations
 
     def is_settled(self, ticket: Ticket) -> bool:
-        """Return whether the source of a message may forget it.
+        """Return whether a published message is safely delivered, so that the MQTT broker it came from may drop its copy.
 
         That is the case when all reachable sessions have confirmed the message. If one subscriber has confirmed it, the
         others can delay this by at most `KEEP_S`. A node that knows no session has no receipts to wait for.
@@ -257,6 +275,10 @@ class Publisher:
         )
 
     def _lowest_position(self, channel: int, of_sessions: list[int]) -> int:
+        """Return the part number up to which all known subscribers have confirmed a channel's stream.
+
+        `of_sessions` are the confirmed numbers of the bridges that should count.
+        """
         out = self._streams[channel]
         return min([out.delivered, *out.reached.values(), *of_sessions])
 

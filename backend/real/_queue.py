@@ -64,7 +64,7 @@ class Backlogs:
         self.delivered_s = float("-inf")  # when the node's own application last got a message
 
     def slows(self, sender: Queue | None) -> bool:
-        """Return whether a queue is long, and slowing a sender harms no other receiver.
+        """Return whether to apply backpressure to a sender: a queue is long, and no faster receiver would suffer.
 
         `sender` is the queue of the sending neighbour, or None for the node itself.
         """

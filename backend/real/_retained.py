@@ -52,10 +52,12 @@ class Value:
 
     @property
     def is_stored(self) -> bool:
+        """Whether the message was only found in a broker's store, so that its time of publication is unknown."""
         return self.whole.version >> ORIGIN_BITS == STORED
 
     @property
     def size(self) -> int:
+        """The approximate memory of the message in bytes."""
         return 2 * ENTRY_BYTES + len(self.whole.topic) + len(self.whole.payload) + len(self.whole.properties)
 
     @property
@@ -64,6 +66,7 @@ class Value:
 
     @property
     def publisher(self) -> tuple[str, int]:
+        """The publisher's name and the low bits of its random start-up id, which distinguish its restarts."""
         return self.whole.sender, self.whole.version % (1 << ORIGIN_BITS)
 
     @property
@@ -85,7 +88,12 @@ class Value:
 
 
 def replaces(new: Value, known: Value, now: float) -> bool:
-    """Return whether `new` wins against `known`."""
+    """Return whether the retained message `new` supersedes `known`, which has the same topic.
+
+    The later publication wins. Version numbers decide instead if a time is unknown, the times are too close to trust,
+    or one message was published with knowledge of the other. Of two messages that were only found in brokers' stores,
+    a message that has been in the network for `ESTABLISHED_S` wins first.
+    """
     a, b = new.whole, known.whole
     if new.is_stored and known.is_stored:
         ranks = [(now - x.published_s > ESTABLISHED_S, x.whole.version, x.content) for x in (new, known)]
@@ -146,6 +154,7 @@ class Retained:
             whole.replaces = known.whole.version if known else 0
             self._moment = max(self._moment, time.time_ns() // 1_000_000)
             moment = min(LAST_TIME, max(self._moment, (whole.replaces >> ORIGIN_BITS) + 1))
+        # The version is a time in milliseconds, with bits of the origin below it to break ties.
         whole.version = moment << ORIGIN_BITS | self._origin % (1 << ORIGIN_BITS)
         value = Value(whole, self._origin, channel, now, is_backdated=whole.age_s > CLOSE_S)
         self._remember(self.own, value)
@@ -162,6 +171,7 @@ class Retained:
             self._context.warn("retained conflicts", printable(text))
 
     def _remember(self, table: ByteTable[str, Value], value: Value) -> None:
+        """Store a message as the only entry for its topic in `own` or `foreign`, and warn if that evicts others."""
         for other in self.own, self.foreign:
             other.discard(value.whole.topic)
         if forgotten := table.put(value.whole.topic, value, value.size):
@@ -169,18 +179,20 @@ class Retained:
             self._context.warn("retained forgotten", text, forgotten)
 
     def repeat_before(self, channel: int, number: int) -> None:
-        """Repeat the messages whose latest copy precedes this part of a stream."""
+        """Resend this node's retained messages that were last sent before part `number` of the channel's stream."""
         for value in self.own.values():
             if value.channel == channel and value.number < number:
                 self.repeat_soon(value.whole.topic)
 
     def repeat_soon(self, topic: str, delay_s: float = 0.0) -> None:
+        """Queue the topic's retained message for resending. `delay_s` applies only if no resending is scheduled yet."""
         self._due[topic] = None
         if not self._is_repeating:
             self._is_repeating = True
             self._context.later(delay_s, self._repeat_due)
 
     def repeat_later(self, topic: str) -> None:
+        """Queue the topic's retained message for the next periodic resending, within `DELAY_S`."""
         self._delayed[topic] = None
 
     def _repeat_due(self) -> None:
@@ -210,6 +222,7 @@ class Retained:
                 self._volunteer(value.whole.topic)
 
     def _volunteer(self, topic: str) -> None:
+        """Resend the topic's retained message after a random delay, so that usually only one node does so."""
         self.repeat_soon(topic, self._context.random.uniform(0.0, CORRECT_S))
 
     def _is_silent(self, origin: int) -> bool:
@@ -243,7 +256,11 @@ class Retained:
         return True, not is_same or known.has_expired(now)
 
     def _note_keeper(self, known: Value, origin: int) -> None:
-        """Handle another node's repetition of a known message."""
+        """Decide which node is responsible for resending a retained message, after node `origin` has resent it.
+
+        The higher origin wins, as does any node against a silent node. If this node is not responsible, it cancels its
+        own pending resend.
+        """
         is_own = known.origin == self._origin
         if origin > known.origin or (not is_own and self._is_silent(known.origin)):
             known.origin, is_own = origin, False
@@ -252,7 +269,10 @@ class Retained:
             self._due.pop(known.whole.topic, None)
 
     def _note_replacement(self, new: Value, old: Value) -> None:
-        """Report a conflict, and confirm its result if other nodes may have judged the times differently."""
+        """Warn if a retained message has replaced another publisher's message that may really be the later one.
+
+        If this node was responsible for the old message, it resends the winner, so that all nodes agree on the result.
+        """
         if new.whole.replaces == old.whole.version or new.publisher == old.publisher:
             return
         if self._wants(new.whole.topic):  # otherwise, the broker keeps its value

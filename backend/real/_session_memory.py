@@ -25,7 +25,10 @@ class Memory(Struct):
 
 
 def save(publisher: Publisher, context: Context) -> Memory:
-    """Return the publisher's present memory, which rarely changes while all sessions are reachable."""
+    """Return what a restarted publisher must know: the subscribing bridges, and how many parts they have not confirmed.
+
+    The result rarely changes while all bridges are reachable, so it rarely has to be written to the broker.
+    """
     memory, now = Memory(), context.time()
     sessions = {name: x for name, x in publisher.sessions.items() if x.channels}
     memory.sessions = {
@@ -44,7 +47,7 @@ def save(publisher: Publisher, context: Context) -> Memory:
 
 
 def restore(publisher: Publisher, context: Context, memory: Memory) -> None:
-    """Await the sessions that the node's predecessor knew, and count the parts that have died with the predecessor."""
+    """Load what `save` returned before a restart: register the known bridges, and count the unconfirmed parts as lost."""
     for name, (channels, silent_minutes, first_origin) in memory.sessions.items():
         heard_s = context.time() - 60 * silent_minutes
         session = Session(NO_ORIGIN, first_origin, NEVER, heard_s, channels=set(channels))

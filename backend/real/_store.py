@@ -93,7 +93,10 @@ class Store:
         return is_old and len(out.kept) > 1 and not self.is_awaited(out)
 
     def is_awaited(self, out: Outgoing) -> bool:
-        """Return whether the fastest subscriber needs the oldest part, and waiting for it delays no other stream."""
+        """Return whether the stream's oldest part must stay stored, because even its fastest subscriber still needs it.
+
+        The result is False if another stream is active too, because a full store would block that stream as well.
+        """
         recently = self._context.time() - KEEP_S
         if out.awaited_s < recently or out.first < max(out.fastest, out.delivered):
             return False

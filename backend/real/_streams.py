@@ -61,16 +61,16 @@ class Streams:
             self.publisher.note_receipt(record.origin, record.receipt)
 
     def is_settled(self, ticket: Ticket) -> bool:
-        """Return whether the source of a message may forget it. See `Publisher.is_settled`."""
+        """Return whether a message is safely delivered, so that its broker may drop it. See `Publisher.is_settled`."""
         return self.publisher.is_settled(ticket)
 
     def release(self, ticket: Ticket) -> None:
-        """Note that the source has forgotten this message and the earlier messages of its stream."""
+        """Record that the MQTT broker no longer has a copy of this message or of the earlier messages of its stream."""
         out = self.publisher.store.streams[ticket.channel]
         out.released = max(out.released, ticket.end)
 
     def withdraw(self, ticket: Ticket) -> None:
-        """Note that the source will publish this message and the later messages again after the node's restart."""
+        """Stop awaiting confirmation of this and later messages, because the broker resends them after a restart."""
         self.publisher.withdraw(ticket)
 
     def close(self, *, ends_session: bool = False) -> bool:

@@ -53,7 +53,10 @@ class Subscriber:
                 self._streams[key] = Incoming(*key, x.next, taken=x.taken, gap_end=gap_end, heard_s=x.heard_s)
 
     def receive_part(self, channel: int, part: Part) -> None:
-        """Handle a part or an announcement."""
+        """Buffer a received message part, pass on the parts that are now in order, and request the missing parts.
+
+        A part without data only announces the stream's latest number. Parts that the publisher has discarded are skipped.
+        """
         if channel not in self._subscribed_at or part.origin == self._origin:
             return
         key = part.origin, channel
@@ -73,6 +76,7 @@ class Subscriber:
         self._ask(stream, always=part.wants_answer)
 
     def _note_announcement(self, stream: Incoming, part: Part) -> None:
+        """Record the publisher's name and whether it is stopping, and whether it needs a new receipt from this node."""
         if not stream.sender:
             self._note_restart(part.sender, part.origin)
             stream.needs_receipt = True
@@ -80,7 +84,10 @@ class Subscriber:
         stream.needs_receipt |= part.confirmed is not None and part.confirmed < stream.settled
 
     def _note_restart(self, sender: str, origin: int) -> None:
-        """End the streams that a node with this name has sent under another origin."""
+        """Give up soon on the streams from before a publisher's restart, and warn if it did not stop cleanly.
+
+        `origin` is the random id that the node named `sender` has drawn at its latest start.
+        """
         earlier = [x for x in self._streams.values() if x.sender == sender and x.origin != origin]
         if any(x.patience_s == GIVE_UP_S and not x.is_of_2_2 for x in earlier):
             risk = "its last messages with QoS 1 may be lost, unless its broker sends them again"
@@ -96,12 +103,13 @@ class Subscriber:
         return self._early_parts < MOST_EARLY and (distance < ASKED_AT_ONCE or self._has_room())
 
     def _reason_for_gap(self) -> tuple[str, str]:
+        """Return the counter's name and the explanation for parts that the publisher discarded before they arrived."""
         if self._has_room():
             return "store full", "that node was out of reach for too long, or the route is too slow"
         return "slow reader", "the application left them unread for too long"
 
     def skip(self, channel: int, skip: Skip) -> None:
-        """Continue where the publisher says."""
+        """Handle the publisher's notice that the parts before `skip.number` are not meant for this node."""
         stream = self._streams.get((skip.origin, channel))
         if stream is None or skip.asker != self._origin or channel not in self._subscribed_at:
             return
@@ -118,6 +126,7 @@ class Subscriber:
             return
         owed = max(stream.next, stream.owed)
         missing, skipped, stream.next = start - owed, range(stream.next, start), start
+        # Buffered parts in the skipped range are still passed on. The loop runs over the shorter collection.
         for number in skipped if len(skipped) < len(stream.early) else sorted(stream.early):
             if number < start and (part := stream.early.pop(number, None)) and self._has_room():
                 missing -= number >= owed
@@ -134,6 +143,7 @@ class Subscriber:
             self._take_part(stream, stream.next - 1, *stream.early.pop(stream.next - 1))
 
     def _take_part(self, stream: Incoming, number: int, data: bytes, clock_s: float) -> None:
+        """Pass one part to the layer above, with its time of publication converted from the stream's clock."""
         stream.taken = number + 1
         if self._take((stream.origin, stream.channel, number), data, stream.began_s + clock_s):
             stream.complete = number + 1
@@ -154,6 +164,7 @@ class Subscriber:
         self._early_parts = sum(len(stream.early) for stream in self._streams.values())
 
     def _give_up(self, stream: Incoming) -> None:
+        """Pass on the buffered parts of a silent publisher's stream, and count the gaps between them as lost."""
         for number in (*sorted(stream.early), stream.end):
             if not self._has_room():
                 return
@@ -161,6 +172,10 @@ class Subscriber:
             self._take_in_order(stream)
 
     def _ask(self, stream: Incoming, *, always: bool = False) -> None:
+        """Request the stream's missing parts, at most every `ASK_EVERY_S`.
+
+        With `always`, the request is sent even if nothing is missing, because it also reports this node's progress.
+        """
         now = self._context.time()
         is_lacking = stream.next < stream.end or (stream.gap_end and stream.end)
         if not (always or (is_lacking and now - stream.asked_s >= ASK_EVERY_S)):
@@ -188,11 +203,11 @@ class Subscriber:
     # --- the session
 
     def hold(self, position: Position) -> None:
-        """Keep the session's receipts from covering the message at this position until it is settled."""
+        """Do not confirm the message at this position to its publisher until `settle` is called for it."""
         self._streams[position[:2]].unsettled[position[2]] = None
 
     def settle(self, position: Position) -> None:
-        """Undo `hold`."""
+        """Allow the message at this position to be confirmed to its publisher, which undoes `hold`."""
         if stream := self._streams.get(position[:2]):
             stream.unsettled.pop(position[2], None)
 
@@ -203,6 +218,7 @@ class Subscriber:
             self._send_receipts(due, list(self._subscribed_at))
 
     def _send_receipts(self, streams: list[Incoming], channels: list[int]) -> None:
+        """Tell all publishers how far this bridge has received `streams`, and that it subscribes to `channels`."""
         if not self.session:
             return
         self._receipt_s = self._context.time()
@@ -215,7 +231,10 @@ class Subscriber:
             self._send(EVERYBODY, Skip(self._origin, self._origin, 0, receipt=receipt))
 
     def close(self, ends_session: bool) -> None:
-        """Tell all reachable publishers how far this node has come. An ended session is not awaited any more."""
+        """Report this node's final progress to all reachable publishers, and count the messages that it will never get.
+
+        With `ends_session`, the node will not return under its name, so publishers stop waiting for its confirmations.
+        """
         streams = [x for x in self._streams.values() if self._context.time() - x.heard_s < KEEP_S]
         for stream in streams:
             self._ask(stream, always=True)
@@ -230,6 +249,7 @@ class Subscriber:
             self._count_unsettled(ended, "their publisher has stopped too")
 
     def _count_unsettled(self, streams: list[Incoming], remark: str) -> None:
+        """Count the unfinished messages and missing parts of these streams as lost. `remark` ends the warning."""
         if count := sum(len(x.unsettled) + max(0, x.end - x.next) for x in streams):
             text = f"messages with QoS 1 are lost, because the node stops; {remark}"
             self._context.lose("shutdown", text, count)

@@ -128,6 +128,7 @@ class Host:
         self.st = storage.create(spec, env, par, self._network, content=_channels_as_content(env), given=rows)
         self._inputs = [(f, rows[f"{key}.{f.name}"]) for key, f in declared if _is_input(f)]
         self._fill_neighbours()
+        # Look-up tables for decoding each type of message, and for finding its rule.
         self._wires = _wires(program, rows)
         pairs = list(zip(spec.messages, self._wires, strict=True))
         self._wire_of = {message.type: wire for message, wire in pairs}
@@ -179,13 +180,17 @@ class Host:
                 self._context.counters[f"overflows of {f.kind.parameter}"] = column[self.v]
 
     def _act(self, cause: int, rule: Callable[..., None], *args: Any) -> None:
-        """Run a rule, and then the rules for what it sends to the node itself. The clock stands still meanwhile."""
+        """Run a rule, and then the rules for the messages that it sends to the node itself, all at one `net.now()`.
+
+        `cause` is the trace id of the message that triggered the rule, or 0.
+        """
         self._now, self._cause = self._context.time() - self._epoch, cause
         self._guarded(rule, *args)
         if self._to_itself:
             self._handle_messages_to_itself()
 
     def _handle_messages_to_itself(self) -> None:
+        """Handle up to `AT_ONCE` local messages now, and leave the rest to the event loop so that it is not starved."""
         for _ in range(AT_ONCE):
             if not self._to_itself:
                 return
@@ -245,6 +250,7 @@ class Host:
     # --- for the link
 
     def meet(self, w: int) -> bool:
+        """Give the new neighbour w a slot in the protocol's tables. Return False if there is no room for it."""
         if w in self.peers:
             return True
         if self._has_fixed_slots or len(self.peers) >= self.st.env.n - 1 or w >= self._ids:
@@ -256,6 +262,7 @@ class Host:
         return True
 
     def part(self, w: int) -> None:
+        """Remove the slot of the departed neighbour w from the protocol's tables, unless the slots are fixed."""
         if not self._has_fixed_slots:
             j = self.peers.index(w)
             del self.peers[j]
@@ -271,6 +278,7 @@ class Host:
                 column[self.v] = len(self.peers)
 
     def receive(self, w: int, item: Raw) -> None:
+        """Decode a message from neighbour w and run its rule, unless a lower layer does not accept that neighbour."""
         try:
             kind, m, mark = self._unpack(item)
         except UNREADABLE:
@@ -291,6 +299,7 @@ class Host:
             self._context.counters["filtered"] += 1
 
     def came_back(self, w: int, item: Raw) -> None:
+        """Run the protocol's rule for a failed unicast, if it has one, on a message that w has not acknowledged."""
         try:
             kind, m, mark = self._unpack(item)
         except UNREADABLE as error:
@@ -318,9 +327,11 @@ class Host:
     # --- for a testbed, which traces messages
 
     def _mark(self, to: int, m: Any, values: list[Any]) -> int:
+        """Return the trace id of an outgoing message. It is 0 (not traced), except in the testbed's subclass."""
         return 0
 
     def _note_arrival(self, mark: int, w: int, kind: int, passes: bool) -> None:
+        # Do nothing. The testbed's subclass records the arrival of the message with the trace id `mark`.
         pass
 
     # --- net
@@ -349,6 +360,7 @@ class Host:
         return True
 
     def unicast(self, v: int, j: int, m: Any) -> None:
+        """Send message m to the neighbour in slot j, or broadcast it if j is NONE."""
         if j == NONE:
             self.broadcast(v, m)
         elif 0 <= j < len(self.peers):
@@ -387,6 +399,7 @@ class Host:
         return [*ahead, Raw(encode((kind, values, first, self._mark(to, m, values))))], first
 
     def after(self, v: int, delay: float, m: Any) -> None:
+        """Deliver message m to this node itself after `delay` seconds, which is how rules set a timer."""
         if self._wire_of[type(m)].ends_in_list:  # the rule may reuse its list before the message is due
             *scalars, entries = m
             m = _new_tuple(type(m), (*scalars, tuple(islice(entries, m.size))))
@@ -400,9 +413,11 @@ class Host:
             self.on_deliver(channel, publication, payload)
 
     def count_routed(self, v: int, publication: int) -> None:
+        # Do nothing, because only the simulator collects this statistic.
         pass
 
     def sender(self, v: int, j: int) -> int:
+        """Return the id of the neighbour in slot j, or NONE if there is no such slot."""
         return self.peers[j] if 0 <= j < len(self.peers) else NONE
 
     def uniform(self, v: int) -> float:
@@ -419,6 +434,7 @@ class Host:
         return self._link.name if w == self.v else str(w) if neighbour is None else neighbour.name
 
     def slot_of(self, v: int, w: int) -> int | None:
+        """Return the index of node w among the neighbours, or None if it is not a neighbour."""
         if w == v:
             remedy = "self.to() reaches only a neighbour, such as `sender` or a node in self.neighbours"
             raise ProtocolBug(f"node {self.node_name(v)} sends to itself", remedy=remedy)
@@ -428,9 +444,11 @@ class Host:
         return None
 
     def note_hops(self, v: int, publication: int, hops: int) -> None:
+        # Do nothing, because only the simulator collects hop counts.
         pass
 
     def repeat(self, v: int, period_s: float, m: Any) -> None:
+        """Schedule the next firing of a periodic timer, whose message is m."""
         self.after(v, period_s, m)
 
     def add_to_counter(self, part: str, name: str, amount: float) -> None:
@@ -482,11 +500,16 @@ def _refuse(values: Raw) -> None:
 
 
 def _channels_as_content(env: Env) -> Content:
-    """Return content in which each channel is an event and a filter for that event, for content-based protocols."""
+    """Return the content tables that let a content-based protocol route by channel: filter c matches only event c.
+
+    The match table is therefore the identity matrix. In the other tables, entry c is `[c]` or empty.
+    """
     count = env.channels
+    # Row c has a 1 in column c, and 0 elsewhere.
     identity = [[0] * c + [1] + [0] * (count - 1 - c) for c in range(count)]
 
     def lists(length: int) -> list[list[int]]:
         return [[c] * length for c in range(count)]
 
+    # The tables are matches, filter_keys, keys and covered_by; no filter covers another.
     return Content(identity, lists(1), lists(1), lists(0))

@@ -177,6 +177,7 @@ class Link:
             queue.busy_since_s = self._context.time()
 
     def _enqueue(self, queue: Queue, item: Raw, most_bytes: int) -> None:
+        """Queue an item and schedule its sending, or drop it with a warning if the queue holds `most_bytes` already."""
         if queue.bytes >= most_bytes:
             text = (
                 "messages are dropped, because a link's queue is full; those with QoS 1 are sent again later"
@@ -189,7 +190,7 @@ class Link:
             self._context.later(0.0, self._flush)
 
     def _flush(self) -> None:
-        """Send the frames that may leave now."""
+        """Send queued broadcasts up to the rate limit, and the next frame to each neighbour that has none in flight."""
         self._flush_is_due = False
         while self._broadcasts and not self._is_paced:
             ahead_s = self._broadcast_s - self._context.time()
@@ -210,6 +211,7 @@ class Link:
         self._flush()
 
     def _broadcast(self, items: list[Raw]) -> None:
+        """Send one broadcast frame now, and charge it to the rate limit. Without multicast, each peer gets a copy."""
         self._broadcast_s = max(self._broadcast_s, self._context.time()) + 1 / BROADCASTS_PER_S
         others = () if self._multicast else (x.address for x in self.neighbours.values())
         self._send(list(dict.fromkeys((*self._listed, *others))), What.BROADCAST, -1, 0, items)
@@ -230,10 +232,12 @@ class Link:
         self.on_progress()
 
     def _resume(self, w: int, x: Neighbour) -> None:
+        """Continue sending to neighbour w after the pause that its BUSY answer asked for."""
         x.timer, self._waiting[w] = None, x
         self._flush()
 
     def _send(self, addresses: Sequence[Address], what: What, to: int, number: int, items: list[Raw]) -> None:
+        """Encrypt a frame for node `to` (-1 for all), and send it to each address. An answer repeats its `number`."""
         self._counter += 1
         frame = self._cipher.seal(self._counter, encode((what, to, number, items)))
         for address in addresses:
@@ -269,6 +273,7 @@ class Link:
             return None
         except (DecodeError, RecursionError):
             return "malformed"
+        # The frame has this node's id: it is our own frame, or comes from a node with the same name.
         if w == self._v:
             if boot != self._cipher.boot:
                 self._context.warn("own name", f"a node at {shown(address)} has the same name as this node")
@@ -323,7 +328,11 @@ class Link:
     def _shake_hands(
         self, cipher: Cipher, counter: int, address: Address, what: What, number: int, items: list[Raw]
     ) -> str | None:
-        """Handle an authentic frame that may be old, because its boot number is not that of a neighbour."""
+        """Run one step of the challenge-response handshake with a sender that is new or has restarted.
+
+        The frame may be a replay, so the sender is challenged. After a correct reply with equal settings, the sender
+        becomes a neighbour. Return the reason for dropping the frame, or None.
+        """
         w, now = cipher.sender, self._context.time()
         stranger = self._strangers.get(w) or Stranger(self._context.random.getrandbits(63))
         put_bounded(self._strangers, w, stranger, MOST_STRANGERS)

@@ -195,6 +195,10 @@ class Mirror(Simulator):
         return time.monotonic() - self._epoch
 
     def run(self, until: float, budget: int | None = None) -> bool:
+        """Sleep until `until` seconds of real time have passed since the start, and fetch the processes' state and trace.
+
+        `budget` is ignored, and the result is always True: the requested time has been reached.
+        """
         time.sleep(max(0.0, until - self.clock()))
         if until > self._reported_s + FRESH_S:
             self.lag_s = max(self.lag_s, self.clock() - until)
@@ -257,6 +261,7 @@ class Mirror(Simulator):
         """Do nothing, because each process starts its node's object itself."""
 
     def inject(self, v: int, m: Any, slot: int = NONE) -> None:
+        """Forward a publish, subscribe or unsubscribe request, or a memory fault, to the process of node v if it runs."""
         if not self.alive[v]:
             return
         if self.spec.objects is not None and m is self.spec.objects.at_corruption:
@@ -282,6 +287,7 @@ class Mirror(Simulator):
                 self.processes[v].tell(*message)
 
     def set_alive(self, v: int, alive: bool) -> None:
+        """Start node v, or kill its process and prepare a new process that waits until the node is restored."""
         if alive:
             self.processes[v].tell(
                 "set_values", "par", {x: getattr(self.st.par, x) for x in self.st.par._fields}
@@ -313,6 +319,7 @@ class Mirror(Simulator):
             self.processes[w].tell("set_losses", {v: share for v, share in losses.items() if share})
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
+        """Corrupt the local copy of these nodes' state as the simulator does, and send the changes to their processes."""
         self._read_reports()
         declared = enumerate(storage.columns(self.spec))
         columns = {k: self._columns[k] for k, (_, field) in declared if not self._is_object(field)}

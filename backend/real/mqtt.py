@@ -89,6 +89,7 @@ class Bridge:
                     await asyncio.sleep(POLL_S)
 
     async def _acknowledge(self) -> None:
+        """Periodically acknowledge the broker's confirmed messages, and refresh this node's claim at the broker."""
         while True:
             await asyncio.sleep(POLL_S)
             self._exporter.acknowledge()
@@ -96,10 +97,14 @@ class Bridge:
                 self._claim(memory)
 
     def _memory(self) -> Memory:
+        """Return what this node must know about the other bridges after a restart."""
         return _session_memory.save(self._node.topics.streams.publisher, self._node.context)
 
     def _claim(self, memory: Memory) -> None:
-        """Replace the claim at the broker."""
+        """Publish the retained message that marks the broker as this node's and stores `memory` for a restart.
+
+        Optional content is left out until the message fits the broker's packet size.
+        """
         limits, self._saved = self._connection.limits, memory
         claim = self._claimant.publication(memory, self._exporter.retained_times(DATED_MESSAGES))
         if claim.packet_bytes > limits.packet_bytes:
@@ -161,7 +166,10 @@ class Bridge:
         self._importer.on_ready(self._connection)
 
     def _check_session(self) -> None:
-        """Report what the broker may have lost before this connection."""
+        """Warn about messages that the broker may have lost while no node was connected.
+
+        The evidence is a missing MQTT session, an unclean stop of the previous node, or a gap in the packet ids.
+        """
         claim = self._claimant.found
         if not self._has_session and (self._has_been_ready or claim):
             risk = "an unknown number of its clients' messages may be lost"
@@ -197,7 +205,7 @@ class Bridge:
             self._count_gap(delivery.packet_id)
 
     def _succeed(self, claim: _mqtt_claim.Claim) -> None:
-        """Continue the work of the node that has left this claim."""
+        """Restore the state that the previous node on this broker has saved in its claim, and resume its session."""
         _session_memory.restore(self._node.topics.streams.publisher, self._node.context, claim.memory)
         # Under a new name, a resumed session would get every message that the publishers still store.
         if self._has_session and claim.name == self._node.name:
@@ -208,6 +216,7 @@ class Bridge:
         self._importer.on_published(packet_id, problem)
 
     def _export(self, delivery: Delivery, receipt: Receipt) -> None:
+        """Queue a broker's message for the network, unless it is a retained value that is already known or outdated."""
         m = delivery.message
         verdict = Verdict.NEWER
         if m.retain and delivery.identifier == STORED:
@@ -225,7 +234,7 @@ class Bridge:
             self._copies.forget(m.topic)
 
     def _count_gap(self, packet_id: int) -> None:
-        """Count the messages that Mosquitto has numbered but not sent."""
+        """Count the packet ids skipped since the previous message, because each is a message that Mosquitto dropped."""
         if self._last_packet_id:
             self._count_skipped(packet_id - self._last_packet_id - 1)
         else:

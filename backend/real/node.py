@@ -146,7 +146,10 @@ class Node:
             self._has_progressed.set()
 
     async def _confirmation(self, streams: Streams, most_s: float) -> None:
-        """Wait for the subscribers' confirmation. They are unknown, so all get some time before the first answer counts."""
+        """Wait up to `most_s` until the subscribers have confirmed this node's messages with QoS 1.
+
+        The node does not know all its subscribers, so it first gives all of them time to answer.
+        """
         with suppress(TimeoutError):
             async with asyncio.timeout(most_s):
                 await asyncio.sleep(max(PERIOD_S, self._started_s + ROUTES_S - self.context.time()))
@@ -213,6 +216,7 @@ class Node:
         return self.topics
 
     async def _progress(self) -> None:
+        """Wait until the link has sent something or a periodic timer fires, so that the caller can check again."""
         self._has_progressed.clear()
         await self._has_progressed.wait()
 

@@ -92,7 +92,7 @@ class Topics:
         self._subscriber.is_resumed |= is_resumed
 
     def settle(self, delivery: Delivery) -> None:
-        """Note that a message is safe or counted as lost, so that the node does not need it again after a restart."""
+        """Mark a message as finished (accepted by the broker, or lost), so that a restart does not fetch it again."""
         if delivery.position is not None:
             self._subscriber.settle(delivery.position)
 
@@ -100,6 +100,7 @@ class Topics:
         return topic in self._filters or any(topic_filters.matches(f, topic) for f in self._filters)
 
     def _channel(self, topic: str) -> int:
+        """Return the channel for a topic, from a hash of its first level. Channel 0 is reserved if there are others."""
         others = self._host.st.env.channels - 1
         return 1 + zlib.crc32(topic.partition("/")[0].encode()) % others if others else EVERYBODY
 
@@ -152,6 +153,7 @@ class Topics:
         )
         if not retain:
             return self._send_message(channel, whole)
+        # A retained message competes with the known value of its topic; `value` is None if it loses.
         known = self._retained.get(topic)
         value = self._retained.publish(whole, channel, None if stored and not again else age_s)
         if known:
@@ -172,7 +174,11 @@ class Topics:
         return None
 
     def _correct_source(self, known: Value, whole: Whole, accepted: Value | None, age_s: float) -> None:
-        """Give a broker the winning message if its own message has lost, or if `known` overwrites its message."""
+        """Send the winning retained value back to the local broker if that broker now holds the losing value.
+
+        `whole` is the broker's message from `age_s` ago, and `known` is the network's previous value. `accepted` is None
+        if `whole` has lost. If it has won, the broker needs it again only if `known` was delivered there after it.
+        """
         now = self._context.time()
         if known.content == (whole.payload, whole.properties) or not self._wants(whole.topic):
             return
@@ -185,6 +191,7 @@ class Topics:
         self._deliver(winner.whole, winner.sent_s, None, retain=True)
 
     def _send_message(self, channel: int, whole: Whole) -> Ticket | None:
+        """Send a message in parts. Return the ticket that tracks its confirmation, or None with QoS 0."""
         if whole.qos:
             return self._publisher.publish(channel, self._split(whole), is_repetition=False)
         for part in self._split(whole):
@@ -200,6 +207,7 @@ class Topics:
         ).first
 
     def _repeat_for_old_subscribers(self) -> None:
+        """Resend all retained messages on channels with a subscriber of Ringcast 2.2.0, which cannot request them."""
         for channel in self._publisher.channels_with_old_subscribers():
             self._retained.repeat_before(channel, self._publisher.store.streams[channel].end)
 
@@ -252,6 +260,7 @@ class Topics:
         return ends_message(part)
 
     def _accept(self, whole: Whole, origin: int, sent_s: float, position: Position | None) -> None:
+        """Deliver a reassembled message if a filter matches. A message with a version is retained, and compared first."""
         if whole.version:
             self._accept_retained(Value(whole, origin, self._channel(whole.topic), sent_s), position)
         elif self._wants(whole.topic):
@@ -260,6 +269,10 @@ class Topics:
                 self._follow_with_winner(whole)
 
     def _accept_retained(self, value: Value, position: Position | None) -> None:
+        """Record a received retained message, and deliver it unless it repeats a known or outdated value.
+
+        A bridge delays a repeated value, so that a later value can overtake it before it reaches the broker.
+        """
         whole = value.whole
         # A message that has expired on its way must still delete an earlier message that the application may have.
         may_replace = self._subscriber.is_resumed or self._retained.get(whole.topic) is not None
@@ -283,6 +296,7 @@ class Topics:
             self._deliver(known.whole, known.sent_s, None, retain=False)
 
     def _deliver_if_undisputed(self, value: Value) -> None:
+        """Deliver a delayed retained value, unless a different value has replaced it in the meantime."""
         known = self._retained.get(value.whole.topic)
         if known and known.content == value.content and self._wants(value.whole.topic):
             known.arrived_s = self._context.time()
@@ -297,6 +311,7 @@ class Topics:
         retain: bool,
         published_s: float | None = None,
     ) -> None:
+        """Pass an unexpired message to the application. With a `position`, it stays unconfirmed until `settle`."""
         message = Message(whole.topic, whole.payload, whole.sender, whole.qos, retain)
         expires_s = None if whole.lifetime_s is None else sent_s + whole.lifetime_s
         if position is not None:

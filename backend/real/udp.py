@@ -40,6 +40,7 @@ def split_address(text: str, option: str, default_port: int = PORT) -> tuple[str
 
 
 def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC, port: int = PORT) -> tuple[int, Address]:
+    """Return the address family and socket address for `text`, preferring IPv4. `option` names it in a ScenarioError."""
     try:
         found = socket.getaddrinfo(*split_address(text, option, port), family, socket.SOCK_DGRAM)
     except (OSError, UnicodeError):
@@ -126,6 +127,7 @@ class Endpoint:
         return sock
 
     def _join(self, sock: socket.socket, interface: str) -> None:
+        """Bind the socket to the interface and join the nodes' multicast group. Raises OSError, always outside Linux."""
         if sys.platform == "linux":
             sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, interface.encode())
             group = socket.inet_pton(socket.AF_INET6, GROUP) + struct.pack("@I", self._index)
@@ -156,6 +158,7 @@ class Datagrams:
         self._context.every(CHECK_INTERFACE_S, lambda: self._check_interface(endpoint))
 
     def _check_interface(self, endpoint: Endpoint) -> None:
+        """Reopen the multicast socket if it is closed, its interface has changed, or nothing has arrived for long."""
         previous, self._index = self._index, endpoint.look_up_interface()
         self._quiet_checks += 1
         if self._is_open and self._index == previous and self._quiet_checks < QUIET_CHECKS:

@@ -191,6 +191,7 @@ class Watched(Host):
         return mark
 
     def _note_arrival(self, mark: int, w: int, kind: int, passes: bool) -> None:
+        """Add the message with trace id `mark` from node w to the trace: as received if it `passes`, or as filtered."""
         arrival = self._context.time() - self._epoch, mark, self.v, w, kind
         self._records.append((RECV, *arrival) if passes else (DROP, *arrival, FILTERED))
 

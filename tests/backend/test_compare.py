@@ -62,7 +62,7 @@ def two(server: Serving, variant: dict[str, Any] = FLOODING, **changes: Any) -> 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("variant", [FLOODING, SLOW])
-def test_a_compared_track_follows_the_clock_and_the_commands_of_its_session(
+def test_a_side_by_side_run_follows_the_clock_and_the_commands_of_its_session(
     server: Serving, variant: dict[str, Any]
 ) -> None:
     with two(server, variant) as runs:
@@ -78,7 +78,7 @@ def test_a_compared_track_follows_the_clock_and_the_commands_of_its_session(
 
 
 @pytest.mark.slow
-def test_a_compared_track_follows_seeking_branching_undo_and_redo(server: Serving) -> None:
+def test_a_side_by_side_run_follows_seeking_branching_undo_and_redo(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 10.0)
         runs.owner.command(2, do="fail-node", node="2")
@@ -101,7 +101,9 @@ def test_a_compared_track_follows_seeking_branching_undo_and_redo(server: Servin
             assert max(b - a for a, b in pairwise(curves)) <= 1.0, "no gap"
 
 
-def test_a_compared_track_notes_an_unsupported_command_and_gets_the_same_fault_storm(server: Serving) -> None:
+def test_a_side_by_side_run_notes_an_unsupported_command_and_gets_the_same_random_faults(
+    server: Serving,
+) -> None:
     with two(server) as runs:
         play_to(runs.owner, 5.0)
         done = runs.owner.command(2, do="corrupt", node="*", layer="ring")
@@ -120,7 +122,7 @@ def test_a_compared_track_notes_an_unsupported_command_and_gets_the_same_fault_s
 
 
 @pytest.mark.slow
-def test_a_session_restored_from_disk_has_its_compared_tracks(own_server: Any) -> None:
+def test_a_session_restored_from_disk_has_its_side_by_side_runs(own_server: Any) -> None:
     server = own_server(park_s=0.2, pause_s=0.1)
     with two(server, SLOW) as runs:
         play_to(runs.owner, 5.0)
@@ -132,7 +134,7 @@ def test_a_session_restored_from_disk_has_its_compared_tracks(own_server: Any) -
         assert again.check()["digest"] == before["digest"]
 
 
-def test_a_share_link_includes_the_compared_tracks(server: Serving) -> None:
+def test_a_share_link_includes_the_side_by_side_runs(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 5.0)
         fragment = server.http.get(f"/api/sessions/{runs.session['id']}/link").json()["fragment"]
@@ -142,7 +144,7 @@ def test_a_share_link_includes_the_compared_tracks(server: Serving) -> None:
             again.check()
 
 
-def test_requests_and_viewers_reach_a_compared_track_by_its_id(server: Serving) -> None:
+def test_requests_and_viewers_reach_a_side_by_side_run_by_its_id(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 5.0)
         runs.owner.command(2, do="publish", node="0", channel="c")
@@ -160,7 +162,7 @@ def test_requests_and_viewers_reach_a_compared_track_by_its_id(server: Serving) 
         assert runs.other.until_closed()[1] == 4004
 
 
-def test_an_invalid_comparison_is_refused_and_keeps_the_existing_tracks(server: Serving) -> None:
+def test_an_invalid_comparison_is_refused_and_keeps_the_existing_side_by_side_runs(server: Serving) -> None:
     with two(server) as runs:
         for wrong in (
             {"protocol": {"name": "nothing"}},
@@ -177,7 +179,7 @@ def test_an_invalid_comparison_is_refused_and_keeps_the_existing_tracks(server: 
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_compared_track_that_is_far_behind_catches_up_on_the_compiled_engine(
+def test_a_side_by_side_run_that_is_far_behind_catches_up_on_the_compiled_engine(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     Run(
@@ -203,7 +205,7 @@ def test_a_compared_track_that_is_far_behind_catches_up_on_the_compiled_engine(
 
 
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_failing_compared_track_reports_its_error_and_does_not_block_the_session(
+def test_a_failing_side_by_side_run_reports_its_error_and_does_not_block_the_session(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def refuse(self: Follower, until: float) -> bool:

@@ -76,7 +76,7 @@ def rescued(folder, links):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("damage", ["cut", "zeros", "garbage"])
-def test_at_least_what_sqlite_reads_is_rescued_whichever_page_is_damaged(tmp_path, whole, damage):
+def test_recovery_saves_at_least_the_rows_sqlite_can_read_whichever_page_is_damaged(tmp_path, whole, damage):
     data, links = whole
     for at in range(PAGE, len(data), PAGE):
         page = bytes(PAGE) if damage == "zeros" else random.Random(at).randbytes(PAGE)

@@ -47,7 +47,7 @@ def way(publication):
 
 
 @pytest.mark.parametrize("name", BUILT_IN)
-def test_every_protocol_has_a_complete_profile_and_both_demos(name):
+def test_every_protocol_has_complete_catalogue_metadata_a_working_and_a_failing_demo(name):
     spec = BUILT_IN[name]
     described = describe(spec)
     assert len(re.findall(r"\.(?: |$)", described["how"])) == 3
@@ -111,7 +111,7 @@ def test_each_declared_weakness_has_a_demo_with_a_missed_or_duplicate_delivery(n
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, spec in BUILT_IN.items() if spec.promised.assumptions])
-def test_each_fifo_assumption_has_a_run_in_which_a_message_is_overtaken(name):
+def test_each_protocol_that_assumes_fifo_links_has_a_counterexample_with_reordering(name):
     (case,) = demos.of(BUILT_IN[name]).assumptions
     run = Run(load_scenario(case.counterexample.scenario), trace="none", engine="interpreted")
     run.advance(run.scenario.duration_s)
@@ -121,7 +121,7 @@ def test_each_fifo_assumption_has_a_run_in_which_a_message_is_overtaken(name):
 
 
 @pytest.mark.slow
-def test_the_token_ring_has_one_token_in_show_me_and_briefly_several_in_break_it():
+def test_the_token_ring_has_one_token_in_its_normal_demo_and_briefly_more_in_its_fault_demo():
     def tokens(demo):
         run, counts = opened(demo), []
         for second in range(40):
@@ -136,7 +136,7 @@ def test_the_token_ring_has_one_token_in_show_me_and_briefly_several_in_break_it
 
 
 @pytest.mark.parametrize("profile", [None, BUILT_IN["psvr"].profile], ids=["none", "inherited"])
-def test_a_plugin_without_its_own_profile_is_in_the_family_others_and_has_no_demos(profile):
+def test_a_plugin_without_catalogue_metadata_is_listed_under_others_and_has_no_demos(profile):
     mine = replace(BUILT_IN["psvr"], name="mine", title="Mine", summary="Mine works.", profile=profile)
     described = describe(mine)
     assert [described[key] for key in ("full_name", "family", "how", "assumes")] == [

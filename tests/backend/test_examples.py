@@ -39,7 +39,7 @@ def test_every_example_file_is_in_the_list_of_examples(is_sweep: bool) -> None:
     assert sorted(listed) == sorted(path.name for path in folder.glob("*.json"))
 
 
-def test_every_example_opens_before_the_end_of_its_scenario() -> None:
+def test_every_examples_initial_playback_time_is_before_the_end_of_its_scenario() -> None:
     for name in examples.ORDER:
         assert 0 <= examples.from_s(name) < examples.scenario(name)["duration_s"]
 
@@ -128,7 +128,7 @@ def test_a_hash_broker_serves_clients_that_move_and_is_replaced_when_it_fails() 
 
 
 @pytest.mark.slow
-def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
+def test_the_spine_protocol_routes_publications_along_a_grid_column_and_then_along_rows() -> None:
     run = played("rows-meet-columns", 60.0)
     found = run.publications
     assert [(p.missing(), p.duplicates) for p in found] == [(set(), 0)] * 3
@@ -145,7 +145,7 @@ def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
 
 
 @pytest.mark.slow
-def test_the_hash_ring_example_routes_via_the_rendezvous_until_the_publisher_becomes_it() -> None:
+def test_hash_ring_publications_detour_via_the_rendezvous_node_unless_it_is_the_publisher() -> None:
     run = played("hash-ring")
     assert [(p.messages, p.missing()) for p in run.publications] == [
         (13, set()),

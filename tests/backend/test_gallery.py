@@ -28,7 +28,9 @@ def test_the_stored_thumbnails_are_up_to_date() -> None:
     assert stored == wanted, "run `python -m tools.gen_thumbnails`"
 
 
-def test_every_built_in_card_has_a_picture_without_a_simulation(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_every_built_in_gallery_entry_has_a_thumbnail_without_running_a_simulation(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(Run, "advance", lambda *_: pytest.fail("it simulates"))
     cards = gallery.cards.__wrapped__()
     assert len(cards.protocols) == len(BUILT_IN)
@@ -88,7 +90,7 @@ def test_the_thumbnail_of_a_custom_lesson_shows_its_network_and_subscribers(tmp_
         {"version": 1, "topology": {"kind": "line", "n": MOST_NODES + 1}, "protocol": {"name": "flooding"}},
     ],
 )
-def test_a_faulty_or_large_lesson_has_a_card_without_a_picture(
+def test_a_lesson_with_an_invalid_or_large_scenario_gets_no_gallery_thumbnail(
     tmp_path: Path, scenario: dict[str, object]
 ) -> None:
     assert own_picture(tmp_path, scenario) is None

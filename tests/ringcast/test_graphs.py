@@ -178,7 +178,7 @@ def test_other_edge_attributes_and_weights_of_1_give_no_warning():
     assert edges(play(graph, duration_s=1).graph()) == edges(graph)
 
 
-def test_the_advice_on_ignored_losses_gives_a_network_with_these_losses():
+def test_following_the_warning_about_ignored_edge_losses_gives_a_network_with_them():
     graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {"loss": 0.5})])
     for radio, is_advised in (("ideal", True), ("measured", False)):
         with pytest.warns(UserWarning, match="^DataFrame: ") as caught:

@@ -21,7 +21,7 @@ TREE = {"name": "psvr", "params": {"root": (0, 0)}}
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ENGINES)
-def test_declared_fields_name_nodes_by_their_labels(engine):
+def test_protocol_state_variables_refer_to_nodes_by_their_graph_labels(engine):
     nodes = ringcast.run(GRID, protocol=TREE, duration_s=30, engine=engine).nodes
     distance = nx.shortest_path_length(GRID, (0, 0))
     assert {label: node.tree.dist for label, node in nodes.items()} == distance
@@ -47,7 +47,7 @@ def test_every_field_and_every_series_of_every_protocol_can_be_read(protocol):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ENGINES)
-def test_each_interval_has_its_own_transmissions_and_publications(engine):
+def test_a_time_series_counts_transmissions_and_publications_per_interval(engine):
     run, (raw, _) = ringcast.run(WARM, engine=engine), traced()
     series, sent = run.over_time(5), Counter()
     assert series["end_s"].to_dict() == {0: 5, 5: 10, 10: 15, 15: 16}
@@ -62,7 +62,7 @@ def test_each_interval_has_its_own_transmissions_and_publications(engine):
 
 
 @pytest.mark.slow
-def test_a_single_interval_has_the_metrics_of_the_whole_run():
+def test_a_time_series_with_one_interval_equals_the_metrics_of_the_whole_run():
     whole = ringcast.run(PLAIN).over_time(100).iloc[0].dropna().to_dict()
     row = with_ratios(play_one(PLAIN, {}, "interpreted", metrics=list(whole)))
     assert whole == {name: row[name] for name in whole}
@@ -70,7 +70,7 @@ def test_a_single_interval_has_the_metrics_of_the_whole_run():
 
 
 @pytest.mark.slow
-def test_deliveries_and_wrong_variables_need_no_second_simulation(monkeypatch):
+def test_time_series_of_deliveries_and_incorrect_state_do_not_rerun_the_simulation(monkeypatch):
     document = PLAIN | {"events": [*PLAIN["events"], {"t": 8, "do": "fail-link", "link": ["0", "1"]}]}
     run = ringcast.run(document)
     monkeypatch.delattr(_series, "_restarted")
@@ -101,7 +101,7 @@ def test_a_series_uses_the_protocol_of_its_run_after_the_class_was_redefined():
     assert first.report["counters"] == {"seen": 4}
 
 
-def test_intervals_begin_at_round_times():
+def test_time_series_intervals_begin_at_round_numbers_of_seconds():
     assert _series._starts(0.7, 0.1) == [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6]
 
 
@@ -113,13 +113,13 @@ def test_intervals_begin_at_round_times():
         (1, ["bytes", "byte"], "metrics[1]"),
     ],
 )
-def test_an_unusable_interval_or_metric_is_refused(interval_s, metrics, path):
+def test_a_time_series_with_an_invalid_interval_or_metric_is_refused(interval_s, metrics, path):
     with pytest.raises(ringcast.ScenarioError) as refused:
         ringcast.run(PLAIN).over_time(interval_s, metrics)
     assert refused.value.path == path
 
 
-def test_a_misspelt_percentile_gets_the_rule_instead_of_a_guess():
+def test_the_error_for_a_misspelt_percentile_metric_explains_the_correct_form():
     with pytest.raises(ringcast.ScenarioError, match=r"not a percentile.*delay_s\.p5 "):
         ringcast.run(PLAIN).over_time(1, ["delay_s.p05"])
 
@@ -134,7 +134,7 @@ class Weighted(ringcast.Protocol):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
-def test_a_series_that_contradicts_the_own_metrics_of_its_run_is_refused(monkeypatch):
+def test_a_time_series_is_refused_if_its_rerun_gives_different_custom_metrics(monkeypatch):
     run = ringcast.run(PLAIN, protocol=Weighted)
     monkeypatch.setitem(globals(), "WEIGHT", 100)
     with pytest.raises(ringcast.ScenarioError, match=r"another count\.seen: 600 instead of 6"):

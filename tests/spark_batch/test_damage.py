@@ -213,7 +213,7 @@ def test_a_chunk_overwritten_by_another_writer_keeps_the_sweep_from_completing(s
     assert not out.done
 
 
-def test_every_small_plan_is_restored_from_its_chunks():
+def test_a_small_sweeps_division_into_chunks_can_be_reconstructed_from_the_chunks():
     for values in product(range(1, 26), (1, 2, 3, 7, 30), (1, 2, 5), (1, 2, 4, 6)):
         runs, size, small, regions = values
         plan = Plan.of(runs, size, min(small, size), regions)
@@ -222,7 +222,7 @@ def test_every_small_plan_is_restored_from_its_chunks():
         assert {number: restored.chunk(number) for number in range(restored.chunks)} == chunks, values
 
 
-def test_a_plan_cannot_be_restored_from_the_first_chunk_alone():
+def test_a_sweeps_division_into_chunks_cannot_be_reconstructed_from_the_first_chunk():
     assert Plan.fitting(100_000, {0: (0, 2)}) is None
 
 
@@ -293,7 +293,7 @@ def test_one_copied_chunk_does_not_let_another_sweep_claim_a_version_2_1_0_folde
         out.claim(OTHER)
 
 
-def test_folder_origin_is_cached_for_an_unchanged_sweep_json(out, monkeypatch):
+def test_a_result_folders_sweep_fingerprint_is_cached_while_sweep_json_is_unchanged(out, monkeypatch):
     known = out.origin
     for module in ("folder", "origin"):
         monkeypatch.delattr(f"engine.sweeps.{module}.load_sweep")

@@ -153,7 +153,7 @@ def stored(folder):
 
 
 @pytest.mark.parametrize("kind", ["local", pytest.param("s3", marks=pytest.mark.long)])
-def test_an_extension_that_is_killed_at_any_moment_loses_nothing(kind, simulated, tmp_path):
+def test_adding_repetitions_to_a_sweep_loses_no_row_if_killed_at_any_moment(kind, simulated, tmp_path):
     play(first := opened(tmp_path / "first", kind), sweep(2))
     had, expected = stored(first), {n: support.plain_loop(sweep(n)) for n in (3, 4)}
     for changes in count():
@@ -174,7 +174,7 @@ def test_an_extension_that_is_killed_at_any_moment_loses_nothing(kind, simulated
     assert len(had) == 6
 
 
-def test_a_reader_gets_all_rows_while_an_extension_moves_them(simulated, tmp_path):
+def test_a_reader_gets_all_rows_while_adding_repetitions_moves_the_result_files(simulated, tmp_path):
     play(Folder(tmp_path / "first"), sweep(1))
     for reads in count():
         path = shutil.copytree(tmp_path / "first", tmp_path / str(reads))
@@ -230,7 +230,7 @@ def test_the_command_extends_a_sweep_without_resume_and_refuses_fewer_repetition
 
 
 @pytest.mark.usefixtures("own_registry")
-def test_other_changes_engines_and_plug_ins_are_refused_and_change_nothing(simulated, tmp_path):
+def test_extending_a_sweep_with_other_settings_engine_or_plug_ins_is_refused_harmlessly(simulated, tmp_path):
     def refused(message, **changes):
         before = {path: path.read_bytes() for path in out.path.rglob("*") if path.is_file()}
         with pytest.raises(ScenarioError, match=message):
@@ -250,7 +250,7 @@ def test_other_changes_engines_and_plug_ins_are_refused_and_change_nothing(simul
     refused(r"simulated by engine 2\.2\.0")
 
 
-def test_damaged_earlier_rows_are_simulated_again_and_those_of_an_edited_document_are_kept(
+def test_extending_a_sweep_reruns_damaged_rows_and_keeps_rows_if_sweep_json_was_edited(
     simulated, tmp_path, capsys
 ):
     play(out := Folder(tmp_path), sweep(1))

@@ -17,7 +17,7 @@ def java_25_everywhere(tmp_path, monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("java_25_everywhere")
-def test_java_25_is_refused_only_for_an_earlier_spark(monkeypatch):
+def test_java_25_is_refused_only_for_spark_versions_that_do_not_support_it(monkeypatch):
     monkeypatch.setattr(java, "version", lambda name: "4.2.0")
     assert (java.java_home() / "bin" / "java").is_file()
     monkeypatch.setattr(java, "version", lambda name: "4.0.1")

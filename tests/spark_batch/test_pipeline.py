@@ -94,7 +94,9 @@ def test_writing_a_chunk_does_not_overwrite_an_existing_file(tmp_path: Path) -> 
 
 
 @pytest.mark.slow
-def test_the_routes_method_gives_the_same_metrics_as_a_simulation(session: Session, tmp_path: Path) -> None:
+def test_computing_routes_directly_gives_the_same_sweep_metrics_as_a_simulation(
+    session: Session, tmp_path: Path
+) -> None:
     events = [event for event in BASE["events"] if event["do"] != "fail-node"]
     of = sweep(base={**BASE, "events": events}, axes=[], method="routes", compare=None)
     out = folder(tmp_path, of)
@@ -110,7 +112,7 @@ def test_the_routes_method_gives_the_same_metrics_as_a_simulation(session: Sessi
         assert [kernel[name] for name in COUNTS] == [engine[name] for name in COUNTS]
 
 
-def test_judges_run_only_if_the_sweep_has_a_per_layer_metric() -> None:
+def test_protocol_state_is_checked_only_if_the_sweep_has_a_per_layer_metric() -> None:
     judged = Player(sweep(metrics=["delivery_ratio", "wrong.ring"])).row(0)
     unjudged = Player(sweep(metrics=["delivery_ratio"])).row(0)
     assert judged["worst_why"] == "largest repair"
@@ -142,7 +144,7 @@ def test_an_exception_in_a_run_is_recorded_in_its_row_instead_of_raised(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("watched", [True, False])
-def test_early_statistics_are_computed_only_if_somebody_waits_for_them(
+def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callback(
     session, tmp_path, monkeypatch, watched
 ):
     partial = []

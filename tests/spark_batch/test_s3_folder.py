@@ -75,7 +75,7 @@ def test_local_and_s3_folders_store_list_and_remove_chunks_alike(folder, tmp_pat
     assert (folder.plan(), folder.read_summary(), folder.done) == (None, None, False)
 
 
-def test_a_sweep_that_never_began_leaves_the_folder_free(folder):
+def test_a_sweep_interrupted_before_its_first_run_leaves_the_folder_free_for_another(folder):
     with pytest.raises(KeyboardInterrupt), claimed(folder, support.sweep()):
         raise KeyboardInterrupt
     other = support.sweep(repetitions=2)
@@ -84,7 +84,7 @@ def test_a_sweep_that_never_began_leaves_the_folder_free(folder):
     assert folder.sweep().repetitions == 2
 
 
-def test_releasing_a_claim_keeps_a_sweep_json_that_existed_before(folder):
+def test_releasing_a_result_folder_keeps_a_sweep_json_that_existed_before(folder):
     folder.claim(support.sweep())
     with claimed(folder, support.sweep()):
         pass

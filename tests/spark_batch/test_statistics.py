@@ -16,7 +16,7 @@ from tests.known_rows import NAMES, ROWS, SWEEP, expected
 from tests.spark_batch.support import folder, sweep
 
 
-def test_the_summary_has_the_correct_worst_run_and_unhealed_count_for_every_metric(session, tmp_path):
+def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_recovered(session, tmp_path):
     out = folder(tmp_path, SWEEP)
     write(to_table(SWEEP, ROWS), out.chunk(0))
     Summaries(session, SWEEP, out, Plan.of(20, 20, 20, 1), "known").write_final(20, 4)

@@ -30,7 +30,9 @@ def delivered(run):
 
 
 @pytest.mark.parametrize("is_export", [False, True], ids=["folder", "export"])
-def test_a_row_is_reproduced_from_the_stored_source_only_on_request(is_export, tmp_path, capsys):
+def test_reproducing_a_sweep_run_executes_the_stored_plug_in_source_only_if_trusted(
+    is_export, tmp_path, capsys
+):
     file = tmp_path / "mine.py"
     file.write_text(source := f"{SOURCE}\nprint('executed')\n")
     ringcast.register(file)
@@ -100,7 +102,7 @@ def test_a_class_from_a_script_is_stored_without_the_rest_of_the_script(tmp_path
         ringcast.read_sweep(path).reproduce(0, trust_plugins=True)
 
 
-def test_an_edited_or_damaged_copy_is_refused_and_a_lost_copy_is_written_again(tmp_path):
+def test_stored_plug_in_source_is_refused_if_edited_or_damaged_and_rewritten_if_lost(tmp_path):
     ringcast.register(file := written(tmp_path))
     copy = swept(tmp_path / "out", GRID) / "plugins.json"
     intact = copy.read_text()
@@ -119,7 +121,7 @@ def test_an_edited_or_damaged_copy_is_refused_and_a_lost_copy_is_written_again(t
     assert copy.read_text() == intact
 
 
-def test_the_warning_names_the_plug_in_of_the_run(tmp_path):
+def test_the_missing_plug_in_warning_names_the_plug_in_that_the_requested_run_used(tmp_path):
     names = ["my-flood", "second"]
     for name in names:
         (file := tmp_path / f"{name}.py").write_text(SOURCE.replace('"my-flood"', f'"{name}"'))
@@ -137,7 +139,9 @@ def test_the_warning_names_the_plug_in_of_the_run(tmp_path):
         found.reproduce(2)
 
 
-def test_a_changed_global_variable_gives_a_warning_or_the_stored_class(tmp_path, monkeypatch):
+def test_reproducing_a_run_after_a_global_changed_warns_or_uses_the_stored_protocol_class(
+    tmp_path, monkeypatch
+):
     script = tmp_path / "study.py"
     script.write_text(
         "import ringcast\nW = 1\nclass Tally(ringcast.Protocol):\n"

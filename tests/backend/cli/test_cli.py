@@ -228,7 +228,9 @@ def test_a_long_run_shows_progress_only_on_a_terminal(
     assert "of 60.0 s (" in call("run", document)[2]
 
 
-def test_link_and_unlink_are_each_others_inverse(call: Call, document: str) -> None:
+def test_unlink_decodes_a_share_link_back_to_the_scenario_that_link_encoded(
+    call: Call, document: str
+) -> None:
     code, fragment, err = call("link", document, "--until", "10")
     assert (code, err) == (0, "")
     shared = share_link.decode(fragment)

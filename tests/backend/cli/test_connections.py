@@ -89,7 +89,9 @@ def test_a_connection_beyond_the_limit_of_its_ip_address_is_closed(
 
 
 @pytest.mark.slow
-def test_a_full_audience_with_one_ip_address_can_watch_four_tracks(own_server, monkeypatch):
+def test_the_maximum_number_of_viewers_on_one_ip_address_can_watch_four_compared_runs(
+    own_server, monkeypatch
+):
     monkeypatch.setattr(PatientProtocol, "spare", 1)
     server = own_server(max_viewers=3, proxies="none")
     id = server.create(compare=[{"protocol": {"name": name}} for name in ("flooding", "shen", "sb")])["id"]

@@ -71,7 +71,7 @@ def played(monkeypatch, slice_s, wall_s=0.0):
     return run.engine
 
 
-def test_auto_uses_compiled_code_for_shorter_runs_once_that_code_is_loaded():
+def test_engine_auto_needs_a_shorter_run_to_choose_compiled_code_once_it_is_loaded():
     assert CODE.place() == "cached"
     assert CODE._replace(shares_medium=True, digest="other").place() == "missing"
     assert [chosen(events) for events in (100_000, 300_000, 100_000, 10_000)] == [
@@ -81,7 +81,7 @@ def test_auto_uses_compiled_code_for_shorter_runs_once_that_code_is_loaded():
 
 
 @pytest.mark.parametrize("stale_note", [False, True])
-def test_with_an_empty_cache_auto_compiles_only_for_a_long_run(cache, stale_note):
+def test_with_an_empty_code_cache_engine_auto_compiles_only_for_a_long_run(cache, stale_note):
     if stale_note:
         cache.note.touch()
     told = []
@@ -91,12 +91,12 @@ def test_with_an_empty_cache_auto_compiles_only_for_a_long_run(cache, stale_note
     assert told == ["PSVR"]
 
 
-def test_auto_compiles_once_several_interpreted_runs_add_up_to_a_long_run(cache):
+def test_engine_auto_compiles_once_several_interpreted_runs_add_up_to_a_long_run(cache):
     assert [chosen(2_000_000) for _ in range(3)] == ["interpreted", "interpreted", "compiled"]
 
 
 @pytest.mark.slow
-def test_auto_interprets_a_single_short_run_but_uses_compiled_code_for_a_batch():
+def test_engine_auto_interprets_a_single_short_run_but_uses_compiled_code_for_a_batch():
     assert run_batch(DOCUMENT, [{}])["method"] == ["interpreted"]
     assert set(run_batch(DOCUMENT, [{"seed": seed} for seed in range(20)])["method"]) == {"compiled"}
 
@@ -124,7 +124,7 @@ def test_a_run_that_turns_out_long_switches_to_cached_compiled_code(monkeypatch,
 @pytest.mark.slow
 @pytest.mark.parametrize(("slice_s", "engine"), [(0.3, "interpreted"), (2.0, "compiled")])
 @pytest.mark.parametrize(("cores", "wall_s"), [(1, 0.0), (2, 60.0)])
-def test_without_a_free_core_a_run_compiles_only_if_that_ends_sooner(
+def test_without_a_free_core_a_protocol_is_compiled_only_if_that_shortens_the_run(
     monkeypatch, cache, capsys, slice_s, engine, cores, wall_s
 ):
     cache.note.touch()
@@ -139,7 +139,7 @@ def test_without_a_free_core_a_run_compiles_only_if_that_ends_sooner(
     ("exit_code", "engine", "compiles"),
     [(None, "interpreted", False), (0, "compiled", False), (1, "compiled", True)],
 )
-def test_a_run_goes_on_while_a_second_process_compiles(
+def test_a_run_continues_on_the_interpreter_while_a_background_process_compiles(
     monkeypatch, cache, capsys, exit_code, engine, compiles
 ):
     codes, started = iter([None, None]), []

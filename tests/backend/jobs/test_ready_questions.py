@@ -18,7 +18,7 @@ def run_questions(level):
 
 @pytest.mark.long  # `./test all` simulates the same kinds of question, but about fewer runs
 @pytest.mark.timeout(600)
-def test_the_ready_made_sweep_questions_get_an_answer_for_every_example_and_protocol():
+def test_the_web_uis_preset_sweeps_give_results_for_every_example_and_protocol():
     run_questions("reduced")
 
 

@@ -17,7 +17,9 @@ from engine.sweeps.folder import FORMAT
 @pytest.mark.parametrize(
     "versions", [{"format": 2, "engine": "2.1.0"}, {"format": FORMAT, "engine": ENGINE_VERSION}]
 )
-def test_each_version_of_a_summary_is_parsed_once(tmp_path, monkeypatch, versions):
+def test_the_server_parses_a_sweeps_summary_file_again_only_if_it_has_changed(
+    tmp_path, monkeypatch, versions
+):
     folder, parsed, parse = Folder(tmp_path / "id"), [], Folder.read_summary
     folder.path.mkdir()
     monkeypatch.setattr(Folder, "read_summary", lambda self: parsed.append(1) or parse(self))

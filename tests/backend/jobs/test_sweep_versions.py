@@ -99,7 +99,7 @@ def test_an_upgraded_server_does_not_resume_a_sweep_of_the_old_engine(old, own_s
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", [OLD, "9.0.0"])
-def test_resume_refuses_the_runs_of_another_engine(old, engine):
+def test_resume_refuses_a_sweep_that_another_engine_version_began(old, engine):
     interrupt(old)
     if engine != OLD:
         old.write("versions.json", json.dumps({"format": 2, "engine": engine}).encode())
@@ -112,7 +112,7 @@ def test_resume_refuses_the_runs_of_another_engine(old, engine):
 
 
 @pytest.mark.slow
-def test_resume_of_a_complete_sweep_names_its_engine(old):
+def test_resuming_a_complete_old_sweep_reports_the_engine_version_of_its_results(old):
     before, done = files(old), resume(old)
     assert (done.returncode, done.stdout) == (0, f"6 runs of 2 points: {old.path}\n")
     assert OLD in done.stderr
@@ -174,7 +174,7 @@ def test_a_damaged_or_newer_versions_json_is_an_error(old, text, says):
 
 
 @pytest.mark.parametrize("summarised", [True, False])
-def test_old_rows_open_when_the_default_metrics_have_changed(old, monkeypatch, summarised):
+def test_old_sweep_results_stay_readable_when_the_default_metrics_have_changed(old, monkeypatch, summarised):
     monkeypatch.setattr("engine.sweeps.metrics.default_metrics", lambda *_, **__: ["messages", "healed_s"])
     if not summarised:
         old.summary.unlink()
@@ -183,12 +183,12 @@ def test_old_rows_open_when_the_default_metrics_have_changed(old, monkeypatch, s
     assert b"".join(results.export_rows(old.path.parent, ID, "csv")).count(b"\n") == 7
 
 
-def test_an_old_summary_is_served_with_counts_of_unhealed_runs(old):
+def test_an_old_sweep_summary_is_served_with_counts_of_runs_that_never_recovered(old):
     psvr, shen = (p["metrics"] for p in json.loads(folders.read_summary(old.path.parent, ID))["points"])
     assert (psvr["stabilised_s.pubsub"]["unhealed"], shen["stabilised_s.ring"]["unhealed"]) == (3, 0)
 
 
-def test_an_old_summary_is_served_with_corrected_worst_runs(tmp_path):
+def test_an_old_sweep_summary_is_served_with_the_worst_run_per_metric_recomputed(tmp_path):
     folder = Folder(tmp_path / "known")
     write(to_table(known_rows.SWEEP, known_rows.ROWS).drop_columns("engine"), folder.chunk(0))
     folder.write("sweep.json", json.dumps(known_rows.DOCUMENT).encode())

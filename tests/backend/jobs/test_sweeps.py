@@ -127,7 +127,7 @@ def test_submitting_the_same_document_again_returns_the_existing_sweep(
 
 
 @pytest.mark.slow
-def test_an_estimate_starts_the_batch_process_which_exits_when_idle(
+def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_idle(
     own_server: Callable[..., Serving],
 ) -> None:
     server = own_server(sweeps_idle_s=2.0)

@@ -87,7 +87,7 @@ def test_the_summary_response_matches_its_schema_and_counts_the_runs(finished: t
     assert [p["values"]["topology"] for p in summary["points"]] == ["five", "four"] * 3
 
 
-def test_the_dots_route_returns_all_runs_with_a_value_or_a_limited_sample(
+def test_the_scatter_plot_endpoint_returns_a_metric_for_all_runs_or_a_limited_sample(
     finished: tuple[Serving, str],
 ) -> None:
     dots = get(finished, "/dots", metric="messages").json()
@@ -172,7 +172,7 @@ def test_a_network_picture_has_no_tree_if_the_tree_cannot_be_predicted(
 
 
 @pytest.mark.parametrize(("setting", "parent"), [("auto", None), ("off", [-1, 0, 0])])
-def test_a_tree_on_weak_links_is_pictured_only_without_link_selection(setting, parent):
+def test_a_lossy_networks_picture_shows_the_tree_only_if_nodes_do_not_filter_links(setting, parent):
     links, quality = [["a", "b"], ["b", "c"], ["a", "c"]], [[1, 1], [1, 1], [0.3, 0.3]]
     topology = {"kind": "explicit", "nodes": [{"id": v} for v in "abc"], "links": links, "quality": quality}
     protocol, radio = {"name": "psvr", "params": {"root": "a"}}, {"kind": "measured"}
@@ -201,7 +201,7 @@ def test_failed_runs_are_listed_with_their_errors(finished: tuple[Serving, str])
     assert run["metrics"] == {"messages": None, "delivery_ratio": None, "stabilised_s.ring": None}
 
 
-def test_exports_hold_every_run(finished: tuple[Serving, str]) -> None:
+def test_the_exported_files_of_a_sweep_contain_every_run(finished: tuple[Serving, str]) -> None:
     response = get(finished, "/rows.csv")
     assert response.headers["Content-Type"].startswith("text/csv")
     assert f"sweep-{finished[1]}.csv" in response.headers["Content-Disposition"]

@@ -17,7 +17,9 @@ def row_of(document: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-def test_a_session_fast_forwards_to_from_s_and_verifies_the_digest_at_the_end(server: Serving) -> None:
+def test_a_session_fast_forwards_to_its_start_time_and_verifies_the_runs_hash_at_the_end(
+    server: Serving,
+) -> None:
     document = scenario(radio={"kind": "ideal", "delay_s": 0.05, "loss": 0.1})
     row = row_of(document)
     session = server.create({"scenario": document, "from_s": 41.5, "digest": row["digest"], "play": False})
@@ -34,7 +36,7 @@ def test_a_session_fast_forwards_to_from_s_and_verifies_the_digest_at_the_end(se
     assert server.http.get(f"/api/sessions/{session['id']}/scenario").json()["radio"]["loss"] == 0.1
 
 
-def test_an_unpaused_session_continues_at_normal_speed_after_from_s(server: Serving) -> None:
+def test_an_unpaused_session_continues_at_normal_speed_after_fast_forwarding(server: Serving) -> None:
     session = server.create({"scenario": scenario(), "from_s": 30})
     with server.viewer(session) as viewer:
         frame = viewer.until(lambda m: isinstance(m, Frame) and m.t > 30)
@@ -73,13 +75,15 @@ def test_a_command_suspends_digest_verification_and_undo_restores_it(server: Ser
         ({"digest": "x" * 1000}, "digest"),
     ],
 )
-def test_an_invalid_from_s_or_digest_is_refused(server: Serving, extra: dict[str, Any], path: str) -> None:
+def test_a_session_with_an_invalid_start_time_or_expected_digest_is_refused(
+    server: Serving, extra: dict[str, Any], path: str
+) -> None:
     response = server.http.post("/api/sessions", json={"scenario": scenario(), **extra})
     assert response.status_code == 422
     assert response.json()["error"]["path"] == path
 
 
-def test_from_s_is_refused_together_with_a_share_link(server: Serving) -> None:
+def test_a_session_start_time_is_refused_together_with_a_share_link(server: Serving) -> None:
     response = server.http.post("/api/sessions", json={"link": "s1.x", "from_s": 3})
     assert response.status_code == 422
     assert "no from_s together with a link" in response.json()["error"]["allowed"]

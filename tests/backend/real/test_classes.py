@@ -45,7 +45,7 @@ def test_every_publication_of_a_burst_arrives_with_its_payload(cls):
     assert mesh.total("payload missing") == mesh.total("rule failed") == mesh.total("malformed") == 0
 
 
-def test_hooks_report_neighbours_and_a_stored_publication_keeps_its_payload(monkeypatch):
+def test_a_protocol_class_is_told_of_neighbours_and_keeps_a_stored_publications_payload(monkeypatch):
     monkeypatch.setattr(host_module, "PAYLOADS", 4)
     mesh = mesh_of(Handover)
     mesh.kill(1)
@@ -95,7 +95,7 @@ def test_timers_repeat_and_can_be_cancelled():
     assert (node.ticks, node.got) == (10, [])
 
 
-def test_timers_may_repeat_a_publication_but_an_echo_ends():
+def test_rebroadcasts_of_a_publication_are_capped_on_receipt_but_not_from_timers():
     class Echo(Protocol):
         def publish(self, p):
             self.every(0.1, self.all.again, p, False)
@@ -130,7 +130,9 @@ def nested(depth):
     ],
     ids=range(8),
 )
-def test_channels_nodes_depth_and_length_are_limited(name, values, is_accepted):
+def test_received_messages_beyond_the_channel_node_depth_or_length_limits_are_dropped(
+    name, values, is_accepted
+):
     mesh = mesh_of(Taker)
     mesh[0].host.receive(mesh[1].v, Raw(encode((*item_of(mesh[0], name, *values), None, 0))))
     assert (len(object_of(mesh[0]).got), mesh[0].counters["malformed"]) == (is_accepted, not is_accepted)
@@ -142,7 +144,7 @@ def test_a_message_that_is_too_long_is_counted_at_its_sender():
     assert (mesh.run(1)[0].counters["too long"], object_of(mesh[1]).got) == (1, [])
 
 
-def test_a_neighbour_cannot_send_the_messages_of_a_node_to_itself():
+def test_node_internal_message_types_are_rejected_when_a_neighbour_sends_them():
     mesh = mesh_of(Taker)
     node, local = (
         object_of(mesh[0]),
@@ -214,7 +216,7 @@ def from_file(monkeypatch):
 @pytest.mark.slow
 @pytest.mark.usefixtures("from_file")
 @pytest.mark.parametrize(("name", "sent"), [("pinging-flood", "FLOOD"), ("pinging-batcher", "BATCH")])
-def test_a_testbed_counts_what_the_simulator_counts(name, sent):
+def test_real_node_processes_report_the_same_counts_as_the_simulator(name, sent):
     scenario = load_scenario(on_a_line(publications=0, protocol={"name": name}, duration_s=120))
     publish = {"do": "publish", "node": "0", "channel": "a"}
     simulated = Run(scenario, trace="none")
@@ -247,7 +249,7 @@ def test_a_testbed_counts_what_the_simulator_counts(name, sent):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("from_file")
-def test_a_testbed_restarts_and_corrupts_objects():
+def test_testbed_commands_restart_and_corrupt_the_protocol_objects_in_node_processes():
     scenario = load_scenario(on_a_line(2, 0, protocol={"name": "handover"}, duration_s=120))
     with testbed.real_run(scenario) as run:
         mirror = testbed.mirror_of(run)

@@ -30,7 +30,7 @@ def reaches(mesh, sender, receiver):
     return mesh.run(2)[receiver].payloads == [b"today"]
 
 
-def test_exactly_the_protocols_with_global_knowledge_are_refused():
+def test_a_real_node_refuses_exactly_the_protocols_that_need_global_knowledge():
     assert {name for name, spec in BUILT_IN.items() if obstacle(spec)} == GLOBAL
     with pytest.raises(ScenarioError, match="only in the simulator: it needs a global list"):
         real_protocol("aodv")
@@ -48,7 +48,7 @@ def test_each_protocol_delivers_over_several_hops_and_only_to_subscribers(protoc
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr2", "psvr", "single-tree", "flooding"])
-def test_the_network_heals_after_the_root_dies_and_after_its_slots_are_freed(protocol):
+def test_the_network_recovers_after_the_root_dies_and_after_neighbours_forget_it(protocol):
     mesh = Mesh(ring(6), protocol)
     root = min(mesh.stations, key=lambda k: mesh[k].v)
     before, after = (root - 1) % 6, (root + 1) % 6
@@ -64,7 +64,7 @@ def test_the_network_heals_after_the_root_dies_and_after_its_slots_are_freed(pro
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", [name for name in REAL if name != "mpl"])  # MPL has no state by slot
-def test_removing_a_slot_undoes_inserting_it(protocol):
+def test_adding_and_removing_a_neighbour_leaves_the_protocol_state_unchanged(protocol):
     host = Mesh([(2, 1), (2, 4), (2, 6)], protocol, nodes=8)[2].host
     for w in (1, 4, 6):
         host.meet(w)
@@ -79,7 +79,7 @@ def test_removing_a_slot_undoes_inserting_it(protocol):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", REAL)
-def test_the_wire_accepts_all_that_the_simulator_sends_even_after_corruption(protocol):
+def test_real_nodes_accept_every_simulated_message_even_after_memory_corruption(protocol):
     spec = BUILT_IN[protocol]
     events = [{"t": 8, "do": "fail-node", "node": "4"}, {"t": 18, "do": "corrupt", "node": "*", "layer": "*"}]
     if spec.services:
@@ -215,13 +215,13 @@ def test_the_node_that_the_parameter_root_names_becomes_the_root():
         ("mft", {}, 64, "64", "a number from 0 to 63"),
     ],
 )
-def test_wrong_settings_are_refused(protocol, params, nodes, name, problem):
+def test_a_real_node_refuses_invalid_protocol_settings(protocol, params, nodes, name, problem):
     spec = real_protocol(protocol)
     with pytest.raises(ScenarioError, match=problem):
         node_id(spec, name, configure(spec, params, nodes)[0].env.n)
 
 
-def test_a_returned_message_with_a_list_of_the_wrong_size_is_reported(caplog):
+def test_an_unacknowledged_own_message_with_a_wrong_list_size_is_reported(caplog):
     mesh = Mesh(line(2), "psvr2").run(3)
     kind, message = next((k, m.type) for k, m in enumerate(BUILT_IN["psvr2"].messages) if has_list(m.type))
     values = [int(f.name == "size") for f in fields(message)][:-1]

@@ -40,7 +40,7 @@ def test_a_frame_has_the_documented_layout():
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_under_loss_each_unicast_arrives_once_and_in_order_or_comes_back(seed):
+def test_under_loss_each_unicast_arrives_once_and_in_order_or_is_reported_as_failed(seed):
     mesh, sent = pair(seed), items(600, 200)
     mesh.loss = 0.35
     for k in range(0, 600, 6):
@@ -55,7 +55,7 @@ def test_under_loss_each_unicast_arrives_once_and_in_order_or_comes_back(seed):
     assert max(len(frame) for _, frame, _ in mesh.frames) <= 1280 - 48
 
 
-def test_unicasts_come_back_after_four_tries():
+def test_an_unacknowledged_unicast_is_returned_to_its_sender_after_four_tries():
     mesh, sent = pair(), items(3, 1000)
     mesh.cut_link(0, 1)
     send(mesh, sent)
@@ -73,7 +73,7 @@ def test_a_node_without_listed_peers_broadcasts_to_a_node_that_lists_it():
     assert mesh.run(1)[0].upper.got == [encode("hello")]
 
 
-def test_a_silent_neighbour_is_forgotten_but_a_quiet_neighbour_is_not():
+def test_an_unreachable_neighbour_is_forgotten_but_an_idle_neighbour_is_kept():
     mesh = pair().run(200)
     assert mesh[0].upper.gone == []
     mesh.kill(1)
@@ -146,7 +146,7 @@ _BODIES = st.tuples(st.integers(0, 6), st.just(1), _VALUES, st.lists(_VALUES, ma
 
 @pytest.mark.slow
 @given(st.lists(_BODIES.map(encode) | st.binary(max_size=30), max_size=10), st.booleans())
-def test_no_authentic_body_raises_or_stops_the_link(bodies, as_neighbour):
+def test_correctly_encrypted_frames_with_arbitrary_content_do_not_break_the_link(bodies, as_neighbour):
     mesh = Mesh([(0, 1), (1, 2)]).run(1)
     cipher = mesh[1].link.neighbours[2].cipher if as_neighbour else Cipher(KEY, 9, 9)
     for counter, body in enumerate([*bodies, b"\x94\0\0\0" + b"\x91" * 60_000], 1000):
@@ -163,14 +163,14 @@ def test_the_table_of_unknown_senders_is_bounded():
     assert mesh[1].upper.met == [0]
 
 
-def test_counters_go_beyond_32_bits():
+def test_frame_counters_work_beyond_32_bits():
     mesh, sent = pair(), items(5, 1000)
     mesh[0].link._counter = 2**32 - 2
     send(mesh, sent)
     assert mesh.run(1)[1].upper.got == sent
 
 
-def test_another_key_and_a_second_use_of_a_name_are_reported_once(caplog):
+def test_a_peer_with_a_different_key_or_a_duplicate_name_causes_one_warning(caplog):
     mesh = Mesh(line(3))
     mesh.start(0, key=bytes(32))
     mesh.start(2, name="1")
@@ -195,7 +195,7 @@ def test_a_node_warns_only_about_peers_that_have_never_answered(caplog):
     assert caplog.messages.count("the peer node:0 is this node itself") == 1
 
 
-def test_a_node_that_is_alone_on_its_interface_says_so(caplog):
+def test_a_node_warns_if_nobody_answers_on_its_multicast_interface(caplog):
     mesh = Mesh(line(3))
     mesh.cut_link(1, 2)
     mesh.run(1).start(2)
@@ -236,7 +236,7 @@ def test_broadcasts_are_paced_and_a_full_queue_is_reported(caplog, monkeypatch):
     ]
 
 
-def test_a_key_is_private_and_never_overwritten(tmp_path):
+def test_a_key_file_is_readable_only_by_its_owner_and_never_overwritten(tmp_path):
     write_key(tmp_path / "a")
     write_key(tmp_path / "b")
     key = read_key(tmp_path / "a")

@@ -51,7 +51,7 @@ def test_a_burst_beyond_the_brokers_queue_limit_arrives_once_and_in_order(net, l
     assert receiver.receive_until("1999") == numbers(0, 2000)
 
 
-def test_properties_arrive_unchanged_and_a_reply_may_copy_them(net, lab):
+def test_mqtt_properties_cross_the_bridge_unchanged_also_when_copied_into_a_reply(net, lab):
     asker, service = lab.application(net.a, "answer"), lab.application(net.b, "question")
     pairs = [("b", "2"), ("ringcast-sender", "near"), ("b", "1")]
     sent = properties(
@@ -137,7 +137,7 @@ def test_a_second_node_on_a_broker_stops_with_an_error_that_names_the_first(net,
     assert receiver.receive_until("9") == numbers(0, 10)
 
 
-def test_killed_nodes_lose_nothing_and_count_what_the_broker_drops_meanwhile(net, lab):
+def test_killed_bridges_lose_no_message_and_count_those_the_broker_drops_meanwhile(net, lab):
     receiver, sender = lab.application(net.b, "log"), lab.application(net.a)
     net.link.works = False
     sender.publish("log", *numbers(0, 100))

@@ -64,7 +64,9 @@ def test_a_stopping_node_says_how_many_unconfirmed_messages_it_leaves_to_the_bro
 
 
 @pytest.mark.parametrize(("is_clean", "absence_s"), [(True, 10), (False, 9)])
-def test_the_absence_begins_at_the_last_stamp_only_after_a_clean_stop(monkeypatch, is_clean, absence_s):
+def test_a_bridges_downtime_counts_from_its_last_heartbeat_only_after_a_clean_stop(
+    monkeypatch, is_clean, absence_s
+):
     old, new = _mqtt_claim.Claimant("n", "broker"), _mqtt_claim.Claimant("n", "broker")
     monkeypatch.setattr(_mqtt_claim, "time", SimpleNamespace(monotonic=iter([100.0, 110.0]).__next__))
     if is_clean:
@@ -73,7 +75,7 @@ def test_the_absence_begins_at_the_last_stamp_only_after_a_clean_stop(monkeypatc
     assert new.absence_s() == absence_s
 
 
-def test_only_an_old_retained_value_that_the_broker_lacks_is_named_when_it_returns(caplog):
+def test_a_bridge_warns_only_when_restoring_a_retained_value_that_may_have_been_deleted(caplog):
     async def run():
         async with ringcast.Node(listen=0) as node:
             copies, sent = _mqtt_retained.RetainedCopies(), asyncio.Queue()
@@ -95,7 +97,7 @@ def test_only_an_old_retained_value_that_the_broker_lacks_is_named_when_it_retur
     assert "retained value on deleted" in caplog.text
 
 
-def test_qos_0_displaces_no_qos_1_and_is_counted_when_the_node_stops():
+def test_queued_qos_0_messages_displace_no_qos_1_and_count_as_lost_at_shutdown():
     flood = [Publication("t", bytes(65_536), 0, False)] * 1000
     acknowledged, lost = export([Publication("t", b"", 1, False), *flood])
     assert acknowledged == []
@@ -103,7 +105,7 @@ def test_qos_0_displaces_no_qos_1_and_is_counted_when_the_node_stops():
 
 
 @pytest.mark.parametrize("has_serial_ids", [False, True])
-def test_an_equal_message_with_an_acknowledged_packet_id_is_new_unless_ids_are_serial(has_serial_ids):
+def test_a_repeated_acknowledged_message_is_a_duplicate_only_if_packet_ids_are_sequential(has_serial_ids):
     async def run():
         async with ringcast.Node(listen=0) as node:
             exporter, m = _mqtt_export.Exporter(node), Publication("t", b"on", 1, False)
@@ -140,7 +142,7 @@ def test_an_oversized_message_is_dropped_on_arrival():
     ("has_claim", "stored", "verdict"),
     [(True, b"other", "OUTDATED"), (False, b"other", "NEWER"), (False, b"initial", "OUTDATED")],
 )
-def test_a_different_stored_value_is_replaced_unless_the_broker_has_started_empty(
+def test_a_brokers_differing_retained_value_is_outdated_unless_it_restarted_empty(
     latest, has_claim, stored, verdict
 ):
     copies, m = _mqtt_retained.RetainedCopies(), Publication("t", latest, 1, True)
@@ -162,7 +164,7 @@ def test_deleted_expired_and_evicted_retained_messages_are_not_restored(monkeypa
     assert [copy.topic for copy in copies.missing(10.0)] == ["c"]
 
 
-def test_a_second_interface_is_refused(capsys):
+def test_the_node_command_refuses_a_second_interface_option(capsys):
     with pytest.raises(SystemExit, match="2"):
         main(["node", "--interface", "lo", "--interface", "lo"])
     assert "a node uses only one interface" in capsys.readouterr().err

@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(120), pytest.mark.usefixture
 @pytest.mark.parametrize(
     "source", [pytest.param(CLASS, marks=pytest.mark.long), DECLARED], ids=["class", "declared"]
 )
-def test_a_restarted_process_continues_its_own_metrics(tmp_path, source):
+def test_a_protocols_custom_metrics_survive_the_restart_of_a_testbed_node(tmp_path, source):
     (tmp_path / "measuring.py").write_text(source, "utf-8")
     protocol = {"name": register(tmp_path / "measuring.py")[0].name}
     scenario = {"version": 1, "topology": {"kind": "line", "n": 2}, "protocol": protocol, "duration_s": 120}

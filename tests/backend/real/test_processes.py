@@ -210,7 +210,7 @@ def test_an_invalid_node_option_prints_a_one_line_error(arguments, problem, caps
 
 
 @pytest.mark.parametrize("address", ["192.0.2.1", "192.0.2.1:1883", "[2001:db8::1]:1883", "0.0.0.0"])
-def test_a_broker_beyond_loopback_is_refused(address):
+def test_an_mqtt_broker_at_a_non_loopback_address_is_refused(address):
     with pytest.raises(ScenarioError, match="must stay on this machine"):
         loopback_address(address, "--mqtt", 1883)  # which only parses a numeric address
 
@@ -387,7 +387,7 @@ def test_a_scenario_that_only_the_simulator_can_run_is_refused(document, problem
 
 
 @pytest.mark.slow
-def test_a_served_testbed_accepts_only_the_operators_commands_and_refuses_replays(tmp_path):
+def test_a_testbed_in_the_web_ui_accepts_only_the_operators_commands_and_no_replay(tmp_path):
     (tmp_path / "grid.json").write_text(json.dumps(scenario()))
     command = [
         *RINGCAST,

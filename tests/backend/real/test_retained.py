@@ -18,7 +18,9 @@ def set_wall_clock(monkeypatch, seconds):
 
 @pytest.mark.parametrize("qos", [0, 1])
 @pytest.mark.parametrize("second_publisher", [0, 1])
-def test_a_later_value_wins_although_its_clock_is_behind(monkeypatch, qos, second_publisher):
+def test_a_later_retained_value_wins_although_its_publishers_clock_is_behind(
+    monkeypatch, qos, second_publisher
+):
     mesh = settled(line(4), 2)
     set_wall_clock(monkeypatch, 1_000_000)
     publish(mesh, 0, b"open", qos=qos, retain=True)
@@ -30,7 +32,7 @@ def test_a_later_value_wins_although_its_clock_is_behind(monkeypatch, qos, secon
     assert mesh[3].payloads == [b"closed"]
 
 
-def test_a_value_that_waited_in_a_partition_loses_against_a_later_value(monkeypatch):
+def test_a_retained_value_delayed_by_a_partition_does_not_replace_a_later_value(monkeypatch):
     mesh = settled(line(3), 1)
     mesh.cut_link(0, 1)
     set_wall_clock(monkeypatch, 2_000_000)
@@ -53,7 +55,7 @@ def test_many_retained_messages_reach_a_late_subscriber_and_then_cost_no_traffic
     assert mesh.run(20).total("bytes sent") - before < 20 * 2000
 
 
-def test_a_further_filter_on_the_same_channel_gets_the_retained_messages():
+def test_a_second_topic_filter_on_the_same_channel_gets_the_retained_messages():
     mesh = settled(line(2), 1, "home/a")
     for topic in "home/a", "home/b":
         publish(mesh, 0, b"x", topic, retain=True)
@@ -100,7 +102,7 @@ def test_properties_and_the_time_of_expiry_cross_the_mesh(qos):
     assert delivery.expires_s == pytest.approx(expires_s, abs=0.01 if qos else 1)
 
 
-def test_time_in_the_store_counts_towards_the_expiry():
+def test_time_spent_waiting_for_retransmission_counts_towards_a_messages_expiry():
     mesh = settled(line(2), 1)
     publish(mesh, 0, b"old", "valve", retain=True)
     mesh.run(1).cut_link(0, 1)

@@ -95,7 +95,7 @@ def test_a_stale_value_never_reaches_the_broker_of_a_node_that_has_just_restarte
 
 @pytest.mark.parametrize("delay_s", [0, 10])
 @pytest.mark.parametrize(("absence_s", "winner"), [(5, b"waited"), (20, b"live")])
-def test_a_message_that_waited_for_its_node_loses_only_against_a_change_during_the_absence(
+def test_a_retained_value_queued_during_bridge_downtime_loses_only_to_a_change_in_that_time(
     delay_s, absence_s, winner
 ):
     site = Site(1)
@@ -123,7 +123,7 @@ def test_conflicting_values_of_unknown_age_converge_with_a_warning_and_then_cost
 
 
 @pytest.mark.parametrize("delay_s", [0, 10])
-def test_live_subscribers_get_a_message_that_has_lost_and_then_the_winner_again(delay_s):
+def test_live_subscribers_get_an_outdated_retained_value_followed_by_the_current_value(delay_s):
     site = Site(1)
     site.run(12)
     site.publish(0, b"live")
@@ -136,7 +136,7 @@ def test_live_subscribers_get_a_message_that_has_lost_and_then_the_winner_again(
 
 
 @pytest.mark.parametrize("delay_s", [0, 10])
-def test_a_message_that_waited_and_wins_against_a_close_change_causes_a_warning(delay_s, caplog):
+def test_a_delayed_retained_value_that_replaces_a_nearly_simultaneous_value_warns(delay_s, caplog):
     site = Site(1)
     site.run(12)
     site.publish(0, b"live")
@@ -148,7 +148,7 @@ def test_a_message_that_waited_and_wins_against_a_close_change_causes_a_warning(
     assert "on valve is replaced" in caplog.text
 
 
-def test_a_node_that_does_not_import_a_topic_reports_no_replacement():
+def test_a_node_not_subscribed_to_a_topic_does_not_warn_of_its_retained_conflicts():
     site = Site(1)
     site.run(12)
     site.publish(0, b"live")

@@ -35,7 +35,7 @@ def bridges(count):
     return mesh.run(15)
 
 
-def test_a_killed_subscriber_gets_what_it_had_not_settled_and_what_it_missed():
+def test_a_killed_subscriber_gets_its_unconfirmed_and_missed_messages_after_a_restart():
     mesh = bridges(3)
     publish(mesh, 0, b"settled")
     mesh.run(3)[2].settles = False
@@ -49,7 +49,7 @@ def test_a_killed_subscriber_gets_what_it_had_not_settled_and_what_it_missed():
 
 
 @pytest.mark.parametrize(("is_resumed", "expected"), [(True, [b"earlier"]), (False, [])])
-def test_only_a_resumed_session_gets_the_past_of_a_publisher_that_never_knew_it(is_resumed, expected):
+def test_only_a_resuming_subscriber_gets_earlier_messages_from_a_publisher_new_to_it(is_resumed, expected):
     mesh = bridges(2)
     mesh.kill(1)
     start_bridge(mesh, 0)
@@ -60,7 +60,7 @@ def test_only_a_resumed_session_gets_the_past_of_a_publisher_that_never_knew_it(
     assert mesh.run(20)[1].payloads == []
 
 
-def test_a_ticket_settles_when_all_sessions_have_settled_the_message():
+def test_a_message_counts_as_delivered_once_all_subscribing_bridges_confirm_it():
     mesh = bridges(3)
     mesh[2].settles = False
     ticket, streams = publish(mesh, 0, b"x"), mesh[0].topics.streams
@@ -69,7 +69,7 @@ def test_a_ticket_settles_when_all_sessions_have_settled_the_message():
     assert mesh.run(1.1)[0].topics.streams.is_settled(ticket)
 
 
-def test_a_stopped_broker_delays_a_ticket_for_a_limited_time():
+def test_a_stopped_broker_delays_a_messages_confirmation_only_for_a_limited_time():
     mesh = bridges(3)
     mesh[2].settles = False
     ticket = publish(mesh, 0, b"x")
@@ -77,7 +77,7 @@ def test_a_stopped_broker_delays_a_ticket_for_a_limited_time():
     assert mesh[0].topics.streams.publisher.unconfirmed() == (1, ["host 2"])
 
 
-def test_a_ticket_stays_open_during_an_outage_and_a_withdrawn_message_is_not_counted():
+def test_messages_stay_unconfirmed_during_a_link_outage_unless_they_are_withdrawn():
     mesh = bridges(2)
     mesh.cut_link(0, 1)
     first, second = publish(mesh, 0, b"1"), publish(mesh, 0, b"2")
@@ -87,13 +87,13 @@ def test_a_ticket_stays_open_during_an_outage_and_a_withdrawn_message_is_not_cou
     assert streams.publisher.unconfirmed() == (1, ["host 1"])
 
 
-def test_a_ticket_settles_in_a_network_without_other_sessions():
+def test_a_message_needs_no_confirmation_in_a_network_without_other_bridges():
     mesh = Mesh(line(2), "psvr2")
     ticket = publish(mesh, 0, b"x")
     assert [mesh.run(10)[0].topics.streams.is_settled(ticket) for _ in range(2)] == [False, True]
 
 
-def test_a_restarted_publisher_waits_for_a_session_that_it_hears_late():
+def test_a_restarted_publisher_awaits_confirmation_from_a_bridge_that_it_hears_late():
     mesh = bridges(3)
     mesh.cut_link(1, 2)
     streams = restart_bridge(mesh, 0).topics.streams
@@ -103,7 +103,7 @@ def test_a_restarted_publisher_waits_for_a_session_that_it_hears_late():
     assert (mesh.run(15)[2].payloads, streams.is_settled(ticket)) == ([b"x"], True)
 
 
-def test_a_publisher_that_started_alone_settles_no_undelivered_message_when_it_finds_a_neighbour():
+def test_a_publisher_that_started_isolated_counts_no_message_as_delivered_prematurely():
     mesh = bridges(2)
     mesh.cut_link(0, 1)
     streams = start_bridge(mesh, 0).topics.streams
@@ -124,7 +124,7 @@ def test_the_publisher_counts_the_unconfirmed_messages_of_a_session_that_expires
 
 
 @pytest.mark.parametrize("publisher_stops", [False, True])
-def test_a_stopping_session_counts_the_unsettled_messages_of_a_stopped_publisher(publisher_stops):
+def test_a_stopping_bridge_counts_unconfirmed_messages_of_a_stopped_publisher_as_lost(publisher_stops):
     mesh = bridges(2)
     mesh[1].settles = False
     publish(mesh, 0, b"x")
@@ -143,7 +143,7 @@ def test_a_burst_that_overflows_the_protocols_memory_loses_nothing_and_causes_no
     assert caplog.text == ""
 
 
-def test_the_publisher_counts_what_its_full_store_discards_for_an_absent_session(monkeypatch, caplog):
+def test_a_publisher_counts_messages_for_an_absent_bridge_as_lost_when_its_buffer_fills(monkeypatch, caplog):
     monkeypatch.setattr(_store, "STORE_BYTES", 1000)
     mesh = bridges(2)
     mesh.kill(1)
@@ -155,7 +155,7 @@ def test_the_publisher_counts_what_its_full_store_discards_for_an_absent_session
     assert "for host 1 are lost, because the store filled up" in caplog.text
 
 
-def test_a_subscriber_counts_the_gap_that_a_killed_publisher_leaves(caplog):
+def test_a_subscriber_counts_the_missing_messages_of_a_killed_publisher_as_lost(caplog):
     mesh = bridges(2)
     mesh.cut_link(0, 1)
     publish(mesh, 0, b"lost")
@@ -169,7 +169,7 @@ def test_a_subscriber_counts_the_gap_that_a_killed_publisher_leaves(caplog):
     assert "node host 0 has restarted after it was killed" in caplog.text
 
 
-def test_a_session_that_ends_counts_its_unsettled_messages_and_is_not_awaited():
+def test_a_bridge_leaving_for_good_counts_pending_messages_as_lost_and_is_not_awaited():
     mesh = bridges(2)
     mesh[1].settles = False
     publish(mesh, 0, b"x")

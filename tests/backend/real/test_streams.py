@@ -8,7 +8,7 @@ from tests.backend.real.virtual import Mesh, line, ring
 
 
 @pytest.mark.slow
-def test_a_request_that_travels_for_seconds_loses_nothing():
+def test_no_message_is_lost_if_a_retransmission_request_is_delayed_by_seconds():
     mesh, sent = settled(line(2), 0, "bulk"), [b"%d" % k for k in range(20)]
     mesh.delays_s[1] = 0.01
 
@@ -27,7 +27,7 @@ def test_a_request_that_travels_for_seconds_loses_nothing():
 
 
 @pytest.mark.slow
-def test_parts_that_wait_in_a_queue_are_not_sent_again():
+def test_message_fragments_that_still_wait_in_a_queue_are_not_retransmitted():
     mesh, sent = settled(line(4), 3), []
     mesh.delays_s[2] = 0.01  # about 90 frames per second
     for step in range(2000):
@@ -72,7 +72,7 @@ def test_a_slow_reader_loses_nothing_when_two_streams_compete_for_its_inbox(publ
     assert (len(read), mesh.total("parts lost")) == (400, 0)
 
 
-def test_a_node_that_subscribes_too_late_confirms_nothing():
+def test_a_node_does_not_confirm_messages_published_before_it_subscribed():
     mesh = Mesh(line(2), "psvr2").run(12)
     publish(mesh, 0, b"unread")
     mesh[0].topics.streams.close()
@@ -155,7 +155,7 @@ def test_a_slow_reader_beside_a_fast_reader_loses_its_own_messages_and_counts_th
 
 
 @pytest.mark.slow
-def test_a_backlog_beyond_the_window_of_version_2_2_arrives_whole(monkeypatch):
+def test_a_backlog_larger_than_version_2_2s_retransmission_window_arrives_completely(monkeypatch):
     monkeypatch.setattr("backend.real._publisher.OLD_WINDOW", 5)
     mesh = settled(line(2), 1)
     mesh.cut_link(0, 1)
@@ -179,7 +179,7 @@ def test_a_second_subscription_repeats_nothing_and_reports_no_loss(pause_s):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr2", "psvr", "shen", "flooding"])
-def test_a_publisher_that_stops_at_its_confirmation_loses_nothing(protocol):
+def test_no_message_is_lost_if_the_publisher_stops_as_soon_as_delivery_is_confirmed(protocol):
     mesh, sent = settled(line(3), 2, protocol=protocol), [b"%d" % k for k in range(6)]
     for payload in sent:
         own = mesh.start(0).topics.streams
@@ -212,7 +212,7 @@ def test_a_subscriber_that_stops_first_confirms_the_parts_it_has_received(publis
     assert mesh.run(5)[0].topics.streams.is_confirmed != publishes_again
 
 
-def test_a_publisher_without_subscriptions_stops_repeating_a_replaced_value():
+def test_a_publisher_without_subscriptions_stops_resending_a_replaced_retained_value():
     mesh = Mesh(line(3), "psvr2").run(12)
     publish(mesh, 0, b"old", retain=True)
     publish(mesh.run(3), 1, b"new", retain=True)
@@ -221,7 +221,7 @@ def test_a_publisher_without_subscriptions_stops_repeating_a_replaced_value():
 
 
 @pytest.mark.slow
-def test_a_burst_beyond_the_memory_of_flooding_causes_no_lasting_storm():
+def test_a_burst_that_overflows_floodings_duplicate_cache_causes_no_endless_rebroadcasts():
     mesh = settled(ring(5), 2, protocol="flooding")
     mesh.delays_s[4] = 0.03
     for _ in range(700):

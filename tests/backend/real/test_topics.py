@@ -46,7 +46,7 @@ def test_filters_match_as_in_mqtt(wanted, expected):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("qos", [0, 1])
-def test_payloads_of_every_size_around_a_part_and_of_64_kb_arrive_whole(qos):
+def test_payloads_near_the_fragment_size_and_of_64_kb_arrive_intact(qos):
     mesh = settled(line(3), 2)
     sent = [Random(size).randbytes(size) for size in (0, *range(990, 1030), 65_536)]
     for payload in sent:
@@ -85,7 +85,7 @@ def test_a_message_from_before_the_network_has_formed_arrives():
     assert mesh.run(10)[3].payloads == [b"early"]
 
 
-def test_a_subscriber_that_restarts_does_not_get_the_past_again():
+def test_a_restarted_subscriber_does_not_get_earlier_messages_again():
     mesh = settled(line(3), 2)
     publish(mesh, 0, b"old")
     assert mesh.run(2)[2].payloads == [b"old"]
@@ -161,7 +161,7 @@ def test_a_slow_link_far_away_slows_the_publisher_and_nothing_is_dropped():
     assert len(mesh.run(20)[3].inbox) == count
 
 
-def test_a_publisher_waits_while_its_store_is_full_of_recent_parts(monkeypatch):
+def test_a_publisher_waits_while_its_retransmission_buffer_is_full_of_recent_messages(monkeypatch):
     monkeypatch.setattr(_store, "STORE_BYTES", 2000)
     mesh = settled(line(2), 1)
     for _ in range(10):
@@ -200,7 +200,7 @@ def test_a_later_subscriber_gets_the_latest_retained_message_once(qos):
 @pytest.mark.parametrize("restart_as", ["host 0", "another name"])
 @pytest.mark.parametrize("was_stored", [False, True])
 @pytest.mark.parametrize("stored", [False, True])
-def test_a_value_that_changed_while_the_bridge_was_away_wins_only_as_a_publication(
+def test_a_retained_value_changed_during_bridge_downtime_wins_only_if_seen_as_published(
     restart_as, was_stored, stored
 ):
     mesh = settled(line(3), 2)

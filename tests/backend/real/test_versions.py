@@ -35,7 +35,7 @@ def test_a_record_requires_only_the_fields_that_version_2_2_sends(record, count)
     assert sum(field.required for field in structs.fields(getattr(_records, record))) == count
 
 
-def test_a_newer_parameter_is_compared_if_it_differs_from_its_default(caplog):
+def test_the_handshake_includes_a_parameter_added_after_2_2_only_if_it_is_not_default(caplog):
     mesh = Mesh(line(3), "psvr")
     mesh.start(0, params={"early_renewals": 0})
     mesh.start(2, params={"early_renewals": 3})
@@ -43,7 +43,7 @@ def test_a_newer_parameter_is_compared_if_it_differs_from_its_default(caplog):
     assert "it has early_renewals = 3, and this node has its default" in caplog.text
 
 
-def test_a_neighbour_limit_that_can_bind_has_a_newer_message_version():
+def test_max_neighbours_below_the_possible_degree_selects_the_newer_message_version():
     sources = [configure(BUILT_IN["psvr2"], {"max_neighbours": most}, 8)[1]["source"] for most in (6, 7)]
     assert sources == ["Ringcast 2.3.0", "Ringcast 2.2.0"]
 
