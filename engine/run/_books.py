@@ -52,7 +52,10 @@ def books_of(run: RunState, most_events: int | None = None) -> Books:
 
 
 def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[str, Any]:
-    """Return `Books.sums` for these publications. This was released as `engine.run.delivery_states.delivery_counts`."""
+    """Return the final totals of deliveries, hops, duplicates and transmissions of these publications, by name.
+
+    This was released as `engine.run.delivery_states.delivery_counts`.
+    """
     return books_of(run).sums(publications)
 
 
@@ -66,6 +69,7 @@ class Books:
 
     def __init__(self, run: RunState, most_events: int | None = None) -> None:
         self._end_s, self._warmup_s = run.now, run.scenario.warmup_s
+        # Note what is in transit now, and then simulate a copy of the run to learn the outcome.
         self._unfinished = {
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
@@ -83,6 +87,7 @@ class Books:
             self._unfinished.update(p.number for p in late)
         self._pending = {p.number: found for p in self.publications if (found := pending(later, p))}
         self._is_idle = bool(self._pending) and buffers_are_idle(later.simulation)
+        # Overflows of tables that happened only in the continuation get a warning of their own.
         known = run._overflow_warnings()
         self._later_overflows = [
             text for kind, text in later._overflow_warnings().items() if kind not in known
@@ -109,7 +114,10 @@ class Books:
         }
 
     def sums(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
-        """Return `counts` and `tally` together as the columns of a result row. A sum that is unknown is None."""
+        """Return the delivery counts and the totals of hops, duplicates and transmissions as the columns of a result row.
+
+        They cover these publications, or by default all publications after the warm-up. An unknown total is None.
+        """
         counts = self.counts(publications)
         unknown = dict.fromkeys(("hops", "transmissions") if self.untraced else ())
         pairs = counts["out_of_reach"]["pairs"]

@@ -26,7 +26,7 @@ Change = tuple[tuple[int, int], Entry | None, Entry | None]  # (node, index), th
 
 
 def has_records(layer: Layer) -> bool:
-    """Whether a layer has the tables of `engine.layers.records`."""
+    """Return whether a layer's state has the subscription tables that `engine.layers.records` defines."""
     return {"owned", "own", "held", "filter"} <= {f.name for f in fields(layer.state)}
 
 
@@ -68,7 +68,10 @@ class ByFilter:
         return [new - old for new, old in zip(judge(self._only(st, filters)), before, strict=True)]
 
     def _with_related(self, changed: set[int], covered_by: list[list[int]]) -> set[int]:
-        """These filters, the filters that they cover, and all filters that cover any of them."""
+        """Return the changed filters, the narrower filters that they cover, and the wider filters that cover any of these.
+
+        Filters are numbers, and `covered_by[f]` lists the filters that match every event that filter f matches.
+        """
         if self._filters != len(covered_by):
             self._filters = len(covered_by)
             self._narrower.clear()

@@ -23,7 +23,10 @@ def unclear_messages(spec: ProtocolSpec) -> list[str]:
 
 
 def _sends_only_unseen(spec: ProtocolSpec) -> bool:
-    """Whether the layer that publishes has messages, although the protocol has no message for a publication."""
+    """Return whether the protocol can forward publications only in messages that Ringcast cannot follow.
+
+    That is so if its publishing layer handles radio messages, but no message is declared to carry a publication.
+    """
     shapes = {m.type: m.shape for m in spec.messages}
     publishing = [layer for layer in spec.layers if spec.services.get("publish") in layer.on]
     return (

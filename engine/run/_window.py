@@ -53,7 +53,10 @@ def just_before(t: float) -> float:
 
 
 def counters(simulation: Simulation) -> dict[str, float]:
-    """Return the totals behind the protocol's own metrics, summed over all nodes (see `engine.core._own_metrics`)."""
+    """Return the running totals for the metrics that the protocol itself defines, summed over all nodes, by name.
+
+    See `engine.core._own_metrics`.
+    """
     sim, spec = simulation.sim, simulation.spec
     if spec.own_metrics and spec.objects is None:
         return totals_in_state(spec, sim.st, range(sim.n))

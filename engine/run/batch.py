@@ -147,6 +147,7 @@ def varied(base: Mapping[str, Any], parameters: Mapping[str, Any]) -> dict[str, 
                 if isinstance(child, list | tuple)
                 else None
             )
+            # Store the copy in its parent, and then descend into the copy.
             parent[int(name) if isinstance(parent, list) else name] = parent = copied
         _child(parent, last, path, value)
         parent[int(last) if isinstance(parent, list) else last] = value

@@ -68,7 +68,7 @@ def most_subscriptions(
 
 
 def check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
-    """Raise ScenarioError if the protocol does not support the scenario's workload."""
+    """Raise ScenarioError if the workload needs publish/subscribe or content filters, and the protocol lacks them."""
     if scenario.workload is not None and not {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
         allowed = f"no workload with protocol {spec.name}, or another protocol"
         raise ScenarioError("workload", "a workload", allowed, f"{spec.title} serves no applications")

@@ -45,9 +45,11 @@ class ChosenNodes:
         return isinstance(self._choice, tuple) and node in self._choice
 
     def __contains__(self, v: Any) -> bool:
+        """Return whether the node with index v is selected, whether it existed at the start or joined later."""
         if v < self._first_joined:
             return v in self._at_start
         if isinstance(self._choice, ShareOfNodes):
+            # A node that joins is selected if the share, applied to one more node, yields one more selected node.
             before = self._routers + v - self._first_joined
             return self._choice.count(before + 1) > self._choice.count(before)
         return self._names(self._ids[v])

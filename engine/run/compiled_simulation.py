@@ -109,6 +109,7 @@ class CompiledSimulation(Simulation):
         return self._wrong
 
     def _links_in_use(self) -> list[list[int]]:
+        """Return a flag for each node and neighbour slot that says whether the ground truth counts that link."""
         flat = self.sim.judged_links().tolist()
         return [flat[a:b] for a, b in pairwise(self.sim.links.offset.tolist())]
 
@@ -124,11 +125,12 @@ class CompiledSimulation(Simulation):
         return self._part
 
     def world_changed(self) -> None:
+        """Invalidate the ground truth, also the compiled engine's copy, because nodes or links have changed."""
         super().world_changed()
         self.sim.structure_valid = False
 
     def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
-        """Register a new publication in the engine's arrays and in the delivery log."""
+        """Register publication `number`, which node v publishes on `channel`, in the engine and in the delivery log."""
         self.sim.add_publication(number, v)
         super().expect(v, channel, data, number)
 
@@ -140,16 +142,21 @@ class CompiledSimulation(Simulation):
     # --- reading the state
 
     def overlay(self, name: str, part: str) -> list[Any] | None:
-        """Return the state field for this part of an overlay as cached Python lists, or None if there is none."""
+        """Return the state variable that the protocol exposes as `name`.`part`, such as a tree's parents, or None.
+
+        The values are converted to Python lists by node, and cached until the simulation advances.
+        """
         if (name, part) not in self._overlays:
             column: Any = super().overlay(name, part)
             self._overlays[name, part] = None if column is None else column.lists()
         return self._overlays[name, part]
 
     def state(self) -> Any:
+        """Return a view of the state of all nodes that converts the engine's arrays to Python values on access."""
         return lazy(self.sim.st)._replace(par=self.par)
 
     def receivers(self, v: int) -> list[int]:
+        """Return the nodes that node v's broadcasts reach over working links."""
         net = self.sim.net
         links = net.link[net.offset[v] : net.offset[v + 1]].tolist()
         return [link[kernel.L_NODE] for link in links if link[kernel.L_WORKS] == kernel.WORKS]
@@ -163,6 +170,7 @@ class CompiledSimulation(Simulation):
         return dict(zip(self.legitimacy.layers, counts.tolist(), strict=True))
 
     def wrong_entries(self, layer: Layer, v: int, c: int, entries: Sequence[int]) -> list[bool]:
+        """Return for each of these entries of node v's routing table whether it is wrong for channel c."""
         if not self._counts_compiled or layer.judge is None or layer.judge.entry is None:
             return super().wrong_entries(layer, v, c, entries)
         state, truth = self.state(), lazy(self.sim.truth)
@@ -186,6 +194,7 @@ class CompiledSimulation(Simulation):
         used: Any = super().overlay("neighbourhood", "up")
         up = works if used is None else used.data & 1
         alive = sim.net.alive[links.near[there]] & sim.net.alive[links.near[back]]
+        # Bits 0 and 1: each direction works. Bits 2 and 3: each end uses the link.
         states = alive * (works[there] | works[back] << 1) | up[back] << 2 | up[there] << 3
         return bytes(states.astype(np.uint8))
 
@@ -213,13 +222,17 @@ class CompiledSimulation(Simulation):
             behind[number].sends.append((t, v, w, m))
 
     def receivers_of(self, publication: Publication) -> set[int]:
+        """Return the nodes that have received the publication, whether or not they subscribe to it."""
         return set(np.flatnonzero(self.sim.net.received[publication.number]).tolist())
 
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
+        """Return the messages of these kinds that are in flight, queued or delayed, decoded from the engine's arrays."""
         sim, wanted = self.sim, list(kinds)
         net, k = sim.net, sim.k
+        # Frames in flight are in a ring buffer, and all other messages are in the table `local`.
         frames = net.frame[np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)]
         queued = np.isin(net.local[:, kernel.E_KIND], wanted)  # also the frames of a shared medium
+        # Leave out the free rows, and the messages that a node lost when it crashed.
         queued[net.free[: k[kernel.FREE]] - k[kernel.TIMERS]] = False
         discarded = net.due[k[kernel.TIMERS] :, kernel.D_SEQ] < net.crash_seq[net.local[:, kernel.E_NODE]]
         queued[discarded & (net.local[:, kernel.E_SLOT] != FRAME_DUE)] = False
@@ -244,6 +257,7 @@ class CompiledSimulation(Simulation):
         )
 
     def last_sent(self, v: int) -> Publication | None:
+        """Return the publication that node v has transmitted most recently, or None."""
         self.last_send = self.sim.last_sent([v])
         return super().last_sent(v)
 
@@ -273,9 +287,11 @@ class CompiledSimulation(Simulation):
         return convert.to_interpreted(self.sim, {c.path: LazyRows(c.table()) for c in self.sim.columns})
 
     def checkpoint(self) -> dict[str, Any]:
+        """Return the compiled engine's state as plain data, which `restore` loads."""
         return checkpoint.save(self.sim)
 
     def restore(self, saved: dict[str, Any]) -> None:
+        """Load the engine's state from a checkpoint, but keep this simulation's own sampling interval."""
         sample_s = self.sim.net.clock[kernel.SAMPLE_S]  # a run may go on without the judges that it had
         checkpoint.load(self.sim, saved)
         self.sim.net.clock[kernel.SAMPLE_S] = sample_s

@@ -22,6 +22,7 @@ class DeprecatedMembers(RunState):
         return self.resume(self.snapshot(), trace=trace)
 
     def step_round(self: Any, budget: int | None = None) -> Any:
+        """Simulate one round, in which every timer fires. Return False if `budget` events ran out first (deprecated)."""
         deprecated("Run.step_round()", "run.advance(run.now + run.round_s)")
         if self._round_end <= self.now:  # else the budget ran out, and the same round goes on
             self._round_end = self.now + self.round_s

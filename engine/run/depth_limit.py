@@ -32,7 +32,10 @@ def first_limit(network: Network, root: int, most: int, ways: Ways) -> int:
 
 
 def links_vary(simulation: Simulation) -> bool:
-    """Whether nodes may come to use other links than those of the first network, without any command."""
+    """Return whether the links that nodes use can change without a command.
+
+    They can with a lossy or variable radio, link measurement, a limit on a node's links, mobility or a link trace.
+    """
     radio = simulation.radio
     is_reliable = radio.constant_delay_s is not None and not radio.loss and not simulation.losses.measured
     return (

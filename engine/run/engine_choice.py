@@ -36,7 +36,7 @@ class Code(NamedTuple):
 
     @classmethod
     def of(cls, spec: ProtocolSpec, radio: Radio) -> "Code":
-        """The code that a run needs."""
+        """Return the identifier of the machine code that simulates this protocol with this radio."""
         return cls(spec.name, spec.origin.digest if spec.origin else "", radio.shares_medium)
 
     def place(self) -> Place:

@@ -140,11 +140,14 @@ class Environment(ABC):
         return self.sim.alive[v]
 
     def is_down_by_trace_alone(self, ways: set[Pair]) -> bool:
-        """Return whether the trace blocks any of these link directions, while no command has cut any of them."""
+        """Return whether a link is down only because the recorded link trace says so, and not because of a command.
+
+        `ways` are the link's directions, as (sender, receiver) pairs.
+        """
         return self.cut.isdisjoint(ways) and any(self.network.is_silent(*way) for way in ways)
 
     def serves(self, v: int) -> bool:
-        """Whether the protocol takes requests from an application on node v."""
+        """Return whether node v may publish and subscribe. In an overlay protocol, only the overlay's peers may."""
         return not self.inputs.only_peers or self.network.is_peer(v)
 
     def check_room(self, path: str, linked: Sequence[int] = (), *, joins: bool = False) -> None:
@@ -211,7 +214,10 @@ class Environment(ABC):
             self.refresh_links([(v, w) for w in self.sim.peers[v]])
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
-        """Give variables of these nodes random values; `which` as for `engine.core.storage.corrupt`."""
+        """Set state variables of these nodes to random values from `stream`, and mark the nodes as corrupted.
+
+        `which` selects the variables; it is passed on to `engine.core.storage.corrupt`.
+        """
         self.sim.corrupt(stream, nodes, **which)
         self.corrupted.update(nodes)
 
@@ -320,7 +326,7 @@ class Environment(ABC):
         self.reshape(lambda sim: sim.corrupt_messages(stream, share))
 
     def inject(self, v: int, m: Any, sender: int) -> None:
-        """Give node v a message as if a neighbour had sent it."""
+        """Hand message m to node v as if its neighbour `sender` had sent it, unless v has no slot for that neighbour."""
         if sender in self.sim.peers[v]:  # else they have been apart for so long that v has no slot for it
             self.sim.inject(v, m, self.sim.peers[v].index(sender))
 
@@ -333,6 +339,7 @@ class Environment(ABC):
         """
 
         def change(sim: Simulator) -> None:
+            """Move the selected message's arrival time in the interpreted engine, and release the message if it is due."""
             copy = scheduling.nth_in_flight(sim, *hop, message, nth)
             if copy is None:
                 self.interventions.without_effect.append(index)

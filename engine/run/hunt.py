@@ -47,7 +47,11 @@ class Hunt:
     def mask(
         self, run: Run, columns: dict[str, list[int]], links: bytes, lists: list[list[int]]
     ) -> tuple[dict[str, list[int]], bytes, list[list[int]]]:
-        """The node columns, link bytes and `views.lists` of `run`, without anything that gives the fault away."""
+        """Return the data for drawing the network, altered so that it does not reveal the fault that viewers must find.
+
+        The arguments and the result are the per-node values by name, a status byte for each link, and each node's list of
+        ring positions or contacts (`views.lists`).
+        """
         flags, links = self.hide(run, columns["flags"], links)
         columns = columns | {"flags": flags}
         if self._is_hidden(run) and self.plant.fault != "wrong-table":
@@ -76,6 +80,7 @@ class Hunt:
         return flags, bytes(shown)
 
     def _is_hidden(self, run: Run) -> bool:
+        """Return whether the fault has happened, and the viewers have neither found it nor given up."""
         return self.state == "open" and run.now >= self.plant.t
 
     def _nodes(self, run: Run) -> tuple[int, ...]:
@@ -84,7 +89,10 @@ class Hunt:
 
 
 def _rejoined(run: Run, columns: dict[str, list[int]], links: bytes, where: set[int]) -> list[int]:
-    """The column `part`, with the components joined again that the fault at the nodes `where` has separated."""
+    """Return each node's partition number as it would be without the hidden fault at the nodes `where`.
+
+    The real numbers would reveal a fault that splits the network. `columns` and `links` must already hide the fault.
+    """
     part, flags = columns["part"], columns["flags"]
     home = columns.get("home", range(len(part)))
     members = {v for v, router in enumerate(home) if flags[v] & flags[router] & views.ALIVE}

@@ -36,7 +36,7 @@ def _is_input(field: Field) -> bool:
 
 
 def _chosen(field: Field) -> Value:
-    """Return the function for an input that is 1 at the nodes that the parameter of the same name selects."""
+    """Return a function that computes a node's flag: 1 if the parameter with this field's name selects the node."""
     return lambda network, v, peers: int(v in network.chosen[field.name])
 
 

@@ -71,7 +71,11 @@ class Legitimacy:
     def judge(
         self, st: Any, peers: list[list[int]], works: Sequence[Sequence[int]], alive: list[bool]
     ) -> list[int]:
-        """Count the wrong variables of each layer; failed nodes have none."""
+        """Return the number of variables in each layer that differ from the ground truth, and update `wrong` and `bits`.
+
+        `st` is the state of all nodes, `peers[v]` lists v's neighbours, and `works[v]` flags the links to them that work.
+        Failed nodes count as correct. Where possible, only the nodes whose state has changed are checked again.
+        """
         truth = self.look(st, peers, works, alive)
         self._update(st)
         if not self._counts:
@@ -89,6 +93,7 @@ class Legitimacy:
                 changed = range(st.env.n)
             for v in changed:
                 counts[v] *= alive[v]
+                # Bit k says whether node v has a wrong variable in layer k.
                 self.bits[v] = self.bits[v] & ~(1 << k) | (counts[v] > 0) << k
             self.wrong[k] = sum(counts)
         return self.wrong
@@ -165,7 +170,7 @@ class _Rows:
         self._all_changed = True
 
     def changed(self, st: Any) -> Collection[int]:
-        """The nodes whose rows have changed since the last call."""
+        """Return the nodes whose watched state fields differ from the stored copy, and update that copy from `st`."""
         found, changed_fields = set(), set()
         for (key, field), old in zip(self._fields, self._columns, strict=True):
             if field.kind.is_dormant(st.env):

@@ -21,6 +21,7 @@ def must_cut(near: Rows, most: int) -> bool:
     """
     if most == 1:
         return any(len(row) > 1 for row in near)
+    # Tarjan's search for articulation points. `pieces[v]` counts the components that remain if v is removed.
     depth, low, pieces = [NONE] * len(near), [0] * len(near), [1] * len(near)
     for top in range(len(near)):
         if depth[top] != NONE:
@@ -66,7 +67,11 @@ def warnings(simulation: Simulation) -> list[str]:
 
 
 def _of_cut(simulation: Simulation, whole: Truth, name: str, most: int) -> list[str]:
-    """Return a warning if the limit partitions the network, unless the nodes may still find links that connect it."""
+    """Return a warning if the limit of `most` links per node partitions the network, and no warning otherwise.
+
+    `name` is the limit's parameter, and `whole` is the ground truth without the limit. There is also no warning while the
+    nodes may still find links that connect the network.
+    """
     sim = simulation.sim
     chosen: Rows = sim.works
     if simulation.is_crowded:
@@ -85,7 +90,10 @@ def _of_cut(simulation: Simulation, whole: Truth, name: str, most: int) -> list[
 
 
 def _has_settled(simulation: Simulation, most: int) -> bool:
-    """Whether nodes have formed groups, and none of them is about to change its group."""
+    """Return whether the nodes have finished choosing their at most `most` links each.
+
+    Nodes choose links by merging into connected groups. They have finished when no node is about to change its group.
+    """
     hood, sim = simulation.state().hood, simulation.sim
     alive = [v for v in range(sim.n) if sim.alive[v]]
     return any(hood.waited[v] for v in alive) and all(is_settled(hood, v, sim.n, most) for v in alive)

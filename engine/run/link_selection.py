@@ -78,7 +78,10 @@ def selected_params(
 
 
 def needs_weak_link(network: Network, radio: Radio, quality_in: float) -> bool:
-    """Whether the bottleneck is no better than this threshold, so that nodes need luck to accept it."""
+    """Return whether the network's connectivity depends on a link whose delivery ratio is at most `quality_in`.
+
+    Nodes accept such a link only when its measured quality exceeds that threshold by chance.
+    """
     return any(ratio <= quality_in + 1e-9 for ratio in _surveyed(network, radio)[2])
 
 
@@ -166,6 +169,7 @@ def _bottleneck(nodes: int, ratios: Mapping[Link, float]) -> float:
             forest.append((ratio, size[small]))
             leader[small] = large
             size[large] += size[small]
+    # Give up the poorest links of the forest, as long as only few nodes are cut off by that.
     left_out = 0
     for ratio, behind in reversed(forest):
         left_out += behind
@@ -191,6 +195,7 @@ def _thresholds(spec: ProtocolSpec, radio: Radio, bottleneck: float, weakest: fl
 
 
 def _rounded_down(share: float) -> float:
+    """Round a delivery ratio down to a multiple of 1 / STEPS, tolerating floating-point error."""
     return floor(share * STEPS + 1e-9) / STEPS
 
 

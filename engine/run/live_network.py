@@ -142,7 +142,7 @@ class LiveNetwork:
         return link in self.removed or not self.removed_nodes.isdisjoint(link)
 
     def is_silent(self, v: int, w: int) -> bool:
-        """Whether the trace says that nothing from v reaches w now."""
+        """Return whether the recorded link trace currently gives the direction from v to w a delivery ratio of 0."""
         return self.ratios.get((v, w)) == 0
 
     def is_absent(self, link: tuple[int, int]) -> bool:
@@ -156,7 +156,10 @@ class LiveNetwork:
         self.epoch += 1
 
     def can_link(self, a: int, b: int) -> bool:
-        """Whether the link between two nodes works if nobody cut it."""
+        """Return whether the link between a and b can work: it is not removed, and it is a cable or still in range.
+
+        Failures by commands and by the link trace are not considered.
+        """
         pair = (min(a, b), max(a, b))
         if self.is_removed(pair):
             return False
@@ -203,7 +206,7 @@ class LiveNetwork:
         return self.range_m is None or is_within(self.position(v), self.position(w), self.range_m)
 
     def within_range(self, v: int) -> list[int]:
-        """The other nodes in reach (none if links do not follow from positions)."""
+        """Return the other nodes in v's radio range, or [] if the network's links do not depend on positions."""
         if self.range_m is None and self.link_quality is None:
             return []
         return [w for w in range(len(self.ids)) if w != v and self.in_reach(v, w)]

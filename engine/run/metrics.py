@@ -196,7 +196,10 @@ def _wrong(results: Results) -> Mapping[str, int]:
 
 
 def _costs(results: Results) -> Mapping[str, int]:
-    """Return each message type's counts in the overlay, underlay and access links, for content-based protocols only."""
+    """Return each message type's logical sends (overlay), hops between routers (underlay) and client hops (access).
+
+    The keys are `NAME.PART`. The result is empty unless the protocol is content-based.
+    """
     if not results.run.protocol.by_content:
         return {}
     return {f"{name}.{part}": x for name, row in results.window.travel.items() for part, x in row.items()}

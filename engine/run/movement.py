@@ -84,6 +84,7 @@ class Movement:
 
     def fail_links(self, cut: Iterable[tuple[int, int]], n: int) -> None:
         """Replace the set of directed links, among n nodes, that stay failed even when their nodes are in range."""
+        # Number the ordered pairs (v, w) row by row, leaving out v == w.
         self._failed = np.array([v * (n - 1) + w - (w > v) for v, w in cut], np.int64)
 
     def reach(self, network: LiveNetwork) -> Reach:

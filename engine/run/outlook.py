@@ -60,6 +60,7 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
         return Outlook("lossy", LOSSY)
     if reason := _outside_promises(run):
         return Outlook("unpromised", reason)
+    # A recovery is overdue only in a small, static network without loss bursts, where the promised time applies.
     last, settle_s = run.recoveries.last, run.protocol.promised.settle_s
     is_calm = not run.simulation.losses.bursts and run.simulation.movement is None
     is_timed = is_calm and len(run.network.ids) <= CHECKED_NODES
@@ -70,7 +71,10 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
 
 
 def _postponed_until(run: RunState, commands: list[Command]) -> float:
-    """When the last message or timer that a command has moved is due. The time to settle counts from then."""
+    """Return the latest due time of a message or timer that a command has rescheduled, or 0 if there is none.
+
+    The time that the protocol may take to recover counts from then.
+    """
     timers = {(c.node, c.timer): c.t + c.in_s for c in commands if isinstance(c, SetTimer)}
     messages = [copy.due for copy in run.simulation.sim.delayed[-1:]]
     return max([run.simulation.interventions.released_s, *messages, *timers.values()])
@@ -88,7 +92,7 @@ def _outside_promises(run: RunState) -> str:
 
 
 def weaknesses(run: RunState) -> dict[Promise, str]:
-    """The promises that the protocol does not make with the parameters of this run, and why."""
+    """Return the guarantees that the protocol does not give with this run's parameters, each with the reason."""
     voided = {
         promise: f"{p.name} = {voids.value}: {voids.reason}"
         for p in run.protocol.all_params()
@@ -112,7 +116,9 @@ def commands_since_correct(run: RunState, until: float) -> list[Command]:
 
 
 def _decisive_commands(run: RunState, until: float) -> list[Command]:
-    """Return `commands_since_correct`, with only the first and last of the trace's changes that need the same promises.
+    """Return the commands since the run was last legitimate, up to time `until`, without redundant link changes.
+
+    Of the link trace's changes that need the same promises, only the first and the last are kept.
 
     The web UI asks for the outlook after every change, so the cost must not grow with the changes so far.
     """
@@ -131,7 +137,10 @@ def _decisive_commands(run: RunState, until: float) -> list[Command]:
 
 
 def _since_correct(run: RunState, until: float) -> tuple[int, int]:
-    """Return the start and end index of `commands_since_correct` in the run's `disturbances`."""
+    """Return the index range in `run.disturbances()` of the commands since all layers were last correct for a round.
+
+    The range ends with the last command at or before the time `until`.
+    """
     since, following, round_s = 0.0, None, run.round_s
     for recovery in reversed(run.recoveries.all):
         if following is not None and (end := recovery.end) is not None and following - end >= round_s:
@@ -179,12 +188,16 @@ def _changes_links(command: Command) -> bool:
 
 
 def _is_client(run: RunState, node: str) -> bool:
+    """Return whether the node with this id is a client: it is attached to a router, or it is not one of the brokers."""
     v, is_broker = run.network.index(node), run.simulation.overlay("brokers", "is_broker")
     return run.network.home[v] != v or (is_broker is not None and not is_broker[v])
 
 
 def _has_lost(run: RunState, commands: list[Command]) -> bool:
-    """Whether messages can have got lost since the first of these commands."""
+    """Return whether messages may have been lost since the first of these commands, whether or not any was lost.
+
+    That is so if the links are lossy, a loss burst is active, or one of the commands affects message loss.
+    """
     return _is_lossy(run) or bool(run.simulation.losses.bursts) or any(c.changes_loss for c in commands)
 
 

@@ -34,6 +34,7 @@ def blames_plugin(method: Method) -> Method:
 
     @wraps(method)
     def blaming(run: Any, *args: Any, **given: Any) -> Any:
+        """Call the method, and turn an unexpected exception of a plug-in protocol into a stored PluginError."""
         if mistake := mistake_of(run):
             raise mistake
         try:

@@ -95,7 +95,7 @@ def radios(simulation: Simulation, *, split: bool = True, use: RadioUse | None =
     busiest = use.busiest()
 
     def shown(name: str, x: float) -> float | None:
-        """Return the value rounded, or None if it belongs to a split of the bytes that is unknown."""
+        """Return the value rounded, or None for publication and overhead bytes if the two cannot be told apart."""
         return round(x, 9) if split or name not in ("publication_bytes", "upkeep_bytes") else None
 
     return {

@@ -114,12 +114,16 @@ class Run(DeprecatedMembers):
     def advance(self, until: float, budget: int | None = None) -> bool:  # noqa: C901
         """Simulate until virtual time `until`. Return False if it stopped earlier, after about `budget` engine events.
 
+        Each iteration runs the engine up to the next time at which the run has work of its own, such as a sample of the
+        wrong variables, a movement step or a command, and then does one such task.
+
         It always completes the current instant, so that a run is always in the same state at the same time.
         Raises ScenarioError if a command cannot take effect; the run then stays right before that command. It also raises
         if a table was too small; the run then stays at the next whole second, command or end of the scenario.
         """
         sim, end, last_check = self.simulation.sim, until, self._last_check()
         while True:
+            # The next command or delayed message, the next sample, the next movement step, and the next table check.
             due = self._due()
             grid = self.simulation.next_sample((self._ticks + 1) * self.sample_s)
             step = (self._steps + 1) * self._step_s
@@ -128,6 +132,7 @@ class Run(DeprecatedMembers):
             before = sim.events
             done = self._collecting(self.simulation.run, stop, budget)
             if not done:
+                # The budget has run out. Finish the current instant without a budget, and stop there.
                 until, budget = self.now, None  # the rest of this moment, its sample and commands too
                 continue
             if budget is not None:
@@ -169,7 +174,7 @@ class Run(DeprecatedMembers):
         return end if self.simulation.has_tables and self.now <= end else inf
 
     def _follow_warmup(self, reached_s: float) -> None:
-        """Read the counters if the run has reached the last moment of its warm-up."""
+        """Save the values of all counters when the warm-up ends, so that the metrics can subtract them later."""
         if self._warmup_end <= reached_s:
             self._warmup_reading, self._warmup_end = read(self), inf
 
@@ -186,7 +191,10 @@ class Run(DeprecatedMembers):
             self._tree_setup.release_if_ready(self.simulation)
 
     def _check_tables(self) -> None:
-        """Raise ScenarioError if a table was too small, unless a memory fault may have filled it."""
+        """Raise ScenarioError if a node's table has run out of room, unless a command has corrupted the nodes' memory.
+
+        Corruption can fill a table with random entries, so a full table then does not prove that it is too small.
+        """
         error = self.simulation.too_small()
         if error is not None and not any(self.event(k)[1].corrupts for k in self.applied):
             raise error
@@ -206,6 +214,7 @@ class Run(DeprecatedMembers):
                     return False
                 self.advance(min(due, self.now + IDLE_S))
                 break
+            # `t` is the next engine event. Samples, movement steps, checks and commands before it come first.
             grid = min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)
             stop = min(inf if due is None else due, grid, self._next_check, last_check, self._warmup_end)
             if stop >= t:
@@ -243,7 +252,9 @@ class Run(DeprecatedMembers):
             self._sample()
 
     def _joins_changes(self, event: Command) -> bool:
-        """Whether both this command and the latest fault are changes of the trace, with no regular sample in between.
+        """Return whether this command needs no sample of the wrong variables, because the next regular sample covers it.
+
+        That is so if both the command and the latest fault are changes of the link trace, with no regular sample between.
 
         The next sample judges such changes together. A sample costs as much as the network is large, and a trace may have
         hundreds of changes between two regular samples.

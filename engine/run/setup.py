@@ -56,6 +56,7 @@ class Setup:
         ways = scenario.mobility.ways(network, scenario.seed)
         self.selected = selected_params(scenario, spec, network, values, len(ways.legs))
         values |= self.selected
+        # Choose the root of the spanning tree and the limit on its depth.
         self.root = NONE
         root, depth = spec.name_of(Role.ROOT), spec.name_of(Role.MAX_DEPTH)
         if root and values.get(spec.name_of(Role.LEADER)) != "smallest":
@@ -66,6 +67,7 @@ class Setup:
             values[depth] = (state or {}).get("depth_limit") or first_limit(network, self.root, most, ways)
         self.room = values.get(spec.name_of(Role.CHANNELS), CHANNELS if spec.services else 0)
         self.params = values
+        # Build the network. If nodes with a radio move, every pair of nodes gets a link.
         self.reported_quality = dict(zip(network.links, network.quality or (), strict=False))
         self._measured = scenario.radio.link_losses(network)
         quality = scenario.radio.link_quality(scenario.seed)
@@ -94,6 +96,7 @@ class Setup:
                 movement.left_range = state.get("left_range", False)
             movement.put(self.network)
         self.movement, self.first_network = movement, network
+        # Choose the sampling interval, schedule the commands, and size the tables for them.
         more = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
         self.sample_s = scenario.radio.sample_s * more if judged else inf
         self.schedule = Schedule(scenario, network)
@@ -139,7 +142,11 @@ class Setup:
         compiling: Callable[[str], None] | None,
         planned_s: float | None = None,
     ) -> Simulation:
-        """Choose the engine and create the simulation, without advancing it. For the arguments, see `Run`."""
+        """Create the simulation at time 0 on the compiled or the interpreted engine. For the arguments, see `Run`.
+
+        The compiled engine is tried if it was requested or promises to be faster. If it was not requested explicitly and
+        cannot run the protocol, the interpreted engine is used. Raises ScenarioError if the run needs too much memory.
+        """
         movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
         spec, par = self.protocol, as_tuple(self.protocol, self.params)
         model = Model(

@@ -99,7 +99,7 @@ class Simulation(DeprecatedSimulation):
         return self.legitimacy.entries(self.state(), layer, v, c, entries)
 
     def truth(self) -> Any:
-        """Return the ground truth: the legitimate structure of the current network."""
+        """Return the ground truth, such as the correct spanning tree, with which the nodes' variables are compared."""
         sim = self.sim
         return self.legitimacy.look(sim.st, sim.peers, self._counted(), sim.alive)
 
@@ -144,6 +144,7 @@ class Simulation(DeprecatedSimulation):
         return [part[router] if self.sim.alive[v] else NONE for v, router in enumerate(self.network.home)]
 
     def world_changed(self) -> None:
+        """Count a change of the nodes or links, and discard the ground truth that was computed for the old network."""
         self.changes += 1
         self.legitimacy.network_changed()
 
@@ -212,7 +213,7 @@ class Simulation(DeprecatedSimulation):
         """Return the (value, key) pairs of two parallel fields `layer.field` at working nodes, unless the key is NONE."""
 
     def last_sent(self, v: int) -> Publication | None:
-        """The publication that node v has sent last, with its `sends`."""
+        """Return the publication that node v has transmitted most recently, with its list of transmissions, or None."""
         found = self.delivery_log().get(self.last_send.get(v, NONE))
         self.list_sends([found] if found else [])
         return found
@@ -227,7 +228,7 @@ class Simulation(DeprecatedSimulation):
 
     @abstractmethod
     def checkpoint(self) -> dict[str, Any]:
-        """The state of the engine."""
+        """Return the engine's complete state as plain data, which `restore` loads."""
 
     @abstractmethod
     def restore(self, saved: dict[str, Any]) -> None:
@@ -239,6 +240,7 @@ class Simulation(DeprecatedSimulation):
         for key, field, kind in self._counts:
             column = getattr(getattr(self.sim.st, key), field)
             found[kind] += int(column.sum() if hasattr(column, "sum") else sum(column))
+        # The unary plus drops the counts of 0.
         return +found
 
     @property
@@ -319,9 +321,14 @@ class InterpretedSimulation(Simulation):
         self.sim.traced = [True] * len(publications) if nodes else kinds or publications
 
     def receivers(self, v: int) -> list[int]:
+        """Return the nodes that currently receive node v's frames."""
         return self.sim.receiver_nodes[v]
 
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
+        """Return the unhandled messages of these kinds: in flight, in the event queue, delayed, or waiting in a radio.
+
+        Events that a node's crash or a cancelled timer has made obsolete are left out.
+        """
         sim = self.sim
         queued = (event for event in sim.event_queue if event[1] >= sim.crash_seq[event[2]])
         if (objects := self.spec.objects) is not None:
@@ -377,6 +384,7 @@ class InterpretedSimulation(Simulation):
         )
 
     def interpreted(self) -> InterpretedSimulation:
+        """Return this simulation itself, because it already runs on the interpreted engine."""
         return self
 
     def readable(self) -> Simulator:
@@ -390,6 +398,7 @@ class InterpretedSimulation(Simulation):
         checkpoint.load(self.sim, saved)
 
     def log_deliveries(self, records: Iterable[Record]) -> None:
+        """Feed new trace records into the delivery log, and note the publication that each node has sent last."""
         deliveries = self.deliveries
         for record in records:
             deliveries.feed(record, self.sim.delivered_hops)

@@ -68,10 +68,12 @@ class ScenarioDemand:
 
     @cached_property
     def unsubscriptions(self) -> int:
+        """The number of unsubscribe commands in the workload and the scenario's events."""
         return sum(isinstance(c, Unsubscribe) for c in (*self._workload, *self._scenario.events))
 
     @cached_property
     def publishers(self) -> int:
+        """The number of different nodes that publish in the workload or the scenario's events."""
         return len({c.node for c in (*self._workload, *self._scenario.events) if isinstance(c, Publish)})
 
     @cached_property
@@ -80,10 +82,12 @@ class ScenarioDemand:
         return self._times_of(Publish)
 
     def _times_of(self, kind: type[Command]) -> list[float]:
+        """Return the sorted times of all commands of this type in the workload and the scenario's events."""
         return sorted(c.t for c in (*self._workload, *self._scenario.events) if isinstance(c, kind))
 
     @cached_property
     def has_memory_faults(self) -> bool:
+        """Whether a command or a random fault storm in the scenario corrupts the memory of nodes."""
         return any(
             e.corrupts or (isinstance(e, Storm) and e.corruptions_per_s > 0) for e in self._scenario.events
         )
@@ -225,7 +229,10 @@ class Sizes:
         return self.demand.params | self.automatic
 
     def is_due_to_fault(self, kind: Overflows) -> bool:
-        """Whether only the entries that a memory fault wrote can have filled this table."""
+        """Return whether memory corruption, and not the table's size, is to blame for this kind of overflow.
+
+        That is so if the scenario corrupts memory, and the table is large enough for the scenario's real entries.
+        """
         if not (isinstance(kind, TooSmall) and self.demand.has_memory_faults):
             return False
         needs = (size.needed(self.demand) for p, size in self._declared if p.name == kind.parameter)

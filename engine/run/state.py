@@ -89,7 +89,10 @@ class RunState:
 
     @property
     def copies(self) -> dict[int, Copies]:
-        """The copies of publications, by number; `engine.run.delivery_states` says what follows from them."""
+        """Where copies of each publication are at the moment, in transit or stored, by publication number.
+
+        The result is cached until the run advances. `engine.run.delivery_states` derives delivery states from it.
+        """
         moment = len(self.applied), self.events, self.now
         before, found = self._copies
         # Once no copy is left, only a command makes one. A plug-in may also hold some that it does not declare.
@@ -232,7 +235,7 @@ class RunState:
         return threshold_warnings(self._setup)
 
     def _of_clients(self) -> list[str]:
-        """A warning if a mobile client has left the range of all routers, and its link has not become worse."""
+        """Return a warning if a mobile client has left the range of all routers, but its link keeps working anyway."""
         movement, has_radio = self.simulation.movement, not self.protocol.has_far_messages
         if movement is None or not movement.left_range or (has_radio and self.scenario.radio.needs_metres):
             return []
@@ -271,7 +274,7 @@ class RunState:
         return ""
 
     def _without_effect(self) -> list[str]:
-        """A warning about the scheduling commands that found no message, which names the first of them."""
+        """Return a warning if commands to deliver, delay or drop a message found no such message, naming the first."""
         indices = self.simulation.interventions.without_effect
         if not indices:
             return []

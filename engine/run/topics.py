@@ -147,11 +147,15 @@ class Contents(Channels):
         return number
 
     def subscribe(self, v: int, wanted: int, on: bool) -> None:
+        """Record that node v subscribes to the filter `wanted`, or unsubscribes, and index events for its wildcards."""
         super().subscribe(v, wanted, on)
         self._add_wildcard_keys(wanted)
 
     def _add_wildcard_keys(self, f: int) -> None:
-        """Give all events the keys by which this filter finds them."""
+        """Add a lookup key to the events for each attribute in which filter f begins with a wildcard, as in `+/room`.
+
+        Such a filter has no fixed prefix to hash, so it can find events only by a key for the attribute itself.
+        """
         names = {
             name for name, x in self._filters[f].items() if isinstance(x, str) and begins_with_wildcard(x)
         }
@@ -179,7 +183,11 @@ class Contents(Channels):
                     self._matched_by[e].add(f)
 
     def _compare_filters(self, new: int, filed: Key, keys: Sequence[Key]) -> None:
-        """Note which filters cover the new one, and which it covers. `keys`: its own, and those of wider filters."""
+        """Record in `covered_by` which filters cover filter `new` (match all its events), and which filters it covers.
+
+        Only candidates from the index are compared. `filed` is the key under which the new filter is indexed, and `keys`
+        are all keys under which a wider filter may be indexed.
+        """
         covered_by, filters = self._tables.covered_by, self._filters
         wider = (f for k in keys for f in self._filters_by_key.get(k, ()))
         covered_by.append([f for f in wider if covers(filters[f], filters[new])])
@@ -242,17 +250,17 @@ class ChannelsAndContents(Contents):
 
 
 def _keys(event: Mapping[str, Any], with_wildcard_key: Container[str]) -> list[int]:
-    """The keys of an event's values, then the wildcard keys of these attributes."""
+    """Return the distinct hash keys of an event: a key for each value, then one for each of `with_wildcard_key` it has."""
     keys = [key(name, x) for name, given in event.items() for x in values(given)]
     keys += [wildcard_key(name) for name in sorted(event) if name in with_wildcard_key]
     return list(dict.fromkeys(keys))
 
 
 def _texts(content: Mapping[str, Any]) -> list[tuple[str, str]]:
-    """Each value that is text, with its attribute."""
+    """Return (attribute name, value) for each text value in a filter or event."""
     return [(name, x) for name, given in content.items() for x in values(given) if isinstance(x, str)]
 
 
 def _with_tuples(content: Mapping[str, Any]) -> dict[str, Any]:
-    """A content as commands have it, after JSON has turned its tuples into lists."""
+    """Return a filter or event with its lists turned back into tuples, as they were before it was stored as JSON."""
     return {name: tuple(x) if isinstance(x, list) else x for name, x in content.items()}

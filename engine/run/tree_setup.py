@@ -19,6 +19,7 @@ class TreeSetup:
 
     def __init__(self, simulation: Simulation, network: Network, round_s: float) -> None:
         self._layer = next(layer for layer in simulation.spec.layers if layer.waits_for_tree)
+        # A generous estimate of the time that the tree needs: twice its depth plus 8 hops.
         self._enough_s = (2 * max(depths(network.adjacency, [])) + 8) * round_s
         self._tell(simulation, 1)
 

@@ -17,7 +17,7 @@ SHOWN_ENTRIES = 8
 
 
 def dropped(simulation: Simulation) -> dict[str, int]:
-    """Drops by reason. The reason `command` is listed only in runs in which a command has dropped a message."""
+    """Return the number of lost messages by reason. The reason `command` is listed only if its count is not 0."""
     counts = zip(REASONS, simulation.sim.dropped, strict=True)
     return {reason: count for reason, count in counts if count or reason != REASONS[BY_COMMAND]}
 
@@ -59,6 +59,7 @@ def node_columns(simulation: Simulation) -> dict[str, list[int]]:
         wants = simulation.topics.channel_bits(sim.n)
     else:
         subscribers = {v for v, channels in enumerate(wants) if channels}
+    # A node's flags have its status in the low bits, and a bit for each wrong layer from bit WRONG on.
     flags = [ALIVE * alive | bits << WRONG for alive, bits in zip(sim.alive, wrong, strict=False)]
     roots = [v for v, j in enumerate(parent or ()) if j == NONE and sim.alive[v] and _is_top(parent, root, v)]
     marked = {SUBSCRIBER: subscribers, ROOT: roots, CORRUPTED: simulation.corrupted, PUBLISHER: publishers}

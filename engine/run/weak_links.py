@@ -19,7 +19,10 @@ keep_constants(__name__, "engine.run.link_selection", MOST_CUT_OFF=0.25, MOST_TI
 
 
 def suited_params(spec: ProtocolSpec, hints: ProtocolHints) -> dict[str, float]:
-    """The parameters whose defaults these hints change, with their new values."""
+    """Return the protocol parameters whose defaults do not suit a radio model, with the values that its `hints` suggest.
+
+    A hint gives a value directly, or a factor for periods and timeouts.
+    """
     suited = {}
     for p in spec.all_params():
         value = hints.values.get(p.role) if p.role else None
@@ -65,7 +68,10 @@ def selection_note(made: Setup) -> str:
 
 
 def longer_wait(made: Setup) -> str:
-    """A sentence to append if the selected threshold lets nodes accept a link that the network needs only by luck."""
+    """Return a sentence that warns of a slow start if the network needs a link below the selected threshold, or "".
+
+    Nodes accept such a link only when its measured quality exceeds the threshold by chance.
+    """
     threshold = made.selected.get(made.protocol.name_of(Role.QUALITY_IN))
     if threshold is None or not needs_weak_link(made.first_network, made.scenario.radio, threshold):
         return ""
@@ -164,7 +170,7 @@ def _too_strict(made: Setup, name: str) -> list[str]:
         return []
 
     def partitions(step: int) -> int:
-        """How many partitions remain with the links that reach this threshold without luck."""
+        """Count the partitions that remain with only the links whose delivery ratio is at least `step` / STEPS."""
         return len(usable(made, step / STEPS + LUCK - 1e-9).components())
 
     parts, fewest = usable(made).components(), partitions(1)

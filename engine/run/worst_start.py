@@ -68,6 +68,7 @@ def worst(
     # The worst first: (-rounds, -seconds, number of the try, start).
     bad: list[tuple[float, float, int, Start]] = []
     history: list[tuple[int, int | None]] = []
+    # The first third of the tries, rounded up, is random. The search ends early at a state that never recovers.
     done, at_random, random_tries = 0, None, -(-tries // 3)
     while done < tries and not (bad and bad[0][0] == -inf):
         left = random_tries - done if done < random_tries else tries - done

@@ -116,6 +116,7 @@ def _of_networks(form: Format) -> FileFormat:
     """Wrap a network format as a FileFormat."""
 
     def read(content: Content) -> OpenedFile:
+        """Read the network. For a table, an error may offer the user to name the columns."""
         with offering_columns(content, form.has_columns):
             return OpenedFile(form.read(content))
 
@@ -126,6 +127,7 @@ def _of_movements(form: MovementFormat) -> FileFormat:
     """Wrap a movement format as a FileFormat."""
 
     def fits(content: Content) -> bool:
+        """Return whether the content is neither XML nor JSON, and its beginning clearly has this movement format."""
         return not content.is_xml and content.json is None and form.is_certain(content.sample)
 
     return FileFormat(
@@ -141,6 +143,7 @@ def _moving(form: MovementFormat, content: Content) -> OpenedFile:
 
 
 def _with_notes(opened: OpenedFile, notes: Sequence[str]) -> OpenedFile:
+    """Return the opened file with these notes for the user placed before its existing notes."""
     return opened._replace(network=replace(opened.network, notes=(*notes, *opened.network.notes)))
 
 
@@ -174,7 +177,7 @@ def _scenario_in(content: Content) -> OpenedFile | None:
 
 
 def _listed(chosen: FileFormat | None, content: Content) -> list[Reading]:
-    """Return the possible readings of one sheet or text, only in the format `chosen` if the user chose a format.
+    """Return the candidate interpretations (`Reading`) of one sheet or text, only in the format `chosen` if one is given.
 
     A reading that does not fit may carry the reason as its `doubt`. Raises ScenarioError if no format is recognised.
     """

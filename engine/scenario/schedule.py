@@ -115,7 +115,10 @@ class Schedule:
         self.played[index] = event
 
     def disturbs(self, index: int, event: Command) -> bool:
-        """Return whether an executed command disturbs the network, so that a new recovery begins."""
+        """Return whether an executed command counts as a fault, from which a new recovery time is measured.
+
+        A `leave` command does not count if all its nodes were already off or leaving.
+        """
         return event.disturbs and index not in self._idle_leaves
 
     def _plan_leave(self, index: int, steps: Sequence[Command]) -> None:
@@ -162,6 +165,7 @@ def check_events(scenario: Scenario, network: Network, kept_s: float = 0.0) -> i
 
     Return the peak number of simultaneous subscriptions, where a subscription still counts for `kept_s` after its end.
     """
+    # `until` maps each (node, topic) to the time until which it counts; `ended` queues those that expire.
     until, ended, most = dict[tuple[str, str], float](), deque[tuple[float, tuple[str, str]]](), 0
     # A link exists for commands even while its trace says that nothing arrives.
     schedule = Schedule(scenario, replace(network, changes=()) if network.changes else network)

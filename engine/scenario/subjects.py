@@ -28,6 +28,7 @@ class _Values(FieldType):
         return f"how many values (1 to {MOST_VALUES:,}), a list of texts, or a range [lowest, highest] of whole numbers"
 
     def check(self, value: object) -> object:
+        """Return the validated count, texts or [lowest, highest] range of an attribute; raise if it is none of these."""
         if not isinstance(value, list | tuple):
             return _COUNT.check(value)
         if all(isinstance(x, str) for x in value) and 1 <= len(value) <= MOST_VALUES:
@@ -112,10 +113,12 @@ class Contents:
 
 
 def _channel(name: str) -> Subject:
+    """Return the subject for a plain channel: a single (attribute, value) pair with the attribute "channel"."""
     return (("channel", name),)
 
 
 def _is_range(values: Any) -> bool:
+    """Return whether an attribute's declared values are a numeric (lowest, highest) range, and not texts or a count."""
     return isinstance(values, tuple) and not isinstance(values[0], str)
 
 

@@ -39,7 +39,10 @@ def extends(sweep: Sweep, earlier: Sweep) -> bool:
 
 
 def sweep_to_claim(folder: Folder, sweep: Sweep) -> Sweep:
-    """Return the sweep in the folder if `sweep` extends it, and otherwise `sweep` itself."""
+    """Return the sweep for which to reserve the result folder: the stored one if `sweep` only adds repetitions to it.
+
+    Otherwise return `sweep` itself. Reserving the folder for an extended sweep would be refused as a different sweep.
+    """
     with suppress(ScenarioError):  # claiming the folder reports the error
         if extends(sweep, stored := folder.sweep()):
             return stored

@@ -139,6 +139,7 @@ class Column:
         if self.steps.values is not None:
             steps = self.steps.model_copy(update={"values": tuple(map(as_whole, self.steps.values))})
             return column(steps, at, first=False)
+        # Look for repeated numbers, until the steps are at least 1 apart and rounding cannot merge them.
         whole = replace(self, type="int64")
         for j in range(1, self.size):
             if whole.at(j) == whole.at(j - 1):
@@ -234,6 +235,7 @@ def _type_of(values: tuple[JsonValue, ...]) -> RowType | None:
 
 
 def _json(value: object) -> str:
+    """Return the value as compact JSON with sorted keys, so that equal values give equal text."""
     return json.dumps(value, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
 
 

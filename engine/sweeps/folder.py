@@ -155,7 +155,7 @@ class Folder:
 
     @property
     def origin(self) -> str:
-        """The origin (see `engine.sweeps.origin`) of the sweep.json that was read last. Raises: ScenarioError"""
+        """The hashes that identify the sweep.json that was read last; result files store them. Raises: ScenarioError"""
         return origin_of(self._document or self._read_document())
 
     def is_foreign(self, chunk: bytes) -> bool:
@@ -163,7 +163,10 @@ class Folder:
         return (stored := stored_origin(chunk)) is not None and not same_origin(stored, self.origin)
 
     def _by_origin(self, origin: str) -> tuple[list[int], list[int]]:
-        """Return the numbers of the chunks with this origin, and the numbers of the chunks with another origin."""
+        """Return the numbers of the chunks that were simulated from the document with the hashes `origin`, and of the rest.
+
+        Chunks that are damaged or record no such hashes are in neither list.
+        """
         numbers, own, foreign = sorted(self.chunks()), list[int](), list[int]()
         for number, stored in zip(numbers, map(stored_origin, self.read_chunks(numbers)), strict=True):
             if stored is not None:
@@ -205,7 +208,7 @@ class Folder:
 
     @property
     def begun(self) -> bool:
-        """Whether the folder has a plan, even a damaged one, or a chunk."""
+        """Whether simulating has started in this folder: it has a plan.json, even a damaged one, or a chunk of results."""
         return self.exists("plan.json") or next(self.chunks(), None) is not None
 
     def versions(self) -> Versions:
@@ -440,7 +443,11 @@ class Folder:
 
 
 def _versions(number: int, engine: str) -> Versions:
-    """Return a folder's Versions. An older format from this engine version counts as another, pre-release version."""
+    """Return the folder format `number` and the engine version as Versions.
+
+    An outdated format that names the running engine version was written before its release. It is marked as a
+    pre-release, so that its results are not mixed with new results.
+    """
     is_early = number < FORMAT and engine == ENGINE_VERSION
     return Versions(number, f"{engine} (pre-release)" if is_early else engine)
 

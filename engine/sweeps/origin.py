@@ -30,5 +30,5 @@ def stored_origin(chunk: bytes) -> str | None:
 
 
 def same_origin(a: str, b: str) -> bool:
-    """Whether two origins name the same sweep."""
+    """Return whether two texts of the form `ringcast-sweep:FILE_HASH:SWEEP_ID` agree in either hash."""
     return not set(a.split(":")[1:]).isdisjoint(b.split(":")[1:])

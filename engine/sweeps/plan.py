@@ -61,6 +61,7 @@ class Plan:
     def _in_region(self, region: int) -> int:
         """The number of chunks in a region."""
         rest = self._begin(region + 1) - self._begin(region) - self.small
+        # The small first chunk, plus the remaining runs divided by the chunk size and rounded up.
         return 1 + -(-max(0, rest) // self.size)
 
     def _firsts(self) -> list[int]:
@@ -103,6 +104,7 @@ class Plan:
         small = self.firsts()
         yield from small
         first, total = set(small), self.chunks
+        # A golden-ratio stride spreads the chunks evenly; being coprime to the total, it visits each one once.
         stride = max(1, round(total * 0.381966))
         while gcd(stride, total) > 1:
             stride += 1

@@ -64,6 +64,7 @@ class Problems:
         return Problems(**{f.name: summary[f.name] for f in fields(Problems) if f.name in summary})
 
     def __add__(self, later: Problems) -> Problems:
+        """Add up the counts of two groups of runs, and keep the earliest error and the earliest warning."""
         return Problems(
             self.runs_failed + later.runs_failed,
             self.first_error or later.first_error,

@@ -68,7 +68,7 @@ def _unsupported(path: str, value: object, allowed: str) -> ScenarioError:
 
 
 def play_routes(scenario: Scenario) -> dict[str, Any]:
-    """Compute the deliveries and transmissions of a scenario with the static kernels, instead of simulating it.
+    """Compute a scenario's deliveries and transmissions directly from the routes of a converged network, without a run.
 
     Return a subset of the columns of `engine.run.batch.run_batch`. Only PSVR has `hops`. Raises: ScenarioError
     """

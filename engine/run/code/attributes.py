@@ -112,6 +112,7 @@ def _differences(name: str, old: Any, new: Any, depth: int, node: type) -> Itera
 
 
 def _is_equal(old: Any, new: Any) -> bool:
+    """Return whether two values have the same type and are equal. A comparison that raises counts as unequal."""
     try:
         return type(old) is type(new) and bool(old == new)
     except Exception:  # the protocol's own `__eq__`, or a container that contains itself

@@ -70,7 +70,7 @@ class Files:
         return None if file is None else Place(file, code.co_name, code.co_firstlineno)
 
     def of_layer(self, layer: Layer) -> list[str]:
-        """The files that declare a layer's state or one of its rules."""
+        """Return the names of the source files that define a layer's state, timer rules or message handlers."""
         places = map(self.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
         found = {place.file for place in places if place} | {self._modules.get(layer.state.__module__)}
         path = getattr(sys.modules.get(layer.state.__module__), "__file__", None)

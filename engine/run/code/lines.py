@@ -51,7 +51,10 @@ def recorded(
 
 @contextmanager
 def unfused(sim: Simulator) -> Iterator[None]:
-    """Disable loop fusion in the block, because a fused handler also runs parts of lines that no receiver reaches."""
+    """Make the simulator call each message handler once per receiver in the block, so that its lines can be traced.
+
+    A fused handler loops over all receivers of a broadcast, and also runs parts of lines that no receiver reaches.
+    """
     fused, sim.fused = sim.fused, dict.fromkeys(sim.fused)
     try:
         yield
@@ -72,6 +75,7 @@ def _statements(text: str) -> dict[int, range]:
     for node in ast.walk(ast.parse(text)):
         if isinstance(node, ast.If | ast.While | ast.For):
             last = (node.iter if isinstance(node, ast.For) else node.test).end_lineno or node.lineno
+            # Include a closing parenthesis that is on a line of its own.
             last += last < len(lines) and lines[last].lstrip().startswith(")")
         elif isinstance(node, ast.stmt) and not hasattr(node, "body") and not isinstance(node, ast.Match):
             last = node.end_lineno or node.lineno

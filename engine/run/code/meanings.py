@@ -64,7 +64,7 @@ class Meanings:
         return ""
 
     def given_by(self, statement: Any, variables: Mapping[str, Any]) -> dict[str, Meaning]:
-        """The meanings that an assignment or the head of a loop gives to variables."""
+        """Return what each variable that an assignment or a `for` loop sets stands for, such as "node", by its name."""
         match statement:
             case ast.Assign([target], value) | ast.AnnAssign(target, _, value):
                 return _unpacked(target, self.of(value, variables))

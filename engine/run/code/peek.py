@@ -117,6 +117,7 @@ def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, d
         count, items = base.__len__(value), list(islice(base.__iter__(value), MOST_SORTED))
         if count <= MOST_SORTED and all(type(x) is int or given_as(x) is Given.NODE for x in items):
             return listed("{", sorted(items), count, "}") if count else "set()"
+        # Other items are sorted as text, which is slow: allow 256, and an eighth of that per level of nesting.
         if count > 256 >> 3 * depth:
             return f"a set of {count:,} items"
         return listed("{", sorted(map(inner, items), key=lambda x: (len(x), x)), count, "}", lambda x, _: x)

@@ -31,7 +31,7 @@ class Target:
 
     @property
     def messages(self) -> Sequence[str]:
-        """The names in `sends`."""
+        """The names of the message types at whose sending the breakpoint stops, always as a sequence."""
         return (self.sends,) if isinstance(self.sends, str) else self.sends or ()
 
 
@@ -117,7 +117,10 @@ class Search:
             end, window_s = begin, 2 * window_s
 
     def _steps(self, begin: float, end: float) -> Iterator[tuple[Position, float]]:
-        """Replay from `begin` to `end` inclusive, and yield the end of each step with its `_Watch.first_hit`."""
+        """Replay the run from time `begin` to `end` inclusive, and yield (position after the step, hit) for each step.
+
+        `hit` is the engine's event count when a rule of that step first reached the breakpoint, or infinity if none did.
+        """
         before = nextafter(begin, -inf)
         run = self.start(before)
         while run.now < before and not run.advance(before, SLICE_EVENTS):
@@ -138,6 +141,7 @@ class Search:
                     yield Position(run.now, run.events), watch.first_hit
 
     def _check_time(self) -> None:
+        """Abort the search with _OutOfTime if the caller's `is_over` says that its time limit has passed."""
         if self.is_over():
             raise _OutOfTime
 

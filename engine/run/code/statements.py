@@ -43,7 +43,10 @@ class Statement:
         return None if self.body is None else line in self.body
 
     def include(self, node: Any, *, is_certain: bool) -> None:
-        """Add the assignments and calls of a statement on this line. `is_certain`: it runs whenever the line does."""
+        """Record the variables that the syntax node `node` assigns or may change, and the calls that it makes.
+
+        `is_certain` says that the node runs whenever its line does, unlike the body of a one-line `if`.
+        """
         parts = list(_own_parts(node))
         optional = [x.target for x in parts if isinstance(x, ast.NamedExpr)]
         for x in parts:

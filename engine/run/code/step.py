@@ -155,6 +155,10 @@ class _Calls:
         """Wrap a handler so that each call is traced and appended to `found`. `cause` says what triggers the handler."""
 
         def handle(st: Any, net: Any, v: int, *received: Any) -> None:
+            """Call the handler at node v, and record its message, executed lines, values and effects, even if it raises.
+
+            `received` is (neighbour slot, message) for a message handler, and empty for a periodic timer.
+            """
             self._outputs.clear()
             m = received[-1] if received else None
             timer = self._call_of(v, m)
@@ -179,6 +183,7 @@ class _Calls:
             values = LineValues(self.simulation, self._files, v, rule)
 
             def enter(frame: FrameType) -> None:
+                """Remember the source line at which the call first enters one of the protocol's files."""
                 entered.append(self._files.place_of_frame(frame))
 
             self.has_failed = True

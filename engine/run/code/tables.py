@@ -57,6 +57,7 @@ def _table(
     group = [field for field in group if not field.axes or values[field.name] != []]
     old = {(c.field.name, _row_of(c.field, c.indices)): c.old for c in changes if c.field in group}
     starts = {field.name: field.kind.initial(simulation.sim.st.env, v) for field in group}
+    # A store, such as a message buffer, shows only the rows that differ from their initial values.
     is_store, has_unused = not MEANINGFUL.issuperset(axes), False
     entries: list[Indices] = []
     for at in _indices(simulation, v, group[0].axes, values[group[0].name]) if group else ():
@@ -67,10 +68,12 @@ def _table(
             entries.append(row)
         else:
             break
+    # Changed rows take priority when the table is cut to MOST_ROWS.
     changed = (at for _, at in old if len(at) == len(axes))
     rows = list(dict.fromkeys([*islice(changed, MOST_ROWS), *entries]))
 
     def cell(field: Field, at: Indices) -> dict[str, str | None]:
+        """Return the text of a variable's entry in the row `at`, and its old text if the rule has changed the entry."""
         was = words.entry(simulation, v, field, old[field.name, at]) if (field.name, at) in old else None
         return {"value": words.entry(simulation, v, field, _read(field, values[field.name], at)), "old": was}
 
@@ -101,7 +104,10 @@ def _row_of(field: Field, indices: Indices) -> Indices:
 def _indices(
     simulation: Simulation, v: int, axes: tuple[str, ...], value: Any, outer: Indices = ()
 ) -> Iterator[Indices]:
-    """The indices of a variable's entries that are in use, below the indices `outer`."""
+    """Yield the index tuple of each entry in use in `value`, the nested lists of one variable of node v.
+
+    `axes` names the remaining dimensions, and `outer` holds the indices that the recursion has already fixed.
+    """
     if not axes:
         yield outer
         return
@@ -112,7 +118,10 @@ def _indices(
 
 
 def _in_use(simulation: Simulation, v: int, axis: str, outer: Indices) -> Any:
-    """Return the number of entries at the start of this axis that are in use, or None if all are."""
+    """Return how many leading entries of a table dimension node v uses, or None if it uses all of them.
+
+    The axis "pos" has the node's own ring positions, and "near" has those of the neighbour in slot `outer[-1]`.
+    """
     if axis == "channel" and not simulation.spec.by_content:
         return max(1, len(simulation.topics.names))
     keys = [layer.key for layer in simulation.spec.layers if layer.state is Ring]

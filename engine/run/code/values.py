@@ -36,6 +36,7 @@ class _Series:
     omitted: int = 0
 
     def add(self, text: str) -> None:
+        """Append a value, or count a repetition of the last value. If the list is full, replace its last value."""
         if self.values and self.values[-1]["value"] == text:
             self.values[-1]["times"] += 1
             return
@@ -75,7 +76,7 @@ class LineValues:
         self._left, self._skipped = MOST_STATEMENTS, 0
 
     def as_plain(self) -> dict[str, Any]:
-        """The values so far, and the number of executed lines that were not described."""
+        """Return the recorded values by file, line and name as JSON data, and the number of lines beyond the limit."""
         values = [
             {"file": file, "line": line, "name": name, "values": series.values, "omitted": series.omitted}
             for (file, line, name), series in self._found.items()
@@ -106,6 +107,7 @@ class LineValues:
         if frame.f_lineno > function.line:  # a generator from an earlier rule continues
             return
         call = _Call(file, function, Meanings(self._declared), self._site_of(frame))
+        # Infer which parameters are nodes or slots: from a rule's signature (st, net, v, j), or from the caller.
         given: list[Meaning] = ["", "", "node", "slot"] if code is self._rule and not self._calls else []
         if call.site and frame.f_back and isinstance(call.site[1].func, ast.Name):
             caller, arguments, outer = call.site[0], call.site[1].args, frame.f_back.f_locals

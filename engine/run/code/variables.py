@@ -30,6 +30,7 @@ class NodeState:
         self._copies = [(key, field, _copy(self._read(key, field))) for key, field in declared]
 
     def _read(self, key: str, field: Field) -> Any:
+        """Return this node's current value of a state variable of the layer `key`."""
         return getattr(getattr(self._sim.st, key), field.name)[self._v]
 
     def changes(self) -> Iterator[Change]:
@@ -40,6 +41,7 @@ class NodeState:
 
 
 def _copy(value: Any) -> Any:
+    """Return a deep copy of a node's variable, so that later changes by a rule do not affect the copy."""
     if isinstance(value, LongRows):
         return LongRows.from_plain(value.as_plain())
     if isinstance(value, list):
@@ -50,6 +52,7 @@ def _copy(value: Any) -> Any:
 def _differences(old: Any, new: Any, indices: tuple[int, ...]) -> Iterator[tuple[tuple[int, ...], Any, Any]]:
     """Yield (indices, old value, new value) for each entry that differs between two nested lists."""
     if isinstance(old, LongRows) and isinstance(new, LongRows):  # only stored entries can differ
+        # The key of a stored entry has its row in the high bits, and its index in the low PLACE bits.
         slots = {row.first >> PLACE: j for j, row in enumerate(new)}
         for j, i in sorted((slots[place >> PLACE], place % (1 << PLACE)) for place in new.stored):
             yield from _differences(old[j][i], new[j][i], (j, i))

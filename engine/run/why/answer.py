@@ -95,6 +95,7 @@ def why(
     watch = TableWatch(run, publication.number, publication.channel, missed)
     sent_at, unroutable = _watch_sends(run, publication.number, files or Files(run.protocol))
     run.watch("publications")
+    # Replay up to the publication, and record the tree, the failures and the network at that moment.
     events = run.events
     if not _advance(run, publication.t, MOST_EVENTS):
         problem = "the run would have to be replayed for too long"
@@ -106,6 +107,7 @@ def why(
     cut = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
     network = NetworkMap.of(run.simulation)
     records = run.drain()
+    # Replay the publication's spread, and collect the evidence from its trace.
     left = _replay_publication(
         run, publication, now, events + MOST_EVENTS, records, missed - set(waiting or ())
     )
@@ -135,6 +137,7 @@ def why(
         unroutable,
         run.protocol.overlays.get("store", {}).keys() == {"publication"},
     )
+    # To test whether a loss is to blame, replay once more with the lost messages delivered.
     if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
@@ -163,6 +166,7 @@ def _watch_sends(run: Run, number: int, files: Files) -> tuple[dict[int, Place],
     unroutable: list[Unroutable] = []
 
     def note(output: Output) -> None:
+        """Record the source line of a send of this publication, and the message if no route to its target existed."""
         if number not in publications_in(output.message):
             return
         if output.place is not None:
@@ -199,6 +203,7 @@ def _replay_publication(
     left.note(run.simulation, publication, missed)
 
     def advance(t: float) -> bool:
+        """Simulate until time t within the remaining event budget. Return False if the budget ran out."""
         return _advance(run, t, max(1, last_event - run.events))
 
     def waiting() -> set[int]:
@@ -240,6 +245,7 @@ def _originator_finder(
         return found if done else None
 
     def told_by(look: Look, entry: int) -> int:
+        """Return the node that started the chain of messages that last changed this table entry, or NONE if unknown."""
         found = replayed()
         change = found and found.latest(look.node, entry, (look.t, look.event))
         if not found or not change:

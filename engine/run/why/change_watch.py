@@ -87,6 +87,7 @@ class ChangeWatch:
         sim, shown, moves = self._sim, self._shown, self._run.scenario.mobility.moves
 
         def handle(st: Any, net: Any, v: int, *rest: Any) -> None:
+            """Call the rule at node v, and record any change of its watched values. `rest` is empty for a timer."""
             if beginning is not None:
                 self._beginnings[sim.cause] = beginning
             if v not in shown:
@@ -121,6 +122,7 @@ class ChangeWatch:
             return None
 
         def handle_all(st: Any, net: Any, receivers: list[tuple[int, int]], m: Any) -> None:
+            """Deliver broadcast m to the (node, slot) receivers: in one call, or one by one if any of them is watched."""
             if all(w not in self._shown for w, _ in receivers):
                 fused(st, net, receivers, m)
             else:

@@ -89,10 +89,11 @@ def responsible(looks: Sequence[Look], v: int, branches: bool) -> tuple[Look, in
 
 
 def duties(look: Look, branches: bool) -> dict[int, int]:
-    """Map each table entry that a node had to follow to the end of the ring segment that the entry had to cover.
+    """Return which ring segments a node had to forward the publication to, as {table entry's key: end of the segment}.
 
-    A publication that branches does so at every own position before its end point `ep`. Any other goes around the ring from
-    `start` to `start`. Both begin at the publisher's first position.
+    `look` is the node's table when it handled the message. If the protocol `branches`, the node serves the segment after
+    each of its ring positions between the message's `goal` and its end point `ep`. Otherwise a single copy goes around the
+    ring from `start` to `start`. Both begin at the publisher's first position.
     """
     m, places = look.message, {key: entry.place for key, entry in look.entries.items()}
     keys = list(places)

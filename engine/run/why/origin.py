@@ -101,6 +101,7 @@ def facts(layer: Layer) -> Read:
     """Return a function that reads a node's facts in this layer, such as its parent, by label."""
 
     def read(simulation: Simulation, v: int) -> Shown:
+        """Return node v's displayed values in the layer by label, or {} if the node has not joined yet."""
         if v >= simulation.sim.n:
             return {}
         return {label: value for label, value, _ in views.facts(simulation, layer, v)}
@@ -115,6 +116,7 @@ def entries(layer: Layer, channel: int, now: float) -> Read:
     """
 
     def read(simulation: Simulation, v: int) -> Shown:
+        """Return the cells that affect routing in each row of node v's table, by row key; {} without a table or node."""
         if layer.table is None or v >= simulation.sim.n:
             return {}
         found = layer.table(simulation.state(), v, channel, now)

@@ -56,6 +56,7 @@ def left(case: Case, v: int) -> Reason | None:
     if not found:
         return None
     kind, departure = min(found, key=lambda way: way[1].t)
+    # If a copy arrived or was lost before v left, leaving is not the cause.
     chances = _heard(case, v) | ({case.rescued[v]} if v in case.rescued else set())
     if any((case.story.hops[k].end or 0.0) <= departure.t for k in chances):
         return None
@@ -80,6 +81,7 @@ def _went_off(case: Case, departure: Departure) -> str:
 
 
 def _when(departure: Departure) -> str:
+    """Return a sentence that says how long after the publication a node failed or unsubscribed."""
     return f"That was {departure.after_s:.1f} s after the publication."
 
 
@@ -150,6 +152,7 @@ def _silent_neighbours(case: Case, v: int) -> Reason | None:
     hops = case.story.hops
     if case.network is None or any(hop.to == v for hop in hops):
         return lost_to_it(case, v)
+    # `a + b - v` is the other end of a link of v.
     near = {a + b - v for a, b in case.network.links if v in (a, b)}
     had = {case.publisher} | {hop.to for hop in hops if hop.end is not None and not hop.lost}
     silent = sorted(near & had - {hop.node for hop in hops})
@@ -165,7 +168,10 @@ def suppressed(case: Case, v: int) -> Reason | None:
 
 
 def cut_short(case: Case, v: int) -> Reason | None:
-    """Report that the replay was too long to finish, because the later rules need all hops."""
+    """Return a placeholder explanation for subscriber v if the replay hit its event limit, and None otherwise.
+
+    The explanations that are tried after this one need all hops of the publication.
+    """
     if not case.is_cut_short:
         return None
     return Reason(
@@ -241,6 +247,7 @@ def not_passed_on(case: Case, v: int) -> Reason | None:
     common = next((w for w in up if w in down), NONE)
     if common == NONE:
         return None
+    # The tree path leads up from the publisher to the common ancestor, and down to v.
     way = up[: up.index(common) + 1] + down[: down.index(common)][::-1]
     had = {case.publisher} | {hop.to for hop in case.story.hops if hop.end is not None and not hop.lost}
     last = max(k for k, w in enumerate(way) if w in had)

@@ -48,6 +48,7 @@ def no_record(case: Case, v: int) -> Reason | None:
 
 
 def _is_search(message: object) -> bool:
+    """Return whether a message is routed by its `key` towards the node that stores the matching subscriptions."""
     return hasattr(message, "key")
 
 

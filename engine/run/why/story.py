@@ -87,6 +87,7 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
         story.hops.append(Hop(seq, cause, parents[seq], t, v, to, m, end, outcome))
         return len(story.hops) - 1
 
+    # A send is remembered; each reception or drop of it then becomes one hop.
     parents: dict[int, int] = {}
     for record in records:
         code = record[0]
@@ -121,6 +122,7 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
             if v not in story.delivered:
                 story.delivered[v] = t
                 story.arrivals[v] = hop
+    # Frames without an outcome are still in flight.
     for record in waiting.values():
         add(record, record[5], None, ON_ITS_WAY)
     for (seq, w), due in delayed.items():

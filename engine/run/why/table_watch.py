@@ -70,6 +70,7 @@ class TableWatch:
         """Wrap a rule so that it takes a snapshot after handling the publication, unless the node only relays it."""
 
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
+            """Handle message m at node v, and snapshot v's table if m is the watched publication and is meant for v."""
             rule(st, net, v, j, m)
             if m.publication == self.number and (not message.is_far or m.to in (v, NONE)):
                 self._look(v, m)

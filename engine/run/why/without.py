@@ -40,9 +40,11 @@ class Silence:
         return self._now
 
     def uniform(self, v: int) -> float:
+        """Return a constant instead of a random number, so that a replay does not consume the run's random stream."""
         return 0.5
 
     def send(self, *_: Any) -> None:
+        # Discard the output, so that replaying a rule does not affect the simulation.
         pass
 
     broadcast = unicast = after = deliver = count_routed = forward = repeat = add_to_counter = send
@@ -73,9 +75,10 @@ class Memories:
         self._by_timer[rule] = Memory(self._rows())
 
     def decisive(self, timer: Callable[..., None], read: Callable[[], Any]) -> int:
-        """Return the latest event without which the timer that just fired would have had another result, or NONE.
+        """Return the event of the latest message that changed the outcome of the timer that has just fired, or NONE.
 
-        `read` returns the result.
+        The node's rule calls since the timer's previous firing are replayed, each time without one message, until the
+        outcome differs. `read` returns the outcome from the node's state. The real state is restored afterwards.
         """
         memory, result, rows = self._by_timer.get(timer), read(), self._rows()
         if memory is None:
