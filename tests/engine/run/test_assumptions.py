@@ -115,7 +115,9 @@ def to_a(do, message, t=40, **more):
         ([to_a("delay", "UNSUB", by_s=9), to_a("delay", "SUB", by_s=9)], False),
     ],
 )
-def test_a_scheduling_command_voids_the_promises_only_if_it_reorders_messages(commands, reorders):
+def test_rescheduling_a_message_cancels_a_protocols_guarantees_only_if_it_reorders_messages(
+    commands, reorders
+):
     run = play(document_of("sf", PAIR, [*RESUBSCRIBE, *commands], 155), 41)
     for t in (41, 155):
         run.advance(t)
@@ -126,7 +128,7 @@ def test_a_scheduling_command_voids_the_promises_only_if_it_reorders_messages(co
     assert bool(run.publications[0].missing()) == reorders
 
 
-def test_the_outlook_treats_a_drop_message_command_as_message_loss():
+def test_the_recovery_outlook_treats_a_drop_message_command_as_message_loss():
     run = play(document_of("sf", PAIR, [*RESUBSCRIBE, to_a("drop", "SUB")], 155))
     assert (outlook(run), damage(run)) == (("unpromised", LOST), ["messages"])
 

@@ -27,7 +27,7 @@ RUNS = [{"seed": seed, "radio.loss": loss} for seed in (1, 2, 3) for loss in (0.
 
 
 @pytest.mark.slow
-def test_both_engines_give_the_same_rows() -> None:
+def test_a_batch_gives_the_same_result_rows_on_the_interpreted_and_the_compiled_engine() -> None:
     compiled = run_batch(BASE, RUNS, engine="compiled")
     interpreted = run_batch(BASE, RUNS, engine="interpreted")
     assert compiled.pop("method") == ["compiled"] * len(RUNS)
@@ -80,7 +80,7 @@ def test_an_invalid_run_becomes_a_row_with_its_error_message() -> None:
     assert "no such field" in columns["error"][2]
 
 
-def test_varied_does_not_modify_the_base_document() -> None:
+def test_varying_a_scenarios_fields_does_not_modify_the_base_document() -> None:
     assert varied(BASE, {"radio.loss": 0.5})["radio"] == {"loss": 0.5}
     assert "radio" not in BASE
     with pytest.raises(ScenarioError, match="no such field"):
@@ -125,7 +125,7 @@ def test_a_varied_field_path_may_contain_a_list_index() -> None:
 
 
 @pytest.mark.slow
-def test_a_position_based_protocol_has_the_same_digest_with_and_without_drawing() -> None:
+def test_a_position_based_protocol_gives_the_same_digest_whether_or_not_a_layout_is_requested() -> None:
     document = BASE | {"protocol": {"name": "spine"}, "duration_s": 5.0}
     digests = []
     for drawn in (False, True):
@@ -135,7 +135,7 @@ def test_a_position_based_protocol_has_the_same_digest_with_and_without_drawing(
     assert digests[0] == digests[1]
 
 
-def test_threads_report_their_progress_in_order() -> None:
+def test_a_multi_threaded_batch_reports_its_progress_in_increasing_order() -> None:
     reported, overtaken = [], Event()
 
     def report(done: int) -> None:

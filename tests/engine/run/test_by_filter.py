@@ -21,7 +21,7 @@ OPTIONS = [
 ]
 
 
-def test_all_protocols_with_subscription_records_are_judged_incrementally():
+def test_protocols_with_subscription_tables_recheck_only_the_filters_that_changed():
     assert set(BY_FILTER) == {"brokers", "hash", "rb", "sb", "sf", "spine"}
 
 
@@ -50,7 +50,9 @@ def churn(protocol, params, seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "params"), [*((name, {}) for name in BY_FILTER), *OPTIONS], ids=str)
-def test_incremental_judging_gives_the_same_samples_as_judging_all_filters(protocol, params, monkeypatch):
+def test_rechecking_only_changed_filters_finds_the_same_wrong_variables_as_checking_all(
+    protocol, params, monkeypatch
+):
     def results():
         run = Run(churn(protocol, params, 1))
         run.advance(13)
@@ -68,7 +70,7 @@ def test_incremental_judging_gives_the_same_samples_as_judging_all_filters(proto
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", BY_FILTER)
-def test_four_times_the_topics_take_at_most_five_times_the_work(protocol):
+def test_checking_subscription_tables_for_4_times_the_topics_costs_at_most_5_times_the_work(protocol):
     def lines(count):
         """Count the Python lines that are executed while nodes subscribe to `count` channels."""
         events = [

@@ -168,7 +168,7 @@ def test_the_step_trace_of_psvr_shows_the_routing_of_figure_5_in_the_paper():
         assert line_at(PSVR, place["line"]).startswith("net.unicast(v, j, Pub(p, goal, new_ep")
 
 
-def test_a_hop_names_the_source_line_that_sent_it_even_with_fused_handlers():
+def test_a_hop_names_the_source_line_that_sent_it_even_with_optimised_broadcast_handlers():
     run = played(LINE, 11.0)
     hops = as_plain(why(lambda _: Run(run.scenario), run.publications[0], run.now))["hops"]
     assert [(hop["rule"]["function"], line_at(FLOODING, hop["rule"]["line"])) for hop in hops] == [
@@ -177,7 +177,7 @@ def test_a_hop_names_the_source_line_that_sent_it_even_with_fused_handlers():
     ]
 
 
-def test_a_live_command_is_a_step_of_its_own():
+def test_an_interactive_command_is_traced_as_a_separate_step():
     run = played(LINE, 5.0)
     run.command({"do": "subscribe", "node": "0", "channel": "news"})
     run.command({"do": "subscribe", "node": "1", "channel": "news"})
@@ -243,7 +243,7 @@ def test_a_plug_in_is_traced_with_its_loaded_source_even_if_the_file_changes(own
     assert "mine.py" not in json.dumps(hidden)
 
 
-def test_without_timers_a_step_goes_to_the_next_command(own_registry, tmp_path):
+def test_single_stepping_a_protocol_without_timers_advances_to_the_next_command(own_registry, tmp_path):
     register(written(tmp_path))
     run = played({**GRID, "events": [{**GRID["events"][2], "t": 100}], "duration_s": 200}, 0.0)
     assert (run.step_event(), run.now, run.events) == (True, 60.0, 0)
@@ -252,13 +252,13 @@ def test_without_timers_a_step_goes_to_the_next_command(own_registry, tmp_path):
     assert not run.step_event()
 
 
-def test_a_statement_is_marked_with_all_its_lines():
+def test_a_step_trace_marks_all_lines_of_an_executed_multi_line_statement():
     text = "def f():\n    if (\n        a\n    ):\n        g(\n            1,\n        )\n    h()\n"
     assert whole_statements(text, [3]) == [2, 3, 4]
     assert whole_statements(text, [5, 8]) == [5, 6, 7, 8]
 
 
-def test_changes_are_detected_in_the_long_table_rows_of_a_dense_network():
+def test_a_step_trace_detects_changes_in_the_sparsely_stored_rows_of_a_dense_network():
     sim = played(examples.scenario("psvr-fig5"), 0.0).simulation.sim
     key, field = next((key, f) for key, f in storage.columns(sim.spec) if f.axes == ("slot", "near"))
     rows = getattr(getattr(sim.st, key), field.name)[0] = LongRows([70, 70], 0)
@@ -393,7 +393,7 @@ def indices(variable):
 
 
 @pytest.mark.slow
-def test_a_node_field_omits_the_node_name_if_it_equals_the_index():
+def test_a_traced_node_number_is_shown_without_its_name_if_the_name_equals_the_number():
     run = played({**LINE, "protocol": {"name": "single-tree"}}, 5.0)
     fields = [f for _ in range(30) for out in next_call(run)["outputs"] for f in out["message"]["fields"]]
     roots = {f["value"] for f in fields if f["name"] == "root"}

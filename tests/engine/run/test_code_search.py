@@ -75,7 +75,7 @@ def test_forward_and_backward_search_stop_at_exactly_the_steps_with_the_breakpoi
     assert backward == expected[::-1]
 
 
-def test_a_search_without_a_hit_says_how_far_it_looked():
+def test_a_breakpoint_search_without_a_hit_reports_the_time_that_it_reached():
     never = Target({FLOODING: [line_of("net.deliver(")]}, node="0")
     assert search(never).forwards(Position(0.0, 0), 9.0) == Outcome(None, 9.0)
     assert search(never).backwards(Position(9.0, 999), 100) == Outcome(None, 0.0)
@@ -103,7 +103,7 @@ def test_a_traced_call_names_the_senders_slot_and_marks_its_changes_in_the_table
     assert [row["label"] for row in by_slot["rows"]] == ["0 (0)", "1 (2)"]
 
 
-def test_tables_list_only_the_ring_positions_that_a_node_has():
+def test_the_state_tables_of_a_traced_call_list_only_the_nodes_own_ring_positions():
     """The ring follows a spanning tree of the triangle, so it has 4 positions, although the nodes have 6 slots."""
     links = [["a", "b"], ["b", "c"], ["a", "c"]]
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in "abc"], "links": links}

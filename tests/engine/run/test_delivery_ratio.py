@@ -82,7 +82,7 @@ FLOOD = Layer("flood", state=Flood, on={Publish: on_publish, Pub: on_pub})
 
 @pytest.mark.slow
 @pytest.mark.parametrize("duration_s", [3, 12, 40])
-def test_independent_loss_on_a_line_gives_the_known_ratio_for_every_deadline(duration_s):
+def test_independent_loss_on_a_line_gives_the_analytic_delivery_ratio_for_any_run_duration(duration_s):
     """A publication crosses four links that each lose a fifth, and needs a second for that."""
     found = []
     for deliver_s in (2.0, 30.0, 60.0):
@@ -113,7 +113,7 @@ def test_independent_loss_on_a_line_gives_the_known_ratio_for_every_deadline(dur
 
 
 @pytest.mark.slow
-def test_the_deliveries_of_aodv_equal_those_of_a_much_longer_run():
+def test_a_short_aodv_run_reports_the_same_deliveries_as_a_much_longer_run():
     """AODV needs many seconds to give up on a publication, and a fraction of a second to deliver it."""
     unfinished = 0
     for seed in range(6):
@@ -171,7 +171,7 @@ def test_a_stored_publication_counts_as_expected_but_not_delivered():
     assert "Deliveries: 1 of 2 (1 kept)." in repr(run)
 
 
-def test_the_counts_after_a_fault_include_unfinished_publications():
+def test_the_delivery_counts_of_a_fault_include_publications_still_in_transit_at_the_end():
     fault = {"t": 60, "do": "fail-link", "link": ["10", "11"]}
     report = ringcast.run(line("shen", (1, 9), [fault, *publish(60.1)], 60.5)).report
     last = report["stabilisation"]["faults"][-1]
@@ -227,7 +227,7 @@ def test_per_delivery_metrics_include_subscribers_that_were_unreachable_at_first
     assert (row["expected"], row["hops_per_delivery"], row["transmissions_per_delivery"]) == (1, 6, 6)
 
 
-def test_the_requests_to_a_failed_node_are_counted():
+def test_publish_and_subscribe_requests_to_a_failed_node_are_counted_as_ignored():
     failed = {"t": 5, "do": "fail-node", "node": "0"}
     report = ringcast.run(line("flooding", (0, 1), [failed, *publish(11, 12)], 13)).report
     assert (report["ignored_requests"], report["delivery"]["publications"]) == (3, 0)
@@ -257,7 +257,7 @@ def test_most_events_limits_how_far_a_report_simulates_beyond_the_current_time()
     assert "reached the limit" in limited["warnings"][-1]
 
 
-def test_a_row_warns_of_events_that_are_stored_for_a_subscriber_out_of_reach():
+def test_a_result_row_warns_of_publications_still_stored_for_an_unreachable_subscriber():
     cut = {"t": 39, "do": "fail-link", "link": ["10", "11"]}
     row = play_one(
         line("mft", (1, 11), [cut, *publish(40)], 50, delay_s=0.01), {}, "interpreted", judged=False
@@ -267,7 +267,7 @@ def test_a_row_warns_of_events_that_are_stored_for_a_subscriber_out_of_reach():
 
 
 @pytest.mark.parametrize(("end_s", "warns"), [(None, True), (9, False)])
-def test_a_row_warns_if_many_deliveries_on_a_shared_medium_follow_the_workloads_end(end_s, warns):
+def test_a_result_row_warns_if_many_deliveries_on_a_shared_medium_occur_after_the_load_ends(end_s, warns):
     workload = {"publishers": ["0"], "subscribers": ["2"], "rate_per_s": 40, "subscribe_s": 0, "start_s": 5}
     document = line("flooding", (), [], 6) | {
         "topology": {"kind": "line", "n": 3},

@@ -91,7 +91,7 @@ def test_the_random_scenarios_cover_every_delivery_state():
 
 
 @pytest.mark.slow
-def test_the_random_scenarios_expose_a_wrong_rule_that_times_deliveries_out():
+def test_the_random_scenarios_would_detect_a_faulty_timeout_based_rule_for_missed_deliveries():
     caught = {name for name in PUBLISHING for seed in SEEDS if any(contradictions(name, seed, five_seconds))}
     assert {"aodv", "mft"} < caught
 

@@ -49,7 +49,7 @@ def test_a_flood_on_three_nodes_has_the_precomputed_bytes_air_time_and_energy():
     assert used["listening_j"] == pytest.approx([RECEIVE_W * s for s in used["listening_s"]])
 
 
-def test_under_an_unfair_scheduler_a_broadcast_is_one_frame():
+def test_a_broadcast_costs_the_bytes_of_one_frame_even_under_the_unfair_scheduler():
     used = burst(radio={"kind": "ideal", "order": "random", "delay_s": 0.001, "worst_delay_s": 0.01})
     assert used["bytes"] == [PUB] * 3
     assert used["receiving_s"] == pytest.approx([k * PUB * BYTE_S for k in (1, 2, 1)])
@@ -79,7 +79,7 @@ def test_a_node_uses_no_radio_time_or_energy_while_it_is_off():
     assert list(on_s) == pytest.approx([7, 10, 7, 4])
 
 
-def test_a_node_never_receives_longer_than_it_is_on():
+def test_a_nodes_receiving_time_never_exceeds_the_time_for_which_it_is_switched_on():
     events = [publish(str(v), 0.001) for v in range(1, 9)]
     use = radio_use(play(document_of("flooding", {"kind": "star", "n": 9}, events, 0.005)).simulation)
     assert 8 * PUB * BYTE_S > 0.005
@@ -142,7 +142,7 @@ def test_sending_and_receiving_times_on_a_shared_medium_match_the_trace(protocol
     assert sum(expected) < sum(end - begin for spans in near for begin, end in spans) - 1e-4, "some overlap"
 
 
-def test_each_fragment_has_headers_and_an_ack():
+def test_each_fragment_of_a_large_message_costs_the_bytes_of_its_headers_and_an_ack():
     """A fragment has 17 + 5 bytes of headers and up to 111 of the message."""
     pair = {"kind": "explicit", "nodes": [{"id": v, "x": 5 * int(v), "y": 0} for v in "01"], "range_m": 9}
     radio = {**STANDARD, "payload_bytes": 200, "tx_dbm": -10}
@@ -155,7 +155,7 @@ def test_each_fragment_has_headers_and_an_ack():
     assert use.energy_j[0] == pytest.approx(0.03696 * use.air_time_s[0] + RECEIVE_W * use.receiving_s[0])
 
 
-def test_nobody_overhears_an_access_link():
+def test_other_nodes_do_not_overhear_frames_between_a_client_and_its_router():
     events = [subscribe("c0", t=1), publish("c1", 2)]
     run = play(document_of("hash", LINE, events, 3, clients={"at": ["0", "2"]}), trace="all")
     sent, got = Counter(), Counter()
@@ -171,7 +171,7 @@ def test_nobody_overhears_an_access_link():
 
 
 @pytest.mark.slow
-def test_a_node_out_of_reach_receives_nothing():
+def test_a_node_out_of_radio_range_spends_no_time_receiving():
     run = play(subscriber_away(40), 22)
     s, before = run.network.index("s"), radio_use(run.simulation)
     run.advance(38)
@@ -191,7 +191,7 @@ def test_reading_the_counters_or_resuming_a_snapshot_does_not_change_the_radio_u
         assert radio_use(each.simulation) == radio_use(play(document).simulation)
 
 
-def test_a_snapshot_without_radio_counters_fails_can_resume_and_counts_from_zero():
+def test_can_resume_rejects_a_snapshot_without_radio_counters_and_resuming_counts_from_zero():
     document = document_of("flooding", LINE, [], 8)
     saved = play(document, 5).snapshot()
     assert Run.can_resume(saved)
@@ -204,7 +204,7 @@ def test_a_snapshot_without_radio_counters_fails_can_resume_and_counts_from_zero
     assert total["air_time_s"] + total["receiving_s"] + total["listening_s"] == pytest.approx(3 * 3)
 
 
-def test_report_and_metrics_have_the_sums_and_the_busiest_node():
+def test_report_and_metrics_give_the_total_radio_use_and_that_of_the_busiest_node():
     document = document_of("flooding", LINE, [publish("0", 3)], 5)
     report, row = run_report(play(document))["radio_use"], play_one(document, {})
     nodes, total = report["nodes"], report["total"]

@@ -106,7 +106,7 @@ def test_a_recovery_is_final_after_the_layers_stay_legitimate_for_a_round() -> N
     assert found == [(False, True, False), (True, None, False), (True, None, True)]
 
 
-def test_simple_routing_does_not_promise_to_heal() -> None:
+def test_the_comparison_metrics_report_that_simple_routing_does_not_guarantee_recovery() -> None:
     asked = {**document("simple-routing"), "topology": {"kind": "line", "n": 12}}
     asked["events"].append({"t": 65, "do": "restore-node", "node": "5"})
     run = Run(load_scenario(asked), trace="none")

@@ -46,7 +46,7 @@ def stop(run, way):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
-def test_a_full_table_stops_the_run_at_the_same_event_for_any_step_size_or_judging(case):
+def test_a_full_table_stops_the_run_at_the_same_event_for_any_step_size_with_or_without_judges(case):
     expected = stop(start(case, judged=True), at_once)
     assert "too small" in expected[-1]
     assert {stop(start(case), way) for way in WAYS} == {expected}
@@ -73,7 +73,7 @@ def test_a_full_table_stops_the_run_at_the_next_second_command_or_scenario_end(c
         assert stop(run, way) == stop(Run(run.scenario, saved=run.snapshot(), judged=False), way) == found
 
 
-def test_a_live_corruption_does_not_hide_a_table_that_was_full_before():
+def test_a_corrupt_command_does_not_suppress_the_error_for_a_table_that_was_already_full():
     run = start("full-table-gnp")
     run.advance(0.9)
     with pytest.raises(ScenarioError, match="too small"):

@@ -40,7 +40,9 @@ def picture(run: Run) -> tuple[list[int], list[int]]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("fault", "where", "command"), FAULTS)
-def test_a_fault_is_hidden_until_it_is_found(fault: str, where: list[str], command: dict[str, Any]) -> None:
+def test_the_fault_hunt_game_hides_a_fault_until_a_guess_locates_it(
+    fault: str, where: list[str], command: dict[str, Any]
+) -> None:
     hidden, shown = after({"do": "plant", "fault": fault, "where": where}), after(command)
     calm = picture(after({"do": "note", "text": "nothing"}))
     for guess, close in [(["5"], False), (["1", "2"], True)]:
@@ -54,7 +56,7 @@ def test_a_fault_is_hidden_until_it_is_found(fault: str, where: list[str], comma
     assert hidden.counts == shown.counts
 
 
-def test_a_correct_guess_after_giving_up_is_ignored() -> None:
+def test_the_fault_hunt_game_ignores_a_correct_guess_after_giving_up() -> None:
     run = after({"do": "plant", "fault": "silent-node", "where": ["2"]})
     assert hunt_of(Run(run.scenario)) is None, "not before its time"
     for where in ([], ["2"]):

@@ -48,7 +48,7 @@ def assert_exact(run):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ORDERS)
-def test_each_listed_copy_of_several_broadcasts_can_be_dropped_individually(order):
+def test_each_in_flight_copy_of_several_broadcasts_can_be_dropped_individually(order):
     radio = {"delay_s": 0.25, "order": order, "worst_delay_s": 2}
     events = act("delay", 10.05, by_s=5), act("drop", 10.05, to="D", nth=2)
     run = paused(flood(*events, publications=3, radio=radio), 10.125)
@@ -58,7 +58,7 @@ def test_each_listed_copy_of_several_broadcasts_can_be_dropped_individually(orde
     assert selectable[-1].is_held
 
 
-def test_listed_messages_of_clients_and_of_several_layers_can_be_dropped_individually():
+def test_in_flight_messages_of_clients_and_of_several_layers_can_be_dropped_individually():
     events = [subscribe("c0"), publish("c1", 20), publish("c1", 20)]
     document = document_of("hash", GRID, events, 30, clients={"count": 2}, radio={"delay_s": 0.4})
     selectable = assert_exact(paused(document, 20.1))
@@ -80,7 +80,7 @@ def test_messages_due_at_the_current_instant_cannot_be_selected_by_a_command():
     assert set(copies[2:]) <= set(assert_exact(run))
 
 
-def test_a_message_of_a_removed_node_cannot_be_selected():
+def test_an_in_flight_message_of_a_removed_node_cannot_be_selected_by_a_command():
     run = paused(flood({"t": 10.1, "do": "remove-node", "node": "C"}), 10.125)
     assert [run.network.ids[one.copy.receiver] for one in assert_exact(run) if one.name == "PUB"] == [
         "D",
@@ -96,7 +96,7 @@ def test_a_shared_medium_lists_no_messages_in_flight_and_rejects_drop_message():
         aimed(run, {"do": "drop-message", "from": a, "to": b, "message": "PUB"}, 0)
 
 
-def test_only_scheduling_commands_accept_a_sequence_number():
+def test_only_commands_that_deliver_delay_or_drop_a_message_accept_its_sequence_number():
     with pytest.raises(ScenarioError, match="only these commands"):
         aimed(paused(flood(), 10.125), {"do": "fail-node", "node": "B"}, 0)
 

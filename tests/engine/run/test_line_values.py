@@ -34,7 +34,7 @@ def by_text(call, file):
     return {line_at(file, line).partition("  #")[0]: text for line, text in by_line(call, file).items()}
 
 
-def test_each_kind_of_python_statement_shows_its_expected_values(own_registry, capsys):
+def test_the_line_tracer_records_the_expected_values_for_each_kind_of_python_statement(own_registry, capsys):
     loaded(CASES)
     (call,) = traced(played(LINE | {"protocol": {"name": "cases"}}, 2))["calls"]
     lines = enumerate(CASES.split("\n"), 1)
@@ -42,7 +42,7 @@ def test_each_kind_of_python_statement_shows_its_expected_values(own_registry, c
     assert capsys.readouterr().out == "", "no method of Nosy is called"
 
 
-def test_psvr_route_shows_the_values_of_figure_5_in_the_paper():
+def test_the_line_tracer_shows_the_values_of_the_papers_figure_5_for_psvr_routing():
     """The ring is r e c a c e d b d e. The publisher d has the positions 6 and 8, and a (3) and b (7) subscribe."""
     run = played(examples.scenario("psvr-fig5"), 23.9999)
     call = next_call(run)
@@ -59,7 +59,7 @@ def test_psvr_route_shows_the_values_of_figure_5_in_the_paper():
     assert own.isdisjoint({"pos", "parent", "theirs"})
 
 
-def test_a_declared_rule_shows_the_state_that_it_writes():
+def test_the_line_tracer_shows_the_state_variables_that_a_rule_writes():
     call = next_call(played(FLOODED_LINE, 10.0005))
     found = by_text(call, FLOODING)
     assert found["def on_pub(st: FloodState, net: Net, v: int, j: int, m: Pub) -> None:"] == (
@@ -80,7 +80,7 @@ def test_line_values_of_a_python_method_show_node_names_and_changed_containers(o
     assert [table["files"] for table in call["tables"]] == [["mine.py"]] * 2
 
 
-def test_lines_beyond_the_statement_limit_get_no_values_but_are_counted(monkeypatch):
+def test_the_line_tracer_only_counts_the_lines_beyond_its_statement_limit(monkeypatch):
     monkeypatch.setattr(values, "MOST_STATEMENTS", 2)
     call = next_call(
         played(FLOODED_LINE, 10.0015)

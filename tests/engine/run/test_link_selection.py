@@ -48,7 +48,7 @@ def generated(radio, name="shen", **more):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("setting", "delivered"), [("auto", 176), ("off", 28)])
-def test_psvr_delivers_everything_on_selected_links(setting, delivered):
+def test_psvr_delivers_every_publication_when_link_selection_excludes_the_weak_links(setting, delivered):
     run = Run(load_scenario({**WEAK_NETWORK, "link_selection": setting}), judged=False, drawn=False)
     run.advance(170)
     delivery = run_report(run)["delivery"]
@@ -97,7 +97,7 @@ def test_the_selected_hello_timeout_scales_with_the_hello_period():
     assert run_on(ONE_WEAK, params={"hello_s": 2}).selected["hello_timeout_s"] == 12.8
 
 
-def test_commands_and_the_duration_do_not_change_the_selection():
+def test_link_selection_does_not_depend_on_the_scenarios_commands_or_duration():
     """A session changes both, and its document must replay the same run."""
     loss = [{"t": 0, "do": "set-loss", "loss": 0.5}]
     assert run_on([[1, 1]] * 4, events=loss).selected == {}
@@ -105,17 +105,17 @@ def test_commands_and_the_duration_do_not_change_the_selection():
 
 
 @pytest.mark.parametrize(("ratio", "timeout_s"), [(0.75, 6.4), (0.5, 9.6), (0.3, 16), (0.1, 19.2)])
-def test_equally_weak_links_get_only_a_longer_timeout(ratio, timeout_s):
+def test_link_selection_only_raises_the_hello_timeout_if_all_links_are_equally_weak(ratio, timeout_s):
     """Four links time out in at most 2 % of the periods: 4 · 0.25^6, 4 · 0.5^9 and 4 · 0.7^16 are below 0.02."""
     assert run_on([[ratio, ratio]] * 4).selected == {"hello_timeout_s": timeout_s}
 
 
-def test_a_uniform_loss_gets_only_a_longer_timeout():
+def test_link_selection_only_raises_the_hello_timeout_under_a_uniform_loss_rate():
     assert generated({"loss": 0.2}).selected == {"hello_timeout_s": 6.4}
     assert generated({"loss": 0.01}).selected == generated({"kind": "unit-disk"}).selected == {}
 
 
-def test_the_log_distance_radio_gets_its_own_thresholds_unless_many_nodes_move():
+def test_link_selection_uses_the_log_distance_radios_thresholds_unless_many_nodes_move():
     radio, values = {"kind": "log-distance"}, {"quality_in": 0.95, "quality_out": 0.2}
     assert generated(radio).selected.items() >= values.items()
     assert generated(radio, mobility=WALK | {"nodes": 3}).selected.items() >= values.items()
@@ -187,7 +187,7 @@ def test_a_sweep_prints_the_link_selection_note_before_it_starts(tmp_path, capsy
 @pytest.mark.parametrize(
     ("bridge", "is_slow"), [(1, False), (0.95, False), (0.9, True), (0.85, True), (0.4, True)]
 )
-def test_the_selection_note_warns_of_a_slow_start_if_a_weak_link_is_needed(bridge, is_slow):
+def test_the_link_selection_note_warns_of_a_slow_start_if_connectivity_needs_a_weak_link(bridge, is_slow):
     note = run_on([[1, 1], [1, 1], [bridge, bridge], [0.1, 0.1]]).selection_note
     assert ("a minute or more" in note) == is_slow
 
@@ -198,7 +198,7 @@ def test_the_warning_about_an_unusable_link_does_not_suggest_a_lower_threshold()
     assert "quality_in" not in warning
 
 
-def test_a_lone_quality_out_is_checked_against_the_selected_threshold():
+def test_quality_out_without_quality_in_is_validated_against_the_automatic_quality_in():
     run = run_on(ONE_WEAK, params={"quality_out": 0.6})
     assert (run.selected["quality_in"], run.params["quality_out"]) == (0.9, 0.6)
     assert run_report(run)["warnings"] == []
@@ -241,6 +241,6 @@ def test_link_selection_averages_a_trace_over_time_and_ignores_the_run_duration(
     assert with_bridge(rows, duration_s=0.5).selected == run.selected
 
 
-def test_the_timeout_suits_a_link_that_is_weak_only_at_the_start():
+def test_the_selected_hello_timeout_allows_for_a_link_that_is_weak_only_at_the_start():
     """0.5^6 is below 0.02, and 0.5^3 is not. The bridge's overall mean would need no longer timeout."""
     assert with_bridge([(0, 0.5), (30, 1)], other=1).selected == {"hello_timeout_s": 6.4}

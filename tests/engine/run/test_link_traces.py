@@ -80,7 +80,7 @@ def test_each_link_direction_delivers_the_share_of_frames_that_its_trace_specifi
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
-def test_a_flood_is_expected_at_and_reaches_exactly_the_nodes_that_the_trace_connects(seed):
+def test_a_flood_reaches_exactly_the_nodes_that_the_link_trace_connects_and_expects_no_others(seed):
     ratios = {
         link: [[t, r, r] for t, r, _ in rows] for link, rows in random_ratios(seed, (0, 0, 0, 1)).items()
     }
@@ -107,7 +107,7 @@ def test_a_flood_is_expected_at_and_reaches_exactly_the_nodes_that_the_trace_con
         ("mft", "measured"),
     ],
 )
-def test_both_engines_have_the_same_digest_and_show_the_same_links(protocol, radio):
+def test_both_engines_give_the_same_digest_and_link_states_for_a_link_trace(protocol, radio):
     events = [
         {"t": 12, "do": "fail-link", "link": ["a", "b"]},
         {"t": 20, "do": "loss-burst", "loss": 0.5, "duration_s": 7, "nodes": ["c"]},
@@ -161,7 +161,7 @@ def test_the_map_shows_absent_and_one_way_links_and_the_present_ratios():
     assert seen == [(AWAY, [(0, 0)]), (2, [(0, 0.5)]), (3, [(1, 0.75)])]
 
 
-def test_a_link_works_only_while_neither_the_trace_nor_a_command_keeps_it_down():
+def test_a_link_works_only_while_neither_the_link_trace_nor_a_command_has_failed_it():
     events = [
         {"t": 5, "do": "fail-link", "link": ["a", "b"]},
         {"t": 25, "do": "restore-link", "link": ["a", "b"]},
@@ -176,7 +176,7 @@ def test_a_link_works_only_while_neither_the_trace_nor_a_command_keeps_it_down()
 
 
 @pytest.mark.slow
-def test_the_layers_recover_from_a_change_and_only_lossy_traces_void_the_promises():
+def test_layers_recover_from_a_link_trace_change_and_only_lossy_traces_cancel_the_guarantees():
     ring = {"ab": [[30, 0, 0]], "bc": [], "cd": [], "ad": [[0, 0, 0], [30, 1, 1]]}
     run = Run(scenario(ring, "psvr2"))
     run.advance(29)
@@ -210,7 +210,7 @@ def test_an_invalid_or_incompatible_link_trace_is_rejected_with_its_path(ratios,
     assert refusal.value.path == path
 
 
-def test_static_kernels_refuse_a_trace():
+def test_static_route_computation_rejects_a_network_with_a_link_trace():
     with pytest.raises(ScenarioError, match=r"topology\.trace"):
         check_routes(scenario({"ab": [[5, 0, 0]]}, "psvr"))
 

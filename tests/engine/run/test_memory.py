@@ -80,7 +80,7 @@ def test_the_node_count_suggested_by_the_memory_error_fits_and_one_more_does_not
 # --- limited by memory
 
 
-def test_by_memory_lifts_the_fixed_node_limit_only_inside_its_with_block() -> None:
+def test_limits_by_memory_lifts_the_fixed_node_limit_only_inside_its_with_block() -> None:
     with limits.by_memory(10**10):
         assert load_scenario(document("psvr", 20_001, "line")).network().n == 20_001
         with pytest.raises(ScenarioError, match="with 10 GB of memory"):
@@ -121,7 +121,7 @@ def test_a_network_whose_pairwise_signal_strengths_exceed_the_memory_is_rejected
         scenario.network()
 
 
-def test_storm_joins_stop_at_the_node_limit_unless_the_network_started_above_it(
+def test_a_fault_storm_adds_no_nodes_beyond_the_node_limit_unless_the_network_started_above_it(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(storm, "MAX_NODES", 6)
@@ -134,7 +134,7 @@ def test_storm_joins_stop_at_the_node_limit_unless_the_network_started_above_it(
 
 
 @pytest.mark.slow
-def test_sparse_tables_are_estimated_at_full_size_if_interpreted_or_corrupted(
+def test_the_memory_estimate_counts_sparse_tables_in_full_if_interpreted_or_corrupted(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     def allocate(*args: Any, **given: Any) -> None:
@@ -169,7 +169,9 @@ GROWS = {
         (document("mft", 3_600, "line") | GROWS, 34 * 10**8, True, "interpreted"),
     ],
 )
-def test_auto_takes_the_engine_that_has_enough_memory(monkeypatch, changes, memory, has_code, engine):
+def test_automatic_engine_choice_picks_the_engine_that_fits_into_memory(
+    monkeypatch, changes, memory, has_code, engine
+):
     def compiled(model, sample_s, before_compiling):
         if not has_code:
             before_compiling("the protocol")

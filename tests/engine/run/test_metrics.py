@@ -50,7 +50,7 @@ def test_healed_s_is_the_stabilisation_time_of_the_slowest_layer() -> None:
     assert play_one(asked | {"duration_s": 41}, {})["healed_s"] is None
 
 
-def test_messages_count_for_the_node_that_sent_them() -> None:
+def test_the_sent_by_metric_attributes_each_message_to_the_node_that_sent_it() -> None:
     row = with_ratios(play_one(document("mft", (6,), brokers=["0", "1", "2", "3", "4"]), {}))
     assert row["sent_by.mean"] * N == row["messages"]
     assert 5 * row["sent_by.brokers"] + 3 * row["sent_by.clients"] == pytest.approx(row["messages"])

@@ -30,7 +30,7 @@ def run(monkeypatch: pytest.MonkeyPatch) -> Run:
     return made
 
 
-def test_a_minimal_protocol_runs_without_judged_layers(run: Run) -> None:
+def test_a_minimal_protocol_runs_without_any_legitimacy_checks(run: Run) -> None:
     assert not run.layers
     assert not run.since
     assert {wrong for _, wrong in run.samples} == {()}
@@ -77,6 +77,6 @@ def test_commands_and_snapshots_work_for_a_minimal_protocol(run: Run) -> None:
     assert run.simulation.sim.st.heard.pings[4] > 0
 
 
-def test_publish_is_rejected_for_a_protocol_without_that_service(run: Run) -> None:
+def test_a_publish_command_is_rejected_for_a_protocol_that_cannot_publish(run: Run) -> None:
     with pytest.raises(ScenarioError, match="Minimal has no publish"):
         run.command({"do": "publish", "node": "0", "channel": "c"})

@@ -104,7 +104,7 @@ def test_a_replay_confirms_the_reported_origin_of_every_value_in_the_inspector(p
     assert kinds["message"] >= 1
 
 
-def test_the_origin_of_a_corrupted_value_names_the_corrupt_command() -> None:
+def test_a_corrupted_variable_is_traced_back_to_the_corrupt_command() -> None:
     fault = {"t": 20, "do": "corrupt", "node": "1", "layer": "tree", "field": "dist", "value": 3}
     run, start = replays(scenario({"kind": "line", "n": 4}, [fault], params={"root": "0"}), 20.1)
     read = facts(run.protocol.layer("tree"))
@@ -113,7 +113,7 @@ def test_the_origin_of_a_corrupted_value_names_the_corrupt_command() -> None:
     assert in_words(found, run.network.names) == "the command “Corrupt” set this."
 
 
-def test_the_origin_of_a_table_entry_names_the_subscribe_request() -> None:
+def test_a_routing_table_entry_is_traced_back_to_the_subscribe_request_that_caused_it() -> None:
     subscribe = {"t": 20, "do": "subscribe", "node": "3", "channel": "w"}
     flooded = {**scenario({"kind": "line", "n": 4}, [subscribe]), "protocol": {"name": "sb"}}
     run, start = replays(flooded, 20.3)

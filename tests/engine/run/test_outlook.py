@@ -19,7 +19,7 @@ LATE = {"kind": "ideal", "delay_s": 0.1, "order": "stale", "worst_delay_s": 5}
     ("depth", "radio", "heals"),
     [(3, {"kind": "ideal"}, False), (4, {"kind": "ideal"}, True), (0, LATE, False)],
 )
-def test_the_outlook_promises_recovery_only_with_settings_under_which_it_happens(depth, radio, heals):
+def test_a_run_predicts_recovery_only_with_settings_under_which_the_protocol_recovers(depth, radio, heals):
     document = {
         "version": 1,
         "topology": {"kind": "grid", "rows": 2, "cols": 3},
@@ -35,7 +35,7 @@ def test_the_outlook_promises_recovery_only_with_settings_under_which_it_happens
     assert all(since is not None and since < 150 for since in run.since) == heals
 
 
-def test_a_plug_in_can_void_a_promise_as_the_manual_shows(own_registry):
+def test_a_plug_in_can_declare_that_a_parameter_value_cancels_one_of_its_guarantees(own_registry):
     never = declare.Voids("never", tuple(declare.Promise), "A subscription is sent once.")
     renewal = declare.Param(
         "renewal", "never", choices=(("never", "once"), ("often", "always")), voids=(never,)

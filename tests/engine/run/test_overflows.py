@@ -132,7 +132,7 @@ def test_every_declared_overflow_counter_has_a_test_scenario():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "parameter"), TOO_SMALL)
-def test_a_table_warns_if_it_is_too_small_and_not_with_its_automatic_size(name, parameter):
+def test_a_run_warns_of_overflows_with_a_too_small_table_but_not_with_the_automatic_size(name, parameter):
     value, document = TOO_SMALL[name, parameter]
     run = play(too_small(name, parameter), judged=False)
     assert list(run.overflows()) == [parameter]
@@ -170,12 +170,12 @@ def test_a_duplicate_filter_counts_an_overflow_whenever_it_lets_a_duplicate_thro
         assert news == 4 or table.memory_overflows[0] > 0, arrivals
 
 
-def test_replacing_an_entry_after_its_last_copy_has_arrived_is_no_overflow():
+def test_evicting_a_duplicate_filter_entry_after_the_last_copy_arrived_is_not_an_overflow():
     events = [subscribe("2"), *(publish("0", 5 + k / 10) for k in range(20))]
     assert play(document_of("flooding", line(3), events, 8, params={"memory": 1})).overflows() == {}
 
 
-def test_replacing_an_expired_entry_is_no_overflow():
+def test_evicting_an_expired_table_entry_does_not_count_as_an_overflow():
     delay = {"t": 5, "do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 10}
     events = [subscribe("1"), publish("0", 5), delay, publish("0", 9)]
     for remember_s, expected in ((30.0, {"memory": 2}), (2.0, {})):
@@ -216,7 +216,7 @@ def test_both_engines_count_the_same_overflows(name, parameter):
 
 
 @pytest.mark.usefixtures("own_registry")
-def test_a_plug_in_counts_its_own_overflows():
+def test_a_plug_in_protocol_can_count_the_overflows_of_its_own_tables():
     field = '    lost: Annotated[Column[int], Overflows("news got lost", parameter="channels")]\n    seen:'
     text = SOURCE.replace("    seen:", field).replace(DELIVER, "st.flood.lost[v] += 3")
     add(from_source("mine.py", f"from ringcast.declare import Column, Overflows\n{text}", BUILT_IN.values()))

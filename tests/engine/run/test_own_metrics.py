@@ -70,7 +70,9 @@ def from_report(report):
 
 @STYLES
 @pytest.mark.parametrize("warmup_s", [0, 4])
-def test_reports_comparisons_and_sweeps_agree_with_the_trace_despite_faults(document, source, warmup_s):
+def test_custom_metrics_in_reports_comparisons_and_sweeps_match_the_trace_despite_faults(
+    document, source, warmup_s
+):
     given = document(source, warmup_s=warmup_s)
     run = finished(given)
     expected, report = from_trace(run), run_report(run)
@@ -85,14 +87,14 @@ def test_reports_comparisons_and_sweeps_agree_with_the_trace_despite_faults(docu
 
 
 @STYLES
-def test_own_metrics_do_not_change_the_digest(document, source):
+def test_custom_metrics_of_a_protocol_do_not_change_the_runs_digest(document, source):
     measured = finished(document(source)).digest
     plain = finished(document(without_metrics(source)))
     assert (plain.digest, plain.protocol.own_metrics) == (measured, ())
 
 
 @STYLES
-def test_a_resumed_snapshot_continues_the_metrics(document, source):
+def test_custom_metrics_keep_their_totals_when_a_snapshot_is_resumed(document, source):
     given = document(source, warmup_s=2)
     run = Run(load_scenario(given))
     run.advance(6)
@@ -102,7 +104,7 @@ def test_a_resumed_snapshot_continues_the_metrics(document, source):
 
 
 @pytest.mark.parametrize("number", ["np.float64", "np.int64", "np.float32"])
-def test_a_snapshot_keeps_observations_of_numpy_numbers(document, number):
+def test_a_snapshot_keeps_numpy_numbers_recorded_in_a_custom_metric(document, number):
     source = "import numpy as np\n" + CLASS.replace("self.id / 4", f"{number}(self.id)")
     given = document(source, warmup_s=2)
     run = Run(load_scenario(given))
@@ -113,14 +115,14 @@ def test_a_snapshot_keeps_observations_of_numpy_numbers(document, number):
 
 
 @pytest.mark.parametrize("name", ["degree", "x", "home"])
-def test_a_count_with_the_name_of_an_input_is_not_filled_by_the_engine(document, name):
+def test_a_custom_counter_named_like_an_engine_input_is_not_overwritten_by_the_engine(document, name):
     run = finished(document(DECLARED.replace("copies", name)))
     assert run_report(run)["counters"] == {name: from_trace(run)["count.copies"]}
     assert (obstacle(run.protocol), knows_places(run.protocol)) == (None, False)
 
 
 @STYLES
-def test_the_web_ui_gets_titles_and_units(document, source):
+def test_the_web_ui_gets_the_titles_and_units_of_custom_metrics(document, source):
     run = finished(document(source))
     assert describe(run.protocol)["metrics"]["mean.place"] == {
         "title": "place of a receiver",
@@ -130,7 +132,7 @@ def test_the_web_ui_gets_titles_and_units(document, source):
 
 
 @pytest.mark.slow
-def test_the_compiled_engine_gives_the_same_metrics_also_after_a_switch(document):
+def test_custom_metrics_are_equal_on_both_engines_and_after_an_engine_switch(document):
     given = document(DECLARED, warmup_s=4)
     interpreted, compiled = finished(given), finished(given, "compiled")
     assert from_report(run_report(compiled)) == from_trace(interpreted)
@@ -144,7 +146,7 @@ def test_the_compiled_engine_gives_the_same_metrics_also_after_a_switch(document
 
 @pytest.mark.slow
 @STYLES
-def test_the_checker_passes_a_protocol_with_own_metrics(document, source):
+def test_the_checker_passes_a_protocol_with_custom_metrics(document, source):
     assert ringcast.check(document(source)["protocol"]["name"], cases=5).passed
 
 
@@ -157,7 +159,9 @@ def test_the_checker_passes_a_protocol_with_own_metrics(document, source):
         ('unit="lines"', '"lines"', 'Mean("its title", unit="its unit")'),
     ],
 )
-def test_a_wrongly_declared_metric_is_refused_with_a_remedy(document, old, new, remedy):
+def test_an_invalid_custom_metric_declaration_is_rejected_with_advice_on_how_to_fix_it(
+    document, old, new, remedy
+):
     with pytest.raises(PluginError, match=re.escape(remedy)):
         document(DECLARED.replace(old, new))
 
@@ -169,14 +173,14 @@ def test_a_wrongly_declared_metric_is_refused_with_a_remedy(document, old, new, 
         ("self.observe(str(sender), 1)", '{"retries": Mean()}'),
     ],
 )
-def test_a_wrong_observation_is_refused_with_a_remedy(document, new, remedy):
+def test_recording_an_invalid_value_in_a_custom_metric_is_rejected_with_advice(document, new, remedy):
     with pytest.raises(PluginError, match=re.escape(remedy)):
         finished(document(CLASS.replace('self.observe("place", self.id / 4)', new)))
 
 
 @pytest.mark.slow
 @STYLES
-def test_a_time_series_has_own_metrics_and_any_percentile_for_each_interval(document, source):
+def test_a_time_series_has_custom_metrics_and_any_delay_percentile_for_each_interval(document, source):
     given = document(source)
     run = ringcast.run(given)
     series = run.over_time(4, ["count.copies", "mean.place", "delay_s.p12.5"])
@@ -195,7 +199,9 @@ def test_a_time_series_has_own_metrics_and_any_percentile_for_each_interval(docu
     [(CLASS, "1e17"), (DECLARED, "1e17"), (DECLARED, "1e308 * 10")],
     ids=["class", "declared", "infinity"],
 )
-def test_a_total_that_the_warmup_has_spoilt_gives_no_value_and_a_warning(document, source, early):
+def test_a_custom_metric_whose_warmup_total_cannot_be_subtracted_is_none_with_a_warning(
+    document, source, early
+):
     source = source.replace("self.id / 4", f"{early} if self.now < 4 else 1.0")
     given = document(source.replace("v / 4", f"{early} if net.now() < 4 else 1.0"), warmup_s=4)
     with pytest.warns(UserWarning, match="mean.place are missing"):
@@ -210,6 +216,8 @@ def test_a_total_that_the_warmup_has_spoilt_gives_no_value_and_a_warning(documen
     ("before", "amount", "is_known"),
     [(1e17, 2, False), (1e17, 1e17, True), (10**12, 0, True), (0.5, 0, True)],
 )
-def test_a_count_is_unknown_only_if_the_earlier_total_can_absorb_it(before, amount, is_known):
+def test_a_custom_count_is_unknown_only_if_rounding_in_the_earlier_total_could_hide_it(
+    before, amount, is_known
+):
     added = totals_between({"count.x": before + amount}, {"count.x": before})
     assert (added["count.x"] == amount, unknown_metrics(added)) == (is_known, [] if is_known else ["count.x"])

@@ -212,7 +212,7 @@ def explicit(links):
     }
 
 
-def test_the_recount_itself_gives_the_known_counts_for_a_flood_on_a_line():
+def test_the_independent_trace_recount_gives_the_known_counts_for_a_flood_on_a_line():
     events = [subscribe("c"), subscribe("d"), {"t": 4, "do": "fail-node", "node": "d"}, publish("a", 5)]
     document = document_of("flooding", explicit(["ab", "bc", "cd"]), events, 6)
     run = Run(load_scenario(document), trace="all")
@@ -224,7 +224,7 @@ def test_the_recount_itself_gives_the_known_counts_for_a_flood_on_a_line():
 
 
 @pytest.mark.parametrize("case", [("flooding", "unit-disk"), ("hash", "measured")], ids="-".join)
-def test_a_light_load_with_faults_agrees_with_the_recount(case):
+def test_metrics_of_a_light_load_with_faults_match_an_independent_recount_of_the_trace(case):
     found = compare_case((*case, "light", True))
     assert found["missed"] > 0
     assert found["out_of_reach"] > 0
@@ -245,7 +245,7 @@ def test_report_and_sweep_row_agree_with_an_independent_recount_of_the_trace(cas
 
 
 @pytest.mark.slow
-def test_the_recounted_cases_cover_every_radio_load_and_delivery_outcome():
+def test_the_scenarios_for_the_trace_recount_cover_every_radio_load_and_delivery_outcome():
     assert {case[1] for case in SAMPLE} == set(RADIOS)
     assert {case[2:] for case in SAMPLE} == set(CONDITIONS)
     found = sum((compare_case(case) for case in SAMPLE), Counter())
@@ -256,7 +256,7 @@ def test_the_recounted_cases_cover_every_radio_load_and_delivery_outcome():
 
 
 @pytest.mark.slow
-def test_duplicates_agree_with_the_recount():
+def test_reported_duplicates_match_an_independent_recount_of_the_trace():
     document = scenario_of("flooding", "ideal", "light", False)
     document["protocol"]["params"] = {"memory": 2}
     document["events"] += [publish(node, 25, "x") for node in "adg"]
@@ -264,7 +264,7 @@ def test_duplicates_agree_with_the_recount():
 
 
 @pytest.mark.slow
-def test_the_bytes_of_fragmented_frames_agree_with_the_recount():
+def test_reported_bytes_of_fragmented_frames_match_an_independent_recount_of_the_trace():
     document = scenario_of("single-tree", "ieee802.15.4", "light", True)
     compare(document | {"radio": document["radio"] | {"payload_bytes": 200}})
 
@@ -273,7 +273,7 @@ def test_the_bytes_of_fragmented_frames_agree_with_the_recount():
 @pytest.mark.parametrize(
     "case", [("psvr", "ideal"), ("psvr", "ieee802.15.4"), ("hash", "ideal")], ids="-".join
 )
-def test_the_compiled_engine_agrees_with_the_recount(case):
+def test_the_compiled_engines_metrics_match_an_independent_recount_of_the_trace(case):
     assert compare(scenario_of(*case, "heavy", True), "compiled")["after_end"] > 0
 
 
@@ -295,7 +295,7 @@ def test_the_hop_count_of_a_delivery_ignores_copies_for_other_subscribers(engine
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_the_hops_of_a_copy_survive_a_snapshot_and_a_switch_of_engines_after_any_event(engine):
+def test_the_hop_count_of_a_publication_survives_a_snapshot_or_engine_switch_after_any_event(engine):
     run = Run(load_scenario(detour()), engine=engine, judged=False)
     run.advance(3)
     a, e = map(run.network.ids.index, "ae")

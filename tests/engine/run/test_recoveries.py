@@ -38,7 +38,7 @@ def test_simultaneous_faults_share_one_recovery_and_start_up_has_its_own() -> No
     assert found == [(0.0, {}), (0.0, {"subscribe": 2}), (4.0, {"fail-node": 1, "corrupt": 1})]
 
 
-def test_only_the_latest_recoveries_are_remembered() -> None:
+def test_the_recovery_log_drops_its_oldest_entries_beyond_its_limit() -> None:
     recoveries = Recoveries(1, 1)
     for t in range(KEPT + 5):
         recoveries.fault(float(t + 1), "corrupt", [0])
@@ -46,7 +46,7 @@ def test_only_the_latest_recoveries_are_remembered() -> None:
     assert recoveries.last.t == KEPT + 5
 
 
-def test_seconds_are_rounded_up_to_whole_rounds() -> None:
+def test_recovery_times_are_rounded_up_to_whole_timer_rounds() -> None:
     assert [rounds(s, 1.1) for s in (None, 0.0, 0.5, 1.1, 2.2, 3.3000000000000003, 3.4)] == [
         None,
         0,

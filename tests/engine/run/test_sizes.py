@@ -37,7 +37,7 @@ def test_each_node_broadcasts_each_of_17_simultaneous_floods_only_once():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", [{"delay_s": 0.12}, {"order": "slow-links", "worst_delay_s": 0.3}])
-def test_the_automatic_flood_memory_prevents_rebroadcasts_on_a_slow_radio(radio):
+def test_an_automatically_sized_duplicate_filter_prevents_rebroadcasts_on_a_slow_radio(radio):
     workload = {"publishers": 16, "subscribers": 3, "rate_per_s": 8, "start_s": 8, "end_s": 9}
     run = play(document("flooding", GRID, [], workload=workload, radio={"kind": "ideal", **radio}))
     assert run.counts["PUB"] == 16 * len(run.publications) > 1000
@@ -69,14 +69,14 @@ def test_live_publications_that_overflow_a_table_get_a_warning_and_replay_exactl
         assert each.warnings()[0].startswith("memory = 16 ")
 
 
-def test_a_live_command_causes_the_same_size_warning_as_its_replay():
+def test_an_interactive_command_causes_the_same_table_size_warning_as_its_replay():
     run = play(document("flooding", GRID, [publish("0", 5)]), 5)
     run.command({"do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 100})
     assert run.warnings() == Run(run.scenario).warnings()
     assert run.warnings()[0].startswith("remember_s = 6.0 is less than the 101 ")
 
 
-def test_the_automatic_memory_lets_the_flooding_fallback_of_psvr2_deliver_a_burst():
+def test_automatic_table_sizes_let_psvr2s_flooding_fallback_deliver_a_burst_of_publications():
     events = [subscribe("3"), {"t": 20, "do": "fail-node", "node": "1"}, *[publish("0", 20.001)] * 40]
     square = {
         "kind": "explicit",
@@ -88,7 +88,7 @@ def test_the_automatic_memory_lets_the_flooding_fallback_of_psvr2_deliver_a_burs
 
 
 @pytest.mark.slow
-def test_a_burst_that_two_filters_match_is_delivered_once():
+def test_each_publication_of_a_burst_is_delivered_once_even_if_two_filters_match_it():
     content = {"a": "1", "b": "2", "c": "3"}
     events = [{"t": 25, "do": "subscribe", "node": "5", "content": {k: x}} for k, x in content.items()]
     events += [{"t": 30, "do": "publish", "node": "0", "content": content}] * 40

@@ -25,7 +25,7 @@ def dense_run(engine="interpreted"):
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_only_the_first_link_change_between_two_regular_samples_is_sampled(engine):
+def test_only_the_first_link_change_per_sampling_interval_triggers_a_legitimacy_check(engine):
     run = dense_run(engine)
     run.advance(2)
     regular = [k / 10 for k in range(1, 21)]
@@ -33,7 +33,7 @@ def test_only_the_first_link_change_between_two_regular_samples_is_sampled(engin
     assert [recovery.t for recovery in run.recoveries.all] == sorted([0, 1.04, *TIMES])
 
 
-def test_a_snapshot_between_two_changes_leads_to_the_same_samples():
+def test_resuming_a_snapshot_between_two_link_changes_gives_the_same_legitimacy_samples():
     run = dense_run()
     run.advance(1.025)
     resumed = Run.resume(run.snapshot())
@@ -63,7 +63,7 @@ def test_the_cost_of_additional_link_changes_does_not_grow_with_the_network():
 
 
 @pytest.mark.slow
-def test_the_outlook_does_not_read_all_earlier_changes_again():
+def test_the_recovery_outlook_does_not_rescan_all_earlier_link_changes():
     def lines(count):
         """Count the Python lines that a repeated outlook executes after `count` link changes."""
         run = ring_with_changes(4, flapping([0.11 + k * 1e-6 for k in range(count)]), "mft")
@@ -74,7 +74,7 @@ def test_the_outlook_does_not_read_all_earlier_changes_again():
     assert lines(3000) < 1.1 * lines(1000)  # a run remembers the recoveries from 1,000 faults
 
 
-def test_the_outlook_finds_a_single_one_way_change_among_others():
+def test_the_recovery_outlook_notices_a_single_one_way_link_among_many_link_changes():
     run = ring_with_changes(4, [[0.11, 0, 0], [0.12, 1, 1], [0.13, 1, 0], [0.14, 1, 1], [0.15, 0, 0]], "mft")
     run.advance(0.125)
     assert outlook(run).state == "promised"

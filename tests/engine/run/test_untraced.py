@@ -177,7 +177,7 @@ def test_a_lost_untraceable_publication_has_an_unknown_instead_of_a_zero_cost():
 
 
 @pytest.mark.parametrize("more", [{}, {"Data": "publication"}])
-def test_messages_described_as_structure_do_not_count_as_publication_hops(more):
+def test_messages_declared_as_control_traffic_do_not_count_as_publication_hops(more):
     """The payload crosses two links in two frames."""
     run = simulate(described(PULL, IHave="structure", IWant="structure", **more))
     assert (run.deliveries["hops"].tolist(), run.report["publications"][0]["messages"]) == ([2], 2)

@@ -47,12 +47,12 @@ def records(code, begin_s=WARMUP_S):
     return [r for r in traced()[1] if r[0] == code and begin_s <= r[1] <= END_S]
 
 
-def test_every_metric_declares_what_it_covers():
+def test_every_metric_declares_how_the_warmup_applies_to_it():
     assert sorted(COVERS) == sorted(metric.name for metric in METRICS)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_costs_count_the_trace_from_the_end_of_the_warmup_on(engine):
+def test_cost_metrics_count_only_the_messages_sent_after_the_warmup(engine):
     row, (run, _), sends = play_one(WARM, {}, engine), traced(), records(SEND)
     assert sends[0][1] == WARMUP_S
     names = Counter(run.protocol.messages[r[6]].name for r in sends)
@@ -69,7 +69,7 @@ def test_costs_count_the_trace_from_the_end_of_the_warmup_on(engine):
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_publications_count_by_their_time_of_publication(engine):
+def test_a_publication_counts_in_the_metrics_only_if_it_was_published_after_the_warmup(engine):
     row, (run, trace) = play_one(WARM, {}, engine), traced()
     late = {number: t for number, t in enumerate(TIMES, 1) if t >= WARMUP_S}
     arrivals = [(r[1], r[5]) for r in trace if r[0] == DELIVER and r[3] in (2, 3)]
@@ -85,7 +85,7 @@ def test_publications_count_by_their_time_of_publication(engine):
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "hash"])
 @pytest.mark.parametrize("radio", ["ideal", "unit-disk"])
-def test_a_warmup_changes_neither_the_digest_nor_states_nor_healing(protocol, radio):
+def test_a_warmup_changes_neither_the_digest_nor_node_state_metrics_nor_recovery_times(protocol, radio):
     events = [*EVENTS, {"t": 4, "do": "fail-link", "link": ["0", "1"]}]
     document = document_of(protocol, RING, events, END_S, radio={"kind": radio})
     plain, warm = (
@@ -124,7 +124,7 @@ def test_the_comparison_metrics_leave_out_the_warmup():
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("t", [5, WARMUP_S, 12.5])
-def test_a_snapshot_or_a_change_of_engine_at_any_time_gives_the_same_results(engine, t):
+def test_metrics_after_a_warmup_survive_a_snapshot_or_an_engine_switch_at_any_time(engine, t):
     run = play(WARM, t, engine=engine)
     resumed = [Run.resume(json.loads(json.dumps(run.snapshot()))), Run(run.scenario, saved=run.kept())]
     run.leave_compiled()
@@ -133,7 +133,7 @@ def test_a_snapshot_or_a_change_of_engine_at_any_time_gives_the_same_results(eng
         assert results(other) == results(play(WARM))
 
 
-def test_single_steps_and_small_budgets_end_the_warmup_at_the_same_moment():
+def test_the_warmup_ends_at_the_same_moment_when_a_run_advances_by_events_or_in_slices():
     stepped, sliced = play(WARM, 9.9), play(WARM, 9.9)
     while stepped.now < 11:
         stepped.step_event()
@@ -143,7 +143,7 @@ def test_single_steps_and_small_budgets_end_the_warmup_at_the_same_moment():
     assert results(stepped) == results(sliced) == results(play(WARM))
 
 
-def test_a_node_that_joins_after_the_warmup_counts_from_when_it_joined():
+def test_the_metrics_of_a_node_that_joins_after_the_warmup_start_when_it_joins():
     joins = {"t": 12, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["0"]}
     use = run_report(play(WARM | {"events": [joins]}))["radio_use"]["nodes"]
     on_s = map(sum, zip(use["air_time_s"], use["receiving_s"], use["listening_s"], strict=True))
@@ -163,7 +163,7 @@ def test_a_warmup_that_covers_all_publications_gives_a_warning():
 
 
 @pytest.mark.parametrize("warmup_s", [END_S, END_S + 1, -1])
-def test_a_warmup_outside_the_run_is_refused(warmup_s):
+def test_a_warmup_time_outside_the_runs_duration_is_rejected(warmup_s):
     with pytest.raises(ScenarioError) as refused:
         load_scenario(PLAIN | {"warmup_s": warmup_s})
     assert refused.value.path == "warmup_s"
@@ -178,7 +178,7 @@ def test_overflows_and_missed_deliveries_during_the_warmup_are_still_reported():
     assert (warm["missed"], warm["worst_s"], warm["worst_why"]) == (0, 6, "missed delivery")
 
 
-def test_documents_and_links_name_a_warmup_only_if_there_is_one():
+def test_scenario_documents_and_share_links_contain_the_warmup_field_only_if_it_is_set():
     assert "warmup_s" not in as_document(load_scenario(PLAIN))
     assert decode(encode(Shared(load_scenario(WARM), ENGINE_VERSION))).scenario.warmup_s == WARMUP_S
 
@@ -190,7 +190,7 @@ def test_a_batch_can_vary_the_warmup():
 
 
 @pytest.mark.slow
-def test_static_routes_count_the_same_publications_as_a_simulation():
+def test_computed_static_routes_exclude_the_same_warmup_publications_as_a_simulation():
     events = [subscribe("2"), publish("0", 60), publish("1", 70), publish("4", 71)]
     document = document_of("single-tree", RING, events, 75, warmup_s=70)
     static, row = play_routes(load_scenario(document)), play_one(document, {}, "interpreted")
@@ -198,7 +198,7 @@ def test_static_routes_count_the_same_publications_as_a_simulation():
     assert all(static[name] == row[name] for name in ("expected", "delivered", "transmissions"))
 
 
-def test_the_table_of_a_testbed_leaves_out_the_warmup_in_every_row():
+def test_the_result_table_of_a_testbed_run_excludes_the_warmup_in_every_row():
     report = run_report(play(WARM, END_S))
     first_s = min(t for p in traced()[0].publications[2:] for t, _ in p.delivered.values())
     assert re.search(rf"first delivery +{first_s:.1f} s", "\n".join(comparison(report, report)))

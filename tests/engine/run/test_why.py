@@ -47,7 +47,7 @@ def played(number: int) -> Run | None:
 
 
 @pytest.mark.slow
-def test_a_replay_confirms_every_explanation_of_a_miss_in_random_scenarios() -> None:
+def test_a_replay_confirms_every_explanation_of_a_missed_delivery_in_random_scenarios() -> None:
     kinds: Counter[str] = Counter()
     for run in filter(None, map(played, (PASSED_THROUGH, *CASES))):
         for answer in answers(run):
@@ -62,7 +62,7 @@ def test_a_replay_confirms_every_explanation_of_a_miss_in_random_scenarios() -> 
     assert kinds.keys() >= KINDS
 
 
-def test_a_miss_of_a_flooded_publication_is_blamed_on_the_flood_and_not_on_tables() -> None:
+def test_a_missed_flooded_publication_is_explained_by_the_flood_and_not_by_routing_tables() -> None:
     events = [subscribe("4"), publish("0", 10.0), {"t": 10.005, "do": "fail-node", "node": "2"}]
     run = play(scenario({"kind": "line", "n": 5}, events, 11.0) | {"protocol": {"name": "psvr2"}})
     (answer,) = answers(run)
@@ -109,7 +109,7 @@ CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
     ("do", "did"),
     [("unsubscribe", "unsubscribed"), ("fail-node", "was switched off"), ("remove-node", "was removed")],
 )
-def test_why_explains_that_the_subscriber_left_while_the_message_was_in_transit(
+def test_a_missed_delivery_is_explained_by_the_subscriber_leaving_during_transit(
     protocol: str, do: str, did: str
 ) -> None:
     publisher, v, more = ("c0", "c2", CLIENTS) if protocol == "mft" else ("0", "5", {})
@@ -120,7 +120,7 @@ def test_why_explains_that_the_subscriber_left_while_the_message_was_in_transit(
     assert on_grid(protocol, events, 80, **more) == {v: right}
 
 
-def test_why_names_the_failed_node_that_lost_a_message_to_the_broker() -> None:
+def test_a_missed_delivery_is_blamed_on_the_failed_node_on_the_route_to_the_broker() -> None:
     events = at(1, "subscribe", "3", "5") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events, 55) == {
         v: f"The message for node {v} was lost on its way. Node 0 sent it to node 1. Node 1 was off."
@@ -142,7 +142,7 @@ def test_why_names_the_failed_node_that_lost_a_message_to_the_broker() -> None:
         ([{"t": 50.15, "do": "remove-link", "link": ["0", "1"]}], "The link had been removed."),
     ],
 )
-def test_why_distinguishes_removed_nodes_and_links_from_failed_ones(
+def test_explanations_of_missed_deliveries_distinguish_removed_from_failed_nodes_and_links(
     faults: list[dict[str, Any]], how: str
 ) -> None:
     found = on_grid("hash", at(1, "subscribe", "3") + at(50.1, "publish", "0") + faults, 55)
@@ -151,7 +151,9 @@ def test_why_distinguishes_removed_nodes_and_links_from_failed_ones(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("later", [[], at(40.7, "unsubscribe", "c2")])
-def test_why_names_the_failed_node_that_lost_a_message_from_the_broker(later: list[dict[str, Any]]) -> None:
+def test_a_missed_delivery_is_blamed_on_the_failed_node_on_the_route_from_the_broker(
+    later: list[dict[str, Any]],
+) -> None:
     events = at(15, "subscribe", "c1", "c2", "c3") + at(40, "publish", "c0") + at(40.2, "fail-node", "1")
     found = on_grid("hash", events + later, 45, **CLIENTS)
     assert list(found) == ["c2"]
@@ -163,7 +165,7 @@ def test_why_names_the_failed_node_that_lost_a_message_from_the_broker(later: li
     ("until", "do", "did"),
     [*((t, "fail-node", "switched off") for t in (47.15, 47.3, 60)), (60, "remove-node", "removed")],
 )
-def test_why_explains_that_a_node_failed_while_its_copy_waited_for_a_route(
+def test_a_missed_delivery_is_blamed_on_a_node_that_failed_while_waiting_for_a_route(
     until: float, do: str, did: str
 ) -> None:
     """The copies for 3 and 7 pass through 5."""
@@ -175,7 +177,7 @@ def test_why_explains_that_a_node_failed_while_its_copy_waited_for_a_route(
     )
 
 
-def test_why_explains_that_a_corrupted_node_received_but_did_not_deliver_a_message() -> None:
+def test_a_missed_delivery_is_blamed_on_a_corrupted_node_that_received_but_did_not_deliver() -> None:
     seen = {"t": 19, "do": "corrupt", "node": "1", "layer": "flooding", "field": "seen", "value": 1}
     events = [
         *at(15, "subscribe", "1"),
@@ -189,7 +191,7 @@ def test_why_explains_that_a_corrupted_node_received_but_did_not_deliver_a_messa
     }
 
 
-def test_why_mentions_but_does_not_blame_a_lost_message_that_would_not_have_helped() -> None:
+def test_a_missed_delivery_is_not_blamed_on_a_lost_message_that_would_not_have_helped() -> None:
     """The broker, 2, fails as well."""
     events = at(1, "subscribe", "3") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events + at(50.25, "fail-node", "2"), 55) == {
@@ -198,7 +200,7 @@ def test_why_mentions_but_does_not_blame_a_lost_message_that_would_not_have_help
     }
 
 
-def test_why_names_the_relay_that_found_no_route() -> None:
+def test_a_missed_delivery_is_blamed_on_the_relay_that_found_no_route() -> None:
     """When the message reaches node 1, that node has just restarted, and its only next hop has failed."""
     events = at(15, "subscribe", "3") + at(40, "publish", "0") + at(42, "publish", "0")
     events += at(42.02, "fail-node", "1", "2") + at(42.04, "restore-node", "1")
@@ -208,7 +210,7 @@ def test_why_names_the_relay_that_found_no_route() -> None:
 
 
 @pytest.mark.slow
-def test_each_hop_names_its_routing_entry_and_the_messages_that_set_that_entry() -> None:
+def test_an_explained_route_names_each_hops_routing_entry_and_the_messages_that_set_it() -> None:
     line = {"kind": "line", "n": 4}
     run = play(scenario(line, [subscribe("3"), publish("0", 30.0)], 31.0, params={"root": "0"}))
     (answer,) = answers(run)
@@ -232,7 +234,7 @@ def test_each_hop_names_its_routing_entry_and_the_messages_that_set_that_entry()
 
 
 @pytest.mark.slow
-def test_why_explains_misses_from_an_outdated_ring_position_and_a_parent_cycle() -> None:
+def test_missed_deliveries_are_explained_by_an_outdated_ring_position_or_a_parent_cycle() -> None:
     """Freifunk's mesh in Leipzig, 8 s after a router with many others behind it has failed. No message is lost."""
     psvr = {"name": "psvr", "params": {"number_s": 0.5, "lease_s": 3, "forget_s": 8}}
     document = {**examples.scenario("first-visit"), "protocol": psvr}
@@ -265,7 +267,7 @@ def test_why_explains_misses_from_an_outdated_ring_position_and_a_parent_cycle()
     ("t", "nodes", "links"),
     [(5, [], []), (15, ["2"], []), (25, ["2"], [["0", "1"]]), (35, [], [["0", "1"]]), (45, [], [])],
 )
-def test_an_answer_names_what_had_failed_when_the_publication_was_made(t, nodes, links):
+def test_the_explanation_of_a_publication_names_the_failures_present_when_it_was_published(t, nodes, links):
     events = [
         subscribe("3"),
         {"t": 10, "do": "fail-node", "nodes": {"role": "centre"}},

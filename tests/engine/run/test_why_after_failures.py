@@ -75,7 +75,7 @@ def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(
 
 
 @pytest.mark.slow
-def test_a_lost_flood_is_the_cause_for_every_subscriber_behind_the_loss() -> None:
+def test_a_lost_flood_message_is_reported_as_the_cause_of_every_missed_delivery_behind_it() -> None:
     events = [{"t": 1, "do": "subscribe", "node": node, "channel": "c"} for node in "ab"]
     events += [{"t": t, "do": "publish", "node": "r", "channel": "c"} for t in range(10, 90, 2)]
     document = {

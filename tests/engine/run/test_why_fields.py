@@ -42,7 +42,7 @@ PROTOCOL = ProtocolSpec("once", layers=({below}SUBSCRIPTIONS, LAYER))
 @pytest.mark.slow
 @pytest.mark.parametrize("has_ring", [False, True])
 @pytest.mark.parametrize("names", SUBSETS, ids="+".join)
-def test_why_handles_plug_in_messages_with_any_subset_of_the_ring_field_names(
+def test_delivery_explanations_accept_plug_in_messages_with_only_some_ring_routing_fields(
     names, has_ring, tmp_path, own_registry
 ):
     source = PLUGIN.format(

@@ -34,7 +34,7 @@ def static():
 
 
 @pytest.mark.slow
-def test_the_why_map_shows_mobile_nodes_at_their_positions_at_publication_time():
+def test_the_map_of_a_publication_shows_mobile_nodes_where_they_were_when_it_was_published():
     path = [[10, 20, 0], [20, -10, 0], [30, -10, 0], [40, 90, 0]]
     found = answers(static() | {"mobility": {"kind": "trace", "paths": {"c": path}}})
     assert [answer["network"]["x"] for answer in found] == [[0, 10, 20], [0, 10, -10], [0, 10, 90]]
@@ -67,21 +67,21 @@ def test_the_why_map_shows_mobile_nodes_at_their_positions_at_publication_time()
         ),
     ],
 )
-def test_commands_change_the_map_of_later_publications_only(events, x, expected):
+def test_network_commands_change_the_explanation_map_only_for_later_publications(events, x, expected):
     found = answers(static(), events[0] | {"t": 15}, events[1] | {"t": 35})
     assert [answer["network"]["x"] for answer in found] == x
     assert list(map(links, found)) == expected
     assert found[-1]["network"]["absent"] == ([1] if events[1]["do"] == "remove-node" else [])
 
 
-def test_the_why_map_shows_the_links_that_the_trace_had_at_publication_time():
+def test_the_map_of_a_publication_shows_the_links_of_the_link_trace_at_publication_time():
     trace = {"ratios": [[[15, 0, 0], [35, 1, 0]], [[0, 0, 0], [15, 1, 1]]]}
     nodes = [{"id": node} for node in PLACES]
     topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"], ["b", "c"]], "trace": trace}
     assert list(map(links, answers(static() | {"topology": topology}))) == ["ab", "bc", "ab bc"]
 
 
-def test_a_node_that_joins_during_the_publication_is_marked_as_absent():
+def test_the_map_of_a_publication_marks_a_node_that_joined_after_publishing_as_absent():
     first = answers(static(), {"t": 5.001, "do": "add-node", "id": "d", "x": 30, "y": 0})[0]
     assert (first["network"]["x"], first["network"]["absent"], links(first)) == (
         [0, 10, 20, 30],

@@ -37,7 +37,7 @@ def play() -> str:
 
 
 @pytest.mark.slow
-def test_a_run_is_the_same_without_numpy(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_run_gives_the_same_results_when_numpy_is_not_installed(monkeypatch: pytest.MonkeyPatch) -> None:
     expected = play()
     for module in (rng, storage):
         monkeypatch.setattr(module, "NUMPY", False)

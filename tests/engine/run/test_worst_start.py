@@ -23,7 +23,7 @@ def rounds_of(document: dict[str, Any], layer: str = "all") -> int | None:
 
 
 @pytest.mark.slow
-def test_the_search_finds_an_initial_state_at_least_as_bad_as_random_sampling_does() -> None:
+def test_the_worst_start_search_finds_a_state_at_least_as_slow_to_recover_as_random_ones() -> None:
     found = worst(BASE, tries=36, layer="ring")
     assert found.tries == 36
     assert found.rounds is not None
@@ -37,21 +37,21 @@ def test_the_search_finds_an_initial_state_at_least_as_bad_as_random_sampling_do
 
 
 @pytest.mark.slow
-def test_the_worst_scenario_needs_the_reported_rounds_on_the_interpreted_engine() -> None:
+def test_replaying_the_worst_initial_state_takes_the_reported_rounds_to_stabilise() -> None:
     found = worst(BASE, tries=6, seed=3)
     assert rounds_of(found.document) == found.rounds
     assert load_scenario(found.document).events[0] == load_scenario(BASE).events[0]
 
 
 @pytest.mark.slow
-def test_the_search_result_depends_on_the_seed_but_not_on_the_number_of_threads() -> None:
+def test_the_worst_start_search_depends_on_the_seed_but_not_on_the_number_of_threads() -> None:
     one, two = worst(BASE, tries=20, seed=5), worst(BASE, tries=20, seed=5, threads=2)
     assert one == two
     assert worst(BASE, tries=20, seed=6).document != one.document
 
 
 @pytest.mark.slow
-def test_the_search_stops_at_an_initial_state_that_does_not_stabilise_in_time() -> None:
+def test_the_worst_start_search_stops_at_a_state_that_does_not_stabilise_in_time() -> None:
     progress: list[tuple[int, int | None]] = []
     found = worst(
         {**BASE, "duration_s": 2.0},
@@ -63,7 +63,7 @@ def test_the_search_stops_at_an_initial_state_that_does_not_stabilise_in_time() 
     assert progress[-1] == (found.tries, None)
 
 
-def test_the_search_corrupts_the_working_nodes_at_the_time_of_the_last_fault() -> None:
+def test_the_worst_start_search_corrupts_the_working_nodes_at_the_time_of_the_last_fault() -> None:
     events = [
         *BASE["events"],
         {"t": 9.0, "do": "fail-node", "node": "3"},
@@ -83,7 +83,7 @@ def test_the_search_corrupts_the_working_nodes_at_the_time_of_the_last_fault() -
         ({"topology": {"kind": "line", "n": 0}}, {}, "topology.n"),
     ],
 )
-def test_the_search_rejects_an_invalid_scenario_or_layer_with_its_path(
+def test_the_worst_start_search_rejects_an_invalid_scenario_or_layer_and_names_the_field(
     change: dict[str, Any], asked: dict[str, Any], path: str
 ) -> None:
     with pytest.raises(ScenarioError) as caught:

@@ -39,13 +39,13 @@ def test_channel_names_that_differ_only_in_case_or_spaces_cause_a_warning(protoc
     assert warned(run_of([subscribe("0", wanted), publish("1", 1, name)], protocol)) == [expected] * warns
 
 
-def test_publications_alone_and_subscriptions_alone_cause_no_warning():
+def test_no_mistyped_channel_warning_if_there_are_only_publications_or_only_subscriptions():
     assert not warned(
         run_of([publish("1", 1, "a"), publish("1", 1, "A"), *(subscribe("0", x) for x in "bB")])
     )
 
 
-def test_the_channels_of_a_workload_are_checked_against_those_of_events():
+def test_the_mistyped_channel_check_compares_workload_channels_with_those_of_events():
     assert not warned(run_of([subscribe("0", "c1")], workload={}))
     assert warned(run_of([subscribe("0", "C1")], workload={})) == [
         'the workload publishes on "c1", but events[0] subscribes to "C1"'
@@ -56,7 +56,7 @@ def test_the_channels_of_a_workload_are_checked_against_those_of_events():
     assert warned(run_of([publish("0", 1, "Rain")], "hash", workload={"content": {"channel": ["rain"]}}))
 
 
-def test_live_commands_also_cause_the_warning_and_each_channel_counts_once():
+def test_interactive_commands_cause_the_mistyped_channel_warning_once_for_each_channel():
     run = run_of([subscribe("0", "news")])
     assert not warned(run)
     for name in ("News", "News", "NEWS"):

@@ -262,7 +262,7 @@ def test_malformed_json_is_rejected_with_the_location_of_the_error(raw: bytes, p
     assert says in error.allowed
 
 
-def test_fifty_megabytes_are_refused_before_they_are_read() -> None:
+def test_a_50_megabyte_scenario_document_is_rejected_before_it_is_parsed() -> None:
     assert "50,000,000" in str(refusal(b"{" * 50_000_000))
 
 
@@ -275,7 +275,7 @@ def test_python_values_that_are_not_json_data_are_rejected() -> None:
 
 
 @pytest.mark.slow
-def test_too_many_events_are_refused() -> None:
+def test_a_scenario_with_too_many_events_is_rejected() -> None:
     event = {"t": 0, "do": "restore-all"}
     error = refusal(changed(lambda d: d.update(events=[event] * (MAX_EVENTS + 1))))
     assert (error.path, error.value) == ("events", "100,001 entries")
@@ -414,7 +414,7 @@ DOCUMENTS_AND_REQUIRED_FIELDS: dict[str, list[tuple[dict[str, Any], str]]] = {
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_every_schema_describes_its_documents(name: str) -> None:
+def test_each_json_schema_lists_the_fields_and_required_fields_of_sample_documents(name: str) -> None:
     made = json.loads(json.dumps(schema(name)))
     for document, required in DOCUMENTS_AND_REQUIRED_FIELDS[name]:
         model = made
@@ -429,7 +429,7 @@ def test_every_schema_describes_its_documents(name: str) -> None:
         assert model["additionalProperties"] is False
 
 
-def test_the_schema_states_fields_and_ranges() -> None:
+def test_the_scenario_json_schema_lists_fields_and_their_value_ranges() -> None:
     made = schema("scenario")
     assert set(made["properties"]) == {
         *EXAMPLE,

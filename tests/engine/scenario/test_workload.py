@@ -71,7 +71,7 @@ def test_poisson_and_periodic_publications_have_the_rate_asked_for() -> None:
     assert len({times[0] for times in by_node.values()}) == 50
 
 
-def test_zipf_makes_the_first_channels_popular() -> None:
+def test_a_zipf_distribution_makes_the_first_channels_the_most_popular() -> None:
     events = written({"publishers": 50, "channels": 4, "zipf": 1.0, "rate_per_s": 2.0})
     drawn = Counter(event.channel for event in events if event.do == "publish")
     total, weights = sum(drawn.values()), [1, 1 / 2, 1 / 3, 1 / 4]
@@ -86,7 +86,7 @@ def test_the_subscriptions_of_one_subscriber_have_distinct_channels() -> None:
     assert set(taken.values()) == {1}
 
 
-def test_churn_keeps_the_number_of_subscriptions() -> None:
+def test_subscription_churn_keeps_the_number_of_subscriptions_constant() -> None:
     events = written({"subscribers": 10, "channels": 2, "churn_per_s": 0.5})
     wants: set[tuple[str, str]] = set()
     changes = 0
@@ -101,7 +101,7 @@ def test_churn_keeps_the_number_of_subscriptions() -> None:
     assert changes == pytest.approx(50, abs=28)
 
 
-def test_where_there_are_clients_only_they_subscribe_and_publish() -> None:
+def test_in_a_network_with_clients_the_workload_uses_only_clients_to_subscribe_and_publish() -> None:
     zones = {"kind": "zones", "Z": 4, "clients": 6}
     events = written(
         {"publishers": {"share": 0.5}, "subscribers": 4, "churn_per_s": 0.5, "rate_per_s": 1.0},
@@ -130,7 +130,7 @@ def test_a_content_workload_has_all_attributes_in_events_and_a_subset_in_filters
 
 
 @pytest.mark.slow
-def test_a_content_workload_is_delivered_by_sf_and_rejected_by_channel_based_psvr() -> None:
+def test_a_content_workload_works_with_a_content_based_protocol_and_is_rejected_by_psvr() -> None:
     asked = {"content": {"room": 3, "temp": [0, 9]}, "subscribers": 8, "subscribe_s": 15, "rate_per_s": 0.2}
     scenario = load_scenario(document(asked, protocol={"name": "sf", "params": {"covering": 1}}))
     run = Run(scenario)
@@ -152,7 +152,7 @@ def test_a_workload_expands_to_sorted_commands_that_depend_only_on_document_and_
     assert times == sorted(times)
 
 
-def test_the_canonical_document_keeps_the_workload() -> None:
+def test_the_canonical_json_of_a_scenario_keeps_its_workload_section() -> None:
     asked = {"publishers": {"share": 0.5}, "subscribers": ["1", "2"], "zipf": 1.0}
     scenario = load_scenario(document(asked))
     assert load_scenario(canonical(scenario)) == scenario

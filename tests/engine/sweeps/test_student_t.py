@@ -14,7 +14,7 @@ def test_the_confidence_interval_matches_printed_t_tables(n: int, t: float) -> N
     assert half_width(n, sd=3.0) * math.sqrt(n) / 3.0 == pytest.approx(t, abs=5e-4)
 
 
-def test_the_density_within_the_quantiles_adds_up_to_95_percent() -> None:
+def test_the_t_density_between_the_computed_quantiles_integrates_to_95_percent() -> None:
     for df in (*range(1, 41), 100, 1_000, 100_000):
         scale = math.exp(math.lgamma((df + 1) / 2) - math.lgamma(df / 2)) / math.sqrt(df * math.pi)
         step = t95(df) / 2_000

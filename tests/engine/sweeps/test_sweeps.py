@@ -51,7 +51,7 @@ def test_run_numbers_enumerate_seeds_first_and_then_points_with_the_last_axis_fa
     assert "radio" not in found.base
 
 
-def test_zipped_fields_change_their_values_together() -> None:
+def test_fields_zipped_on_one_sweep_axis_change_their_values_together() -> None:
     found = sweep(
         {
             "zip": [
@@ -63,7 +63,7 @@ def test_zipped_fields_change_their_values_together() -> None:
     assert [list(found.point(k).values()) for k in range(found.points)] == [[12, 4], [20, 6]]
 
 
-def test_only_the_first_zipped_field_needs_different_values() -> None:
+def test_only_the_first_field_of_a_zipped_sweep_axis_must_have_distinct_values() -> None:
     sizes, degrees = (
         {"path": "topology.n", "values": [12, 20]},
         {"path": "topology.mean_degree", "values": [4, 4]},
@@ -84,7 +84,9 @@ def test_only_the_first_zipped_field_needs_different_values() -> None:
         ({"from": 0.1, "to": 0.9, "step": 2, "scale": "log"}, [0.1, 0.2, 0.4, 0.8]),
     ],
 )
-def test_range_values_have_no_floating_point_noise(steps: dict[str, Any], values: list[float]) -> None:
+def test_the_values_of_a_sweep_range_have_no_floating_point_noise(
+    steps: dict[str, Any], values: list[float]
+) -> None:
     found = sweep({"path": "radio.loss", **steps})
     assert [found.point(k)["radio.loss"] for k in range(found.points)] == values
 
@@ -240,7 +242,9 @@ def test_a_result_row_has_every_column_and_its_run_can_be_reproduced() -> None:
 @given(
     st.integers(1, 1_000), st.integers(1, 400), st.integers(1, 60), st.integers(1, 40), st.integers(0, 10_000)
 )
-def test_chunks_hold_every_run_once(runs: int, size: int, small: int, regions: int, any_run: int) -> None:
+def test_splitting_a_sweep_into_chunks_covers_every_run_exactly_once(
+    runs: int, size: int, small: int, regions: int, any_run: int
+) -> None:
     plan = Plan.of(runs, size, small, regions)
     spans = [plan.chunk(k) for k in range(plan.chunks)]
     assert [a for a, _ in spans] + [runs] == [0] + [b for _, b in spans]
