@@ -25,6 +25,7 @@ pytestmark = pytest.mark.hosts("processes")
 
 
 def _pid(server: Serving, session: dict[str, Any]) -> int:
+    """Return the id of the operating-system process that simulates this session."""
     return int(server.sessions.live[session["id"]].pid)
 
 

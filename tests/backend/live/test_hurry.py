@@ -19,7 +19,7 @@ PUBLISH = {"t": 21, "do": "publish", "node": "0", "channel": "c"}
 
 
 def hurried(**changes: Any) -> tuple[Run, float]:
-    """Return a run at the end of its hurry, and the wall time that the hurry takes on a fast enough machine."""
+    """Return a run at the end of its start-up fast-forward, and the wall time that this takes on a fast machine."""
     run, hurry, wall = Run(load_scenario(scenario(duration_s=600, **changes))), Hurry(), 0.0
     while (limit := hurry.limit(run)) is not None:
         before, speed = run.now, hurrying_speed(run)
