@@ -169,6 +169,7 @@ def _linked(name: str) -> Network:
 
 @cache
 def _positions(name: str) -> dict[str, Any]:
+    """Return the parsed JSON file of a built-in network that has only positions. It is read once."""
     return _read(name)
 
 

@@ -34,7 +34,10 @@ class Clients(Part):
         return self
 
     def attached(self, network: Network, seed: int) -> Network:
-        """Return the network with these clients added. Raises ScenarioError."""
+        """Return the network with the clients added, in turn at the routers `at`, or else at random routers.
+
+        Raises ScenarioError if the network already has clients, or would have too many nodes.
+        """
         if network.home is not None:
             allowed = "clients either here or in topology"
             raise ScenarioError("clients", self.count, allowed, "this network has clients already")

@@ -85,6 +85,7 @@ class Explicit(Source):
 
     @model_validator(mode="after")
     def _positions_have_a_unit(self) -> Explicit:
+        """Check that `unit` and `origin` agree with `range_m` and with the positions of the nodes."""
         if self.range_m is not None and self.unit not in (None, "m"):
             raise invalid(f"range_m with the unit {self.unit}", "positions in metres")
         if self.unit is not None and any(node.x is None for node in self.nodes):
@@ -95,6 +96,7 @@ class Explicit(Source):
 
     @model_validator(mode="after")
     def _one_source_of_links(self) -> Explicit:
+        """Check that links are either listed or follow from a range, and that qualities and trace match them."""
         if self.range_m is not None:
             if self.links:
                 raise invalid("both links and range_m", "links, or positions and range_m")

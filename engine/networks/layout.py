@@ -61,7 +61,10 @@ def lay_out(n: int, links: Pairs) -> Coordinates:
 
 
 def _draw(adjacency: list[list[int]], network_size: int) -> list[Point]:
-    """Return the positions of one component, with links of length about 1. `network_size` limits the effort."""
+    """Return drawing positions for one connected component, in which distances approximate hop counts.
+
+    Links get a length of about 1. A larger `network_size` (the nodes of all components) reduces the effort.
+    """
     n = len(adjacency)
     if n <= 2:
         return [(float(i), 0.0) for i in range(n)]
@@ -125,7 +128,10 @@ def _first_drawing(n: int, pivots: list[tuple[int, dict[int, int]]], draw: Strea
 
 
 def _scaled(points: list[Point], square: list[list[float]], draw: Stream) -> list[Point]:
-    """Return the points scaled to fit the hop distances, with a little noise."""
+    """Return the points scaled to fit the hop distances, with a little noise from the random stream `draw`.
+
+    `square` has each node's squared hop distances to the pivot nodes.
+    """
     n = len(points)
     spread = math.sqrt(sum(px * px + py * py for px, py in points) / n) or 1.0
     wished = math.sqrt(sum(sum(r) for r in square) / (2 * n * len(square[0]))) or 1.0
@@ -152,7 +158,11 @@ def _main_direction(matrix: list[list[float]], found: list[list[float]], draw: S
 def _terms(
     adjacency: list[list[int]], pivots: list[tuple[int, dict[int, int]]], network_size: int, draw: Stream
 ) -> tuple[list[Term], list[Term]]:
-    """Return pairs of nodes with their target distances: the pairs that move both nodes, and those that move only i."""
+    """Return the layout's constraints, each (node i, node j, target distance, weight), as two lists.
+
+    Those in the first list move both nodes: all pairs in a small graph, or else links and random two-hop pairs. Those
+    in the second list move only i, relative to a pivot (a landmark node).
+    """
     n = len(adjacency)
     if n <= 60 or n * network_size <= ALL_PAIRS:
         return [
@@ -173,7 +183,11 @@ def _terms(
 
 
 def _pivot_terms(n: int, pivots: list[tuple[int, dict[int, int]]]) -> list[Term]:
-    """Return the terms between nodes and pivots, weighted by how many nearby nodes a pivot represents."""
+    """Return a layout constraint (node, pivot, hop distance, weight) for each node that is 2 or more hops from a pivot.
+
+    Pivots are landmark nodes. A weight is the number of nodes that have this nearest pivot and lie within half the
+    distance of it, divided by the squared distance.
+    """
     nearest = [min(range(len(pivots)), key=lambda k: (pivots[k][1][v], k)) for v in range(n)]
     terms = []
     for k, (p, hops) in enumerate(pivots):
@@ -196,7 +210,10 @@ def _shuffle(terms: list[Term], draw: Stream) -> None:
 def _settle(
     x: list[float], y: list[float], mutual: Sequence[Term], drawn: Sequence[Term], rounds: int
 ) -> None:
-    """Move the nodes by gradient steps that reduce the stress. The step size shrinks geometrically."""
+    """Move the nodes in x and y towards their target distances, by `rounds` passes of shrinking gradient steps.
+
+    Each term is (i, j, target distance, weight). A `mutual` term moves both nodes, and a `drawn` term moves only i.
+    """
     least = min(w for terms in (mutual, drawn) for _, _, _, w in terms)
     first, last = 1.0 / least, 0.1
     shrink = (last / first) ** (1.0 / max(rounds - 1, 1))

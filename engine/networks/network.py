@@ -254,6 +254,7 @@ def _nearest_to_all(starts: Sequence[int], adjacency: Sequence[Sequence[int]]) -
         moving = 0
         for bits in frontier.values():
             moving |= bits
+        # A search with an empty frontier has reached all nodes, and the first to do so wins.
         if moving != every:
             done = every & ~moving
             return starts[(done & -done).bit_length() - 1]
@@ -268,7 +269,10 @@ def _nearest_to_all(starts: Sequence[int], adjacency: Sequence[Sequence[int]]) -
 def _pushed(
     frontier: dict[int, int], reached: list[int], adjacency: Sequence[Sequence[int]]
 ) -> dict[int, int]:
-    """Return the next frontier, by passing the bits of each frontier node to its neighbours."""
+    """Return the next frontier of simultaneous breadth-first searches, by visiting the frontier's neighbours.
+
+    `frontier` and `reached` have a bit mask for each node, with one bit for each search.
+    """
     found: dict[int, int] = {}
     for v, bits in frontier.items():
         for w in adjacency[v]:
@@ -280,7 +284,10 @@ def _pushed(
 def _pulled(
     frontier: dict[int, int], reached: list[int], adjacency: Sequence[Sequence[int]], every: int
 ) -> dict[int, int]:
-    """Return the next frontier, by letting each node collect its neighbours' bits. This suits a large frontier."""
+    """Return the next frontier of simultaneous breadth-first searches, by letting each node check its neighbours.
+
+    This suits a large frontier. `frontier` and `reached` have one bit for each search, and `every` has all these bits.
+    """
     found, last = {}, [frontier.get(v, 0) for v in range(len(adjacency))]
     for w, row in enumerate(adjacency):
         if (before := reached[w]) != every:

@@ -63,6 +63,7 @@ def turn_flat(points: Sequence[Point]) -> list[Point]:
     spread = math.sqrt((xx - yy) ** 2 / 4 + xy * xy)
     if spread < 1e-9:
         return moved
+    # Get the cosine and sine of the principal axis from the half-angle formulas, without trigonometry.
     cos2 = (xx - yy) / 2 / spread
     c = math.sqrt(max(0.0, (1 + cos2) / 2))
     s = math.sqrt(max(0.0, (1 - cos2) / 2)) * (1 if xy >= 0 else -1)
@@ -88,10 +89,11 @@ def pack(parts: Sequence[Sequence[Point]]) -> list[Point]:
 def _rows(
     boxes: Sequence[tuple[float, float, float, float]], wished: float
 ) -> tuple[list[Point], float, float]:
-    """Arrange the boxes in rows about `wished` wide, stacking low boxes. Return the offsets, the width and the height."""
+    """Arrange boxes (left, top, width, height) in rows about `wished` wide. Return their offsets, and the total size."""
     out: list[Point] = []
     top_of_row = height = column = width = y = farthest = 0.0
     for left, top, w, h in boxes:
+        # Stack the box below the previous box if it fits there. Otherwise start a new column, or a new row.
         if not (width > 0 and y + h <= top_of_row + height + 1e-9 and w <= width + 1e-9):
             column += width
             y, width = top_of_row, w

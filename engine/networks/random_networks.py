@@ -89,6 +89,9 @@ class Geometric(Source):
 
     @model_validator(mode="after")
     def _one_density(self) -> Geometric:
+        """Check that exactly one size (`n` or `groups`) and one density (`mean_degree` or `range_m`) are given and
+        possible.
+        """
         if (self.n is None) == (self.groups is None):
             raise invalid("neither or both of n and groups", "exactly one of n and groups")
         if self.count > most_nodes():
@@ -121,6 +124,7 @@ class Geometric(Source):
         y: tuple[float, ...] = ()
 
         def attempt(k: int) -> Pairs:
+            """Draw the k-th set of random positions into x and y, and return the links between nodes within range."""
             nonlocal x, y
             draw = Stream(seed, "geometric", k)
             positions = [(round(draw.uniform() * side, 3), round(draw.uniform() * side, 3)) for _ in range(n)]
@@ -237,7 +241,11 @@ def _random_pairs(n: int, p: float, draw: Stream) -> Pairs:
 def _connected(
     attempt: Callable[[int], Pairs], n: int, allow_disconnected: bool, field: str, given: float
 ) -> Pairs:
-    """Return the links of the first connected attempt, or of the first attempt if it may be disconnected."""
+    """Call `attempt(0)`, `attempt(1)`, … until the links connect all n nodes, and return these links.
+
+    With `allow_disconnected`, the first attempt is returned. If all fail, the ScenarioError names the setting `field`
+    and its value `given`.
+    """
     # An attempt costs time in proportion to n: about two seconds in all, whatever the size.
     tries = 1 if allow_disconnected else max(5, min(ATTEMPTS, 200_000 // n))
     for k in range(tries):

@@ -82,6 +82,7 @@ class Grid(Source):
 
     @model_validator(mode="after")
     def _size(self) -> Grid:
+        """Check that the grid has either `n` or both `rows` and `cols`, and not too many nodes."""
         allowed = f"either rows and cols (at most {most_nodes():,} nodes in all{reason()}), or n"
         if self.n is not None:
             if self.rows is not None or self.cols is not None:

@@ -135,6 +135,7 @@ class LogDistance(Propagation):
     @model_validator(mode="before")
     @classmethod
     def _with_standard_defaults(cls, data: Any) -> Any:
+        """Fill in the fixed values and defaults of IEEE 802.15.4 for missing settings, if `mac` selects the standard."""
         if isinstance(data, dict) and data.get("mac") == standard.NAME:
             return standard.FIXED | standard.DEFAULTS | data
         return data

@@ -242,13 +242,20 @@ class Propagation(SharedMedium):
         return powers
 
     def _shadowing(self, seed: int, cells: tuple[Any, Any], number: ModuleType) -> Any:
-        """Shadowing in dB between two cells, or arrays of them, the smaller first."""
+        """Return the normally distributed shadowing in dB between two grid cells, derived from a hash of seed and cells.
+
+        `cells` has two cell keys, the smaller first, or two arrays of keys. `number` is `scalar` or `vectorised` to
+        match.
+        """
         if not self.shadowing_db:
             return 0.0
         return self.shadowing_db * number.normal(((_pair_word(seed, *cells) >> 11) + 0.5) * UNIT)
 
     def _power(self, squared_m: Any, shadowing_db: Any, number: ModuleType) -> Any:
-        """The mean power in mW over one distance, or an array of them."""
+        """Return the mean received power in mW at a squared distance in m², with this shadowing.
+
+        `number` is the module `scalar` for single values, or `vectorised` for arrays.
+        """
         dbm = self.tx_dbm - self.loss_db(number.at_least(squared_m, 1.0), number)
         return number.milliwatts(dbm + shadowing_db)
 
@@ -272,6 +279,7 @@ class Propagation(SharedMedium):
 
         from engine.radios import vectorised
 
+        # Keep the cached pairs in which neither node has moved.
         changed, kept = np.ones(len(positions), bool), []
         for last in self.latest:
             if last.radio is self and last.seed == seed and len(last.positions) <= len(positions):
@@ -280,6 +288,7 @@ class Propagation(SharedMedium):
                 a, b, mw = last.pairs
                 same = still[a] & still[b]
                 kept.append((a[same], b[same], mw[same]))
+        # Search as far as a signal could reach with a shadowing gain of four standard deviations.
         reach = self.reach_m(self.tx_dbm + 4.0 * self.shadowing_db - self.weakest_dbm)
         x, y, z = positions.T
         most = limits.radio_memory() / PAIR_BYTES

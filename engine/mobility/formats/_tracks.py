@@ -21,7 +21,9 @@ MOST_COLUMNS = 16
 
 
 def tracks_in(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int], Fit]:
-    """Return the evidence for each pair of a time column and an id column. `usual` are the columns by their names.
+    """Return how well each (time column, id column) pair fits the idea that the table logs mobile nodes.
+
+    `usual` has the index of each role according to the header, or is None if the header does not name them all.
 
     >>> tracks_in(table("time,id,x,y", "0,a,1,2", "5,a,3,4"), None)
     {(0, 1): <Fit.BY_HEADER: 3>}
@@ -60,7 +62,10 @@ class _Columns:
         return self.times + list(filter(self.table.is_numeric, others))
 
     def possible_ids(self) -> list[int]:
-        """Return the columns with repetitions. If the named id repeats, only it and the name are considered."""
+        """Return the columns that may identify the nodes of a log, which are those in which a value recurs.
+
+        If the column that is named as the id has such repetitions, only that column and the column of names count.
+        """
         if self.table.has("id") and not self.has_own_ids:
             return [
                 k for k in self.repeated if k in (self.table.columns["id"], self.table.columns.get("name"))
@@ -93,7 +98,7 @@ class _Log:
         self.is_usual_id = node == columns.usual_id
 
     def is_in_order(self, least: float = 2) -> bool:
-        """Return whether time runs one way for each node, and the nodes have `least` rows or more on average."""
+        """Return whether all nodes' times ascend, or all descend, and a node has at least `least` rows on average."""
         latest: dict[str, tuple[float, str]] = {}
         directions = set()
         for cell, node in zip(self.moments, self.ids, strict=True):
@@ -107,7 +112,10 @@ class _Log:
 
 
 def _evidence(log: _Log) -> Fit | None:
-    """Return the evidence that the rows are movements, or None if there is none. The first rule that applies decides."""
+    """Return how well the two columns of `log` fit a log of mobile nodes, or None if they do not fit.
+
+    The first rule that applies decides.
+    """
     if log.is_main_id and log.time == log.columns.named_time:
         return Fit.BY_HEADER
     if _cannot_be_ids(log):
@@ -135,7 +143,9 @@ def _has_evident_ids(log: _Log) -> bool:
 
 
 def _evidence_of_times(log: _Log) -> Fit | None:
-    """Return the evidence of times beside evident ids. Dates in no order, as in `last_seen`, describe static nodes.
+    """Return how well a table with a column of times and a column of node ids fits a log of mobile nodes.
+
+    Dates in no order, as in `last_seen`, may describe static nodes, so their fit is doubtful or None.
 
     >>> tracks_in(table("recorded,bus,x,y", "2024-03-01,a,1,2", "2024-03-02,a,3,4"), None)
     {(0, 1): <Fit.BY_HEADER: 3>}
@@ -178,7 +188,9 @@ def _are_snapshots(log: _Log) -> bool:
 
 
 def _may_be_sparse_log(log: _Log) -> bool:
-    """Return whether nodes report in order, each at its own times. A counter needs a named id, or times that recur.
+    """Return whether the rows may be a log in which each node reports at its own times, in time order.
+
+    If the supposed time is only a column of numbers, the ids must be named as ids, or some numbers must recur.
 
     >>> tracks_in(table("k,uid,x,y", "3,a,1,2", "8,a,5,6"), None)
     {(0, 1): <Fit.DOUBTFUL: 1>}

@@ -47,7 +47,10 @@ def _sizes(content: Content, lines: list[list[float]]) -> list[int]:
 
 
 def _are_paths(content: Content, lines: list[list[float]], size: int) -> bool:
-    """Return whether the lines are paths: the file says so, or time passes and they resemble no other format."""
+    """Return whether the lines of numbers are BonnMotion paths with `size` numbers for each waypoint.
+
+    They are if the extension or the line #3D says so, or if their times advance and they resemble no network format.
+    """
     if content.extension == ".movements" or _HEADER.search(content.text):
         return True
     time_passes = any(line[-size] > line[0] for line in lines)
@@ -79,6 +82,7 @@ def _are_ids(lines: list[list[float]], size: int) -> bool:
 
 
 def _recognises(content: Content) -> bool:
+    """Return whether the first line begins with a number, and no comment names other columns than time, x and y."""
     return not titles_against(content, ORDER) and any(
         is_number(fields[0]) for _, fields in lines_of(content)[:1]
     )
@@ -102,6 +106,7 @@ def _only_by_choice(content: Content) -> bool:
 
 
 def _read(content: Content, draft: Draft) -> None:
+    """Add the waypoints of a BonnMotion file to the draft. The line #3D or the times tell whether they have heights."""
     if _HEADER.search(content.text):
         _read_places(content, draft, HIGH)
     elif _sizes(content, _numbers(content)) == [HIGH]:

@@ -11,7 +11,10 @@ from engine.networks.formats.titles import columns_of
 
 
 def titles_against(content: Content, order: Sequence[str]) -> list[str]:
-    """Return the column names in the leading comments if they contradict this order in seconds and metres."""
+    """Return the column names from a comment above the data if they contradict the expected columns; else [].
+
+    `order` lists the roles that a format expects, such as time, x and y, in seconds and metres.
+    """
     comments: list[list[str]] = []
     for line in content.text.split("\n", SAMPLE)[:SAMPLE]:
         fields, _, comment = line.partition("#")

@@ -22,13 +22,17 @@ ORDER = ("id", "time", "x", "y")
 
 
 def _recognises(content: Content) -> bool:
+    """Return whether the first line has the fields of a Cooja movement, and no comment names other columns."""
     if titles_against(content, ORDER):
         return False
     return any(len(fields) in FIELDS and fields[0].isdigit() for _, fields in lines_of(content)[:1])
 
 
 def _is_certain(content: Content) -> bool:
-    """Return whether the file is Cooja's. Raises UnclearFormat if a distant comment names other columns."""
+    """Return whether the file holds Cooja movements and cannot be a network.
+
+    Raises UnclearFormat if the numbers fit, but a comment that is not the table's header names other columns.
+    """
     if not _has_motes(content):
         return False
     titles = titles_against(content, ORDER)
@@ -45,7 +49,9 @@ def _is_certain(content: Content) -> bool:
 
 
 def _has_motes(content: Content) -> bool:
-    """Return whether the lines are motes whose times advance. Whole times need more evidence, as they may be ids.
+    """Return whether every line is `mote time x y`, and the times of each mote (Cooja's word for a node) advance.
+
+    If all times are whole numbers they may be the ids of an edge list, so `_begin_like_movements` must agree.
 
     >>> _has_motes(content("0 0.0 10 20", "1 0.0 30 40", "0 2.5 15 20"))
     True
@@ -91,6 +97,7 @@ def _has_positions(lines: list[list[str]]) -> bool:
 
 
 def _read(content: Content, draft: Draft) -> None:
+    """Add a waypoint to the draft for each line of a Cooja file, and note where Cooja itself behaves differently."""
     draft.jumps = True
     latest, late, has_heights = 0.0, 0, False
     for where, fields in lines_of(content):

@@ -68,7 +68,11 @@ class Draft:
         return number
 
     def named(self, ids: Sequence[str], wheres: Sequence[str]) -> list[int]:
-        """Return the node number for each id. Ids that the given network lacks may be its node numbers instead."""
+        """Return the node's index in the network for each id of a movement file. `wheres` are their lines, for errors.
+
+        Without a given network, the ids are numbered in order of appearance. Whole numbers that are not ids of the
+        given network are taken as indices, with a note.
+        """
         if self.nodes is None:
             self.names = dict(enumerate(dict.fromkeys(ids)))
         numbers = {node: k for k, node in enumerate(self.nodes or self.names.values())}

@@ -40,6 +40,10 @@ class _Command(NamedTuple):
 
 
 def _read(content: Content, draft: Draft) -> None:
+    """Add the paths of an ns-2 script to the draft: collect each node's commands, and turn them into waypoints.
+
+    Heights and all other commands are left out, with a note. Raises ScenarioError for a malformed movement.
+    """
     commands: defaultdict[int, list[_Command]] = defaultdict(list)
     left_out: dict[int, str] = {}
     for line_number, line in enumerate(content.text.splitlines(), 1):

@@ -57,7 +57,7 @@ def read_movements(
 
 
 def readings_of(form: Format, content: Content) -> list[Reading]:
-    """Return the readings in this format that fit, even if the file could be a network. Raises ScenarioError."""
+    """Return the interpretations of the file in the movement format `form` that fit. Raises ScenarioError."""
     if form is TABLE:
         return table_readings(content)
     return [Reading(form.choice)] if form.is_certain(content.sample) else []
@@ -81,7 +81,10 @@ def _named(name: str) -> Format:
 
 
 def _listed(chosen: Format | None, content: Content) -> list[Reading]:
-    """Return the readings that fit, in the chosen format if there is one. Raises UnclearFormat if there are none."""
+    """Return the possible interpretations of a movement file, only in the format `chosen` if the user named one.
+
+    Raises UnclearFormat if no format fits.
+    """
     if chosen or content.columns:
         form = chosen or TABLE
         return chosen_readings(form.choice, readings_of(form, content) if form.has_columns else [])
@@ -94,7 +97,9 @@ def _listed(chosen: Format | None, content: Content) -> list[Reading]:
 
 
 def _fallback(content: Content, found: list[Reading], named: list[str]) -> list[Reading]:
-    """If no reading is certain, return the format that the file resembles, so that its reader says what is wrong.
+    """If no interpretation in `found` is certain, return one in the format that the file resembles most.
+
+    That format's reader can then say what is wrong. The formats `named` by the file's extension are preferred.
 
     The formats `named` by the file's extension come first.
     """

@@ -98,6 +98,7 @@ def _nodes_recur(moments: list[str], ids: list[str]) -> bool:
 
 
 def _recognises(content: Content) -> bool:
+    """Return whether the file is a table in which the columns of time, id and position can be identified."""
     try:
         return _columns(content, table_of(content)) is not None
     except ScenarioError:
@@ -105,6 +106,7 @@ def _recognises(content: Content) -> bool:
 
 
 def _is_certain(content: Content) -> bool:
+    """Return whether the header or the values show that the table holds movements, without asking the user."""
     return any(reading.fit >= Fit.BY_VALUES for reading in table_readings(content))
 
 
@@ -144,7 +146,7 @@ def _has_named_positions(table: Table) -> bool:
 
 
 def _as_readings(table: Table, tracks: dict[tuple[int, int], Fit]) -> list[Reading]:
-    """Return a reading with explicit roles for each pair of a time column and an id column."""
+    """Return an interpretation as movements for each (time column, id column) in `tracks`, which gives its fit."""
     axes = _axes(with_degrees(table, table.columns, True, []) if table.has("x", "y") else table.columns)
     doubt = table.error(None, "", "ambiguous: the rows may be positions of mobile nodes")
     return [
@@ -159,6 +161,7 @@ def _as_readings(table: Table, tracks: dict[tuple[int, int], Fit]) -> list[Readi
 
 
 def _read(content: Content, draft: Draft) -> None:
+    """Add a waypoint to the draft for each row of a table of times, ids and positions. Raises ScenarioError."""
     table = with_row_of_units(table_of(content))
     columns = _columns(content, table)
     if columns is None or not table.rows:

@@ -21,7 +21,10 @@ Point = tuple[float, float]
 def draw_mapped(
     adjacency: Sequence[Sequence[int]], where: Sequence[Point | None], rounds: int = 300
 ) -> list[Point]:
-    """Return positions for one component, with about 1 × 1 of room for each node. `where` has map coordinates or None."""
+    """Return drawing positions for one connected component, by a force-directed layout that follows its geography.
+
+    `where` has each node's map coordinates, or None. The result gives each node about 1 × 1 of room.
+    """
     n = len(adjacency)
     if n == 1:
         return [(0.0, 0.0)]
@@ -33,6 +36,7 @@ def draw_mapped(
     known = [p is not None for p in where]
     degree = [len(a) for a in adjacency]
     for r in range(rounds):
+        # The longest move of a node, which shrinks with each iteration.
         heat = 1.2 * (1 - r / rounds) ** 1.5 + 0.02
         fx, fy = _repulsion(x, y, degree)
         for v in range(n):
@@ -43,6 +47,7 @@ def draw_mapped(
                 length = 1.0 + 0.35 * math.sqrt(max(degree[v], degree[w]))
                 pull = 0.5 * apart / length / math.sqrt(min(degree[v], degree[w]))
                 fx[v], fy[v] = fx[v] + dx * pull, fy[v] + dy * pull
+            # Nodes with real coordinates are pulled harder towards their point on the map.
             hold = 0.2 if known[v] else 0.02
             fx[v] += (anchors[v][0] - x[v]) * hold
             fy[v] += (anchors[v][1] - y[v]) * hold
@@ -81,7 +86,11 @@ def _repulsion(x: list[float], y: list[float], degree: Sequence[int]) -> tuple[l
 def _anchors(
     adjacency: Sequence[Sequence[int]], where: Sequence[Point | None], width: float, height: float
 ) -> list[Point]:
-    """Return the point towards which each node is pulled, within width × height around the origin, y downwards."""
+    """Return the point towards which each node is pulled, within width × height around the origin, y downwards.
+
+    Nodes with map coordinates in `where` are spread over that area. The others follow in breadth-first order, each near
+    the mean of its neighbours that already have a point.
+    """
     known = [v for v, p in enumerate(where) if p is not None]
     points: list[Point | None] = [None] * len(where)
     if known:

@@ -39,7 +39,11 @@ class Reading(NamedTuple):
     doubt: ScenarioError | None = None
 
     def doubted(self, header: int, doubt: ScenarioError) -> "Reading":
-        """Return this reading with the given header line, as doubtful at best because another line may be the header."""
+        """Return a copy of this interpretation that uses the line `header` as its header, and needs the user's
+        confirmation.
+
+        Its fit is at most DOUBTFUL, and `doubt` becomes the reason unless it already has a reason.
+        """
         return self._replace(fit=min(self.fit, Fit.DOUBTFUL), header=header, doubt=self.doubt or doubt)
 
 
@@ -108,7 +112,9 @@ class Attempt(Generic[T]):
 
     @property
     def fits(self) -> bool:
-        """Whether the header names this reading, or it has other evidence and can be read without an error."""
+        """Whether this way of reading the file is a serious candidate: the header supports it, or other evidence does
+        and reading succeeds.
+        """
         return self.reading.fit == Fit.BY_HEADER or bool(self.reading.fit and self.result)
 
     def is_larger_than(self, others: "list[Attempt[T]]") -> bool:
@@ -120,7 +126,11 @@ class Attempt(Generic[T]):
         return other is self or other.meaning == self.meaning
 
     def is_about(self, other: "Attempt[T]") -> bool:
-        """Return whether the other reading has the nodes of most of these links, or most of these nodes if unlinked."""
+        """Return whether this result mostly concerns nodes that the result of `other` also has.
+
+        That is so if `other` has both nodes of most of this result's links or, if there are no links, most of its
+        nodes.
+        """
         links = self.result.network.topology.links if self.result else ()
         items = links or [(node,) for node in self.nodes]
         return 2 * sum(map(other.nodes.issuperset, items)) > len(items)

@@ -12,7 +12,10 @@ _OFFER = "; or --columns to name the role of each column, if a role was guessed 
 
 @contextmanager
 def offering_columns(content: Content, has_columns: bool) -> Iterator[None]:
-    """Add the offer to a reader's errors about values, if its format `has_columns` and the user has not named them."""
+    """Within the block, append a hint about `--columns` to a table reader's errors about values.
+
+    No hint is added unless the format `has_columns`, or if the user has already named the columns.
+    """
     if not has_columns or content.has_chosen_columns:
         yield
         return
@@ -29,6 +32,9 @@ def offering_columns(content: Content, has_columns: bool) -> Iterator[None]:
 
 
 def _may_follow_from_roles(error: ScenarioError, file: str) -> bool:
-    """Return False for errors about an option or a size limit, and for errors that already name an option."""
+    """Return whether a wrongly guessed column may have caused the error, so that `--columns` is worth suggesting.
+
+    That excludes errors about an option or a size limit, and errors that already suggest an option.
+    """
     names_option = "--columns" in error.allowed or "--channel" in error.allowed
     return error.path.startswith(file) and not names_option and not error.problem.startswith("too many")

@@ -33,7 +33,10 @@ def notes_on_similar_ids(ids: Iterable[str]) -> list[str]:
 
 
 def placeholders(names: list[str], left: set[str], right: set[str]) -> set[str]:
-    """Return the ids that may mean "no node", such as `none` or the parent 0. Only `NULL` counts in both columns.
+    """Return the cells of an edge list that may mean "no node", such as `none`, or 0 in a column of parents.
+
+    `names` are the column names, and `left` and `right` the cells of the two node columns. A cell that occurs in both
+    columns is a real node, unless it is `NULL`.
 
     >>> placeholders(["node", "parent"], {"1", "2"}, {"0", "1"})
     {'0'}
@@ -44,7 +47,9 @@ def placeholders(names: list[str], left: set[str], right: set[str]) -> set[str]:
 
 
 def lists_of_nodes(left: set[str], right: set[str]) -> set[str]:
-    """Return the ids that consist of other ids, or that have a separator although the first column has none.
+    """Return the cells of an edge list that seem to list several nodes. `left` and `right` are its two node columns.
+
+    Such a cell consists of other ids, or has a comma or a semicolon although no cell of the first column does.
 
     >>> lists_of_nodes({"a", "b"}, {"b;c"})
     {'b;c'}

@@ -23,7 +23,11 @@ Columns = dict[str, int]
 
 
 def with_measures(table: Table, used: Columns) -> Columns:
-    """The columns, together with those that give the state or the delivery ratio according to the user or the header."""
+    """Return `used` (column index by role) plus the columns that give each link's state or delivery ratio.
+
+    Roles from `--columns` take precedence over those guessed from the header. Raises ScenarioError for frame counts
+    that disagree, and for a reverse ratio (`back`) without a forward ratio or in a table with times.
+    """
     used = used | {role: k for role, k in table.columns.items() if role in ("state", "back", *MEASURES)}
     if (counts := used.keys() & COUNTS) and not (len(counts) == 2 and counted_shares(table, used)):
         raise table.error(None, "two of sent, received and lost that agree in each row", "unusable counts")
@@ -33,7 +37,9 @@ def with_measures(table: Table, used: Columns) -> Columns:
 
 
 def measures_in(table: Table, used: Columns) -> list[Columns]:
-    """Return each set of columns that may give the delivery ratios. The first applies by default, and may be empty.
+    """Return the alternative sets of columns that may give the links' delivery ratios, each as column index by role.
+
+    `used` are the columns that already have a role. The first set applies by default, and may be empty.
 
     >>> measures_in(table("source,target,sent,received", "a,b,10,9"), {"source": 0, "target": 1})
     [{'sent': 2, 'received': 3}]
@@ -49,7 +55,9 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
 
 
 def _in_both_directions(table: Table, names: dict[int, str], qualities: list[int]) -> list[Columns]:
-    """Return each quality together with the column for the reverse direction, or nothing if there is no such column.
+    """Return the choices of a forward (`pdr`) and a reverse (`back`) ratio column; [] if there is no reverse column.
+
+    `names` are the names of the unused columns by index, and `qualities` are those that may hold delivery ratios.
 
     >>> measures_in(table("source,target,pdr_ab,pdr_ba", "a,b,0.9,0.8"), {})
     [{'pdr': 2, 'back': 3}]
@@ -83,7 +91,11 @@ def _by_exact_names(table: Table, names: dict[int, str], is_timed: bool) -> list
 def _by_qualities(
     table: Table, names: dict[int, str], qualities: list[int], counted: list[Columns], is_timed: bool
 ) -> list[Columns]:
-    """Return the choices for columns such as `quality`, which may have any scale, and whose 0 may mean "unknown".
+    """Return the alternative sets of ratio columns, the default first, for a table with vague names like `quality`.
+
+    `names` has the unused columns, `qualities` those with such a name, and `counted` the choice from frame counts, if
+    any. A quality may have any scale, and its 0 may mean "unknown", so it is the default only if it is the only choice
+    and has no 0. Otherwise the default is the empty set, which gives no ratios.
 
     Such a column applies by default only if it is the only choice and has no 0.
 
@@ -117,7 +129,7 @@ def free_titles(table: Table, used: Columns) -> dict[int, str]:
 
 
 def counts_in(titles: dict[int, str]) -> Columns:
-    """The columns of two of the COUNTS, or nothing."""
+    """Return the column index by role for two of the frame counts `sent`, `received` and `lost`, or {} if fewer exist."""
     counts = [
         *{role: k for role in COUNTS for k, title in titles.items() if is_count_of(role, title)}.items()
     ]
@@ -125,7 +137,7 @@ def counts_in(titles: dict[int, str]) -> Columns:
 
 
 def roles_of_share(title: str) -> tuple[str, ...]:
-    """What a column of shares may be. A name that we do not know may mean the frames that arrive, or the lost frames."""
+    """Return the roles that a column of fractions with this name may have: `pdr`, `loss`, or both if it is unknown."""
     is_ratio = may_be_ratio(title) or is_delivery_ratio(title)
     return ("loss",) if is_loss(title) else ("pdr",) if is_ratio else ("pdr", "loss")
 
@@ -140,10 +152,14 @@ def counted_shares(table: Table, used: Columns) -> list[float]:
 
 @once
 def _shares_of(table: Table, *counts: tuple[str, int]) -> list[float]:
-    """Compute `counted_shares` for these pairs of a role and a column."""
+    """Return the delivery ratio of each row from two columns of frame counts, given as (role, column index).
+
+    A row in which nothing was sent gives NaN. The list is empty if any row's counts are impossible or incomplete.
+    """
     roles, shares = [role for role, _ in counts], []
     for cells in zip(*(cells_of(table, k) for _, k in counts), strict=True):
         a, b = (0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells)
+        # The two counts are received and lost, sent and received, or sent and lost.
         sent, received = (a + b, a) if "sent" not in roles else (a, b if "received" in roles else a - b)
         is_missing = "received" in roles and cells[roles.index("received")] in MISSING
         if (
@@ -163,7 +179,10 @@ def has_time(used: Columns) -> bool:
 
 
 def levels_in(table: Table, k: int, most: float = 1) -> list[float]:
-    """The distinct numbers of a column; nothing unless they lie between 0 and `most`, or are marked as percentages."""
+    """Return the numbers in the distinct cells of column k, with percentages as fractions.
+
+    The list is empty unless every cell that has a value is a number between 0 and `most`.
+    """
     cells = set(cells_of(table, k)).difference(MISSING)
     whole = 100 if has_percentages(table, k) or any("%" in cell for cell in cells) else 1
     levels = [n / whole for n in map(level_in, cells) if n is not None and 0 <= n / whole <= most]
@@ -171,6 +190,6 @@ def levels_in(table: Table, k: int, most: float = 1) -> list[float]:
 
 
 def has_shares(table: Table, k: int) -> bool:
-    """Whether neither the name nor the values of a column speak against delivery ratios."""
+    """Return whether column k may hold delivery ratios: fractions from 0 to 1, named as a quality or unknown."""
     is_named = k < len(table.titles) and meaning_of(table.titles[k]) in ("", "quality")
     return is_named and any(0 < level < 1 for level in levels_in(table, k))

@@ -35,7 +35,10 @@ def repeated_links(pairs: Pairs) -> list[tuple[int, int]]:
 
 
 def switch_columns(table: Table, pairs: Pairs, meanings: dict[int, str]) -> Iterator[tuple[str, int]]:
-    """Yield the role and the index of each column that would remove some of the links, but not all.
+    """Yield (role, column index) for each unused column that could mark some rows, but not all, as "no link".
+
+    `meanings` has the result of `meaning_of` for each unused column. `pairs` has the two nodes of each row if the links
+    have times, and is otherwise empty.
 
     `meanings` has the result of `meaning_of` for each unused column. `pairs` is empty for static links.
 
@@ -67,7 +70,10 @@ class _Column:
 
 
 def _may_switch(column: _Column) -> bool:
-    """Return False for constants, row numbers, properties such as `wireless`, and numbers such as costs or times."""
+    """Return whether the column could say which rows of an edge list are working links.
+
+    Constants, row numbers, properties such as `wireless`, and numbers such as costs or times cannot.
+    """
     if len(column.values) < 2 or column.meaning == "property" or column.table.is_counted(column.k):
         return False
     if column.meaning in ("attribute", "time", "duration"):
@@ -78,7 +84,10 @@ def _may_switch(column: _Column) -> bool:
 def _possible_roles(
     column: _Column, columns: list[_Column], repeats: list[tuple[int, int]], is_timed: bool
 ) -> list[str]:
-    """Return the roles in which the column could remove links."""
+    """Return the roles (`state`, `pdr` or `loss`) in which the column could mark rows as "no link".
+
+    `columns` are all unused columns, and `repeats` the pairs of rows that are about the same link.
+    """
     if column.meaning == "quality" and None not in column.levels:
         return _roles_of_quality(column, is_timed)
     if (
@@ -91,7 +100,9 @@ def _possible_roles(
 
 
 def _roles_of_quality(column: _Column, is_timed: bool) -> list[str]:
-    """Return the roles of numbers that are named as a quality. Unless they are shares, only their zeros matter.
+    """Return the roles that a numeric column named as a link quality, such as `lqi`, may have.
+
+    Fractions may be a `pdr` or a `loss`. Other numbers can only be a `state`, in which 0 means "no link".
 
     >>> _roles_of_quality(_Column(table("source,target,lqi", "a,b,90", "b,c,0"), 2, "quality"), False)
     ['state']
@@ -104,7 +115,10 @@ def _roles_of_quality(column: _Column, is_timed: bool) -> list[str]:
 
 
 def _has_telling_zero(column: _Column, columns: list[_Column], is_timed: bool) -> bool:
-    """Return whether a 0 or a "no" may mean "no link". Among many columns or several flags, it only describes a link.
+    """Return whether a 0 or a "no" in this column may mean that the row is not a link.
+
+    If the unused `columns` are many, or include several yes/no columns, the value only describes the link. `is_timed`
+    says that the rows have times.
 
     >>> valid = _Column(table("source,target,valid", "a,b,1", "b,c,0"), 2, "")
     >>> _has_telling_zero(valid, [valid], is_timed=False)
@@ -143,7 +157,9 @@ def _alternates(column: _Column, repeats: list[tuple[int, int]]) -> bool:
 
 
 def _roles_of_state(column: _Column) -> list[str]:
-    """Return the roles of a state. A yes or a 1 may also mean "broken", whereas `down` has only one meaning.
+    """Return the roles that a column which switches links on and off may have: `state`, and perhaps `loss` or `pdr`.
+
+    `loss` is offered because a yes or a 1 may also mean "broken", whereas a word like `down` has only one meaning.
 
     >>> _roles_of_state(_Column(table("source,target,broken", "a,b,no", "b,c,yes"), 2, ""))
     ['state', 'loss']
@@ -158,5 +174,6 @@ def _roles_of_state(column: _Column) -> list[str]:
 
 
 def _removes_some_links(column: _Column, role: str) -> bool:
+    """Return whether the column, read in this role, gives some rows a delivery ratio of 0 and others more."""
     shares = shares_in(column.table, role, column.k)
     return min(shares) == 0 < max(shares)

@@ -31,7 +31,10 @@ def time_columns(table: Table, pairs: Pairs, meanings: dict[int, str], used: Col
 
 
 def _ends_of_contacts(starts: list[float], series: _Series, meanings: dict[int, str]) -> Iterator[Columns]:
-    """Yield the columns that may say how long a contact lasts. An unknown column of 0 and 1 is a flag instead.
+    """Yield {role: column index} for each column that may be the `end` or the `duration` of contacts.
+
+    `starts` are the start times, `series` the values of the numeric columns, and `meanings` what their names suggest. A
+    column of 0 and 1 with an unknown name is a flag, and is skipped.
 
     >>> list(_ends_of_contacts([0.0, 10.0], {3: [5.0, 30.0]}, {3: ""}))
     [{'end': 3}, {'duration': 3}]
@@ -64,7 +67,10 @@ def _are_named_as_period(first: str, second: str, are_ends: bool) -> bool:
 def _form_a_log(
     table: Table, starts: list[float], values: list[float], are_ends: bool, repeats: list[tuple[int, int]]
 ) -> bool:
-    """Return whether the periods of each link follow one another. `values` are their ends or their durations.
+    """Return whether two numeric columns look like periods in which links exist: those of one link never overlap.
+
+    `values` are end times if `are_ends`, and otherwise durations. `repeats` pairs each row with the next row about the
+    same link. If no link recurs, the table needs a header and values that look like starts and ends.
 
     >>> _form_a_log(table("a b 0 5", "a b 10 15"), [0.0, 10.0], [5.0, 15.0], True, [(0, 1)])
     True
@@ -103,8 +109,10 @@ def _moments(table: Table, pairs: Pairs, series: _Series, meanings: dict[int, st
 
 
 def _ascend(times: list[float]) -> bool:
+    """Return whether there are at least three values, which never decrease and are not all equal."""
     return len(times) > 2 and sorted(times) == times != times[::-1]
 
 
 def _ascend_for_each_link(times: list[float], repeats: list[tuple[int, int]]) -> bool:
+    """Return whether the value rises each time that a link recurs. `repeats` must have at least four such row pairs."""
     return bool(times) and len(repeats) > 3 and all(times[a] < times[b] for a, b in repeats)

@@ -106,7 +106,7 @@ def quantity_in(cell: str) -> float | None:
 
 
 def entry_in(cell: str) -> float | None:
-    """The entry of a matrix, which may also be empty, `x`, or a word for yes or no."""
+    """Return the number in a cell of an adjacency matrix, or None. `x` and "yes" are 1; an empty cell and "no" are 0."""
     return _ENTRIES.get(cell.lower(), quantity_in(cell))
 
 
@@ -156,7 +156,10 @@ def is_bracketed(cell: str) -> bool:
 
 
 def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
-    """The ids in each cell that is a list. A separator applies to all cells if it reveals a known node in any cell."""
+    """Return the node ids in each cell that lists several ids, such as `b;c`, by cell. `nodes` are the known ids.
+
+    Cells in brackets are always lists. A separator applies to all cells if it reveals a known node in any cell.
+    """
     others = [cell for cell in cells if cell not in nodes]
     found = {cell: listed_in(cell) for cell in others if is_bracketed(cell)}
     for mark in (rf"{SEPARATOR.pattern}|[|\t]", ";", " "):

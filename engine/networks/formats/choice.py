@@ -74,7 +74,7 @@ class SeveralTables(ScenarioError):
 def settled(
     content: Content, listed: Callable[[Content], list[Reading]], read: Callable[[str, Content], T]
 ) -> tuple[T, list[str]]:
-    """Return the result on which all fitting readings agree, and notes on the choice.
+    """Read the file in every plausible way, and return the result if all ways agree, with notes on skipped sheets.
 
     `listed` gives the readings of one sheet or text, or at least a doubt. `read` reads a sheet in the named format.
 
@@ -94,7 +94,10 @@ def settled(
 def _attempts(
     content: Content, listed: Callable[[Content], list[Reading]], read: Callable[[str, Content], T]
 ) -> tuple[list[Attempt[T]], list[ScenarioError]]:
-    """Return an attempt for each reading of each sheet, and all doubts about the readings."""
+    """Return a lazy attempt to read each sheet in each possible way, and the reasons why some ways are uncertain.
+
+    `listed` returns the possible interpretations of a sheet, and `read` reads a sheet in a named format.
+    """
     attempts: list[Attempt[T]] = []
     doubts: list[ScenarioError] = []
     for index, sheet in enumerate(content.each_sheet()):
@@ -107,7 +110,10 @@ def _attempts(
 
 
 def _rivals_on_other_sheets(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
-    """Return the readings of other sheets that have no evidence, but are too significant to leave out silently.
+    """Return the attempts on other sheets of a workbook that the user must be asked about, despite lacking evidence.
+
+    `rivals` are the plausible attempts. Another sheet matters if it may hold a larger network below unknown column
+    names, or the links for a sheet that has only nodes.
 
     Such a sheet may hold a larger network below unknown column names, or the links for a sheet of nodes.
     """
@@ -130,7 +136,11 @@ def _notes_on_sheets(content: Content, best: Attempt[T], fitting: list[Attempt[T
 
 
 def by_extension(readings: list[Reading], formats: Sequence[str]) -> list[Reading]:
-    """If a fitting reading has one of the `formats` that the file's extension names, the other formats are no rivals."""
+    """Return the interpretations of a file, demoting to POSSIBLE those in formats that its extension does not suggest.
+
+    `formats` are the formats of the extension. Nothing is demoted unless one of these fits, and an interpretation that
+    the header supports is never demoted.
+    """
     if not any(reading.format in formats and reading.fit >= Fit.BY_VALUES for reading in readings):
         return readings
     return [
@@ -139,14 +149,21 @@ def by_extension(readings: list[Reading], formats: Sequence[str]) -> list[Readin
 
 
 def chosen_readings(name: str, readings: list[Reading]) -> list[Reading]:
-    """The readings in the format that the user chose. Only a header that names rival columns still leads to a question."""
+    """Return the interpretations of a file that remain after the user has chosen the format `name`.
+
+    More than one remains only if the file has several tables, or its header names several suitable sets of columns.
+    """
     if several := [reading for reading in readings if isinstance(reading.doubt, SeveralTables)]:
         return several
     return [r for r in readings if r.format == name and r.fit == Fit.BY_HEADER] or [Reading(name)]
 
 
 def _readings(sheet: Content, listed: Callable[[Content], list[Reading]]) -> list[Reading]:
-    """The readings of one sheet, the strongest first."""
+    """Return up to MOST_READINGS interpretations of one sheet from `listed`, those with the best evidence first.
+
+    A sheet with several tables gets interpretations for each table. If a plausible interpretation has to be dropped,
+    all become doubtful, so that the user is asked.
+    """
     try:
         readings = listed(sheet)
     except ScenarioError as error:
@@ -175,7 +192,11 @@ def _gives_way(attempt: Attempt[T], other: Attempt[T]) -> bool:
 def _question(
     content: Content, rivals: list[Attempt[T]], attempts: list[Attempt[T]], doubts: list[ScenarioError]
 ) -> ScenarioError:
-    """Return the question for the user, or the error that keeps the file from being read."""
+    """Return the error to raise when a file has no single evident interpretation.
+
+    It asks the user to choose among the different results. If every plausible attempt (`rivals`) failed, or there is no
+    result, it is the reader's error or the first of the `doubts` instead.
+    """
     tried = rivals or [a for a in attempts if a.reading.fit]
     errors = [a.outcome for a in tried if isinstance(a.outcome, ScenarioError)]
     if 0 < len(errors) == len(tried):
@@ -187,7 +208,10 @@ def _question(
 
 
 def _distinct_results(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
-    """Return one attempt for each different network: the rivals first, then the mere offers on the same sheets."""
+    """Return one attempt for each different network that the user can choose.
+
+    The plausible attempts (`rivals`) come first, followed by the attempts without evidence on the same sheets.
+    """
     sheets = {a.sheet_index for a in rivals or attempts}
     offers = [a for a in attempts if a.sheet_index in sheets and not a.reading.fit]
     shown: list[Attempt[T]] = []
@@ -200,7 +224,11 @@ def _distinct_results(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> l
 def _main_doubt(
     rivals: list[Attempt[T]], shown: list[Attempt[T]], doubts: list[ScenarioError]
 ) -> ScenarioError | None:
-    """Return the doubt that explains the question: that of a rival or a candidate, or any doubt if nothing fits."""
+    """Return the error that best explains why the user must choose how to read the file, or None.
+
+    It comes from the plausible attempts (`rivals`) or the offered attempts (`shown`). If no attempt is plausible, the
+    first of all `doubts` serves.
+    """
     for attempt in rivals + shown:
         if attempt.reading.doubt:
             return attempt.reading.doubt

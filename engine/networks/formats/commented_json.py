@@ -18,6 +18,7 @@ def _recognises(content: Content) -> bool:
 
 
 def _read(content: Content) -> NetworkFile:
+    """Remove the comment above a JSON graph, and read the rest in the JSON format that recognises it."""
     comments = _COMMENTS.match(content.text)
     above = comments[0] if comments else ""
     # The line breaks move behind the first bracket, so that errors name the right line.

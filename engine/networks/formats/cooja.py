@@ -15,6 +15,7 @@ _AXES = ("x", "y", "z")
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the network in a Cooja simulation file: its motes, and either its listed links or its radio range."""
     draft, range_m, count = Draft(), 0.0, 0
     links: list[tuple[str, dict[str, str]]] = []
     for tag, element in elements(content, "simconf", "a simulation of Cooja"):

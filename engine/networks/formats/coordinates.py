@@ -45,7 +45,10 @@ def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
 
 
 def with_row_of_units(table: Table) -> Table:
-    """The table with the unit of x and y that a column or the caption states. Raises ScenarioError."""
+    """Return the table with `unit` set to the unit of x and y, if a column of units or the caption states it.
+
+    Raises ScenarioError if such a column has different units in different rows.
+    """
     if "latitude" in table.columns and "x" not in table.columns:
         return table
     used = table.columns.values()
@@ -68,7 +71,9 @@ def is_in_metres(title: str) -> bool:
 
 
 def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: list[str]) -> dict[str, int]:
-    """Return the columns, with longitude and latitude instead of x and y if these hold degrees, as maps export them.
+    """Return `known` (column index by role), with x and y renamed to longitude and latitude if they hold degrees.
+
+    `is_titled` says that the table has a header. An explanation for the user is appended to `notes`.
 
     Raises ScenarioError if a table without a header has degrees in an unknown order.
 
@@ -149,7 +154,10 @@ def _as_degrees(
 
 @once
 def finer_columns(table: Table, *degrees: int) -> dict[int, range]:
-    """For the columns of whole degrees, the columns of minutes and perhaps of seconds that follow on both axes."""
+    """Return, for each column index in `degrees`, the following columns that hold its arc minutes and seconds.
+
+    The ranges are empty unless all degrees are whole, and both latitude and longitude have such columns.
+    """
     are_whole = (_WHOLE.fullmatch(c) or c in MISSING for k in degrees for c in cells_of(table, k))
     count = 0
     for name in _FINER if all(are_whole) else ():
@@ -189,9 +197,13 @@ def _unit_in_cells(cells: list[str]) -> str:
 
 
 def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
-    """Raises ScenarioError for `1,234` or `1.234` where the mark may divide thousands."""
+    """Raise ScenarioError if coordinates such as `1,234` or `1.234` may have a thousands separator.
+
+    That is so if all cells with the mark have this form, and the table suggests that it is not the decimal mark.
+    """
     for mark, other in (",.", ".,"):
         marked = [(row, cell) for row, cell in cells if mark in cell and other not in cell]
+        # The mark is suspect if it is also the delimiter, or if other cells use the other mark.
         is_rival = table.divider == mark or any(other in cell for _, cell in cells)
         is_pasted = table.divider == "\t" and all(cell.lstrip("+-")[1:2] == mark for _, cell in marked)
         if (table.divider, mark) == (";", ".") or is_pasted:  # 950 beside 1.050, as from a spreadsheet

@@ -18,6 +18,7 @@ _ENTITY = re.compile(r"&(#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|[A-Za-z][A-Za-z0-9]{1
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the network in a Graphviz file, with the nodes' labels and positions, and notes on unused attributes."""
     graph = parse_dot(content.text, content.name)
     draft, unused = Draft(is_drawing=True), Unused(is_directed=graph.is_directed)
     unused.node(graph.node_defaults, ("label",))

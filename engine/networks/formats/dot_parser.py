@@ -53,6 +53,10 @@ def parse_dot(text: str, what: str) -> DotGraph:
 
 
 def _tokens(text: str, what: str) -> Iterator[_Token]:
+    """Yield the tokens of a DOT text, and then `end` tokens without end. `what` is the file's name for errors.
+
+    Quoted strings, HTML labels and words other than keywords all have the kind `id`.
+    """
     at, counted, line = 0, 0, 1
     while found := _TOKEN.match(text, at):
         kind = found.lastgroup or ""
@@ -93,6 +97,7 @@ class _Parser:
         self.open: list[dict[str, None]] = []
 
     def parse(self) -> DotGraph:
+        """Parse `[strict] graph|digraph [name] { … }`, and return the graph. Raises ScenarioError."""
         self._take("strict")
         self.graph.is_directed = self._take("digraph")
         if not self.graph.is_directed:
@@ -106,6 +111,7 @@ class _Parser:
         return self.graph
 
     def _block(self, members: dict[str, None]) -> dict[str, None]:
+        """Parse `{ statements }`, add the nodes that it mentions to the ordered set `members`, and return that set."""
         if len(self.open) >= MAX_DEPTH:
             raise self._error(f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
         self._expect("{")
@@ -116,6 +122,7 @@ class _Parser:
         return self.open.pop()
 
     def _statement(self) -> None:
+        """Parse one DOT statement: default attributes, `name = value`, a chain of edges, or nodes with attributes."""
         defaults = {"node": self.graph.node_defaults, "edge": self.graph.edge_attributes, "graph": {}}
         if (kind := self.next.kind) in defaults:
             self._take(kind)
@@ -136,6 +143,7 @@ class _Parser:
                 self.graph.nodes[node][1].update(attributes)
 
     def _edges(self, tails: dict[str, None]) -> None:
+        """Parse a chain such as `-- b -- {c d}` after the nodes `tails`, and link all nodes of adjacent operands."""
         while self._take("--") or self._take("->"):
             line = self.next.line
             heads = self._operand(self._id() if self.next.kind == "id" else None)
@@ -171,6 +179,7 @@ class _Parser:
         return name
 
     def _attributes(self) -> dict[str, str]:
+        """Parse any lists such as `[label=a, pos="1,2"]`, and return the values by attribute name."""
         found: dict[str, str] = {}
         while self._take("["):
             while not self._take("]"):
@@ -180,6 +189,7 @@ class _Parser:
         return found
 
     def _id(self) -> str:
+        """Parse a name or a value, and return its text. DOT joins strings with `+`."""
         parts = [self._expect("id")]
         while self._take("+"):
             parts.append(self._expect("id"))

@@ -20,7 +20,7 @@ OWN_UNIT = "ringcast_unit"
 
 
 def own_unit(network: Network) -> str:
-    """The value of the attribute OWN_UNIT."""
+    """Return the unit of the network's positions as it is written to an exported file: "m", "km" or "none"."""
     return unit_of(network) or "none"
 
 
@@ -210,7 +210,11 @@ class Draft:
         )
 
     def _place_on_map(self, in_metres: bool) -> None:
-        """Project the nodes' latitudes and longitudes onto a map, unless the map would be unreadable."""
+        """Set the nodes' x and y from their latitudes and longitudes.
+
+        With `in_metres`, links will follow from the distances, so positions are in metres, on a globe if necessary.
+        Otherwise they are in km, and are dropped with a note if too few nodes have them or most nodes would overlap.
+        """
         if not self.places:
             return
         places = list(self.places.values())

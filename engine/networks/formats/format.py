@@ -191,7 +191,10 @@ class Content:
         return contents
 
     def chosen(self, columns: Sequence[str], header: int | None, *, is_chosen: bool = True) -> Self:
-        """The same content as if the user had also given these options."""
+        """Return a copy of this file as if the user had also given `--columns` and `--header` with these values.
+
+        Empty `columns` and a `header` of None keep the current values. `is_chosen` says that the format was named too.
+        """
         other = copy(self)
         vars(other).pop("sample", None)
         other.columns, other.is_chosen = tuple(columns) or self.columns, is_chosen

@@ -15,6 +15,7 @@ _MADE_UP = re.compile(r"ic-\d+", re.ASCII)
 
 
 def _recognises(content: Content) -> bool:
+    """Return whether the file is JSON with a field that only Freifunk maps have, such as `nodeinfo` or `source_tq`."""
     tree = content.json
     if not isinstance(tree, dict) or "kind" in tree:
         return False
@@ -35,9 +36,11 @@ def _has(entries: Any, field: str) -> bool:
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the network in a Freifunk map, without the links to the artificial nodes `ic-0`, `ic-1`, …."""
     draft, made_up = Draft(), 0
 
     def is_made_up(link: Any) -> bool:
+        """Return whether the link ends at an artificial node `ic-…` of meshnet-lab, and count it if so."""
         nonlocal made_up
         ends = [link.get("source"), link.get("target")] if isinstance(link, dict) else []
         found = any(

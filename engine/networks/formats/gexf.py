@@ -12,6 +12,7 @@ _TIMES = ("start", "end", "timestamp", "timestamps", "intervals")
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the network in a GEXF file. Links are added last, because an edge may precede its nodes."""
     draft, unused = Draft(), Unused()
     titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # each class counts its ids anew
     edges: list[tuple[str, str | None, str | None]] = []
@@ -54,6 +55,7 @@ def _values(element: Any, titles: dict[str, str]) -> dict[str, str]:
 
 
 def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:
+    """Add a GEXF node to the draft. `values` are its attributes; Gephi's drawing position takes precedence over them."""
     drawn = _child(node, "position")
     position, used = position_in(values)
     if drawn is not None and (point := point_in(dict(drawn.attrib))):

@@ -31,6 +31,7 @@ Entry = tuple[str, Any, int]
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the first graph of a GML file as a network, with notes on the attributes that were not used."""
     what = content.name
     graphs = [
         value for key, value, _ in _parse(content.text, what) if key == "graph" and isinstance(value, list)

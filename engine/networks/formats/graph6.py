@@ -60,6 +60,7 @@ def _check_size(line: re.Match[str], where: str) -> None:
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the first graph of a graph6 or sparse6 file. Its size is checked before NetworkX decodes it."""
     first, *others = content.text.split() or [""]
     where = f"{content.name}, line 1"
     line = _LINE.fullmatch(first)

@@ -65,6 +65,7 @@ class _Reader:
                 self.defaults[owner][name] = (part.text or "").strip()
 
     def _take_node_or_edge(self, tag: str, element: Any) -> None:
+        """Read a `<node>` or an `<edge>` with its data. Edges and yEd's groups are kept until `finish`."""
         self.counts[tag] += 1
         where = f"{self.name}, {tag} {self.counts[tag]:,}"
         values = dict(self.defaults[tag])
@@ -106,6 +107,7 @@ def _quality(values: dict[str, str], where: str) -> tuple[float, float] | None:
 
 
 def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:
+    """Add a GraphML node to the draft, with the name and position from its data `values`, or else from yEd's shape."""
     label, middle = label_and_middle(node)
     name = next((values[k] for k in _NAMES if values.get(k)), label)
     (position, used), place = position_in(values), place_in(values)

@@ -71,6 +71,7 @@ def _from_list(entries: list[Any]) -> JsonGraph | None:
 
 
 def _is_link(entry: Any) -> bool:
+    """Return whether a JSON value is a link: a pair of strings, or an object with `source` and `target`."""
     if isinstance(entry, list):  # two numbers may as well be a position
         return len(entry) == 2 and all(isinstance(end, str) for end in entry)
     fields = entry.get("data", entry) if isinstance(entry, dict) else None

@@ -44,7 +44,11 @@ Columns = dict[str, int]
 
 
 def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Reading]:
-    """The readings, with the rivals of the likeliest edge lists and of the positions after each of these readings."""
+    """Return the interpretations of a table, each followed by alternatives that use a column which it ignores.
+
+    An ignored column may hold times, states, delivery ratios, next hops or neighbours. Only the one or two likeliest
+    edge lists, and positions that the header names, get alternatives. If these give another network, the user is asked.
+    """
     lists = sorted((r for r in readings if r.format == "edgelist"), key=lambda r: -r.fit)
     likeliest = lists[:1] + [r for r in lists[1:2] if r.fit and lists[0].fit == Fit.BY_HEADER]
     found: list[Reading] = []
@@ -55,6 +59,7 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
             roles = reading.columns or ("-",) * first_end(table) + ("source", "target")
             used = {end: roles.index(end) for end in ("source", "target")}
             measures, is_likely = with_measures(table, used), reading in likeliest
+            # Name the ratio and state columns where a `-` in `--columns` would switch them off.
             if (exact := _roles(used, measures)) != roles:  # a role would count missing ratios as 0
                 is_default = not lists[1:] and used.items() <= table.columns.items()
                 reading = reading._replace(columns=() if is_default else exact)
@@ -77,14 +82,21 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
 
 
 def other_ratios(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
-    """The readings that take the delivery ratios from other columns."""
+    """Return a doubtful variant of `reading` for each other set of columns that may give the delivery ratios.
+
+    `used` has the reading's column index by role, and `measures` adds its default columns of ratios and states.
+    """
     doubt = table.error(None, "other --columns", "ambiguous: which columns are delivery ratios")
     rival = reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), doubt=doubt)
     return [rival._replace(columns=_roles(used | way, measures)) for way in measures_in(table, used)[1:]]
 
 
 def _grouped(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
-    """The reading in which an empty end repeats the cell above, as in pivot tables and the levels of a pandas index."""
+    """Return a doubtful variant of an edge list in which an empty node cell repeats the cell above, or [].
+
+    Pivot tables and pandas write grouped rows like that. `used` has the columns of source and target, and `measures`
+    adds those of ratios and states.
+    """
     (end, k), (other, j) = sorted(used.items(), key=lambda item: item[1])
     cells = [cell for cell, far in zip(cells_of(table, k), cells_of(table, j), strict=True) if far]
     is_repeated = not k and any(a == b != "" for a, b in pairwise(cells))
@@ -106,14 +118,20 @@ def _next_hops(table: Table, reading: Reading, used: Columns) -> Iterator[Readin
 
 
 def _roles(columns: Columns, measures: Columns) -> tuple[str, ...]:
-    """Return the value of `--columns` for these columns, naming any ratios or states that a `-` would switch off."""
+    """Return the value of `--columns` that selects `columns` (column index by role).
+
+    Ratio and state columns from `measures` are named too if they come earlier, where a `-` would switch them off.
+    """
     kept = {role: k for role, k in measures.items() if role == "state" or MEASURES.isdisjoint(columns)}
     kept = {role: k for role, k in kept.items() if role in ("state", "back", *MEASURES)}
     return roles_at(**kept | columns if any(k < max(columns.values()) for k in kept.values()) else columns)
 
 
 def _with_neighbours(table: Table) -> Iterator[Reading]:
-    """Yield readings of positions with the links that another column lists. Plain numbers need a name like `parent`."""
+    """Yield a doubtful interpretation of a table of positions for each column that may list each node's neighbours.
+
+    A column qualifies if it holds only non-numeric ids of the table, or has a name such as `parent`.
+    """
     place = ("x", "y", "z") if table.has("x", "y") else ("latitude", "longitude")
     used = {"id": 0} | {role: k for role, k in table.columns.items() if role in ("id", "name", *place)}
     ids = cells_of(table, used["id"])
@@ -132,7 +150,9 @@ def _with_neighbours(table: Table) -> Iterator[Reading]:
 
 
 def with_rivals(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
-    """Return the reading, followed by up to four rivals that also use a column which may change the network.
+    """Return an interpretation of a table of links, followed by up to four alternatives that use a further column.
+
+    That column may give times, delivery ratios or states, and so may change the network.
 
     `used` are the reading's columns, and `measures` are these together with its states and delivery ratios.
 
@@ -171,7 +191,10 @@ def _without(meanings: dict[int, str], columns: Columns) -> dict[int, str]:
 
 
 def _with_times(table: Table, pairs: Pairs, meanings: dict[int, str], used: Columns) -> list[Columns]:
-    """Return up to two sets of columns that add times. Beside an end or a duration, the time becomes the start."""
+    """Return up to two extensions of `used` (column index by role) with columns that may say when links exist.
+
+    If `used` already has a time, it becomes the start, and the new column is an end or a duration.
+    """
     if "time" in used:
         columns = {"start" if role == "time" else role: k for role, k in used.items()}
     else:
@@ -182,13 +205,19 @@ def _with_times(table: Table, pairs: Pairs, meanings: dict[int, str], used: Colu
 def _with_switches(
     table: Table, pairs: Pairs, columns: Columns, unused: dict[int, str]
 ) -> list[tuple[Columns, str]]:
-    """Return the columns and the reason of each rival in which another column says which rows are links."""
+    """Return (column roles, message) for each `unused` column that may say which rows are working links.
+
+    The roles are `columns` plus that column. `pairs` has the two nodes of each row.
+    """
     switches = switch_columns(table, pairs if len(columns) > 2 else [], unused)
     return [(columns | {role: k}, f"{table.title(k)} may say which rows are links") for role, k in switches]
 
 
 def _with_ratios(table: Table, columns: Columns, unused: dict[int, str]) -> list[tuple[Columns, str]]:
-    """Return the columns and the reason of each rival in which links with times also have delivery ratios."""
+    """Return (column roles, message) for each `unused` column that may hold the delivery ratios of timed links.
+
+    The roles are `columns` plus that column. The list is empty if `columns` has only a source and a target.
+    """
     if len(columns) <= 2:
         return []
     return [

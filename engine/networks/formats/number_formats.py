@@ -76,7 +76,10 @@ class Formatted(NamedTuple):
 
 
 def as_shown(rows: dict[int, Row], strings: Iterable[str]) -> None:
-    """Replace each formatted number by what it means to a reader. `strings` are the texts of the whole workbook."""
+    """Replace, in place, each formatted number of a sheet by the value that the spreadsheet shows, such as `1.5 km`.
+
+    `rows` has the cells by row and column, and `strings` are the texts of the whole workbook.
+    """
     columns: dict[int, list[Row]] = defaultdict(list)
     for number in sorted(rows):
         for k in rows[number]:
@@ -87,7 +90,10 @@ def as_shown(rows: dict[int, Row], strings: Iterable[str]) -> None:
 
 
 def _with_units(column: list[Row], k: int) -> None:
-    """Move a unit into the name of an axis or a time, and write other units and the labels of ids into the cells."""
+    """Apply the units and labels in the number formats of column k, in place. `column` lists the rows that have it.
+
+    The common unit of a coordinate or a time moves into the column name. Other units and labels go into the cells.
+    """
     numbers = [(row, cell) for row in column if isinstance(cell := row[k], Formatted)]
     forms = {cell.form for _, cell in numbers}
     if not any(form.before or form.after for form in forms):

@@ -24,12 +24,14 @@ _LINKS = re.compile(r"""^["']?(?:links|edges|connections)["']?[ \t]*+:""", re.MU
 
 
 def _recognises(content: Content) -> bool:
+    """Return whether the file is YAML with `nodes` and `pos` but no links, as the OpenThread simulator writes it."""
     if content.is_xml or content.text.lstrip().startswith(("{", "[")):
         return False
     return bool(_NODES.search(content.text) and _POS.search(content.text) and not _LINKS.search(content.text))
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the network in an OTNS topology. A common radio range is kept; different ranges become listed links."""
     from engine.networks.formats.yaml_reader import parse_yaml  # PyYAML would slow down every start
 
     tree = parse_yaml(content.text, content.name)

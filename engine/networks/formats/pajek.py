@@ -30,6 +30,7 @@ def _recognises(content: Content) -> bool:
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the first network of a Pajek file: its listed vertices, its links, and any vertices that are only counted."""
     unused, draft = Unused(), Draft()
     vertices, *links = first_network(content, unused)
     count, first_mode = _counts(vertices)
@@ -72,6 +73,7 @@ def _counts(vertices: Section) -> tuple[int, int]:
 
 
 def _add_vertices(draft: Draft, vertices: Section, unused: Unused) -> None:
+    """Add the lines of the `*Vertices` section to the draft as nodes. Links may then also name a node by its label."""
     found = [(where, *_vertex(text, unused)) for where, text in vertices.lines]
     # Programs write the same coordinates for all vertices where there are none.
     positions = [tuple(position) for *_, position in found if position]

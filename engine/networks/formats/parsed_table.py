@@ -49,6 +49,7 @@ def once(derive: _Derive) -> _Derive:
 
     @wraps(derive)
     def kept(table: "Table", *args: object) -> object:
+        """Return the result that is cached in the table for these arguments, and compute it on the first call."""
         if (key := (derive, args)) not in table._derived:
             table._derived[key] = derive(table, *args)
         return table._derived[key]
@@ -109,7 +110,10 @@ class Table:
         return is_time(self.title(k)) or (k < 40 and all(map(MOMENT.fullmatch, self.column(k) or [""])))
 
     def is_clock(self, k: int) -> bool:
-        """Whether the column is named as a time, or has times in the order of the rows and no name like `last_seen`."""
+        """Return whether column k holds the time at which each row was recorded, as in a log.
+
+        It must be named as a time, or hold times of day or sorted dates below a name unlike `last_seen` or `installed`.
+        """
         title = self.title(k).lower()
         if is_time(title) or title.startswith("time_"):
             return True
@@ -135,7 +139,7 @@ class Table:
         return (self.titles[column][:40] if column < len(self.titles) else "") or f"column {column + 1}"
 
     def read_as(self, what: str, columns: dict[str, int]) -> str:
-        """The line that says how the table was read."""
+        """Return a summary for the user, such as `read as links: no header, source = column 1, …, 12 rows`."""
         parts = [f"sheet {self.sheet}"] if self.sheet else []
         parts.append(f"header in line {self.header}" if self.header else "no header")
         parts += [f"{name} = {self.title(k)}" for name, k in sorted(columns.items(), key=itemgetter(1))]
@@ -179,6 +183,7 @@ class Table:
         return ids
 
     def _row_with(self, cell: str) -> Row | None:
+        """Return the first row that contains this cell, or None."""
         return next((row for row in self.rows if cell in row.cells), None)
 
     def _refuse_failed_formulas(self, cells: list[str]) -> None:
@@ -223,7 +228,10 @@ def alone(table: Table) -> Table:
 
 
 def notes_on_ends(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
-    """Return notes on cells that are read as nodes, although they may be missing values, lists or comments."""
+    """Return notes on cells that are read as nodes, although they may be missing values, lists or comments.
+
+    `ends` has the source cell and the target cell of each row.
+    """
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
     odd = placeholders(table.titles, left, right) | lists_of_nodes(left, right)
     remarks = {node for node in left | right if re.search(r"\s(#|//)\D", node)}
@@ -244,7 +252,7 @@ def filled_down(table: Table, k: int) -> Table:
 
 
 def roles_at(**columns: int) -> tuple[str, ...]:
-    """The value of `--columns` that gives these columns their roles."""
+    """Return the value of `--columns` for these column indices: `source=0, target=2` gives (source, -, target)."""
     roles = {k: name for name, k in columns.items()}
     return tuple(roles.get(k, "-") for k in range(max(roles) + 1))
 

@@ -31,7 +31,11 @@ def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
 
 
 def _shortest(x: list[float], y: list[float], z: list[float]) -> tuple[float, bool]:
-    """Return the suggested range, rounded to two digits, and whether it connects all nodes."""
+    """Return a radio range for nodes at these coordinates, rounded to two digits, and whether it connects them all.
+
+    Doubling and bisection find the shortest connecting range, to which 20 % is added. If that range would give too many
+    links, the result is the longest range found that does not.
+    """
     n = len(x)
     extent = max(max(x) - min(x), max(y) - min(y), max(z) - min(z))
     if n == 1 or extent == 0:

@@ -39,7 +39,11 @@ _OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery|path|propagation
 
 
 def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
-    """The doubt about a matrix that is labelled as losses, if a pair of its nodes loses no frame or every frame."""
+    """Return an error that asks whether a matrix holds losses instead of links, or None if nothing suggests that.
+
+    A loss of 0 would be misread as "no link", and a total loss as a link. So the error needs a corner cell, sheet name
+    or caption that mentions losses, and an entry of 0, or a largest entry of 1 or 100.
+    """
     top, size = table.titles or table.rows[0].cells, len(entries)
     corner = top[0][:100] if len(top) > size < len(table.rows) + bool(table.titles) else ""
     label = f"{corner} {table.sheet} {caption_of(table)}".lower()
@@ -57,7 +61,10 @@ def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError |
 
 
 def notes_on_zeros(table: Table, used: Columns) -> Iterator[str]:
-    """A note on each unused weight or quality that is 0 in rows which became links."""
+    """Yield a note for each ignored weight or quality column that is 0 in rows which nevertheless became links.
+
+    `used` has the column index by role. The note names the `--columns` option that would leave these rows out.
+    """
     untitled = [""] * (max(used["source"], used["target"]) + 1) + ["weight"]
     are_links: list[bool] = []
     for k, title in enumerate(table.titles[:MOST_COLUMNS] or untitled):
@@ -74,7 +81,10 @@ def notes_on_zeros(table: Table, used: Columns) -> Iterator[str]:
 
 
 def notes_on_measures(table: Table, used: Columns) -> list[str]:
-    """Notes on a scale or a direction that the header leaves open, and on measures that were not used."""
+    """Return notes on how the delivery ratios of a table of links were read. `used` has the column index by role.
+
+    They say which scale and direction were assumed where the header is unclear, and which ratios were ignored.
+    """
     notes, is_unsure = [], used["source"] < used["target"] and not pairs_of(table.titles)
     for role, k in ((role, k) for role, k in used.items() if role in ("back", *_FATES)):
         title, source, target = map(table.title, (k, used["source"], used["target"]))

@@ -36,7 +36,10 @@ _Pair = tuple[str, ...]
 
 
 def without_odd_ratios(table: Table) -> Table:
-    """The table in which invalid ratios, such as `-1` or `timeout`, are empty if at least half are valid."""
+    """Return the table with invalid delivery ratios, such as `-1` or `timeout`, emptied and noted.
+
+    A column is cleaned only if at least half of its values are valid.
+    """
     for k, title in free_titles(table, {}).items():
         cells = (
             cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) or is_ratio_back(title) else []
@@ -152,7 +155,10 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
 def _measurements(
     table: Table, used: Columns, pairs: list[_Pair], ratios: list[float | None]
 ) -> dict[_Pair, list[float]]:
-    """Return the known ratios of each direction. A row that is switched off is not a measurement."""
+    """Return the known delivery ratios by (sender, receiver). `pairs` and `ratios` correspond one to one.
+
+    A row whose state column says that the link is off contributes no ratio.
+    """
     measured: dict[_Pair, list[float]] = {}
     if MEASURES.isdisjoint(used):
         return measured
@@ -166,7 +172,10 @@ def _measurements(
 
 
 def _link(draft: Draft, pair: _Pair, ratio: float | None, means: dict[_Pair, float], where: str) -> None:
-    """Add the link unless its ratio is 0. A direction that was not measured gets the ratio of the other direction."""
+    """Add a row's link to the draft, unless the row's `ratio` is 0 or `pair` lacks a node.
+
+    Its quality comes from `means`, the mean ratio by direction. An unmeasured reverse direction gets the forward ratio.
+    """
     if len(pair) == 2 and ratio != 0:
         there = means.get(pair)
         quality = None if there is None else (there, means.get(pair[::-1], there))

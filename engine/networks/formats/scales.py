@@ -28,7 +28,9 @@ def caption_of(table: Table) -> str:
 
 
 def stated_units(table: Table, k: int, units: Collection[str], quantity: str) -> set[str]:
-    """The units that the caption states for a column by its name; or else for its `quantity`, which is a pattern.
+    """Return those of `units` that the text above the table, or a column `unit`, states for column k.
+
+    A statement that names the column takes precedence over one about its `quantity`, a regex such as `loss|losses`.
 
     A column `unit` with a single value counts as a statement about the quantity.
     """

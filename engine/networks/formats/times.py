@@ -175,7 +175,7 @@ def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_
 
 
 def _check_days(table: Table, column: int, times: list[float]) -> None:
-    """Raise ScenarioError if numeric times start again on each day."""
+    """Raise ScenarioError if a row has a later date in `column` but a smaller numeric time than another row."""
     dates = [row.cells[column] for row in table.rows]
     days = [date_in(cell) or number_in(cell) or 0.0 for cell in dates]
     for a, b in pairwise(sorted(range(len(times)), key=lambda k: (times[k], days[k]))):

@@ -119,6 +119,7 @@ def word_and_unit(title: str) -> tuple[str, str]:
 
 @lru_cache(maxsize=4_096)
 def _word_and_unit(title: str) -> tuple[str, str]:
+    """Split a lower-case column name into its word and its unit, which is in brackets or follows a known word."""
     bracket = _BRACKETS.search(title)
     word = "".join(c for c in _BRACKETS.sub("", title) if c.isalnum())
     if bracket:
@@ -189,7 +190,11 @@ def sender_first(titles: Sequence[str], ends: tuple[int, int]) -> tuple[int, int
 
 
 def moves_ends(titles: Sequence[str], is_sentence: bool) -> bool:
-    """Return whether the names show a time or ends in later columns. In a sentence, a time must be the first word."""
+    """Return whether column names show that an edge list's nodes may not be in its first two columns.
+
+    They do if they include a time, or a later pair such as `u, v`. If the names may be a sentence (`is_sentence`), a
+    time counts only as the first word.
+    """
     is_later = any(are_paired(titles[k : k + 2]) for k in range(1, len(titles[:20])))
     is_timed = any(map(is_time, titles[: 1 if is_sentence else 20]))
     return len(titles) > 2 and not any(map(str.isdigit, titles)) and (is_later or is_timed)

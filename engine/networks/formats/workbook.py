@@ -153,7 +153,10 @@ def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
 def _unusable_cell(
     rows: Sequence[Sequence[str]], where: str, unusable: frozenset[str]
 ) -> ScenarioError | None:
-    """The error for the first of these texts in a column that is read, except in totals."""
+    """Return an error for the first cell whose text is `unusable`, such as `#REF!`, or None.
+
+    Only columns with known names are checked, and rows of totals are skipped. `where` names the sheet.
+    """
     if all(map(unusable.isdisjoint, rows)):
         return None
     read = next((found for row in rows[:MOST_ROWS_ABOVE] if len(found := columns_of(row)) > 1), {})

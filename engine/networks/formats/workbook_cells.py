@@ -88,6 +88,7 @@ class Workbook:
                 yield attributes.get("Id", ""), (attributes["Type"].rpartition("/")[2], path)
 
     def _read_strings(self, path: str) -> None:
+        """Read the workbook's shared strings, to which text cells refer by index."""
         pieces: list[str] = []
         for parent, tag, _, text in self._parts.elements(path):
             if tag == "t" and parent != "rPh":  # which tells the pronunciation

@@ -58,12 +58,14 @@ class Parts:
         above: list[tuple[str, dict[str, str]]] = [("", {})]
 
         def start(tag: str, attributes: dict[str, str]) -> None:
+            """Handle a start tag: push it without its prefix, and count it if it holds no cell data."""
             if tag not in _CELL_DATA and (tag := tag.rpartition(":")[2]) not in _CELL_DATA:
                 self._others += 1
             above.append((tag, attributes))
             text.clear()
 
         def end(_: str) -> None:
+            """Handle an end tag: record the finished element with its parent's tag, its attributes and its text."""
             tag, attributes = above.pop()
             found.append((above[-1][0], tag, attributes, "".join(text)))
             text.clear()

@@ -25,6 +25,7 @@ def _map_in(tree: Any) -> dict[str, Any] | None:
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the devices and links of a Zigbee2MQTT network map. Raises ScenarioError."""
     found = _map_in(content.json)
     if found is None:
         allowed = 'the map of the type "raw": "nodes" with "ieeeAddr", and "links"'

@@ -16,7 +16,9 @@ from engine.networks.formats.titles import pairs_of
 
 
 def by_header(table: Table) -> list[Reading]:
-    """Return a reading for each pair of columns that is named as ends, and for the positions.
+    """Return the interpretations of a table with known column names: as links, and as positions.
+
+    Each pair of columns named like `source, target` gives an edge list; pairs like `tx, rx` only if they hold ids.
 
     >>> show(by_header(table("source,target", "a,b")))
     edgelist BY_HEADER source,target
@@ -46,7 +48,10 @@ def _named_ends(table: Table) -> list[Ends]:
 
 
 def _evident_ends(named: list[Ends], has_positions: bool) -> list[Ends]:
-    """Return the pairs whose names can only mean ends. If all hold measurements, the first remains as a last resort."""
+    """Return those `named` column pairs whose names can only mean the two nodes of a link, unlike `tx, rx`.
+
+    If all of them hold measurements instead of ids, the first is returned anyway, unless the table `has_positions`.
+    """
     unambiguous = [ends for ends in named if not ends.may_be_measures]
     if with_ids := [ends for ends in unambiguous if not ends.are_values]:
         return with_ids
@@ -54,7 +59,9 @@ def _evident_ends(named: list[Ends], has_positions: bool) -> list[Ends]:
 
 
 def _are_ends_by_values(ends: Ends, evident: list[Ends], ids: set[str]) -> bool:
-    """Return whether columns such as `tx, rx` or `start, end` hold nodes, and not counters or times.
+    """Return whether two columns with ambiguous names, such as `tx, rx`, hold node ids and not counters or times.
+
+    `evident` are the column pairs that certainly hold nodes, and `ids` the cells of the table's id column, if any.
 
     >>> _are_ends_by_values(ends("tx,rx", "1,2", "2,3"), [], set())
     True
@@ -72,7 +79,10 @@ def _are_ends_by_values(ends: Ends, evident: list[Ends], ids: set[str]) -> bool:
 
 
 def _rivals_of(ends: Ends) -> list[Reading]:
-    """Return the readings that contradict the named ends: links in other columns, or an adjacency list."""
+    """Return doubtful alternatives to reading the two named columns as links, if their values look unlike node ids.
+
+    The alternatives are links between other columns, and an adjacency list.
+    """
     table, found = ends.table, []
     are_times = _is_from_without_dense_ids(ends) and _are_periods(ends)
     if ends.are_values or are_times or _are_scattered_numbers(ends):
@@ -83,7 +93,7 @@ def _rivals_of(ends: Ends) -> list[Reading]:
 
 
 def _is_from_without_dense_ids(ends: Ends) -> bool:
-    """Return whether the first column is called `from`, which may mean "since", and does not number the nodes."""
+    """Return whether a column `from` may mean "since" instead of a node: its values are not numbers like 1, 2, 3, …."""
     return ends.table.title(ends.at[0]).lower() in ("from", "von") and not ends.is_dense
 
 
@@ -108,7 +118,11 @@ def _are_scattered_numbers(ends: Ends) -> bool:
 
 
 def _lists_positions(table: Table, evident: list[Ends], ids: set[str]) -> bool:
-    """Return whether the table has positions, and either no links or links between things other than its rows."""
+    """Return whether the table may be read as node positions. `ids` are the cells of its id column.
+
+    It needs coordinates, and either no link columns (`evident`), or unique ids and links to nodes that are not among
+    them.
+    """
     if not table.is_placed:
         return False
     return not evident or (len(ids) == len(table.rows) and not evident[0].nodes <= ids)

@@ -18,7 +18,9 @@ from engine.networks.formats.tables.positions import position_readings
 
 
 def by_unknown_header(table: Table) -> list[Reading]:
-    """Return the readings. The first two columns are links if they form a graph; anything else is only offered.
+    """Return the interpretations of a table with unknown column names: as an adjacency list, links or positions.
+
+    The first two columns count as links if they form a graph. Most other interpretations need the user's choice.
 
     >>> show(by_unknown_header(table("here,there", "1,2", "2,3", "1,3")))
     edgelist BY_VALUES source,target
@@ -75,7 +77,11 @@ def _has_only_neighbours(ends: Ends, is_adjacency_list: bool) -> bool:
 
 
 def _link_readings(ends: Ends) -> list[Reading]:
-    """Return the edge list between the two columns with its rivals if it fits, and otherwise offers with a doubt."""
+    """Return the interpretations as an edge list for a table with unknown column names.
+
+    If the two columns of `ends` evidently hold links, they come first, followed by any other columns that form a graph.
+    Otherwise the result has only suggestions, from which the user must choose.
+    """
     per_node = _has_a_row_per_node(ends)
     fits = _links_nodes_to_parents(ends) if per_node else _is_evident_graph(ends)
     if not fits or ends.may_be_measures or ends.table.has_times(ends.at[0]):
@@ -127,7 +133,9 @@ def _is_simple_graph(ends: Ends) -> bool:
 
 
 def _has_record_key(ends: Ends, texts: list[int]) -> bool:
-    """Return whether numbers stand beside a column that identifies each row: a text, or the first in a wide table.
+    """Return whether two numeric columns seem to be attributes of records, because another column is a unique key.
+
+    The key is one of the text columns `texts` or, in a wide table, the first of the two columns itself.
 
     >>> _has_record_key(ends("count,price,part", "1,2,bolt", "2,3,nut"), texts=[2])
     True

@@ -26,7 +26,9 @@ from engine.networks.formats.titles import are_paired
 
 
 def by_values(content: Content, table: Table) -> list[Reading]:
-    """Return the readings. If the first row may be a header or a count, each reading comes with and without it.
+    """Return the interpretations of a table without an evident header, judged by its values.
+
+    If the first row may be a header or a count of nodes and links, each comes with and without that row.
 
     >>> lines = "here,there", "a,b", "b,c"
     >>> [reading.header for reading in by_values(content(*lines), table(*lines))]
@@ -88,7 +90,9 @@ def _unclear_numbers(table: Table) -> ScenarioError:
 
 
 def _despite_odd_row(content: Content, ends: Ends, odd: ScenarioError, found: list[Reading]) -> list[Reading]:
-    """Return the readings `found` with offers of links, for a table in which some row is not a line of an edge list.
+    """Return the interpretations `found`, plus edge lists to suggest, for a table that is not a plain edge list.
+
+    `odd` is the error for the first row that does not fit. It is shown when the user is asked to choose.
 
     >>> show(_of_rows(content(), table("a,b,good", "b,c,bad"))[1:])
     edgelist POSSIBLE
@@ -119,7 +123,11 @@ def _later_links(ends: Ends) -> list[Reading]:
 
 
 def _with_links(ends: Ends, are_links: bool, found: list[Reading]) -> list[Reading]:
-    """Return the readings `found` together with the edge list, which is only offered if the rows may be mere words."""
+    """Return the interpretations `found`, plus the edge list between the two columns of `ends` if they `are_links`.
+
+    If the rows may be prose, code or settings, the edge list is only suggested. If nothing fits at all, both links and
+    positions are suggested.
+    """
     table = ends.table
     if not are_links:
         doubt = _unclear_numbers(table)

@@ -13,7 +13,10 @@ _SYNTAX = re.compile(r"[*=<>{}$]")
 
 
 def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first: bool) -> bool:
-    """Return whether the cells name the two ends of links or the two axes, and the rows below agree.
+    """Return whether a row is a header that names a source and a target, or two coordinates.
+
+    The rows `below` must agree. `divider` is the delimiter, and `is_first` says that no other data row precedes the
+    row.
 
     >>> are_known_titles(["source", "target"], rows("a,b"), ",", is_first=True)
     True

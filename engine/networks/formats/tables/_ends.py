@@ -65,7 +65,7 @@ class Ends:
 
     @cached_property
     def is_dense(self) -> bool:
-        """Whether the ids are numbers that count the nodes almost without a gap.
+        """Whether all cells are numbers no larger than the node count plus one, as in ids numbered from 0 or 1.
 
         >>> ends("1 2", "2 3").is_dense, ends("10 20", "20 30").is_dense
         (True, False)
@@ -74,7 +74,10 @@ class Ends:
 
     @cached_property
     def is_tight(self) -> bool:
-        """Whether the ids are dense, or there are enough links to connect all nodes.
+        """Whether the two columns repeat or number their values as the node ids of a real network would.
+
+        Either sign is enough: the values are numbered almost without a gap, or n values occur in at least n − 1
+        distinct pairs, as a connected graph needs. Coordinates and counters usually show neither sign.
 
         >>> ends("10 20", "20 30").is_tight, ends("10 20", "30 40").is_tight
         (True, False)

@@ -84,7 +84,9 @@ def _stands_out(table: Table, ids: set[str]) -> bool:
 
 
 def _are_far_from_zero(ids: set[str], row_count: int) -> bool:
-    """Return whether the ids have enough links without the first row, and do not simply count on from 0 or 1.
+    """Return whether a first row `0, 1` seems foreign to the node `ids` below it, and so may be a pandas header.
+
+    The other rows must be enough to connect the ids, and the ids must lack 0 and 1, or have large gaps.
 
     >>> _are_far_from_zero({"100", "101", "102"}, row_count=3)
     True

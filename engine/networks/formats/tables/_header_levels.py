@@ -103,7 +103,9 @@ def _shares_an_id(row: Row, below: list[Row], ids: list[int]) -> bool:
 
 
 def _label_numbers(words: dict[int, str], header: Row, below: list[Row]) -> bool:
-    """Return whether words above numbers are the unit of an axis, or are names in a row that has no id.
+    """Return whether the `words` (by column) of a row below the header label numeric columns, and so are not data.
+
+    They do if they give the unit of a coordinate, or if they are names such as `mean` in a row without a node id.
 
     >>> header, *below = rows("source,target,pdr", "a,b,0.9")
     >>> _label_numbers({2: "mean"}, header, below), _label_numbers({2: "n/a"}, header, below)

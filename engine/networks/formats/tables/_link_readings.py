@@ -15,7 +15,10 @@ MOST_COLUMNS = 8  # in which the ends of links are looked for
 
 
 def as_links(ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
-    """Return the reading as an edge list between two columns. A doubt lowers its fit."""
+    """Return the interpretation of a table as an edge list between the two columns of `ends`.
+
+    `fit` is the strength of the evidence. A `doubt`, or a last row that looks like a remark, lowers it to DOUBTFUL.
+    """
     if fit > Fit.DOUBTFUL and (doubt := doubt or odd_end(ends.table, ends)):
         fit = Fit.DOUBTFUL
     # The order of the ends also numbers the nodes, so it changes only where a direction can matter.
@@ -39,7 +42,9 @@ def possible_ends(table: Table) -> list[Ends]:
 
 
 def rival_links(ends: Ends, are_times: bool = False) -> list[Reading]:
-    """Return the readings of other columns that form a graph. If the ends `are_times`, any other ids are rivals.
+    """Return a doubtful edge-list interpretation for each column pair, other than `ends`, that may form a graph.
+
+    If the columns of `ends` may be times (`are_times`), any two other columns of ids qualify.
 
     >>> show(rival_links(ends("node,depth,father", "2,1,1", "3,2,2", "4,3,3", at=(1, 2))))
     edgelist DOUBTFUL source,target
@@ -56,7 +61,10 @@ def _may_be_connected(ends: Ends) -> bool:
 
 
 def offered_links(ends: Ends, doubt: ScenarioError, fit: Fit = Fit.POSSIBLE) -> list[Reading]:
-    """Return the edge lists from which the user may choose if nothing speaks for these two columns."""
+    """Return edge-list interpretations of the three likeliest column pairs, or else of `ends`, to suggest to the user.
+
+    `doubt` is the error that explains why the user has to choose.
+    """
     return [as_links(other, fit, doubt) for other in possible_ends(ends.table)[:3] or [ends]]
 
 

@@ -10,7 +10,11 @@ from engine.networks.formats.tables._ends import Ends
 
 
 def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
-    """Return whether the rows may be positions, and whether they may be links, by the rule for their kind of cells."""
+    """Return (may be positions, may be links) for a table without a header.
+
+    `ends` are the two columns that would hold the links' nodes. `columns` are the roles of the columns if they are
+    positions, such as (id, x, y), and are empty if they cannot be.
+    """
     size = len(table.column(1))
     if not ends.are_numbers:
         return _of_names(ends, columns)
@@ -28,7 +32,9 @@ def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple
 
 
 def _of_names(ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
-    """Names beside numbers are positions. They may also be links if every row leads to the same node, such as a sink.
+    """Return (may be positions, may be links) for a table without a header whose first two columns include text.
+
+    Names beside numbers are positions. They may also be links if every row leads to the same node, such as a sink.
 
     >>> _of_names(ends("barn 10 20", "mill 30 40"), ("id", "x", "y"))
     (True, False)
@@ -44,7 +50,9 @@ def _of_names(ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
 
 
 def _of_signed_or_decimal_numbers(ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
-    """Such numbers are positions, unless they are ids after all: `2.0` may be node 2, and `-1` the parent of a root.
+    """Return (may be positions, may be links) for a table without a header that has signed or decimal numbers.
+
+    Such numbers are positions, unless they are ids after all: `2.0` may be node 2, and `-1` the parent of a root.
 
     >>> _of_signed_or_decimal_numbers(ends("1.5 20.5", "7.5 3.5"), ("x", "y"))
     (True, False)
@@ -72,7 +80,9 @@ def _are_ids_in_other_spellings(ends: Ends) -> bool:
 
 
 def _of_whole_numbers(ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
-    """Whole numbers may always be links. They may also be positions if they rarely recur or lie on a grid.
+    """Return (may be positions, may be links) for a table without a header that begins with two whole numbers a row.
+
+    Whole numbers may always be links. They may also be positions if they rarely recur or lie on a grid.
 
     >>> _of_whole_numbers(ends("10 20", "30 40"), ("x", "y"))
     (True, True)
@@ -85,7 +95,10 @@ def _of_whole_numbers(ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]
 
 
 def _of_distinct_first_numbers(ends: Ends) -> tuple[bool, bool]:
-    """Rows with distinct first numbers are `id x y` or weighted links. Three signs speak for positions.
+    """Return (may be positions, may be links) for rows with distinct first numbers: `id x y`, or weighted links.
+
+    Three signs speak for positions: few second numbers are also first numbers, the first column counts the rows, and
+    the numbers are too large to number the nodes.
 
     Two signs make positions possible, and all three rule out links.
 

@@ -44,7 +44,9 @@ def first_end(table: Table) -> int:
 
 
 def are_ends_later(ends: Ends, later: Ends) -> bool:
-    """Return whether the first column may be a time, a row number or a keyword, and the `later` columns the ends.
+    """Return whether the nodes of an edge list may be in its second and third columns (`later`).
+
+    `ends` are the first two columns, of which the first would then be a time, a row number or a keyword.
 
     >>> lines = "0.5 1 2", "0.7 2 3"
     >>> are_ends_later(ends(*lines), ends(*lines, at=(1, 2)))
@@ -132,7 +134,7 @@ def _is_lone_phrase(pair: list[str], divider: str) -> bool:
 
 
 def are_words(table: Table, ends: Ends) -> bool:
-    """Return whether rows of two words may be something other than links: a program, a log, phrases or settings."""
+    """Return whether a supposed edge list may be other text: a program, a log, a sparse matrix, phrases or settings."""
     if _is_program_or_log(ends) or _is_sparse_matrix(ends):
         return True
     if thirds := set(table.column(ends.at[1] + 1)):

@@ -37,7 +37,10 @@ class Matrix(_Square):
         self.fit = self._fit()
 
     def _has_certain_names(self) -> bool:
-        """Return whether it has names. Three rows with an uneven diagonal may still be links or positions."""
+        """Return whether the node names prove that the table is an adjacency matrix.
+
+        They do, unless it has three rows and different values on its diagonal, which may still be links or positions.
+        """
         may_be_rows = len(self.entries) == 3 and len({row[k] for k, row in enumerate(self.entries)}) > 1
         return bool(self.names) and not may_be_rows
 
@@ -51,6 +54,7 @@ class Matrix(_Square):
         return size > 2 and (self.is_binary or (self.is_symmetric and (size > 3 or self.has_empty_diagonal)))
 
     def _fit(self) -> Fit:
+        """Return how strong the evidence for an adjacency matrix is: node names, a typical pattern of entries, or none."""
         if self.names:
             return Fit.BY_HEADER
         if len(self.entries) > 2 and (self.is_binary or self.is_symmetric or self.has_empty_diagonal):
@@ -149,7 +153,11 @@ def _without_r_prefix(name: str, rows: Collection[str]) -> str:
 def _square_without_totals(
     names: list[str], above: dict[str, int], left: dict[str, list[str]], is_exact: bool
 ) -> Matrix | None:
-    """Return the matrix of these names without its totals. A missing row or column counts as zeros."""
+    """Return the adjacency matrix of the nodes `names` without any row and column of totals, or None if it is invalid.
+
+    `above` has the column index and `left` the row of each lower-case name; `is_exact` says that both have the same
+    names. A missing row or column counts as zeros.
+    """
 
     def entry(a: str, b: str) -> str:
         return left[a][above[b]] if a in left and b in above else "0"

@@ -28,7 +28,10 @@ _NO_TABLES = re.compile(r"\.(py|js|ts|c|h|cc|cpp|java|go|rs|sh|sql|log|md|rst|in
 
 
 def readings_of(content: Content) -> list[Reading]:
-    """Return the readings as a static network. Raises ScenarioError if the text cannot be divided into one table."""
+    """Return the possible interpretations of a table as a static network, such as an edge list, positions or a matrix.
+
+    Raises ScenarioError if the text cannot be divided into one table.
+    """
     table = table_of(content)
     if content.columns or table.is_ours:
         return _by_given_roles(content, table)

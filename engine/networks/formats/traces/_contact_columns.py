@@ -92,7 +92,10 @@ def _overlap(table: Table, j: int, k: int) -> float:
 
 
 def fitting_formats(content: Content) -> dict[str, Columns]:
-    """The formats of contacts that fit, each with its columns."""
+    """Return the contact-trace formats that the table fits, each with its column index by role.
+
+    `contacts` has rows of a time and two nodes, and `contact-intervals` has two nodes with a start and an end.
+    """
     table = table_of(content)
     if columns := _of_intervals(content, table):
         fits = content.columns or all(any(table.column(k)) for k in columns.values())
@@ -128,7 +131,7 @@ def _are_intervals(table: Table) -> bool:
 
 
 def with_states(table: Table, used: Columns) -> Columns:
-    """The columns, together with the delivery ratios, and with a column such as `state` that says `up` and `down`."""
+    """Return `used` (column index by role) plus the columns of delivery ratios, and any column of `up` and `down`."""
     for k, title in enumerate(table.titles[:20] if "time" in used else ()):
         if meaning_of(title) == "state" and k >= table.settled and k not in used.values():
             levels = {None if cell in FLAGS else STATES.get(cell) for cell in cells_of(table, k)}

@@ -86,7 +86,11 @@ def record(measured: list[Measurement], recording: Recording) -> None:
 def _bursts_and_single_rows(
     measured: list[Measurement],
 ) -> tuple[list[list[Measurement]], list[Measurement], float]:
-    """Return the bursts that some node heard, the rows that were filled in, and the start of the second round."""
+    """Split a K7 trace into the bursts of frames that some node received, and rows that concern only their own link.
+
+    The latter lack a channel, or belong to a burst that nobody received. The third result is the time at which the
+    senders begin their second turn.
+    """
     has_channels = any(m.has_channel for m in measured)
     bursts = _bursts([m for m in measured if m.has_channel == has_channels])
     single_rows = [m for m in measured if m.has_channel != has_channels]

@@ -52,7 +52,10 @@ _EXTENSIONS = (".csv", ".tsv", ".xlsx")
 
 
 def contact_readings(content: Content) -> list[Reading]:
-    """The readings as contacts that fit, each with the rivals that use more of the columns."""
+    """Return the interpretations of a table as a contact trace, each followed by alternatives that use other columns.
+
+    The alternatives take delivery ratios, states or durations from columns that the first interpretation ignores.
+    """
     table, found = table_of(content), []
     fit = Fit.BY_HEADER if table.titles or content.columns else Fit.BY_VALUES
     for name, used in fitting_formats(content).items():
@@ -104,7 +107,11 @@ class _Rows:
         return not MEASURES.isdisjoint(self.columns)
 
     def seconds(self, *roles: str) -> list[float]:
-        """The times in these columns, one column after the other and with the same origin."""
+        """Return the seconds of all rows in the time columns with these roles, as one list: first role first.
+
+        The columns are parsed together, so that they share second 0. Raises ScenarioError for invalid times or mixed
+        units.
+        """
         table, notes = self.table, self.recording.draft.notes
         others = [title_with_unit(table, self.columns[role], []) for role in roles[1:]]
         title = title_with_unit(table, self.columns[roles[0]], notes)
@@ -224,7 +231,11 @@ def _are_switches(table: Table, k: int) -> bool:
 
 
 def _period_s(times: list[float], ends: list[tuple[str, str]]) -> float:
-    """The shortest interval between two times, unless the pairs are sampled far more slowly, each on its own clock."""
+    """Return the sampling period of a contact trace, which is how long one sighting links two nodes.
+
+    `times` and `ends` have each row's time and nodes. The period is the shortest interval between two times, unless
+    most pairs recur at a regular interval that is at least ten times as long.
+    """
     period_s = min((round(b - a, 6) for a, b in pairwise(sorted(set(times)))), default=0) or SHORTEST_S
     seen = sorted(set(zip(ends, times, strict=True)))
     gaps = sorted(round(b - a, 6) for (pair, a), (other, b) in pairwise(seen) if pair == other)

@@ -28,6 +28,10 @@ def _host(word: str) -> str:
 
 
 def _read(content: Content) -> NetworkFile:
+    """Return the link trace in an event file of the simulator The ONE. Each `up` and its `down` form one contact.
+
+    Events about messages are counted and left out. Raises ScenarioError for any other line.
+    """
     recording = Recording(content.name)
     events, of_messages = [], 0
     for number, line in enumerate(content.text.split("\n"), 1):

@@ -61,7 +61,10 @@ class Recording:
             history.append((t, *ratios))
 
     def add_ratios(self, rows: Sequence[tuple[float, str, str, float]]) -> None:
-        """`set_ratio` for rows in any order. A pair that has rows for one direction only is the same both ways."""
+        """Record rows of (time, sender, receiver, delivery ratio), which may be in any order.
+
+        If a pair of nodes has rows for one direction only, the other direction gets the same ratios.
+        """
         measured = {(source, target) for _, source, target, _ in rows}
         for t, source, target, ratio in sorted(rows, key=itemgetter(0)):
             self.set_ratio(t, source, target, ratio)
@@ -85,6 +88,7 @@ class Recording:
         `directed`: a contact applies only from `a` to `b` if there is also a contact from `b` to `a`.
         """
         measured = {(contact.a, contact.b) for contact in contacts if directed}
+        # One step for the start and one for the end of each contact: time, directions, ratio, and when it expires.
         steps = []
         for start_s, end_s, a, b, ratio in contacts:
             if a == b:
