@@ -127,6 +127,7 @@ class _Team:
                 self._threads.append(thread)
 
     def _start_worker(self) -> subprocess.Popen[bytes]:
+        """Start a worker process, with a pipe (the lifeline) whose closing tells it that this process has ended."""
         watched, held = Pipe(duplex=False)
         self._lifelines.enter_context(held)
         with watched:

@@ -179,16 +179,21 @@ def _replace_damaged(path: Path, tables: str, spare: Mapping[str, object]) -> tu
 
 
 def _copy_readable(damaged: Path, db: sqlite3.Connection, spare: Mapping[str, object]) -> int:
-    """Copy each readable row into the first table whose columns it fits, and return the number of rows.
+    """Copy the readable rows of a damaged SQLite file into `db`, and return the number of rows that it then has.
+
+    Raw rows do not name their table, so each goes into the first table whose column types it fits. `spare` has the
+    replacements for unreadable values, by `TABLE.COLUMN`.
 
     A later row replaces an earlier row with the same key.
     """
+    # First pass: recreate further tables from the surviving rows of the schema.
     db.execute("BEGIN")
     for row in readable_rows(damaged):
         match row:
             case ["table", str(), str(), int(), str(sql)] if sql.startswith("CREATE TABLE "):
                 with suppress(sqlite3.Error, ValueError):  # it exists, or its definition is damaged
                     db.execute(sql)
+    # Second pass: find the table of each row by the types of its values.
     names = [name for (name,) in db.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
     query = 'SELECT name, type, "notnull" OR pk, dflt_value IS NOT NULL FROM pragma_table_info(?)'
     columns = {name: db.execute(query, (name,)).fetchall() for name in names if name.isidentifier()}

@@ -73,6 +73,7 @@ class _Pages:
         """Yield the row id, page number, payload offset and payload size of each row, if this is a table's leaf page."""
         page = self.read(number)
         at = HEADER_BYTES if number == 1 else 0
+        # A leaf's header has the number of rows at offset 3, and is followed by a two-byte pointer to each row.
         count = int.from_bytes(page[at + 3 : at + 5]) if page[at : at + 1] == TABLE_LEAF else 0
         for pointer in range(at + 8, min(at + 8 + 2 * count, len(page)), 2):
             with suppress(IndexError):
@@ -83,6 +84,7 @@ class _Pages:
     def payload(self, number: int, start: int, size: int) -> bytes:
         """Return a row's bytes from its leaf page and its chain of overflow pages, up to where that chain breaks."""
         most, least = self.size - 35, (self.size - 12) * 32 // 255 - 23  # section 1.6 of the format
+        # The leaf page holds the first bytes of a row, followed by the number of its first overflow page.
         local = size if size <= most else least + (size - least) % (self.size - 4)
         end = start + (local if local <= most else least)
         page = self.read(number)
@@ -101,8 +103,10 @@ def _committed(log: bytes, page_size: int) -> dict[int, bytes]:
     pending: dict[int, bytes] = {}
     if len(log) < 32:
         return pages
+    # The last bit of the magic number gives the byte order of the checksums.
     order = ">" if log[3] & 1 else "<"
     checksum = _checksum(log[:24], order, (0, 0))
+    # After the header of 32 bytes, each frame has a header of 24 bytes and one page.
     for at in range(32, len(log) - 24 - page_size + 1, 24 + page_size):
         number, is_commit, salt, *expected = struct.unpack_from(">II8sII", log, at)
         page = log[at + 24 : at + 24 + page_size]

@@ -105,12 +105,16 @@ def preview(
             found.first_rows = [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
             found.columns = ["-"] * max(map(len, found.first_rows), default=0)
             for role, k in _roles(content.sample, columns).items():
+                # Set the role of column k, unless that column is beyond the preview.
                 found.columns[k : k + 1] = [role] * (k < len(found.columns))
     return found
 
 
 def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
-    """Return the column index of each role. A choice that does not fit the table is kept, so the user can correct it."""
+    """Return the column index for each meaning (role) of a table's columns, such as "source" or "x".
+
+    `columns` are the user's choices. Choices that do not fit the table are returned as given, so the user can fix them.
+    """
     chosen = [role if (role := given.strip().lower()) in ROLES else "-" for given in columns]
     try:
         table = table_of(content.chosen(chosen, None))

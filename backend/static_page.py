@@ -70,6 +70,7 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
         document["docs"] = "docs/index.html"
         if (out / "docs").resolve() != site.resolve():
             shutil.copytree(site, out / "docs", dirs_exist_ok=True)
+    # Move each embedded asset into its own file, and let the document refer to that file.
     document["worker"] = _write(out, "worker.js", _content(document["worker"]))
     for name, part in document["files"].items():
         content = _content(part["url"])

@@ -316,9 +316,10 @@ def _object(session: str, text: bytes) -> dict[str, Any] | None:
 
 
 def _go_on(parked: Parked, added: list[tuple[int, Any]], progress: tuple[float, int] | None) -> None:
-    """Update `parked` with the commands and the progress that were recorded after it was saved.
+    """Apply to a loaded session the commands and the progress that were recorded after its last full save.
 
-    There are such records if the session is still in memory, or if its server was killed.
+    There are such records if the session is still in memory, or if its server was killed. `added` has each command's
+    index and event (None if damaged). `progress` has the virtual time and whether the session was running.
     """
     for number, event in added:
         events = parked.scenario.setdefault("events", [])

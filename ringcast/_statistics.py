@@ -36,7 +36,9 @@ def summary(
 def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.DataFrame:
     """Return a row for each metric and each two points that differ only on the compared axis. The sweep must have one."""
     assert sweep.compared is not None
+    # The compared axis has `size` values, and one step on it adds `stride` to the number of a point.
     stride, size = sweep.compared
+    # Index the rows by the other axes and the seed, so that subtracting two tables pairs the right runs.
     digit = rows["point"] // stride % size
     values = rows[list(metrics)].astype("float64").set_index([rows["point"] - digit * stride, rows["seed"]])
     by_value = [values[(digit == k).to_numpy()] for k in range(size)]

@@ -88,9 +88,10 @@ class SweepResults:
         self._stored_unhealed = self._read_unhealed(folder)
 
     def _read_unhealed(self, folder: Folder) -> dict[tuple[int, str], int | None]:
-        """Return the numbers of unhealed runs in the folder's summary, if the rows alone cannot give them.
+        """Return the stored numbers of runs that never recovered, by point and metric, if the rows cannot give them.
 
-        A missing healing time can also mean that the protocol has no judge, which only the code of that run could tell.
+        A missing recovery time can also mean that the protocol does not measure recovery. For a plug-in or another
+        engine version, only the summary that was written at the time can tell the difference.
         """
         is_known = not self._sweep.plugins and self._engine == ENGINE_VERSION
         if is_known or not any(declaration(name).null_is_worst for name in self.metrics):
@@ -122,7 +123,11 @@ class SweepResults:
         return _statistics.summary(self._sweep, self._rows, self.metrics, self._unhealed)
 
     def _unhealed(self, point: int, metric: str, gaps: int) -> int | None:
-        """Return how many of the `gaps` runs without a value did not heal, or None if that is unknown."""
+        """Return how many runs of a point (parameter combination) never recovered from their faults, or None if unknown.
+
+        `gaps` is the number of successful runs without a value for the metric. They count only if the metric is a
+        recovery time that the protocol can measure.
+        """
         if not gaps or not declaration(metric).null_is_worst:
             return 0
         if (point, metric) in self._stored_unhealed:

@@ -61,7 +61,11 @@ __all__ = [
 
 
 def psvr_with(name: str, forwarding: Mapping[type, Handler]) -> ProtocolSpec:
-    """Return a PSVR variant with other rules for `Publish` and `PsvrPub`, without the built-in forwarding's parameters."""
+    """Return a copy of the routing protocol PSVR, called `name`, that forwards publications with other handlers.
+
+    `forwarding` maps the message types `Publish` and `PsvrPub` to their new handlers. The parameters `rule` and
+    `hop_limit` are removed, because they belong to the built-in forwarding.
+    """
     *lower, top = psvr.PSVR.layers
     return replace(
         psvr.PSVR,

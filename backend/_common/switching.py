@@ -77,6 +77,7 @@ def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object
             show(run)
             shown = run.events
         now = time.thread_time()
+        # Estimate the remaining CPU time only after a long enough interval in which virtual time has advanced.
         if now - measured < max(MEASURE_S, (now - start) / 50) or run.now == measured_at:
             continue
         # The lower of two projections counts, so that a single burst of messages decides nothing.
@@ -101,7 +102,9 @@ def _is_ahead_of_time(run: Run, code: Code) -> bool:
 
 
 def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run | None:
-    """Return a new run on the compiled engine if that can be ready within `left_s` seconds, and otherwise None.
+    """Return the same scenario as a new compiled run if switching engines saves time, and otherwise None.
+
+    `left_s` is the time that the interpreted run is expected to need still, and `code` names the compiled code.
 
     This may start a compiler process in the background. Raises: OutsideSubset, ScenarioError
     """

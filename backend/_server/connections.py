@@ -43,11 +43,12 @@ class PatientProtocol(H11Protocol):
 
     @staticmethod
     def is_proxy(address: str | None) -> bool:
+        """Return whether the address belongs to a trusted reverse proxy. `admitting` replaces this default."""
         return False
 
     @classmethod
     def admitting(cls, viewers: int, is_proxy: Callable[[str | None], bool]) -> type["PatientProtocol"]:
-        """Return a subclass that lets this many viewers share one IP address and each watch every track."""
+        """Return a subclass whose limit per IP address lets `viewers` people each open a socket for every compared run."""
         own = {"sockets": viewers * (1 + MAX_COMPARED), "is_proxy": staticmethod(is_proxy), "_silent": {}}
         return type(cls.__name__, (cls,), own)
 
@@ -108,6 +109,7 @@ class AbortingProtocol(WebSocketsSansIOProtocol):
     """
 
     def on_task_complete(self, task: asyncio.Task[None]) -> None:
+        """After the application has finished, abort the connection if it has not closed within `LINGER_S`."""
         super().on_task_complete(task)
         if not self.disconnected:
             self.loop.call_later(LINGER_S, self._abort)

@@ -208,6 +208,7 @@ def _print(report: CheckReport, file: Path) -> None:
 def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
     """Print the failure and write its counterexample to `file`, or else print what was tested for each promise."""
     if (failure := report.failure) is not None:
+        # The failing case follows all the cases that have passed.
         number = sum(promise.cases for promise in report.promises) + 1
         search = next((search for search in report.searches if search.family == failure.search), None)
         case = f"case {number:,}" if number <= report.cases else "an additional case"
@@ -255,5 +256,6 @@ def _print_search(search: SearchResult, *, in_full: bool) -> None:
 
 
 def _print_detail(label: str, text: str) -> None:
+    """Print an indented label with its text wrapped beside it, or nothing if the text is empty."""
     if text:
         print(fill(text, WIDTH, initial_indent=f"  {label:<12}", subsequent_indent=" " * 14))

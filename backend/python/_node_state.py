@@ -64,7 +64,7 @@ class LayerState:
         return dict(zip(self.__labels, entries, strict=False)) if axes[0] == "node" else entries
 
     def __entry(self, value: Any, kind: str) -> Any:
-        """Convert a flag to a bool, and a node or a slot to a label, or to None if it names no node."""
+        """Convert a stored value: a flag to a bool, and a node index or neighbour index (slot) to a label or None."""
         if kind == "slot":
             is_taken = 0 <= value < len(self.__peers) and self.__peers[value] != self.__v
             return self.__labels[self.__peers[value]] if is_taken else None

@@ -29,7 +29,9 @@ MOST_INTERVALS = 10_000
 
 
 def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | None) -> dict[str, list[Any]]:
-    """Return the columns `start_s`, `end_s` and the metrics in `names`, with a row for each interval.
+    """Return a run's time series: the columns `start_s`, `end_s` and the metrics in `names`, with a row per interval.
+
+    `books` holds the run's publications and deliveries. Metrics that need more than these cause a second simulation.
 
     Raises: ScenarioError
     """
@@ -74,7 +76,10 @@ def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
 
 
 def _wrong_before(run: Run, end_s: float) -> dict[str, int]:
-    """Return the wrong variables of each layer at the latest sample before `end_s`, if there is such a sample."""
+    """Return how many variables of each protocol layer were incorrect at the last sample before `end_s`.
+
+    The keys are `wrong.LAYER`. The result is empty if there is no such sample.
+    """
     k = bisect_left(run.samples, end_s, key=itemgetter(0))
     counts = zip(run.layers, run.samples[k - 1][1], strict=True) if k else ()
     return {f"wrong.{layer}": count for layer, count in counts}
@@ -98,7 +103,10 @@ def _replayed(
 
 
 def _check_same(run: Run, again: Run, names: Sequence[str]) -> None:
-    """Raise ScenarioError if the runs differ in their digest, or in an own metric in `names`, which no digest covers."""
+    """Raise ScenarioError unless the second simulation `again` has reproduced `run`.
+
+    The event hashes (digests) are compared, and also the protocol's custom metrics in `names`, which no digest covers.
+    """
     first, second = (
         {"digest": x.digest, **own_columns(run.protocol, counters(x.simulation))} for x in (run, again)
     )

@@ -68,7 +68,10 @@ def _is_listed(part: Any) -> bool:
 
 
 def _own_fields(base: Mapping[str, Any], varied: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the base scenario without the files and options that can only be read together with the axes' values."""
+    """Return the fields of a sweep's base scenario that can be converted without knowing the values of the axes.
+
+    A movement file is left out, because it is read for each network. So are the file options and their topology.
+    """
     fields = dict(base)
     if is_file(fields.get("mobility")):
         del fields["mobility"]
@@ -97,12 +100,14 @@ def _read_inputs(  # noqa: C901
             given = {name: value for name, value in given.items() if name not in OPTIONS or name == "range_m"}
         return converter.inputs.fields(given, inherited)
 
+    # Paired values are on one `zip` axis, so the k-th movements belong to the k-th network.
     is_paired = network_axis is moving_axis and len(topologies) == len(movements["values"])
     first = None if movements is None else movements["values"][0]
     found = [read(x, movements["values"][k] if is_paired else first) for k, x in enumerate(topologies)]
     if base.get("topology") is not None:
         converted.setdefault("topology", found[0]["topology"])
     mobilities = [fields.get("mobility", STATIC) for fields in found]
+    # On separate axes, a movement file must give the same paths on every network.
     if movements and not is_paired:
         mobilities = []
         for value in movements["values"]:
@@ -119,6 +124,7 @@ def _read_inputs(  # noqa: C901
         _set_values(movements, mobilities)
     if networks:
         _set_values(networks, [fields.get("topology") for fields in found])
+    # Network files that bring their own movements need a second column, `mobility`, on their axis.
     if networks and not movements and any(x != converted.get("mobility", STATIC) for x in mobilities):
         labels = [_name(x, 0) if x.get("kind") != "trace" else "recorded" for x in mobilities]
         parts = network_axis["zip"] if "zip" in network_axis else [dict(networks)]
@@ -139,7 +145,10 @@ def _set_values(part: dict[str, Any], converted: list[Any]) -> None:
 
 
 def _has_content(value: Any, plain: Any) -> bool:
-    """Whether an axis value is a graph, a DataFrame or a file, whose whole content is in its converted form `plain`."""
+    """Return whether a sweep's axis value is a graph, a DataFrame or a file, and so is too long to serve as its own label.
+
+    `plain` is the value as JSON data. The name of a built-in network does not count as a file.
+    """
     return is_graph(data_of(value)) or (is_file(value) and plain["kind"] != "builtin")
 
 

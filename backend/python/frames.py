@@ -106,6 +106,7 @@ def _write_neighbours(names: list[str], roles: Sequence[str], rows: list[list[An
 
     `names` are the column names, and `roles` is the option `columns`. Raises: ScenarioError
     """
+    # Find the columns with neighbours: the target column if it is known, and otherwise the likely columns.
     known = {role: k for k, role in enumerate(roles[: len(names)])} or columns_of(names)
     likely = [
         k for k, name in enumerate(names) if not roles and (is_neighbour(name) or k == 1 == len(names) - 1)
@@ -139,12 +140,14 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
     topology, index = loaded.topology, frame.index.to_flat_index()
     if not isinstance(topology, Explicit) or not index.is_unique or index.dtype.kind in "mM":
         return loaded
+    # The reader has numbered the nodes itself, so the labels of the index replace these numbers.
     if loaded.lacks_ids:
         draft = Draft()
         ids = [draft.id_of(text_of(as_whole(label)), "DataFrame, index") for label in index.tolist()]
         nodes = tuple(node.model_copy(update={"id": ids[int(node.id)]}) for node in topology.nodes)
         notes = tuple(note for note in loaded.notes if note != NO_IDS)
         return loaded._replace(topology=topology.model_copy(update={"nodes": nodes}), notes=notes)
+    # With a header, the reader took the first column for the ids, although it may be an attribute.
     is_titled = given.options["header"] and "columns" not in given.options
     if loaded.format == "csv" and is_titled and _may_lack_ids(frame):
         first = builtin(frame.columns[0])
@@ -155,6 +158,7 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
             )
         note = f'the column {first} was read as the ids; frame.rename_axis("id") takes them from the index'
         return loaded._replace(notes=(*loaded.notes, note))
+    # Without a header or options, a text index beside numeric columns may name the nodes.
     is_guessed = not given.options["header"] and not {"columns", "format"} & given.options.keys()
     has_names = index.dtype.kind not in "iuf" and all(dtype.kind in "iuf" for dtype in frame.dtypes)
     if is_guessed and has_names and loaded.format not in MATRICES:
@@ -164,7 +168,11 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
 
 
 def _lists_neighbours(frame: Any, topology: object) -> bool:
-    """Whether each row may list the neighbours of the node in its index. Numbered nodes must list each other."""
+    """Return whether the DataFrame may be an adjacency list with the nodes in its index, which the reader ignored.
+
+    `topology` is what the reader made of it. A numeric index counts only if all its nodes list each other, and a text
+    index if one of its labels also occurs in a cell.
+    """
     if (
         not isinstance(topology, Explicit)
         or _named_levels(frame)
@@ -227,13 +235,17 @@ def _as_matrix(frame: Any, chosen: str | None) -> Any:
     matrix = frame.iloc[sorted(range(len(rows)), key=lambda k: places[rows[k]])]
     if chosen in MATRICES or not _is_default(frame.columns) or frame.index.dtype.kind not in "iuf":
         return matrix
+    # With default labels, require an empty diagonal, and either symmetry or a reordered index.
     cells, is_reordered = _cells(matrix), len(rows) > 2 and not _is_default(frame.index)
     is_regular = is_reordered or cells == list(map(list, zip(*cells, strict=True)))
     return matrix if is_regular and not any(row[k] for k, row in enumerate(cells)) else None
 
 
 def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
-    """Raise ScenarioError if neighbour lists or a matrix were read without row or column labels that may name the nodes."""
+    """Raise ScenarioError if reading the DataFrame has ignored row or column labels that may be the names of nodes.
+
+    That can happen to an adjacency list with its nodes in the index, and to a matrix whose axes have different labels.
+    """
     is_chosen = "columns" in given.options or given.options.get("format") == "edgelist"
     if (
         loaded.format in ("edgelist", "adjlist")
@@ -288,9 +300,10 @@ def _roles_of_index(frame: Any) -> dict[str, int]:
 
 
 def _counts_index(frame: Any, roles: Sequence[str]) -> bool:
-    """Whether the index counts as the first columns, given the `roles` in the option `columns`.
+    """Return whether the DataFrame's index should become its first columns before it is read as a table.
 
-    Raises: ScenarioError if the roles could be meant with or without the index.
+    `roles` are the meanings that the user has given to the columns. If there is exactly one role for each column, the
+    index is left out, unless its names match the first roles. Raises: ScenarioError if both readings are plausible.
     """
     if len(roles) != len(frame.columns):
         return True

@@ -138,6 +138,7 @@ def _dump(part: Any) -> Any:
 
 def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
     """Return the reading options by field, from the keywords in `given` and from a dict around the field's value."""
+    # First the top-level keywords, which `by_file` assigns to the topology or to the mobility.
     keywords = [_parsed(name, given[name]) for name in OPTIONS if given.get(name) is not None]
     of_files = [option for option in keywords if option.name != "range_m"]
     found = by_file(of_files, [field for field, value in values.items() if is_file(value)])
@@ -145,6 +146,7 @@ def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, d
         found["topology"] = {}
     for field, options in by_file([option for option in keywords if option not in of_files], found).items():
         found[field] |= options
+    # Then the options in a value of the form {"data": file, option: …}, which belong to that field.
     for field, value in values.items():
         if data_of(value) is value:
             continue

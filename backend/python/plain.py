@@ -65,6 +65,7 @@ class Converter:
         value = self._named_protocol(value, path) if PROTOCOL.fullmatch(path) else builtin(value)
         if isinstance(value, Iterator):  # such as `graph.neighbors(1)`; it may have no end
             value = list(islice(value, MAX_LINKS + 1))
+        # In a field that names nodes, labels become node ids. Other containers are converted item by item.
         role = self._role(path)
         if role in (ONE_NODE, NEW_NODE):
             return self.labels.id_of(value, is_new=role is NEW_NODE)

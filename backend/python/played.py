@@ -138,7 +138,7 @@ class Played:
         return f"{run.protocol.title} on {len(run.network.ids):,} nodes for {run.now:g} s{warmup}"
 
     def outcome(self) -> str:
-        """Return a short text with the numbers of publications and deliveries."""
+        """Return a caption with the numbers of publications and deliveries, and of late or pending deliveries."""
         counts = self.books.counts()
         if not counts["publications"]:
             return f"Nothing was published{' after the warm-up' if self.books.publications else ''}."

@@ -46,7 +46,10 @@ def _has_values(table: pa.Table, column: str) -> bool:
 
 
 def _format_of(table: pa.Table) -> int:
-    """Infer the version of the result format from the rows, because an export has no versions.json. 1 counts as 2."""
+    """Return the version of the result format (2 to 4), inferred from the columns that each version has added.
+
+    An exported file does not state its version. Version 1 cannot be told from version 2.
+    """
     return 4 if _has_values(table, "out_of_reach") else 3 if _has_values(table, "unfinished") else 2
 
 
@@ -100,7 +103,10 @@ def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
 
 
 def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
-    """Read these chunks, and the earlier rows that they lack, into one table. Raises: ScenarioError, DamagedFile"""
+    """Read the chunk files with these numbers into one table. Raises: ScenarioError, DamagedFile
+
+    While a sweep is being extended by more repetitions, runs that the chunks lack come from its earlier results.
+    """
     tables = {}
     try:
         for name, data in zip(map(chunk_name, numbers), folder.read_chunks(numbers), strict=True):
@@ -115,12 +121,13 @@ def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
     table, in_chunks = _joined(folder, tables | earlier), sum(map(len, tables.values()))
     if not earlier:
         return table
+    # Keep all rows of the chunks, and an earlier row only if it is the first with its run number.
     _, firsts = np.unique(table["run"].to_numpy(), return_index=True)
     return table.take(np.union1d(np.arange(in_chunks), firsts))
 
 
 def _read_earlier(folder: Folder, sweep: Sweep) -> dict[str, pa.Table]:
-    """Return the earlier rows of an unfinished extension by file, with their run numbers in `sweep`."""
+    """Return, by file name, the rows from before the sweep got more repetitions, with their run numbers in `sweep`."""
     tables = {}
     for name, data in _extension.read_earlier(folder, sweep):
         if not matches_checksum(data):
