@@ -71,6 +71,7 @@ def read_trace(content: Content, channel: int) -> Trace:
     ratios, rssi = np.zeros(shape), np.full(shape, np.nan)
     at = rounds, [index[m.source] for m in rows], [index[m.target] for m in rows]
     ratios[at], rssi[at] = [m.ratio for m in rows], np.array([m.rssi for m in rows], float)
+    # Keep the nodes that received something in over 90 % of the rounds.
     reporting = np.flatnonzero(ratios.any(axis=1).mean(axis=0) > 0.9)
     for k in range(1, len(ratios)):
         ratios[k] = np.where(ratios[k].any(axis=1, keepdims=True), ratios[k], ratios[k - 1])
@@ -112,6 +113,7 @@ def modelled(like: Ratios, fading_db: float, seed: int) -> Ratios:
     power_dbm = np.full((n, n), -np.inf)
     power_dbm[np.triu_indices(n, 1)] = 10 * np.log10(radio.mean_powers(seed, positions, pairs))
     faded = np.maximum(power_dbm, power_dbm.T) + draw.normal(0, fading_db, like.shape)
+    # Shift all powers so that as many links are heard as in the trace.
     faded += levels_dbm[curve >= HEARD][0] - np.sort(faded, axis=None)[-(like >= HEARD).sum()]
     return _sampled(np.interp(faded, levels_dbm, curve), draw)
 

@@ -133,7 +133,7 @@ def _scaled(system: str, pairs: Iterable[tuple[float, float]], alone: Iterable[f
 
 
 def quiet_tree(system: str) -> Params:
-    """Return the entries of `QUIET_TREE` that the protocol has parameters for."""
+    """Return PSVR 2's low-overhead tree and ring settings (`QUIET_TREE`), as far as this protocol has these parameters."""
     return {p.name: QUIET_TREE[p.name] for p in PROTOCOLS[system].all_params() if p.name in QUIET_TREE}
 
 

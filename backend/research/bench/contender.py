@@ -112,7 +112,10 @@ class Simpy:
 
 
 def make(name: str, peers: Peers) -> Engine | Simpy:
-    """Create the contender called `beacons KIND`, `simpy KIND`, `psvr KIND` or `psvr KIND digest`."""
+    """Create the benchmarked simulator that `name` describes, on the network with the adjacency lists `peers`.
+
+    The name is `beacons KIND`, `simpy KIND`, `psvr KIND` or `psvr KIND digest`; KIND is a variant such as `compiled`.
+    """
     workload, kind, *options = name.split()
     if workload == "simpy":
         return Simpy(kind, peers)

@@ -54,7 +54,7 @@ def measure(args: argparse.Namespace) -> int:
 
 
 def run(*, quick: bool, on_progress: OnProgress) -> Measured:
-    """Measure the event rates of all contenders, a long run, the start-up times and the gain from a second thread."""
+    """Measure each simulator's event rate, the slowdown of a long run, start-up times, and the gain from two threads."""
     sizes: Sequence[int] = (100,) if quick else (100, 1000, 10_000)
     slices, cpu_s = (2, 0.02) if quick else (25, 0.2)
     results: list[Result] = []

@@ -75,7 +75,7 @@ class Measured:
         return sorted({r.n for r in self.results})
 
     def find(self, name: str, n: int) -> Result | None:
-        """Return a contender's result on n nodes, or None if it was not measured."""
+        """Return the result of the benchmarked simulator `name` on n nodes, or None if it was not measured."""
         return next((r for r in self.results if (r.name, r.n) == (name, n)), None)
 
     def rate(self, name: str, n: int) -> float | None:
@@ -157,6 +157,7 @@ def plot(measured: Measured, path: Path) -> None:
     """Plot rates over network sizes: a panel for each workload, a labelled line for each contender."""
 
     def draw(figure: Figure) -> None:
+        """Draw the beacon workload in the left panel and PSVR in the right panel."""
         left, right = figure.subplots(1, 2, sharey=True)
         _panel(left, measured, "Beacons", psvr=False)
         _panel(right, measured, "PSVR, all layers", psvr=True)

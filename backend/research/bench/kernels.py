@@ -66,8 +66,9 @@ def networkx_cases(degree: int, seeds: Sequence[int]) -> list[tuple[Any, set[int
 
 
 def race(degree: int, slices: int, batch: int, on_progress: OnProgress) -> list[Result]:
-    """Measure kernel and networkx in turn. In each slice the kernel counts on `batch` networks, networkx on the first two.
+    """Time the route-counting kernel and networkx alternately on networks of this mean degree, and return the results.
 
+    In each of `slices` iterations, the kernel counts messages on `batch` networks, and networkx on the first two of them.
     Raises RuntimeError if their counts differ.
     """
     kernel(degree, range(1))  # compiles

@@ -72,9 +72,9 @@ class Visit:
         self.rows: list[tuple[str, str]] = []
 
     async def measure(self) -> list[tuple[str, str]]:
-        """Time watching, injecting faults, seeking, undoing and asking why, and return the table's rows.
+        """Time what a user does in a session: watching, injecting faults, seeking, undoing and querying causes.
 
-        Raises RuntimeError if the session's digest differs from that of a plain run.
+        Returns (action, measurement) rows. Raises RuntimeError if the session's digest differs from that of a plain run.
         """
         session, ids = self.session, self.session.run.network.ids
         session.start()

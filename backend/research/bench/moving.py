@@ -38,7 +38,10 @@ def document(nodes: int, protocol: str, radio: str, moves: bool) -> dict[str, An
 
 
 def event_s(nodes: int, protocol: str, radio: str, repetitions: int) -> tuple[float, float]:
-    """Return the CPU seconds per event with static nodes and with mobile nodes."""
+    """Return the CPU seconds per event with static nodes and with mobile nodes.
+
+    Both runs are timed alternately in short slices. For each slice the fastest repetition counts, which removes noise.
+    """
     best, events = [[inf] * SLICES for _ in range(2)], [0, 0]
     for _ in range(repetitions):
         runs = [

@@ -29,6 +29,7 @@ def centre(graph: Graph) -> int:
     """Return a central node: the least eccentric of up to 32 nodes that lie halfway between two far-apart nodes."""
 
     def farthest(hops: dict[int, int]) -> int:
+        """Return the node with the most hops, and the lowest-numbered node in a tie."""
         return max(hops, key=lambda v: (hops[v], -v))
 
     a = farthest(nx.single_source_shortest_path_length(graph, 0))
@@ -83,9 +84,14 @@ def in_open(x: int, left: int, right: int, length: int) -> bool:
 def psvr(
     graph: Graph, walk: Sequence[int], pos: Positions, following: Sequence[int | None], publisher: int
 ) -> int:
-    """Count the messages of one publication in PSVR, with every link as a shortcut (PSVR Alg. 2 with erratum 2)."""
+    """Count the messages of one publication in PSVR, with every link as a shortcut (PSVR Alg. 2 with erratum 2).
+
+    `walk` gives the node at each ring position, `pos` the positions of each node, and `following` the next subscriber's
+    position after each position.
+    """
     length, messages = len(walk), 0
     start = pos[publisher][0]
+    # Each pending copy is (its ring position, the end of the ring segment that it must serve).
     pending = [(start, start)]
     while pending:
         cur, ep = pending.pop()
@@ -95,6 +101,7 @@ def psvr(
                 new_ep = after if p == ep or in_open(after, p, ep, length) else ep
                 ns = following[p]
                 if ns is not None and in_open(ns, p, new_ep, length):
+                    # Forward to the neighbours' position that gets farthest without passing the subscriber.
                     near: Iterable[int] = (q for w in graph[v] for q in pos[w])
                     ahead = (ns - p) % length
                     goal = p + max(d for q in near if 0 < (d := (q - p) % length) <= ahead)

@@ -96,7 +96,10 @@ def _patiently(contender: str) -> Iterator[None]:
 
 
 def _send(processes: list[Process], messages: int, rate: int) -> list[list[float]]:
-    """Publish messages at the first node, and return the send and arrival time of each that reaches the last node."""
+    """Publish messages at the first node, and return the send and arrival time of each that reaches the last node.
+
+    `rate` is in messages per second; 0 sends them as fast as possible.
+    """
     processes[0].ask(f"publish {messages} {rate}")
     arrivals: list[list[float]] = []
     while len(arrivals) < messages:
@@ -115,10 +118,11 @@ def _relayed(processes: list[Process], messages: int, rate: int) -> tuple[float,
 
 
 def _pause(contender: str) -> float:
-    """Suspend the relay that is in use, and return the longest gap between arrivals, in seconds."""
+    """Measure failover: suspend the active relay of two, and return the longest gap between arrivals in seconds."""
     with _network(contender, DIAMOND) as processes:
         before = {relay: relay.ask("cpu") for relay in processes[1:3]}
         _send(processes, PACED_RATE, PACED_RATE)
+        # The relay that has used more CPU time is the one on the route.
         in_use = max(before, key=lambda relay: float(relay.ask("cpu") - before[relay]))
         processes[0].tell(f"publish {int(2 * PATIENCE_S * PROBE_RATE)} {PROBE_RATE}")
         time.sleep(1.0)
@@ -133,7 +137,7 @@ def _pause(contender: str) -> float:
 
 
 def _row(contender: str, burst: int, faults: int) -> list[str]:
-    """Run all measurements for one contender, and return its table row."""
+    """Measure latency, throughput, loss, memory and failover time of Ringcast or Zenoh, and return the table row."""
     with _network(contender, LINE) as processes:
         latency_s = median(arrived - sent for sent, arrived in _send(processes, 2 * PROBE_RATE, PROBE_RATE))
         in_burst, lost_in_burst = _relayed(processes, burst, 0)

@@ -19,7 +19,7 @@ class Beacons(Protocol):
         """Do nothing, because the workload has no publications."""
 
     def choose(self) -> None:
-        """Choose the parent, and tell the neighbours."""
+        """Choose the neighbour nearest to node 0 as the parent, and broadcast the resulting distance and parent."""
         best, parent = self.own, None
         for neighbour, offer in self.offers.items():
             if offer < best:

@@ -59,6 +59,7 @@ class Child:
         self.events = 0
 
     def _send(self, text: str) -> None:
+        """Write a line to the benchmarked process. Raises RuntimeError if the process has ended."""
         try:
             self.process.send(text)
         except BrokenPipeError:
@@ -118,7 +119,11 @@ def race(
     cpu_s: float,
     on_progress: OnProgress,
 ) -> list[Result]:
-    """Measure contenders on one network. Raises RuntimeError if they do not do the same work."""
+    """Time the simulators `names` alternately on the network with the adjacency lists `peers`, and return the results.
+
+    Each runs `slices` times for about `cpu_s` seconds. `programs` gives the command of each external simulator.
+    Raises RuntimeError if their event counts or checksums differ.
+    """
     children: list[Child] = []
     try:
         for name in names:

@@ -75,11 +75,10 @@ def play(run: Run, until: float, result: Result) -> None:
 def measure_one(
     power: float, whole_s: float, stretch_s: float, on_progress: OnProgress
 ) -> tuple[Result, Result]:
-    """Measure both engines at this transmit power, and return (compiled, interpreted).
+    """Time both engines on the same run at this transmit power in dBm, and return (compiled, interpreted) results.
 
-    `stretch_s` is the virtual time that the interpreted engine simulates; 0 means the whole run.
-
-    Raises RuntimeError if the digests differ.
+    The compiled engine simulates `whole_s` virtual seconds. The interpreted engine simulates only `stretch_s` seconds,
+    from a snapshot at half time, or the whole run if `stretch_s` is 0. Raises RuntimeError if the digests differ.
     """
     start(power, "compiled").advance(1.0)  # compiles
     on_progress(f"{power:g} dBm, compiled")

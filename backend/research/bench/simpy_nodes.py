@@ -43,6 +43,7 @@ def lean(peers: Sequence[Sequence[int]]) -> SimpyNodes:
     env = nodes.env
 
     def arrive(event: Any) -> None:
+        """Deliver the beacon that this SimPy timeout carries."""
         nodes.hear(*event._value)
 
     def tick(event: Any) -> None:
@@ -71,6 +72,7 @@ def idiomatic(peers: Sequence[Sequence[int]]) -> SimpyNodes:
         inbox[w].put(message)
 
     def send(v: int) -> Generator[Any, Any, None]:
+        """Run node v's SimPy process that sends a beacon to every neighbour about once a second."""
         yield env.timeout(nodes.random())
         while True:
             nodes.events += 1
@@ -80,6 +82,7 @@ def idiomatic(peers: Sequence[Sequence[int]]) -> SimpyNodes:
             yield env.timeout(0.9 + 0.2 * nodes.random())
 
     def receive(v: int) -> Generator[Any, Any, None]:
+        """Run node v's SimPy process that handles the beacons in its inbox."""
         while True:
             i, dist, parent = yield inbox[v].get()
             nodes.hear(v, i, dist, parent)

@@ -48,6 +48,7 @@ class StepTimer(Coroutine[Any, Any, None]):
         self.longest: defaultdict[str, float] = defaultdict(float)
 
     def send(self, value: Any) -> Any:
+        """Resume the wrapped coroutine, and record the CPU time until it next yields if that is a new maximum."""
         begin = time.thread_time()
         try:
             return self.work.send(value)
@@ -70,6 +71,7 @@ class SkippingSelector(selectors.DefaultSelector):
     skipped_s = 0.0
 
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
+        """Poll without blocking. If nothing is ready, add the timeout to the skipped time instead of waiting."""
         ready = super().select(timeout and 0.0)
         if timeout and not ready:
             self.skipped_s += timeout

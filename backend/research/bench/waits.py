@@ -94,7 +94,7 @@ class Version:
         return Took(wall_s, max(waited_s, sum(list(seen.values()))))
 
     def run(self, duration_s: float, engine: str, cold: bool = False) -> Took:
-        """Time `ringcast run`."""
+        """Time `ringcast run` for `duration_s` virtual seconds. With `cold`, the cache of compiled code is empty."""
         return self.command(
             "run", "-", "--engine", engine, document=RUN | {"duration_s": duration_s}, cold=cold
         )

@@ -43,7 +43,10 @@ class Outcome(NamedTuple):
 
 
 def outcome(hello_s: float, seed: int, variant: str) -> Outcome:
-    """Simulate one run of SPINE Fig. 16."""
+    """Simulate one churn run of SPINE Fig. 16, and return each publication's delivery ratio (deprecated).
+
+    The result also counts the publications made before the peers began to rejoin, which DISSOLVE messages show.
+    """
     scenario = load_scenario(spine_16.document(hello_s, seed, variant))
     run = Run(scenario, trace="none", engine="compiled", drawn=False, judged=False)
     run.advance(spine_16.SETTLED_S)

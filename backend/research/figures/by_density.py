@@ -36,5 +36,5 @@ def plot_line(
 
 
 def means(cells: list[Cell]) -> str:
-    """The means with their intervals, for a verdict."""
+    """Format each data point as "mean ± half its confidence interval", separated by commas."""
     return ", ".join(f"{c.mean:.2f} ± {c.half:.2f}" for c in cells)

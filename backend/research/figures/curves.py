@@ -32,7 +32,7 @@ class Points:
 
     @property
     def places(self) -> str:
-        """The x values as text, for verdicts."""
+        """The x values as comma-separated text."""
         return ", ".join(f"{x:,g}" for x in self.x)
 
     def line(self, series: str, metric: str) -> list[Cell]:
@@ -44,7 +44,7 @@ class Points:
         return self.line(series, metric)[-1].mean
 
     def in_words(self, metric: str, *series: str) -> str:
-        """The means of these series, for verdicts."""
+        """Format the means of `metric` for each of these series as text, such as "hash 120, 240; spine 130, 260"."""
         lines = {name: [c.mean for c in self.line(name, metric)] for name in series}
         return "; ".join(
             f"{name} " + ", ".join(f"{x:,.0f}" if x >= 100 else f"{x:.3g}" for x in line)
@@ -81,7 +81,7 @@ class Curves:
     drawn: Sequence[str] = ()
 
     def measure(self, scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-        """Simulate all runs of one scale, quick or full."""
+        """Simulate every x value at the scale `quick` or `full`, and return the figure's data points and verdicts."""
         cells: list[Cell] = []
         plan = self.plans[scale]
         for k, x in enumerate(plan.places):
@@ -91,6 +91,7 @@ class Curves:
         return FigureResult(cells, self.verdicts(Points(self.axis, cells)), self._draw, (7.5, 4.6))
 
     def _draw(self, figure: Figure, cells: list[Cell]) -> None:
+        """Draw each series that has several points as a line with a confidence band."""
         axes, points = figure.subplots(), Points(self.axis, cells)
         names = self.drawn or dict.fromkeys(c.series for c in cells if c.metric == self.metric)
         lines = {name: points.line(name, self.metric) for name in names}

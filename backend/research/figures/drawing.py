@@ -19,7 +19,10 @@ def draw_boxes(
     scale: float = 1.0,
     **style: Any,
 ) -> None:
-    """A box plot for each cell, `shift` beside its tick. `box` is the style of the boxes themselves."""
+    """Draw a box plot for each data point, offset by `shift` from its tick, with its values multiplied by `scale`.
+
+    `box` holds matplotlib's style options for the boxes.
+    """
     boxes = [
         dict(zip(BOX, (scale * x for x in c.quantiles), strict=True), mean=scale * c.mean) for c in cells
     ]

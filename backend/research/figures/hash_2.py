@@ -15,6 +15,7 @@ def play(side: int, plan: Plan) -> Samples:
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the paper's claims about which protocol needs the most and the fewest messages."""
+    # The break-even ratio of publications to subscriptions: SB pays more to subscribe, and Hash to publish.
     flooded = points.last("sb", "subscribing") - points.last("hash", "subscribing")
     even = flooded / (points.last("hash", "publishing") - points.last("sb", "publishing"))
     copied = points.where_less("hash-copies", "spine", "messages")

@@ -22,10 +22,11 @@ def play(side: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Whether Hash stays similar to SPINE."""
+    """Judge the paper's claim that, with four attributes, Hash needs about as many messages as SPINE."""
     ours, theirs, with_two = (
         points.last(name, "messages") for name in ("hash", "spine", "hash, 2 attributes")
     )
+    # Interpolate between two and four attributes to find where both protocols cost the same.
     even = 4 - 2 * (ours - theirs) / (ours - with_two)
     return [
         Verdict(

@@ -45,7 +45,7 @@ def walks(side: int, crossings: int, seed: int) -> Iterator[Walk]:
 
 
 def moving_clients(side: int, crossings: int, seed: int) -> Case:
-    """Clients subscribe, and are attached to the router of each zone that they enter."""
+    """Return a test case for Hash in which clients subscribe once, and attach to the router of each zone they enter."""
     events = []
     for k, walk in enumerate(walks(side, crossings, seed)):
         for step, (x, y) in enumerate(walk):
@@ -56,7 +56,11 @@ def moving_clients(side: int, crossings: int, seed: int) -> Case:
 
 
 def moving_subscriptions(side: int, crossings: int, seed: int, threshold: float) -> Case:
-    """Routers subscribe for the clients in their zone; a subscription moves when its client is farther away than that."""
+    """Return a test case for SPINE in which routers subscribe on behalf of moving clients.
+
+    A subscription moves to the client's current router once the client is farther from the old router than
+    `threshold`, which is a fraction of the lattice's side.
+    """
     events = []
     for k, walk in enumerate(walks(side, crossings, seed)):
         channel, at = f"{seed}.{k}", None
@@ -88,6 +92,8 @@ def play_both(crossings: int, plan: Plan) -> Samples:
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the paper's claims about the cost of a zone change."""
+    # `first`: messages without movement; `more`: extra messages per zone change of all clients; `steps`: the
+    # extra cost per client and zone change between data points; `bounds`: the cost of one re-subscription.
     first = {name: points.line(name, "messages")[0].mean for name in RESUBSCRIPTION}
     more = {name: (points.last(name, "messages") - x) / points.x[-1] for name, x in first.items()}
     steps = {

@@ -52,7 +52,9 @@ def topics(
     matches: int = 1,
     skewed: bool = False,
 ) -> Case:
-    """Random routers of a lattice subscribe and publish. Each publication matches so many subscriptions.
+    """Return a test case in which random routers of a `side` × `side` lattice subscribe and publish.
+
+    Each topic has `attributes` attributes, and each publication matches `matches` subscriptions.
 
     `skewed`: the k-th topic is chosen in proportion to 1/k instead.
     """
@@ -61,6 +63,7 @@ def topics(
     popularity = list(accumulate(1 / (k + 1) for k in range(count)))
 
     def request(t: float, do: str, k: int) -> dict[str, Any]:
+        """Return the k-th `subscribe` or `publish` command at time `t`, on a random router."""
         topic = bisect_left(popularity, draw.uniform() * popularity[-1]) if skewed else k % count
         content = dict.fromkeys(ATTRIBUTES[:attributes], f"{seed}.{topic}")
         return {"t": t, "do": do, "node": f"r{draw.below(side)}-{draw.below(side)}", "content": content}
@@ -105,7 +108,10 @@ def play(system: System, cases: Sequence[Case]) -> Columns:
 
 
 def messages(system: System, columns: Columns, shape: str, part: str = "underlay") -> list[int]:
-    """Messages of one shape, subscription or publication, that each run sent, without copies of subscriptions."""
+    """Return each run's count of messages of the `shape` "subscription" or "publication", without Hash's COPY messages.
+
+    `part` is "underlay" to count hops between routers, or "overlay" to count messages between peers.
+    """
     names = [m.name for m in protocol(system.protocol).messages if m.shape == shape and m.name != "COPY"]
     return add(*(columns[f"travel.{name}.{part}"] for name in names))
 

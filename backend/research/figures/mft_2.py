@@ -81,7 +81,10 @@ def verdicts(lines: Lines) -> list[Verdict]:
 
 
 def _pairs(lines: Lines, metric: str, whose: str = "") -> list[tuple[Cell, Cell]]:
-    """MFT-PubSub and AODV at every combination of size and speed."""
+    """Return a pair of data points (MFT-PubSub, AODV) for every network size and speed.
+
+    `whose` is "" for Ringcast's results, or `AUTHORS` for the results that the paper's authors published.
+    """
     mft, aodv = (
         [c for speed in lines.speeds for c in lines.over_sizes(series + whose, metric, speed)]
         for series in SYSTEMS
@@ -90,7 +93,10 @@ def _pairs(lines: Lines, metric: str, whose: str = "") -> list[tuple[Cell, Cell]
 
 
 def draw(figure: Figure, found: list[Cell]) -> None:
-    """Both systems with the same denominator, and MFT-PubSub with the paper's. A line for each speed."""
+    """Draw delivery rates by network size, with a line for each speed.
+
+    Two panels show AODV and MFT-PubSub as a share of all publications; the third uses the paper's definition.
+    """
     lines = Lines(found)
     for axes, (series, metric, unit) in zip(figure.subplots(1, 3, sharey=True), PANELS, strict=True):
         for speed, shade in zip(lines.speeds, SHADES[-len(lines.speeds) :], strict=True):

@@ -65,6 +65,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
 
 
 def _rises_and_falls(line: list[Cell]) -> bool:
+    """Return whether the highest mean comes before the last point and is significantly above the first point."""
     most = max(line, key=lambda c: c.mean)
     return most is not line[-1] and most.mean > line[0].mean and not overlap(most, line[0])
 

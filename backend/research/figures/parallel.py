@@ -94,6 +94,7 @@ def play_runs(
 
 
 def _read_answer(process: LineProcess) -> dict[str, Any]:
+    """Return the Spark process's next line parsed as JSON, or `{"error": …}` if the process has ended."""
     line = process.receive()
     if not line:
         return {"error": f"the batch process ended with {process.wait()}"}

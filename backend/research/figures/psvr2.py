@@ -85,7 +85,10 @@ METRICS = {
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells."""
+    """Simulate PSVR 2 and its rivals at each density, and return the figure's data points and verdicts.
+
+    Delivery and overhead are measured on the lossy radios, and recovery times on the ideal radio.
+    """
     plan, cells = PLANS[scale], []
     steps = len(plan.sides) * (len(PROTOCOLS) * (len(RADIOS) + 1) + len(STEPS))
     done = 0
@@ -124,7 +127,10 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 def _deliveries(
     square: dict[str, Any], name: str, own: dict[str, Any], radio: dict[str, Any], seeds: list[int]
 ) -> dict[str, list[float]]:
-    """Under the real radio, by metric: a value for each network. `own` are parameters of this protocol."""
+    """Simulate the protocol `name` on a lossy radio, and return delivery ratio, messages and overhead for each seed.
+
+    `square` is the base scenario, `own` holds the protocol's parameters, and `radio` the changes to the radio.
+    """
     known = {p.name for p in protocol(name).all_params()}
     params = {key: value for key, value in SETTLED.items() if key in known} | own
     change = {"protocol": {"name": name, "params": params}, **radio}
@@ -139,7 +145,11 @@ def _deliveries(
 
 
 def _healing(name: str, own: dict[str, Any], networks: list[Network]) -> dict[str, list[float]]:
-    """On an ideal radio, by metric: the seconds until all layers are correct again, for each network."""
+    """Return each network's recovery time in seconds after a node failure and after state corruption, by metric.
+
+    The protocol `name` runs with the parameters `own` on the ideal radio. Corruption is tested only if the protocol is
+    self-stabilising. A run that does not recover counts as `HEALING_S`.
+    """
     faults = {"healed_failure": [_failure(network) for network in networks]}
     if protocol(name).stabilises:
         faults["healed_corruption"] = [{"do": "corrupt", "node": "*", "layer": "*"}] * len(networks)
@@ -177,6 +187,7 @@ def _failure(network: Network) -> dict[str, Any]:
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
+    """Judge the claims of docs/psvr2.md about PSVR 2's delivery ratio, recovery time and control overhead."""
     degrees = ", ".join(f"{c.axes['degree']:.0f}" for c in line(cells, "PSVR", "ratio"))
     verdicts = []
     for suffix in RADIOS:
@@ -234,6 +245,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
+    """Draw one panel for each metric, with all protocols over the network density."""
     panels = figure.subplots(2, 2).flat
     for axes, (metric, label) in zip(panels, METRICS.items(), strict=True):
         _panel(axes, cells, metric, 100.0 if metric == "ratio" else 1.0)

@@ -24,12 +24,12 @@ KINDS = ("PSVR, all links", "PSVR, non-tree")
 
 
 def ideal(degree: float, networks: int) -> list[Hops]:
-    """Hops on legitimate networks whose radio loses nothing."""
+    """Return the route lengths of each routing scheme on this many random networks with lossless links."""
     return hops_by_degree(degree, range(networks))
 
 
 def log_distance(degree: float, networks: int) -> list[Hops]:
-    """Hops over the links that the log-distance radio gives, if they deliver the share `GOOD` of frames of 30 bytes.
+    """Return the route lengths on the log-distance radio, over links that deliver the share `GOOD` of 30-byte frames.
 
     The positions are those of `ideal`, scaled so that the radio's range without shadowing is the range of the box. Seeds
     whose network is not connected are skipped.
@@ -64,7 +64,7 @@ compute."""
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells. `quick` takes seconds."""
+    """Compute how many messages PSVR saves against the tree for each radio and density. `quick` takes seconds."""
     cells: list[Cell] = []
     done, total = 0, len(RADIOS) * len(DEGREES)
     for radio, (hops_of, networks_share) in RADIOS.items():
@@ -82,6 +82,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
+    """Judge the paper's claims that PSVR saves more messages against the tree in denser networks."""
     lines = {
         series: [c for c in cells if c.series == series] for series in dict.fromkeys(c.series for c in cells)
     }
@@ -127,6 +128,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
+    """Draw box plots of the messages saved by radio range; the boxes of the log-distance radio are hatched."""
     axes = figure.subplots()
     series = list(dict.fromkeys(c.series for c in cells))
     width = 0.8 / len(series)

@@ -91,7 +91,7 @@ class Episode(NamedTuple):
 
 
 def document(n: int, duration_s: float, tx_dbm: float = TX_DBM) -> dict[str, Any]:
-    """The scenario of a test, without its seed."""
+    """Return the scenario, without a seed, for PSVR on n nodes of the Grenoble testbed with this transmit power."""
     return {
         "version": 1,
         "topology": {"kind": "builtin", "name": "iotlab-grenoble", "range_m": 40.0, "n": n},
@@ -110,7 +110,10 @@ def document(n: int, duration_s: float, tx_dbm: float = TX_DBM) -> dict[str, Any
 
 
 def episodes(plan: Plan) -> list[Episode]:
-    """The times of interference. Calm times and episodes take half their mean length and an exponential rest."""
+    """Return the reproducible periods of interference in a long run, each with a random loss rate.
+
+    Each period, and each gap between periods, lasts half its mean length plus an exponentially distributed time.
+    """
     result: list[Episode] = []
     stream, t = Stream(1, "interference"), SETUP_S
     while True:
@@ -122,7 +125,10 @@ def episodes(plan: Plan) -> list[Episode]:
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells. `quick` takes under a minute on two cores once the code is compiled."""
+    """Simulate PSVR's delivery ratio by network size, by transmit power and under interference, and return the figure.
+
+    The scale `quick` takes under a minute on two cores once the code is compiled.
+    """
     plan, cells = PLANS[scale], []
     representative: dict[int, int] = {}
     for k, n in enumerate(plan.sizes):
@@ -141,6 +147,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         for name, seeds in draws.items():
             cells.append(cell(name, axes, "ratio", [ratio[s] for s in seeds], box=True))
         cells.append(cell("connected, PSVR 2", axes, "ratio", beside["ratio"], box=True))
+        # The long run of this size uses the seed with the median delivery ratio.
         middle = median_low([ratio[s] for s in draws["connected"]])
         representative[n] = next(s for s in draws["connected"] if ratio[s] == middle)
         if n == plan.power_size:
@@ -154,7 +161,10 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _power(n: int, tx_dbm: float, seeds: Sequence[int], plan: Plan, ratios: list[float]) -> list[Cell]:
-    """The delivery ratio at this power, and the networks' depth: hops from a central node to the farthest one."""
+    """Return two data points for this transmit power: the given delivery `ratios`, and the depth of the networks.
+
+    The depth is the number of hops from a central node to the farthest node.
+    """
     axes: dict[str, float] = {"nodes": n, "tx_dbm": tx_dbm}
     base = document(n, plan.test_s, tx_dbm)
     networks = [network_of(varied(base, {"seed": seed})) for seed in seeds]
@@ -192,7 +202,7 @@ def _with_long_runs(plan: Plan, cells: list[Cell], representative: dict[int, int
 
 
 def long_run(n: int, seed: int, plan: Plan) -> list[Publication]:
-    """The publications of one long run with its episodes."""
+    """Simulate n nodes with periods of interference, and return the run's publications."""
     bursts = [
         {"t": e.start, "do": "loss-burst", "loss": e.loss, "duration_s": e.end - e.start}
         for e in episodes(plan)

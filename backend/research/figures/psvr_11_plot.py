@@ -18,7 +18,7 @@ def cells_by_size(cells: list[Cell], kind: str) -> list[Cell]:
 
 
 def episode_cells(cells: list[Cell]) -> list[Cell]:
-    """The times of interference."""
+    """Return the data points that describe the periods of interference."""
     return [c for c in cells if c.series == "interference"]
 
 

@@ -52,7 +52,10 @@ def _degrees(n: int) -> list[int]:
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells. `quick` takes seconds."""
+    """Compute PSVR's extra messages over two kinds of tree for each size, density and number of subscribers.
+
+    T_D is a tree rooted at the publisher, and T_S the single spanning tree. The scale `quick` takes seconds.
+    """
     grid = [(n, degree, s) for n in SIZES[scale] for degree in _degrees(n) for s in SUBSCRIBERS if s < n]
     cells: list[Cell] = []
     common = {
@@ -87,7 +90,7 @@ def _by_density(cells: list[Cell], series: str, n: int, s: int) -> list[Cell]:
 
 
 def _largest_size(cells: list[Cell]) -> int:
-    """The largest n that the paper's claim of 8 % covers."""
+    """Return the largest measured network size up to 100 nodes, the range for which the paper claims under 8 % overhead."""
     return int(max(c.axes["nodes"] for c in cells if c.axes["nodes"] <= 100))
 
 
@@ -100,6 +103,7 @@ def _not_falling(cells: list[Cell], series: str) -> list[Cell]:
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
+    """Judge the paper's claims about PSVR's extra messages over per-publisher trees (T_D) and a single tree (T_S)."""
     covered = [c for c in cells if c.axes["nodes"] <= 100 and c.axes["subscribers"] >= 10]
     literal, printed = (
         max((c for c in covered if c.series == f"over T_D, {kind}"), key=lambda c: c.mean)
@@ -142,7 +146,10 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 
 
 def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
-    """Judge the claim that the overhead over T_S has the same trend as over T_D, at a lower level."""
+    """Judge the claim that PSVR's overhead over the single tree T_S is lower than over per-publisher trees T_D.
+
+    The overhead must also fall with more subscribers. `covered` holds the data points in the paper's range.
+    """
     at = {(c.series, *c.axes.values()): c for c in cells}
     is_lower = all(
         c.mean < at[c.series.replace("T_S", "T_D"), *c.axes.values()].mean
@@ -193,6 +200,7 @@ def _density(cells: list[Cell]) -> Verdict:
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
+    """Draw PSVR's overhead by number of subscribers for each mean degree, and by link probability in a last panel."""
     size = _largest_size(cells)
     *panels, last = figure.subplots(1, len(DEGREES) + 1, sharey=True)
     for axes, degree in zip(panels, DEGREES, strict=True):

@@ -44,7 +44,10 @@ STANDARD = {"radio.mac": "ieee802.15.4", "radio.tx_dbm": -8.0}
 
 
 def _pair(period_s: float, changes: dict[str, Any]) -> dict[str, dict[str, Any]]:
-    """The changes to `document` for both protocols. PSVR renews subscriptions as often as Shen exchanges tables."""
+    """Return the scenario changes for PSVR and for Shen, by protocol, each including `changes`.
+
+    For a fair comparison, PSVR renews subscriptions and Shen exchanges tables with the same period `period_s`.
+    """
     psvr = SAME_TREE | {"number_s": SETTLED["beacon_s"], "lease_s": period_s}
     return {
         "PSVR": {"protocol": {"name": "psvr", "params": psvr}, **changes},
@@ -92,13 +95,19 @@ def document(plan: Plan) -> dict[str, Any]:
 
 
 def mean_degree(network: Network) -> float:
-    """The mean number of neighbours, over links as good as those of the simple CSMA. The standard keeps poorer ones."""
+    """Return the mean number of neighbours over links with a quality of at least `LEAST_QUALITY` in both directions.
+
+    The IEEE 802.15.4 model keeps poorer links than the simple CSMA model, so this makes the two comparable.
+    """
     assert network.quality is not None
     return 2 * sum(min(both) >= LEAST_QUALITY for both in network.quality) / network.n
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells. `quick` takes under a minute on two cores once the code is compiled."""
+    """Simulate PSVR and Shen in each setting and density, and return the figure with their paired differences.
+
+    The scale `quick` takes under a minute on two cores once the code is compiled.
+    """
     plan = PLANS[scale]
     base, cells = document(plan), []
     for k, side in enumerate(plan.sides):
@@ -131,7 +140,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _samples(columns: dict[str, list[Any]]) -> dict[str, list[float]]:
-    """By metric: a value for each network."""
+    """Convert the result columns of a batch into this figure's metrics, each with one value per run."""
 
     def per(total: str, count: str) -> list[float]:
         """Divide the column `total` by the column `count`, run by run."""

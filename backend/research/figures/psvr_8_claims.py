@@ -20,6 +20,7 @@ CLOSE = 0.05  # the largest difference in the ratio that counts as "close to ide
 
 
 def _differences(cells: list[Cell], setting: str, metric: str = "difference") -> list[Cell]:
+    """Return the data points of PSVR's result minus Shen's in this setting, ordered by density."""
     return line(cells, f"PSVR - Shen, {setting}", metric)
 
 
@@ -40,11 +41,12 @@ def _ratios(cells: list[Cell], settings: Iterable[str]) -> str:
 
 
 def _mean(cells: list[Cell], series: str, metric: str) -> float:
+    """Return the mean of a series and metric over all densities."""
     return fmean(c.mean for c in line(cells, series, metric))
 
 
 def verdicts(cells: list[Cell]) -> list[Verdict]:
-    """The verdicts of the figure."""
+    """Judge the claims that PSVR delivers as much as Shen's protocol, and check that routes have several hops."""
     depth = line(cells, "network", "tree_depth")
     return [
         _without_fading(cells),

@@ -32,7 +32,7 @@ REFERENCE_NETWORKS = 60  # assumed: the number that the model used for Fig. 7
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells. `quick` takes seconds."""
+    """Compute the route lengths of PSVR and the tree by density and number of subscribers. `quick` takes seconds."""
     cells: list[Cell] = []
     networks = NETWORKS[scale]
     for k, degree in enumerate(DEGREES):
@@ -60,6 +60,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
+    """Judge the paper's claims that PSVR's routes are shorter than the tree's, and compare with a reference model."""
     by_key = {
         (c.metric, c.series, c.axes["degree"], c.axes["subscribers"]): c
         for c in cells
@@ -67,6 +68,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     }
 
     def find(metric: str, name: str, degree: int, subscribers: int = 1) -> Cell:
+        """Return the data point of the routing scheme `name` for this metric, mean degree and number of subscribers."""
         return by_key[metric, name, degree, subscribers]
 
     def compare(metric: str, scale: float, places: int) -> str:
@@ -79,7 +81,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         return f"{' / '.join(WAYS)}: " + "; ".join(texts)
 
     def better(metric: str, sign: int) -> bool:
-        """Whether both kinds of PSVR differ from the tree in this direction, beyond their intervals."""
+        """Return whether both PSVR variants are significantly above (`sign` 1) or below (-1) the tree at all degrees."""
         tree = {degree: find(metric, "tree", degree) for degree in DEGREES}
         pairs = [(find(metric, name, d), tree[d]) for name, d in product(list(WAYS)[:2], DEGREES)]
         return all(sign * (a.mean - b.mean) > 0 and not overlap(a, b) for a, b in pairs)
@@ -129,6 +131,7 @@ def _compare_with_reference(
     """Whether the means equal those of the reference, up to its last digit and the sampling error of both."""
 
     def near(c: Cell, x: float) -> bool:
+        """Return whether the mean equals the reference value `x`, within its rounding and both sampling errors."""
         digit = 0.05 if metric == "mean_hops" else 0.005
         return abs(c.mean - x) <= digit + c.half * math.sqrt(1 + c.n / REFERENCE_NETWORKS)
 
@@ -146,6 +149,7 @@ def _compare_with_reference(
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
+    """Draw a histogram of route lengths for each mean degree."""
     panels = figure.subplots(1, len(DEGREES), sharey=True)
     for axes, degree in zip(panels, DEGREES, strict=True):
         _panel(axes, [c for c in cells if c.axes["degree"] == degree and c.axes["subscribers"] == 1])

@@ -69,12 +69,15 @@ def overlap(a: Cell, b: Cell) -> bool:
 
 
 def agreement(agrees: bool) -> str:
-    """The word for a verdict."""
+    """Return the verdict "agrees" if the measurement supports a claim, or else "differs"."""
     return "agrees" if agrees else "differs"
 
 
 def agreement_over(settings: Iterable[bool]) -> str:
-    """The word for a verdict, given whether the claim holds with each plausible value of an open setting."""
+    """Return the verdict on a claim, given whether it holds for each value of a setting that the paper leaves open.
+
+    The verdict is "agrees" if it always holds, "differs" if it never holds, and otherwise "undetermined".
+    """
     outcomes = set(settings)
     return UNDETERMINED if len(outcomes) > 1 else agreement(outcomes.pop())
 
@@ -94,6 +97,7 @@ class Verdict:
     """Why the claim differs (or `OPEN`), or which open setting decides it. Other verdicts do not show it."""
 
     def _entry(self) -> dict[str, str]:
+        """Return this verdict for the JSON file, with the engine version. Only an unconfirmed claim keeps its cause."""
         entry = vars(self) | {"engine": ENGINE_VERSION}
         if not (self.cause and self.verdict in ("differs", UNDETERMINED)):
             del entry["cause"]
@@ -110,7 +114,7 @@ class FigureResult:
     size: tuple[float, float] = field(default=(9.0, 4.4))
 
     def write(self, folder: Path, name: str) -> list[Path]:
-        """Write the three files, each with the version of the engine. Equal results give equal bytes."""
+        """Write NAME.csv, NAME.svg and NAME.verdict.json, and return their paths. Equal results give identical files."""
         folder.mkdir(parents=True, exist_ok=True)
         files = [folder / f"{name}.{kind}" for kind in ("csv", "svg", "verdict.json")]
         with files[0].open("w", newline="", encoding="utf-8") as file:
@@ -121,6 +125,7 @@ class FigureResult:
         return files
 
     def _write_table(self, out: Any) -> None:
+        """Write a header and one row for each data point, with its coordinates and statistics, to the CSV writer `out`."""
         axes = list(dict.fromkeys(axis for c in self.cells for axis in c.axes))
         quantiles = [f"p{100 * q:g}" for q in QUANTILES] if any(c.quantiles for c in self.cells) else []
         statistics = ["n", "mean", "sd", "ci95_low", "ci95_high", *quantiles]

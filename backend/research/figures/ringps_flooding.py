@@ -47,7 +47,10 @@ def grid(in_range: int) -> Network:
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells. `quick` takes some twenty seconds, mostly in the event engine."""
+    """Count the messages of PSVR, RingPS and flooding on grids of each density, and return the figure.
+
+    The scale `quick` takes about twenty seconds, mostly in the event engine.
+    """
     cells: list[Cell] = []
     for k, in_range in enumerate(RANGES):
         network = grid(in_range)
@@ -62,7 +65,10 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _publication_messages(network: Network, in_range: int, subscribers: int, workloads: int) -> list[Cell]:
-    """Messages per publication, and the saving against flooding. Each workload gives one value."""
+    """Return data points for the messages per publication of PSVR and RingPS, and their saving against flooding.
+
+    `in_range` is the number of neighbours of an inner grid node. Each of the random `workloads` gives one sample.
+    """
     root = central_node(network)
     samples: dict[str, list[float]] = {name: [] for name in WAYS}
     for seed in range(workloads):
@@ -84,7 +90,10 @@ def _publication_messages(network: Network, in_range: int, subscribers: int, wor
 
 
 def _structure_messages(network: Network, in_range: int, until: float) -> list[Cell]:
-    """Messages per second by layer, and those that renew subscriptions. Each ten seconds give one value."""
+    """Simulate PSVR and RingPS, and return data points for their control messages per second, by layer.
+
+    Subscription renewals are a series of their own. Every ten seconds after start-up give one sample.
+    """
     cells = []
     axes: dict[str, float] = {"in_range": in_range, "subscribers": COUNTED_SUBSCRIBERS}
     for name, protocol in (("PSVR", "psvr"), ("RingPS", "ringps")):
@@ -114,7 +123,7 @@ def _structure_messages(network: Network, in_range: int, until: float) -> list[C
 
 
 def _flooding_messages(network: Network, in_range: int) -> Cell:
-    """Messages of flooding, once nodes know their neighbours."""
+    """Simulate flooding after a start-up of 10 s, and return the data point for its messages per publication."""
     run = Run(load_scenario(_document(network, "flooding", SETTLED_S)), trace="none", drawn=False)
     run.advance(10.0)
     for v in range(PUBLICATIONS):
@@ -125,6 +134,7 @@ def _flooding_messages(network: Network, in_range: int) -> Cell:
 
 
 def _document(network: Network, protocol: str, until: float) -> dict[str, Any]:
+    """Return a scenario that runs this protocol on the network for `until` seconds, with ten subscribers."""
     subscribers, _ = workload(NODES, COUNTED_SUBSCRIBERS, PUBLICATIONS, 0)
     return {
         "version": 1,
@@ -149,12 +159,13 @@ def _by_cell(cells: list[Cell], metric: str = "messages") -> dict[tuple[str, int
 
 
 def structure_rate(cells: list[Cell], in_range: int) -> float:
-    """Messages per second in the lower layers."""
+    """Return the control messages per second of the neighbourhood, tree and ring layers at this grid density."""
     rates = _by_cell(cells, "messages_per_second")
     return sum(rates[layer, in_range, COUNTED_SUBSCRIBERS].mean for layer in LAYERS)
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
+    """Judge the claims about the message counts of PSVR, RingPS and flooding, by subscribers and density."""
     at, rates = _by_cell(cells), _by_cell(cells, "messages_per_second")
     lines = {(name, r): [at[name, r, s] for s in SUBSCRIBERS] for name, r in product(WAYS, RANGES)}
     rising = all(a.mean < b.mean for line in lines.values() for a, b in pairwise(line))
@@ -173,6 +184,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         for name in WAYS
         for s in SUBSCRIBERS[:4]
     )
+    # The publication rates above which PSVR's saving against flooding outweighs its control messages.
     even = [structure_rate(cells, r) / (NODES - at["PSVR", r, COUNTED_SUBSCRIBERS].mean) for r in RANGES]
     renewals = [f"{name} {rates[f'{name}, renewals', 20, COUNTED_SUBSCRIBERS].mean:.0f}" for name in WAYS]
     return [
@@ -217,6 +229,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
+    """Draw the messages per publication without and with control overhead, and RingPS's saving on the lossy radio."""
     left, right, lossy = figure.subplots(1, 3)
     at = _by_cell(cells)
     for r, colour in COLOURS.items():
@@ -240,6 +253,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
 
 
 def _draw_gains(axes: Axes, cells: list[Cell]) -> None:
+    """Draw the percentage of flooding's messages that RingPS saves, by subscribers, for each density and fading."""
     gains = ringps_radio.lines(cells, ringps_radio.GAIN, "gain_percent")
     weakest_db = min(db for _, db in gains)
     for (r, db), line in gains.items():

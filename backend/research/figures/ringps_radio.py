@@ -40,7 +40,10 @@ GAIN = "RingPS against flooding, lossy radio"
 
 
 def document(plan: Plan, squared_range: float) -> dict[str, Any]:
-    """A grid on which the radio has this squared range in grid steps. All nodes publish in turn, one in every second."""
+    """Return a scenario on a grid whose spacing makes the radio reach sqrt(`squared_range`) grid steps.
+
+    All nodes publish in turn, with one publication per second in total.
+    """
     n, step_m = plan.side**2, REACH_M / sqrt(squared_range)
     nodes = [{"id": str(v), "x": v % plan.side * step_m, "y": v // plan.side * step_m} for v in range(n)]
     return {
@@ -59,7 +62,10 @@ def document(plan: Plan, squared_range: float) -> dict[str, Any]:
 
 
 def measure(plan: Plan, in_range: int, squared_range: float) -> list[Cell]:
-    """The delivery ratios, the messages per delivery and the gain of RingPS at one density. Each seed gives one value."""
+    """Simulate RingPS and flooding at one grid density, for each fading strength and number of subscribers.
+
+    Returns data points for the delivery ratios, the messages per delivery, and the percentage that RingPS saves.
+    """
     base, cells = document(plan, squared_range), []
     for fading_db, subscribers in product(plan.fadings_db, plan.subscribers):
         axes = {"in_range": in_range, "subscribers": subscribers, "fading_db": fading_db}
@@ -90,11 +96,12 @@ def lines(cells: list[Cell], series: str, metric: str) -> dict[tuple[int, float]
 
 
 def _percentages(cells: list[Cell]) -> str:
+    """Format each data point as "mean ± half its confidence interval", in whole numbers."""
     return ", ".join(f"{c.mean:.0f} ± {c.half:.0f}" for c in cells)
 
 
 def verdict(cells: list[Cell]) -> Verdict:
-    """Whether RingPS has a gain over flooding that shrinks as more nodes subscribe."""
+    """Judge the claim that RingPS saves messages over flooding, and that the saving shrinks as more nodes subscribe."""
     gains = lines(cells, GAIN, "gain_percent")
     ratios = {name: lines(cells, f"{name}, lossy radio", "ratio") for name in PROTOCOLS}
     subscribers = ", ".join(str(c.axes["subscribers"]) for c in next(iter(gains.values())))

@@ -25,7 +25,10 @@ def hops_by_degree(
     subscribers: int = 1,
     on_progress: Callable[[int], None] = lambda done: None,
 ) -> list[Hops]:
-    """Hops on the network of each seed. With several subscribers: messages. `on_progress` gets the networks done."""
+    """Return, for each seed's random network, the hops from every publisher to the subscriber, by routing scheme.
+
+    With several subscribers, the values are messages per publication. `on_progress` gets the number of networks done.
+    """
     common = {"n": NODES, "mean_degree": mean_degree, "subscribers": subscribers, "ways": list(WAYS.values())}
     return _with_names(map_calls(geometric_routes, [{**common, "seed": seed} for seed in seeds], on_progress))
 
@@ -39,6 +42,7 @@ def hops_on(networks: Sequence[tuple[int, Sequence[tuple[int, int]]]], subscribe
 
 
 def _with_names(results: Sequence[Hops]) -> list[Hops]:
+    """Replace the kernel's keys for the routing schemes with the names that the figures show."""
     return [{name: row[way] for name, way in WAYS.items()} for row in results]
 
 

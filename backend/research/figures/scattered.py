@@ -41,7 +41,10 @@ def requests(
     attributes: int = 1,
     length: int = 1,
 ) -> Case:
-    """Each subscriber wants `each` filters with so many attributes. Any node publishes strings of so many characters."""
+    """Return a test case with random subscriptions and publications, in the SPINE paper's model of character strings.
+
+    Every subscriber has `each` filters with `attributes` attributes. Random nodes publish strings of `length` characters.
+    """
     draw = Stream(seed, "strings")
     events: list[dict[str, Any]] = []
     for _ in range(publications):
@@ -59,7 +62,10 @@ def requests(
 def costs(
     systems: Mapping[str, System], cases: Sequence[Case], shape: str
 ) -> dict[tuple[str, str], list[int]]:
-    """Messages of one shape: between peers (overlay), and from router to router (underlay)."""
+    """Simulate the cases with each protocol, and count the messages of the `shape` "subscription" or "publication".
+
+    The keys are (protocol, "overlay") for messages between peers, and (protocol, "underlay") for hops between routers.
+    """
     found = {}
     for name, system in systems.items():
         columns: Columns = play(system, cases)

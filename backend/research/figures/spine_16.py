@@ -74,7 +74,7 @@ def document(hello_s: float, seed: int, variant: str = OURS) -> dict[str, Any]:
 
 @cache
 def delivered(hello_s: float, seed: int, variant: str = OURS) -> list[float]:
-    """Per publication: the share of working subscribers that got it."""
+    """Simulate one run with churn, and return for each publication the share of live subscribers that received it."""
     scenario = load_scenario(document(hello_s, seed, variant))
     run = Run(scenario, trace="none", engine="compiled", drawn=False, judged=False)
     run.advance(scenario.duration_s)
@@ -82,7 +82,7 @@ def delivered(hello_s: float, seed: int, variant: str = OURS) -> list[float]:
 
 
 def series(variant: str, hello_s: float = 1.0) -> str:
-    """The name of a series."""
+    """Return the legend label for a variant of SPINE with this hello period."""
     return f"{variant}, hellos every {hello_s:g} s"
 
 
@@ -97,7 +97,7 @@ def play(t: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """How much is lost, and for how long: when peers leave as in the paper, and when they crash."""
+    """Judge the claims of little loss and quick recovery under churn, both when peers leave and when they crash."""
     words = " The paper's burst consists of “concurrent join and leave operations”, so no peer crashes."
     cause = "The paper does not say how often peers send hellos."
     found = [replace(v, why=v.why + words, cause=cause) for v in _judge(points, PAPER)]
@@ -118,6 +118,7 @@ def _judge(points: Points, variant: str) -> list[Verdict]:
     """Judge the claims about message loss and recovery time for one variant of SPINE."""
     lines = [[c.mean for c in points.line(series(variant, h), "ratio")] for h in PERIODS_S[variant]]
     lost = [100 * (1 - fmean(line)) for line in lines]
+    # The times with a delivery ratio below 99 %. Recovery lasts from the churn until the last of them ends.
     late = [[t for t, x in zip(points.x, line, strict=True) if x < 0.99] for line in lines]
     took = [max(times, default=BURST_S - STEP_S) + STEP_S - BURST_S for times in late]
     after = [f"{'more than ' * (line[-1] < 0.99)}{s:g} s" for s, line in zip(took, lines, strict=True)]

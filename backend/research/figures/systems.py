@@ -47,19 +47,20 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def result(runs: Runs) -> FigureResult:
-    """The figure of these runs."""
+    """Build the protocol comparison's data points, verdicts and drawing from the collected runs."""
     cells = [*_cells(runs), *_break_even(runs)]
     return FigureResult(cells, systems_claims.verdicts(runs), systems_plot.draw, systems_plot.size(cells))
 
 
 def _cell(point: Point, metric: str, sample: list[float]) -> Cell:
+    """Summarise a sample as a data point, labelled with the sweep point's protocol, sweep, variant and rate."""
     rate = "" if point.rate_per_s is None else point.rate_per_s
     axes = {"sweep": point.file, "parameters": point.variant, "rate_per_s": rate}
     return cell(point.system, axes, metric, sample)
 
 
 def _cells(runs: Runs) -> Iterator[Cell]:
-    """A cell has fewer values than there are seeds if some runs did not heal or deliver."""
+    """Yield a data point for each sweep point and metric. Runs that did not recover or deliver may add no value to it."""
     for point in runs.rows:
         for metric in SETTINGS[point.file].columns:
             if sample := runs.values(point, metric):

@@ -179,7 +179,10 @@ def _no_best(runs: Runs) -> Verdict:
 
 
 def _line(runs: Runs) -> Verdict:
-    """Whether runs at higher rates send what the first sweep predicts."""
+    """Judge the claim that total bytes grow linearly with the publication rate.
+
+    The prediction is the control overhead plus the bytes per publication, both taken from the base sweep.
+    """
     errors: dict[str, float] = {}
     for point in (p for p in runs.rows if p.file == RATES):
         first, name = Point(FIRST, point.system, point.variant), label(point.system, point.variant)

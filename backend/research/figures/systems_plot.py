@@ -66,7 +66,7 @@ TOP = 400  # B/s, of their scale
 
 
 def given(system: str) -> str:
-    """What a system gets for free, in a few words."""
+    """Return short labels for what a protocol assumes instead of paying for it in messages, such as known routes."""
     profile = PROTOCOLS[system].profile
     assumes = " ".join(profile.assumes if profile else ())
     return ", ".join(mark for words, mark in GIVEN.items() if words in assumes).replace(", (", "\n(")
@@ -85,11 +85,20 @@ class _Cells:
         self.seeds = max(c.n for c in cells)
 
     def get(self, system: str, metric: str, file: str, variant: str, rate: float | str = "") -> Cell | None:
+        """Return the data point of the protocol `system` for a metric, or None if it was not measured.
+
+        `file` names the sweep, and `variant` is "default" or "tuned". `rate` is the publication rate per publisher in the
+        sweep that varies it, and "" in all other sweeps.
+        """
         return self._by_key.get((system, metric, file, variant, rate))
 
     def mean(
         self, system: str, metric: str, file: str, variant: str = DEFAULT, rate: float | str = ""
     ) -> float:
+        """Return the mean of `metric` for the protocol `system` in the sweep `file`. Raises KeyError if it is missing.
+
+        `variant` is "default" or "tuned"; `rate` is the publication rate, or "" if the sweep does not vary it.
+        """
         return self._by_key[system, metric, file, variant, rate].mean
 
 
@@ -132,6 +141,7 @@ def draw(figure: Figure, all_cells: list[Cell]) -> None:
 
 
 def _heading(part: Any, text: str) -> None:
+    """Put a bold, left-aligned heading above the subfigure `part`."""
     part.suptitle(text, x=0.005, ha="left", fontsize=10, fontweight="bold")
 
 
@@ -209,7 +219,7 @@ def _rates(part: Any, cells: _Cells) -> None:
 
 
 def _break_even(cells: _Cells, system: str) -> str:
-    """Return a caption with the protocol's break-even rates against flooding."""
+    """Return a caption with the publication rates above which the protocol sends fewer bytes than flooding."""
     found = (cells.get(system, "break_even", FIRST, variant) for variant in VARIANTS)
     default, tuned = ("never" if c is None else f"{c.mean:.1f}" for c in found)
     return f"default {default}" + (f", tuned {tuned}" if (system, FIRST, VARIANTS[1]) in cells.played else "")

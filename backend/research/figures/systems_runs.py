@@ -63,19 +63,22 @@ COLUMNS = {
 
 @cache
 def sweep(file: str) -> Sweep:
-    """A shipped sweep."""
+    """Load the example sweep with this file name."""
     return load_sweep(examples.document(file), checked=True)
 
 
 @cache
 def has_access_links(file: str, system: str) -> bool:
-    """Whether a sweep has clients, and this system reaches them without a radio: see `engine.core.underlay`."""
+    """Return whether the protocol `system` reaches clients in the sweep `file` over lossless links instead of the radio.
+
+    This requires a sweep with clients, and a protocol that sends to distant nodes; see `engine.core.underlay`.
+    """
     network = load_scenario(sweep(file).base).network(drawn=False)
     return PROTOCOLS[system].has_far_messages and bool(network.clients())
 
 
 def points(file: str) -> dict[Point, int]:
-    """The points of a sweep with their numbers."""
+    """Map each combination of protocol, variant and rate in the sweep `file` to its point number in that sweep."""
     grid, found = sweep(file), {}
     for number in range(grid.points):
         values, shown = grid.point(number), grid.shown(number)["protocol"]
@@ -123,6 +126,7 @@ class Runs:
         return [x for x in self._by_seed(point, metric) if x is not None]
 
     def _by_seed(self, point: Point, metric: str) -> list[float | None]:
+        """Return the metric's value for each seed of a sweep point, or None where the run failed or has no value."""
         return [None if row.get("error") else COLUMNS[metric].value(row) for row in self.of(point)]
 
     def publications_per_s(self, point: Point) -> list[float]:
@@ -130,12 +134,12 @@ class Runs:
         return [row["publications"] / row["end_s"] for row in self.of(point)]
 
     def differences(self, a: Point, b: Point, metric: str) -> list[float]:
-        """a − b, seed by seed, where both have a value."""
+        """Return the metric at sweep point `a` minus that at `b`, for each seed where both have a value."""
         pairs = zip(self._by_seed(a, metric), self._by_seed(b, metric), strict=True)
         return [x - y for x, y in pairs if x is not None and y is not None]
 
     def break_even(self, point: Point, *, hellos: bool) -> list[float]:
-        """The publications a second from which a system sends fewer bytes than flooding; empty: at no rate.
+        """Return a sample of the publication rate above which a protocol sends fewer bytes than flooding; empty if never.
 
         It is the extra overhead divided by the saving per publication, or 0 without extra overhead. For such a ratio
         of means the sample holds the delta method's value of each seed, so that its mean and interval are those of the

@@ -45,7 +45,11 @@ UNITS = {"upkeep": "messages", "upkeep_bytes": "bytes"}
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Compute all cells."""
+    """Tune each protocol's timers, and return the figure of control overhead against recovery time.
+
+    Candidates are scored on the tuning seeds. The default, the chosen candidate and a few others are then simulated on
+    separate seeds, so that the reported results are not biased by the selection.
+    """
     plan, cells = PLANS[scale], list[Cell]()
     for done, system in enumerate(plan.systems):
         on_progress(done / len(plan.systems))
@@ -74,17 +78,18 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 
 def _score(samples: Mapping[str, list[float]]) -> Score:
+    """Return a tuning candidate's score from the means of its samples."""
     return tuning.score({metric: fmean(sample) for metric, sample in samples.items()})
 
 
 def _few(front: list[str], tuned: str) -> list[str]:
-    """POINTS candidates of a front, evenly spaced from end to end, and the tuned one."""
+    """Select up to `POINTS` evenly spaced candidates of a Pareto front, plus the candidate `tuned` if it is on it."""
     places = {round(k * (len(front) - 1) / (POINTS - 1)) for k in range(POINTS)}
     return [label for k, label in enumerate(front) if k in places or label == tuned]
 
 
 def _samples(system: str, label: str, seeds: range, metrics: Sequence[str]) -> dict[str, list[float]]:
-    """By metric: a value for each seed."""
+    """Simulate the protocol `system` with the tuning candidate `label`, and return each metric's value for each seed."""
     protocol = {"name": system, "params": tuning.params_of(system, label)}
     runs = [
         {"base": SCENARIO, "parameters": {"protocol": protocol, "seed": seed}, "engine": "compiled"}
@@ -97,7 +102,10 @@ def _samples(system: str, label: str, seeds: range, metrics: Sequence[str]) -> d
 
 
 def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
-    """Whether a rival is both as quick as PSVR 2 and cheaper: Shen's approach, and any system with the same tree."""
+    """Judge the claims that no rival recovers as fast as PSVR 2 with less control overhead, in messages and in bytes.
+
+    The rivals are first Shen's protocol, and then all protocols with the same spanning tree.
+    """
     ours = by_system["psvr2"].front
     others = [system for system in by_system if system != "psvr2"]
     with_tree = [system for system in others if tuning.quiet_tree(system)]

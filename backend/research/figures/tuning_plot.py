@@ -88,6 +88,10 @@ def _places(points: list[Point], metric: str) -> tuple[list[float], list[float]]
 
 
 def _draw_curve(axes: Axes, system: str, curve: Curve, metric: str, colour: str) -> None:
+    """Draw a protocol's Pareto front, with a square at its default and a ring at its tuned parameters.
+
+    A number beside a point counts the runs that did not recover. If recovery is not measured, a dotted line is drawn.
+    """
     spec = PROTOCOLS[system]
     if not spec.judged:
         axes.axhline(curve.published[metric].mean, color=colour, linestyle=":", label=spec.title)
@@ -105,6 +109,7 @@ def _draw_curve(axes: Axes, system: str, curve: Curve, metric: str, colour: str)
 
 
 def _style(axes: Axes) -> None:
+    """Make both axes logarithmic with plain tick labels, and apply the common plot style."""
     axes.set(xscale="log", yscale="log", xlim=(0.2, 2.5 * WATCH_S))
     for axis in (axes.xaxis, axes.yaxis):
         axis.set_major_locator(LogLocator(subs=(1, 3)))

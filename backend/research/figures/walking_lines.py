@@ -24,18 +24,18 @@ class Lines:
         self.speeds: list[float] = sorted({c.axes["speed"] for c in cells})
 
     def over_sizes(self, series: str, metric: str, speed: float = SPEED) -> list[Cell]:
-        """A series at one speed."""
+        """Return the data points of a series and metric for all network sizes, at one node speed."""
         return [c for c in self._cells if (c.series, c.metric, c.axes["speed"]) == (series, metric, speed)]
 
     def over_speeds(self, series: str, metric: str, size: str = SIZE) -> list[Cell]:
-        """A series at one size."""
+        """Return the data points of a series and metric for all node speeds in ascending order, at one network size."""
         found = [
             c for c in self._cells if (c.series, c.metric, c.axes["configuration"]) == (series, metric, size)
         ]
         return sorted(found, key=lambda c: float(c.axes["speed"]))
 
     def compared(self, series: str, metric: str, *, by_speed: bool = False) -> str:
-        """The means of a series over sizes or speeds, and the authors', for verdicts."""
+        """Format the means of a series over sizes or speeds, followed by the means that the paper's authors published."""
         line = self.over_speeds if by_speed else self.over_sizes
         return f"{in_words(line(series, metric))} (authors: {in_words(line(series + AUTHORS, metric))})"
 
@@ -46,7 +46,10 @@ class Lines:
 
 
 def parts_by_speed(metric: str, plan: Plan) -> list[Part]:
-    """What a claim about speed needs besides the sweep: the fitted variant, and the migrations of both."""
+    """Return the extra measurements for a claim about node speed.
+
+    They are `metric` for the variant calibrated to the authors' data, and the subscribers' migrations between brokers.
+    """
     return [
         Part((metric, "migrations"), plan.by_speed, (FITTED,)),
         Part(("migrations",), [(SIZE, SPEED)], ("mft",)),
@@ -54,7 +57,7 @@ def parts_by_speed(metric: str, plan: Plan) -> list[Part]:
 
 
 def speed_cause(lines: Lines) -> str:
-    """What is known about why speed does not help in Ringcast."""
+    """Return the explanation of why faster nodes do not improve MFT-PubSub's delivery in Ringcast, unlike in the paper."""
     ours, theirs, fitted = (
         in_words(lines.over_sizes(s, "migrations")) for s in ("mft", "mft" + AUTHORS, FITTED)
     )
@@ -66,7 +69,7 @@ def speed_cause(lines: Lines) -> str:
 
 
 def in_words(cells: Sequence[Cell]) -> str:
-    """The means of a line."""
+    """Format the means of these data points as comma-separated text."""
     return ", ".join(f"{c.mean:,.0f}" if c.mean >= 100 else f"{c.mean:.2g}" for c in cells)
 
 
@@ -76,7 +79,7 @@ def is_falling(cells: Sequence[Cell]) -> bool:
 
 
 def draw_line(axes: Axes, ours: Sequence[Cell], theirs: Sequence[Cell], colour: str, label: str) -> None:
-    """One line over sizes, or over speeds if there is only one size."""
+    """Draw Ringcast's results as a solid line and the authors' results dashed, over sizes or, for one size, over speeds."""
     by_speed = len({c.axes["configuration"] for c in ours}) == 1
     x = [c.axes["speed" if by_speed else "configuration"] for c in ours]
     draw_means(axes, x, ours, colour, markersize=4, label=label)

@@ -115,12 +115,12 @@ def _subscribers(row: Row) -> float:
 
 
 def _migrations(row: Row) -> float:
-    """Per subscriber. A broker answers each migration that reaches it with one FILTERS message."""
+    """Return how often a subscriber changed its broker, on average. A broker answers each change with a FILTERS message."""
     return float(row["sent.FILTERS"]) / _subscribers(row)
 
 
 def _with_acks(row: Row) -> float:
-    """The messages of a node, as the authors count them: in their data each PUB is acknowledged, but no REP is."""
+    """Return the mean messages per node as the paper's authors count them, with an acknowledgement for each PUB only."""
     acks = row["sent.PUB"] if row["radio.acks"] else 0
     return float(row["sent_by.mean"] * (1 + acks / row["messages"]))
 
@@ -145,7 +145,7 @@ METRICS = {
 
 @cache
 def table() -> Sweep:
-    """The sweep of the complete table."""
+    """Load the example sweep that covers all network sizes and speeds of the MFT paper."""
     return load_sweep(examples.document("everybody-walks"))
 
 
@@ -186,12 +186,12 @@ def cells(
     count: int,
     on_progress: Callable[[float], None],
 ) -> list[Cell]:
-    """The cells of a single part, for both systems."""
+    """Simulate MFT-PubSub and AODV `count` times at each (size, speed), and return the data points of these metrics."""
     return cells_of([Part(tuple(metrics), points)], count, on_progress)
 
 
 def cells_of(parts: Sequence[Part], runs: int, on_progress: Callable[[float], None]) -> list[Cell]:
-    """Simulate these parts, and return the cells of our results and of the authors'."""
+    """Simulate the requested measurements, and return their data points together with the authors' published values."""
     work = [
         (series, point, part.metrics) for part in parts for point in part.points for series in part.series
     ]

@@ -60,11 +60,15 @@ def study(
 
 
 def _base(spec: ProtocolSpec) -> Document:
+    """Return the scenario fields that all cases of this protocol share."""
     return {"version": 1, "protocol": {"name": spec.name}, "duration_s": USUAL_S}
 
 
 def _case(stream: Stream, spec: ProtocolSpec) -> dict[str, Any]:
-    """The fields that a case sets. Network and subscribers are the same for every protocol."""
+    """Return a random seed, network and subscriptions, with a command that corrupts all variables of all nodes.
+
+    The network and the subscribers are the same for every protocol.
+    """
     topology = random_topology(stream)
     nodes = random_nodes(stream, node_count(topology), 8) if "subscribe" in spec.services else []
     events: list[Document] = [{"t": 0.0, "do": "subscribe", "node": v, "channel": "c"} for v in nodes]

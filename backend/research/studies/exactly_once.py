@@ -31,7 +31,10 @@ CHANNELS = "ab"
 def study(
     cases: int, seed: int, threads: int, names: Sequence[str], on_progress: OnProgress
 ) -> Iterator[Outcome]:
-    """Count expected receivers, missed ones and duplicates. Raises ScenarioError."""
+    """Yield for each protocol how many expected deliveries were missed or duplicated in random cases.
+
+    Raises ScenarioError.
+    """
     specs = select_protocols(names, ("subscribe", "publish"), lambda spec: spec.stabilises)
     for k, spec in enumerate(specs):
         outcome = Outcome()
@@ -50,7 +53,7 @@ def study(
 
 
 def _case(spec: ProtocolSpec, stream: Stream, start_s: float) -> dict[str, Any]:
-    """The fields that a case sets in the document."""
+    """Return the scenario fields of a random case: a network, subscriptions, and publications from `start_s` on."""
     topology = random_topology(stream)
     n = node_count(topology)
     subscribed_s = 0.0 if spec.stabilises else start_s / 2
@@ -76,6 +79,7 @@ def _play(spec: ProtocolSpec, streams: list[Stream], threads: int, outcome: Outc
     """
     base: Document = {"version": 1, "protocol": {"name": spec.name}, "duration_s": 1.0}
     received = wrong = 0
+    # A case whose network was not legitimate before its publications is repeated with a later start.
     for start_s in (EARLY_S, LATE_S):
         runs, late = [_case(spec, Stream(s.key, "case"), start_s) for s in streams], []
         if not runs:

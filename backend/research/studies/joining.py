@@ -80,7 +80,11 @@ def _case(stream: Stream, spec: ProtocolSpec, n: int) -> Document:
 
 
 def _play(document: Document, spec: ProtocolSpec) -> tuple[int | None, int | None]:
-    """Rounds until deliveries are correct, and until all layers are legitimate. None: not within the time."""
+    """Simulate a scenario in which a node joins, and return how many timer rounds the recovery took.
+
+    The first number counts until all deliveries are correct, the second until all layers are legitimate. None means that
+    this did not happen before the run ended.
+    """
     engine = "compiled" if spec.compiled else "interpreted"
     run = Run(load_scenario(document), trace="none", engine=engine, drawn=False)
     run.advance(document["duration_s"])

@@ -43,7 +43,7 @@ COLUMNS = ("delivered, %", "duplicates, %", "messages per delivery", "control me
 def study(
     cases: int, seed: int, threads: int, names: Sequence[str], on_progress: OnProgress
 ) -> Iterator[Outcome]:
-    """A table of means for each protocol, all on the same networks. Raises ScenarioError."""
+    """Yield for each protocol a table of mean delivery and control overhead, on the same networks. Raises ScenarioError."""
     specs = select_protocols(
         names or ["psvr2", "shen", "flooding"], ("subscribe", "publish"), lambda spec: True
     )
@@ -62,7 +62,10 @@ def study(
 
 
 def measure(document: Document) -> tuple[float, ...]:
-    """The COLUMNS of one run. Bytes are those of a real radio's frames, without acknowledgements."""
+    """Simulate a scenario, and return its delivery and overhead metrics in the order of `COLUMNS`.
+
+    Bytes are those of a real radio's frames, without acknowledgements.
+    """
     run = Run(load_scenario(document), trace="none", engine="interpreted", drawn=False, judged=False)
     run.advance(document["duration_s"])
     row = results(run)

@@ -53,7 +53,7 @@ class Ns3:
         return f"ns-{version}, build profile {profile}, logging {logging}, assertions {assertions}"
 
     def play(self, case: Case, seed: int) -> Outcome:
-        """Simulate a case in ns-3. Both simulators leave out the same weak signals."""
+        """Simulate a traffic case in ns-3, and return its results. It ignores the same weak signals as Ringcast."""
         head = (case.pattern, case.rate_per_s, case.duration_s, case.duration_s + DRAIN_S, case.payload_bytes)
         radio = (case.noise_dbm, case.radio.weakest_dbm)
         lines = [(*head, *radio, seed, case.nodes), *case.positions(seed), case.origins]

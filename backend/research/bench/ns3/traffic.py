@@ -56,7 +56,7 @@ def on_publish(st: Any, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_due(st: Any, net: Net, v: int, j: int, m: Due) -> None:
-    """Send a new message, and schedule the next."""
+    """Send a new message when node v's traffic timer expires, and schedule the next message."""
     offer(st, net, v, 0)
     plan(st, net, v)
 
