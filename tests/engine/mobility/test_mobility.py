@@ -71,7 +71,7 @@ def test_waypoint_nodes_keep_to_their_speed_range_and_pause() -> None:
     assert len(steps) - len(walking) >= 400
 
 
-def test_the_field_nodes_selects_the_mobile_nodes() -> None:
+def test_the_mobility_setting_nodes_selects_which_nodes_are_mobile() -> None:
     def walkers(nodes: Any) -> list[str]:
         before, after = places(scenario(WAYPOINT | {"nodes": nodes}), [0.0, 9.0])
         return [node for node in before if before[node] != after[node]]
@@ -94,7 +94,7 @@ def test_a_mobile_network_may_be_disconnected_at_the_start() -> None:
         scenario({"kind": "static"}, **far_apart).network()
 
 
-def test_a_share_link_keeps_the_order_of_groups_and_paths() -> None:
+def test_a_scenario_shared_as_a_url_keeps_the_order_of_its_node_groups_and_paths() -> None:
     given = scenario({"kind": "trace", "paths": PATHS})
     shared = decode(encode(Shared(given, engine="1.0.0"))).scenario
     assert shared.network().ids == ("s1", "s2", "s3", "p1")

@@ -47,11 +47,11 @@ def places(text, *times, name=""):
     return found
 
 
-def test_cooja_motes_stay_and_then_jump():
+def test_nodes_in_a_cooja_movement_file_jump_between_positions_instead_of_gliding():
     assert places("0 0.0 0 0\n1 0.0 25 0\n1 40.0 400 0\n", 0, 39.9, 40, 99) == [(25, 0)] * 2 + [(400, 0)] * 2
 
 
-def test_a_cooja_mote_stays_in_the_network_until_its_first_line():
+def test_a_cooja_mote_keeps_its_network_position_until_its_first_movement_line():
     assert places("1 40 400 7\n", 0, 39.9, 40) == [(20, 0), (20, 0), (400, 7)]
 
 
@@ -77,7 +77,7 @@ START = "$node_(1) set X_ 20\n$node_(1) set Y_ 0\n"
         '$ns_ at 40 "\\$node_(1) set X_ 400";$ns_ at 40 "$node_(1) set Y_ 7";\n',
     ],
 )
-def test_a_timed_ns2_set_is_a_jump_even_above_the_initial_positions(jump):
+def test_a_timed_ns2_set_command_is_a_jump_even_if_written_before_the_initial_positions(jump):
     assert places(START + jump, 39.9, 40) == places(jump + START, 39.9, 40) == [(20, 0), (400, 7)]
 
 
@@ -94,7 +94,7 @@ def test_the_ns2_reader_notes_ignored_heights_nodes_and_commands():
     )
 
 
-def test_bonnmotion_with_heights_needs_no_header():
+def test_a_3d_bonnmotion_file_is_recognised_without_its_3d_header_line():
     found = read_movements(b"0 10 20 0 5 30 40 0 9 50 60 0\n")
     assert found.mobility.paths == {"0": ((0, 10, 20), (5, 30, 40), (9, 50, 60))}
     assert any("lacks the line #3D" in note for note in found.notes)
@@ -173,7 +173,7 @@ def test_cooja_motes_move_on_the_network_of_their_simulation() -> None:
     assert found.mobility.paths == {"7": ((0, 1, 0), (0.25, 1.5, 0)), "9": ((0, 2, 0),)}
 
 
-def test_a_cooja_simulation_without_a_unit_disk_offers_a_range() -> None:
+def test_a_cooja_simulation_without_a_radio_range_gets_a_suggested_range() -> None:
     found = read_network_file(CSC.replace("transmitting_range", "obstacles").encode())
     assert found.needs_range
 
@@ -262,7 +262,7 @@ def test_a_single_column_beside_time_x_and_y_is_read_as_the_id():
     assert set(read_movements(b"time,bus,x,y\n0,M4,1,1\n5,M4,2,2\n").mobility.paths) == {"M4"}
 
 
-def test_a_table_may_list_many_nodes_before_one_moves():
+def test_a_movement_table_is_recognised_even_if_many_rows_precede_the_first_move():
     rows = [f"{t},n{k},{k},{t}" for t in (0, 5) for k in range(1_100)]
     assert open_file("\n".join(["time,id,x,y", *rows]).encode()).mobility.paths["n7"] == (
         (0, 7, 0),
@@ -270,7 +270,7 @@ def test_a_table_may_list_many_nodes_before_one_moves():
     )
 
 
-def test_a_table_in_degrees_becomes_metres():
+def test_latitudes_and_longitudes_in_a_movement_table_are_converted_to_metres():
     (_, x, y), (_, to_x, to_y) = read_movements(b"t,id,lat,lon\n0,a,48,11\n60,a,48.001,11\n").mobility.paths[
         "a"
     ]
@@ -283,7 +283,7 @@ def test_a_cooja_file_with_column_names_in_a_comment_is_still_read_as_cooja():
     assert open_file(data).mobility.jumps
 
 
-def test_the_extension_or_the_user_decides_whether_time_or_mote_comes_first():
+def test_the_file_extension_or_an_option_decides_if_the_time_or_node_column_comes_first():
     data = b"0 0 10 10\n0 1 50 10\n5 0 20 10\n5 1 50 30\n"
     with pytest.raises(UnclearFormat) as caught:
         read_movements(data, "walk.txt")

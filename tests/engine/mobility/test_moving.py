@@ -29,6 +29,7 @@ AWAY_AND_BACK = {"kind": "trace", "paths": {"c": [[10, 20, 0], [11, 90, 0], [20,
 
 
 def document(mobility: dict[str, Any], **more: Any) -> dict[str, Any]:
+    """Return a flooding scenario with these mobility settings, publishers `p*` and subscribers `s*`."""
     workload = {"publishers": "p*", "subscribers": "s*", "rate_per_s": 1, "start_s": 2}
     return document_of("flooding", GROUPS, [], 30, seed=7, mobility=mobility, workload=workload) | more
 
@@ -150,7 +151,7 @@ def test_a_loss_burst_also_affects_links_that_form_during_it() -> None:
 
 
 @pytest.mark.slow
-def test_halt_stops_all_mobile_nodes_and_go_resumes_their_paths() -> None:
+def test_the_halt_command_stops_all_mobile_nodes_and_go_resumes_their_paths() -> None:
     stops = [{"t": 7.05, "do": "halt"}, {"t": 19.05, "do": "go"}]
     walking = play(document(WALK), 18.0)
     standing = play(document(WALK, events=stops), 7.1)
@@ -162,7 +163,7 @@ def test_halt_stops_all_mobile_nodes_and_go_resumes_their_paths() -> None:
 
 
 @pytest.mark.slow
-def test_halt_gives_the_same_digest_after_a_snapshot_and_in_both_engines() -> None:
+def test_a_run_with_halted_nodes_is_identical_after_a_snapshot_and_in_both_engines() -> None:
     stops = [{"t": 7.05, "do": "halt"}, {"t": 19.05, "do": "go"}]
     straight = play(document(WALK, events=stops), engine="compiled")
     for t in (6.0, 12.0, 25.0):
@@ -171,7 +172,7 @@ def test_halt_gives_the_same_digest_after_a_snapshot_and_in_both_engines() -> No
         assert (resumed.digest, resumed.network.x) == (straight.digest, straight.network.x)
 
 
-def test_halt_is_refused_in_a_static_network() -> None:
+def test_the_command_to_halt_mobile_nodes_is_refused_in_a_static_network() -> None:
     with pytest.raises(ScenarioError, match="a scenario with mobility"):
         play(document({"kind": "static"}, events=[{"t": 1, "do": "halt"}]))
 

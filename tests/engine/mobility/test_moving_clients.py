@@ -62,7 +62,9 @@ def test_a_mobile_client_receives_all_publications_in_both_engines(protocol: str
         ("hash", "log-distance", True),
     ],
 )
-def test_a_run_warns_of_a_link_beyond_the_range(protocol: str, radio: str, warns: bool) -> None:
+def test_a_run_with_mobile_clients_warns_of_a_link_longer_than_the_radio_range(
+    protocol: str, radio: str, warns: bool
+) -> None:
     """The client is in range until 1 s, then 500 m away, and back after 3 s."""
 
     def has_warning(run: Run) -> bool:

@@ -69,6 +69,7 @@ def link_rows(r):
 
 
 def position_rows(r, ids=None):
+    """Return random rows of id, x and y, and the network that they describe. `r` is the random generator."""
     name, digits = r.choice(NAMES), r.choice([0, 1, 2])
     ids = ids or [name(k) for k in range(r.choice([4, 6, 12, 24]))]
     rows = [[node, *(round(r.uniform(0, 500), digits or None) for _ in "xy")] for node in ids]
@@ -96,6 +97,7 @@ def extra_columns(r, count):
 
 
 def with_extras(r, header, rows, most=2):
+    """Return the header and the rows with up to `most` random groups of irrelevant columns added on either side."""
     for _ in range(r.randint(0, most)):
         names, block = extra_columns(r, len(rows))
         if set(names).isdisjoint(header):
@@ -107,22 +109,26 @@ def with_extras(r, header, rows, most=2):
 
 
 def named_links(r):
+    """Return a random edge list below column names that the reader knows, and the network that it describes."""
     rows, truth = link_rows(r)
     return with_extras(r, r.choice(KNOWN_ENDS).split(","), rows), truth
 
 
 def unknown_links(r):
+    """Return a random edge list below column names that the reader does not know, and the network that it describes."""
     rows, truth = link_rows(r)
     return with_extras(r, r.choice(UNKNOWN_ENDS).split(","), rows), truth
 
 
 def bare_links(r):
+    """Return a random edge list without a header, perhaps with weights, and the network that it describes."""
     rows, truth = link_rows(r)
     weight = r.choice([list, lambda: [r.randint(1, 9)], lambda: [round(r.uniform(0.1, 1), 2)]])
     return [row + weight() for row in rows], truth
 
 
 def named_positions(r):
+    """Return random positions below column names that the reader knows, and the network that they describe."""
     rows, truth = position_rows(r)
     return with_extras(
         r, r.choice(["id,x,y", "Node,Pos X,Pos Y", "name,x (m),y (m)"]).split(","), rows
@@ -130,15 +136,18 @@ def named_positions(r):
 
 
 def unknown_positions(r):
+    """Return random positions below unknown column names, and the network that they describe."""
     rows, truth = position_rows(r)
     return with_extras(r, r.choice(["Ding,Ost,Nord", "mote,u,v", "V1,V2,V3"]).split(","), rows), truth
 
 
 def bare_positions(r):
+    """Return random positions without a header, and the network that they describe."""
     return position_rows(r)
 
 
 def movements(r):
+    """Return a random table with each node's position at several times, and the expected result of reading it."""
     name, steps = r.choice(NAMES), r.randint(2, 5)
     ids = [name(k) for k in range(r.randint(2, 5))]
     time = r.choice(["time", "timestamp", "datetime", "Step", "frame", "recorded"])
@@ -185,6 +194,7 @@ def routing_table(r):
 
 
 def arrows_with_text(r):
+    """Return random links as lines such as `a -> b (0.7)`, and the network that they describe."""
     rows, truth = link_rows(r)
     line = r.choice(
         ["{a} -> {b} (0.{k})", "12:00:{k:02} {a} -> {b}", "LINK {a} --> {b} rssi -{k}", "{a} → {b} q={k}"]
@@ -193,6 +203,7 @@ def arrows_with_text(r):
 
 
 def positions_with_a_unit(r):
+    """Return random positions whose unit, km, is in a column or a comment, and the expected network in metres."""
     rows, truth = position_rows(r)
     scaled = truth._replace(positions={node: (x * 1000.0, y * 1000.0) for node, x, y in rows})
     if r.random() < 0.5:
@@ -210,6 +221,7 @@ def stacked_matrix(r):
 
 
 def positions_with_neighbours(r):
+    """Return random positions with a column that lists each node's neighbours, and the expected network."""
     rows, truth = link_rows(r)
     places = position_rows(r, sorted(truth.nodes))[0]
     lists = [[*row, "[" + " ".join(b for a, b in rows if a == row[0]) + "]"] for row in places]
@@ -272,6 +284,7 @@ def matrix_with_totals(r):
 
 
 def links_with_subtotals(r):
+    """Return a random edge list with subtotal rows, as in a pivot table, and the network that it describes."""
     links, truth = link_rows(r)
     label, rows = r.choice(["{} Total", "Total {}", "{} Ergebnis", "{} Average", "Subtotal"]), []
     for source in sorted({a for a, _ in links}):

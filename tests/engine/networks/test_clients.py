@@ -49,7 +49,7 @@ def test_clients_are_attached_to_the_routers_that_the_scenario_selects() -> None
         ),
     ],
 )
-def test_impossible_clients_are_refused(
+def test_invalid_client_settings_in_a_scenario_are_refused(
     clients: dict[str, Any], topology: dict[str, Any], path: str, words: str
 ) -> None:
     with pytest.raises(ScenarioError) as refused:

@@ -20,12 +20,14 @@ MEANS = {("a", "b"): 0.8, ("b", "a"): 0.8, ("a", "c"): 0.5, ("c", "a"): 0.5}
 
 
 def exports(frame):
+    """Return the pandas DataFrame as CSV text and as the bytes of an Excel workbook."""
     book = io.BytesIO()
     frame.to_excel(book)
     return frame.to_csv(), book.getvalue()
 
 
 def workbook(rows, **formats):
+    """Return an Excel workbook with these rows. `formats` gives number format codes by column letter."""
     book, data = openpyxl.Workbook(), io.BytesIO()
     for row in rows:
         book.active.append(row)
@@ -52,7 +54,7 @@ def places(data):
         LOG.pivot_table(index=["src", "dst"], values="pdr", margins=True),
     ],
 )
-def test_aggregated_delivery_ratios_need_no_option(frame):
+def test_delivery_ratios_aggregated_by_pandas_are_read_without_any_option(frame):
     for file in map(opened, exports(frame)):
         assert (ids(file), ratios(file)) == (["a", "b", "c"], MEANS)
 
@@ -94,7 +96,7 @@ def test_a_second_header_row_gives_the_unit_of_the_positions(names):
         "src,dst\na,\"{'b', 'c'}\"\nb,{'d'}\n",
     ],
 )
-def test_grouped_rows_raise_a_question_that_offers_the_right_links(text):
+def test_an_edge_list_with_grouped_rows_is_ambiguous_and_the_right_links_are_offered(text):
     assert "a~b a~c b~d" in map(links, answers(text).values())
 
 
@@ -113,7 +115,7 @@ def test_grouped_rows_raise_a_question_that_offers_the_right_links(text):
     ],
     ids=lambda data: data[:12] if isinstance(data, str) else "workbook",
 )
-def test_an_ambiguous_or_damaged_export_is_refused(data):
+def test_an_ambiguous_or_damaged_exported_table_is_refused(data):
     with pytest.raises(ScenarioError):
         opened(data)
 
@@ -134,7 +136,7 @@ def test_an_ambiguous_or_damaged_export_is_refused(data):
         ("0.00E+00", 1),
     ],
 )
-def test_the_unit_in_a_number_format_applies_without_rounding(code, metres):
+def test_the_unit_in_an_excel_number_format_scales_positions_without_rounding_them(code, metres):
     data = workbook([["id", "x", "y"], ["a", 0, 0], ["b", 1.25, -2]], B=code, C=code)
     assert places(data)["b"] == pytest.approx((1.25 * metres, -2 * metres))
 
@@ -157,7 +159,7 @@ def test_workbook_times_and_percentages_use_the_unit_of_their_number_format():
         ([[1001, 1002], ["1,002", "gw"]], ("#,##0", "#,##0"), "1001~1002 1002~gw"),
     ],
 )
-def test_cells_that_look_the_same_are_the_same_node(rows, formats, expected):
+def test_workbook_cells_that_are_displayed_alike_name_the_same_node(rows, formats, expected):
     assert links(opened(workbook([["source", "target"], *rows], A=formats[0], B=formats[1]))) == expected
 
 
@@ -173,7 +175,7 @@ def test_cells_that_look_the_same_are_the_same_node(rows, formats, expected):
     ],
     ids=range(6),
 )
-def test_captions_decimals_and_fractions_change_no_position(data, place):
+def test_captions_and_number_notations_in_a_table_do_not_distort_node_positions(data, place):
     assert places(data)["b"] == pytest.approx(place)
 
 
@@ -203,7 +205,7 @@ def test_a_percentage_does_not_rescale_the_other_cells_of_its_column():
 
 @pytest.mark.parametrize("odd", ["-1", "999", "<0.01", "timeout", "#DIV/0!"])
 @pytest.mark.parametrize(("title", "cells"), [("pdr", ("0.9", "0")), ("loss (%)", ("10", "100"))])
-def test_an_invalid_ratio_does_not_discard_the_other_ratios(title, cells, odd):
+def test_an_invalid_delivery_ratio_in_one_row_does_not_discard_those_of_other_rows(title, cells, odd):
     file = opened(f"src,dst,{title}\na,b,{cells[0]}\nb,c,{cells[1]}\nc,d,{odd}\n")
     assert (links(file), ratios(file)["a", "b"]) == ("a~b c~d", 0.9)
     assert any("give no delivery ratio: line 4" in note for note in file.network.notes)
@@ -217,7 +219,7 @@ def test_an_invalid_ratio_does_not_discard_the_other_ratios(title, cells, odd):
         ("Link,,pdr\nfrom,to,\na,b,0.2\nb,c,1\n", 0.2),
     ],
 )
-def test_the_valid_ratio_of_a_link_is_kept(data, expected):
+def test_the_table_reader_keeps_the_valid_delivery_ratio_of_a_link(data, expected):
     assert ratios(opened(data))["a", "b"] == expected
 
 
@@ -234,7 +236,7 @@ def test_unrelated_columns_after_the_longitude_are_not_read_as_arc_minutes(title
     assert found["a"][0] == pytest.approx(found["b"][0])
 
 
-def test_ratios_with_deviations_are_read_in_both_directions():
+def test_delivery_ratios_written_with_plus_minus_deviations_are_read_in_both_directions():
     file = opened("src,dst,PDR A->B,PDR B->A\na,b,0.9 ± 0.1,0.5 ± 0.2\nb,c,0 ± 0,0 ± 0\n")
     assert ratios(file) == {("a", "b"): 0.9, ("b", "a"): 0.5}
     assert not any("repeated" in note for note in file.network.notes)
@@ -282,13 +284,13 @@ def test_time_units_written_by_r_and_compact_dates_convert_to_seconds(data, same
     assert timeline(data) == timeline(same) is not None
 
 
-def test_the_dots_that_r_writes_for_a_percent_sign_mean_percent():
+def test_a_loss_column_whose_percent_sign_r_replaced_by_dots_is_read_in_percent():
     assert ratios(opened("from,to,Packet.loss....\na,b,0.5\nb,c,1\n"))["b", "c"] == 0.99
     assert ratios(opened("from,to,PDR....\na,b,0.9\nb,c,1\n"))["a", "b"] == 0.9  # from `PDR [-]`
     assert ratios(opened("from,to,Sent....,Received....\na,b,10,9\nb,c,10,10\n"))["a", "b"] == 0.9
 
 
-def test_durations_that_pandas_writes_into_a_workbook_need_their_unit():
+def test_workbook_durations_that_may_be_days_are_refused_unless_the_header_has_a_unit():
     rows = [["a", "b", 0, 300 / 86_400], ["b", "c", 10, 600 / 86_400]]
     with pytest.raises(ScenarioError, match=r"duration \(d\)"):
         opened(workbook([["src", "dst", "start", "duration"], *rows]))
@@ -314,18 +316,18 @@ def test_timed_ratios_keep_their_direction_if_the_receiver_column_comes_first():
     assert found == {("a", "b"): 0.9, ("b", "a"): 0.2}
 
 
-def test_nodes_keep_the_order_of_the_columns_where_directions_do_not_matter():
+def test_an_edge_list_without_directed_values_numbers_its_nodes_in_column_order():
     nodes = opened("dst_mac,src_mac,rssi\nb,a,-70\nc,b,-60\na,c,-65\n").network.topology.nodes
     assert [node.id for node in nodes] == [*"bac"]
 
 
-def test_min_and_max_are_names_unless_they_have_the_extreme_values():
+def test_rows_named_min_and_max_are_nodes_unless_they_hold_the_extremes_of_the_columns():
     assert [*places("id,x,y\nAnn,0,0\nBo,10,0\nMin,5,5\nMax,20,3\n")] == ["Ann", "Bo", "Min", "Max"]
     assert [*places("id,x,y\na,1.234,2\nb,123.456,9\nMin,1.23,2\nMax,123,9\n")] == ["a", "b"]
     assert len(places("id,lat,lon\nAnn,48.10,11.50\nBo,48.11,11.52\nMin,48.12,11.51\nMax,48.11,11.53\n")) == 4
 
 
-def test_the_suggested_columns_for_a_loss_keep_sender_and_receiver():
+def test_the_columns_option_suggested_for_a_loss_column_keeps_the_link_direction():
     notes = opened("dst_mac,src_mac,loss\nb,a,10\na,b,80\nc,b,5\n").network.notes
     assert any("--columns=target,source,loss" in note for note in notes)
 
@@ -339,7 +341,7 @@ def test_a_first_row_with_a_missing_time_is_not_taken_for_a_header():
         opened("gw,s1,unknown\ns2,s3,10:00:00\ns3,s4,11:00:00\n")
 
 
-def test_ratios_on_an_unknown_scale_get_advice_that_works():
+def test_delivery_ratios_on_an_unknown_scale_get_a_note_whose_advice_makes_them_readable():
     text = "src,dst,pdr\na,b,90\nb,c,80\nc,d,255\n"
     assert any("lose nothing; if pdr is a percentage" in note for note in opened(text).network.notes)
     assert ratios(opened(text.replace("pdr", "pdr (%)")))["a", "b"] == 0.9
@@ -372,7 +374,7 @@ def test_an_isolated_first_link_0_1_gets_a_note_that_it_may_be_a_header():
     assert any("--header 1" in note for note in opened("0 1\n10 11\n11 12\n12 10\n").network.notes)
 
 
-def test_frame_counts_that_contradict_a_loss_column_raise_a_question():
+def test_frame_counts_that_contradict_a_loss_column_are_reported_as_ambiguous():
     with pytest.raises(ScenarioError, match="sent,received"):
         opened("src,dst,sent,received,loss\na,b,100,99,1\nb,c,100,100,0\n")
     assert ratios(opened("src,dst,sent,received,pdr\na,b,3,1,0.3\nb,c,3,3,1\n"))["a", "b"] == 0.3
@@ -382,7 +384,7 @@ def test_a_row_with_no_sent_frames_does_not_discard_the_other_ratios():
     assert ratios(opened("src,dst,sent,received\na,b,10,9\nb,c,0,0\nc,d,10,5\n"))["a", "b"] == 0.9
 
 
-def test_ratios_of_one_time_are_averaged_in_any_order():
+def test_delivery_ratios_for_the_same_link_and_time_are_averaged_whatever_the_row_order():
     rows, start = ["60,a,b,0.8\n", "60,a,b,0.2\n"], "time,src,dst,pdr\n0,a,b,1\n"
     assert timeline(start + "".join(rows)) == timeline(start + "".join(rows[::-1]))
     assert timeline(start + "".join(rows)) == timeline(start + "60,a,b,0.5\n")
@@ -392,13 +394,13 @@ def test_ratios_of_one_time_are_averaged_in_any_order():
     "label", ["Packet loss (%)", "PER", "# loss (0 = no loss)\n", "Loss between the motes,,,\n"]
 )
 @pytest.mark.parametrize(("best", "worst"), [("0", "100"), ("0%", "50%"), ("5", "100")])
-def test_a_matrix_of_losses_is_not_read_as_its_inverse(label, best, worst):
+def test_a_matrix_of_packet_losses_is_reported_as_ambiguous_instead_of_read_as_links(label, best, worst):
     with pytest.raises(ScenarioError, match="may be losses"):
         opened(f"{label},a,b,c\na,,{best},{worst}\nb,{best},,10\nc,{worst},10,\n")
 
 
 @pytest.mark.parametrize(("label", "gap"), [("loss", ""), ("path loss", "0"), ("loss (dB)", "0")])
-def test_a_matrix_of_path_losses_or_with_empty_gaps_needs_no_option(label, gap):
+def test_a_matrix_of_path_losses_or_with_empty_cells_is_read_as_links_without_any_option(label, gap):
     found = opened(f"{label},a,b,c\na,0,60,{gap}\nb,60,0,70\nc,{gap},70,0\n")
     assert found.network.topology.links == (("a", "b"), ("b", "c"))
 
@@ -409,7 +411,7 @@ def test_the_caption_of_a_repeated_header_does_not_become_a_node():
     assert sorted(ids(opened("My network\nFrom,To\na,b\nd,\nFrom,To\nb,c\n"))) == [*"abcd"]
 
 
-def test_a_routing_table_is_offered_with_the_links_to_its_next_hops():
+def test_the_reader_offers_to_read_a_routing_table_as_links_to_the_next_hops():
     with pytest.raises(ScenarioError, match="source,-,target for 3 nodes and 2 links"):
         opened("source,destination,next_hop\na,b,b\na,c,b\nb,c,c\n")
     assert links(opened("source,destination,next_hop\na,b,b\nb,c,c\n")) == "a~b b~c"
@@ -424,7 +426,7 @@ def test_a_routing_table_is_offered_with_the_links_to_its_next_hops():
         "Per,Ola,Kari\n0,1,0\n1,0,1\n0,1,0",
     ],
 )
-def test_a_matrix_that_only_mentions_losses_needs_no_option(text):
+def test_an_adjacency_matrix_whose_label_merely_mentions_losses_is_read_as_links(text):
     assert len(opened(text).network.topology.links) == 2
 
 
@@ -457,13 +459,13 @@ def test_an_arrow_in_an_adjacency_list_does_not_become_a_node(text):
 
 @pytest.mark.parametrize("mark", [",", ", ", ";", " ", "|"])
 @pytest.mark.parametrize("names", ["abcde", "12345"])
-def test_a_neighbour_list_is_split_even_if_its_nodes_have_no_rows(mark, names):
+def test_a_cell_that_lists_neighbours_is_split_even_if_they_have_no_rows_of_their_own(mark, names):
     a, b, c, d, e = names
     text = f'node,neighbors\n{a},"{b}{mark}{c}"\n{b},"{d}{mark}{e}"\n'
     assert links(opened(text, format="adjlist")) == f"{a}~{b} {a}~{c} {b}~{d} {b}~{e}"
 
 
-def test_lists_of_neighbours_keep_names_with_spaces_and_need_no_option():
+def test_neighbour_lists_are_recognised_automatically_and_keep_names_with_spaces():
     assert links(opened('node,neighbours\na,"b,c"\nb,"a,c"\n')) == "a~b a~c b~c"
     assert sorted(ids(opened('node,neighbors\ngw,"a, Lab 1"\na,"Lab 2, b"\nb,Lab 3\n'))) == [
         "Lab 1",
@@ -475,7 +477,7 @@ def test_lists_of_neighbours_keep_names_with_spaces_and_need_no_option():
     ]
 
 
-def test_a_node_named_point_is_not_taken_for_wkt():
+def test_a_node_named_point_is_not_mistaken_for_a_wkt_geometry():
     assert set(ids(opened("source,target\ngw,Point (A)\n"))) == {"gw", "Point (A)"}
 
 
@@ -500,7 +502,7 @@ def test_an_unrelated_comment_does_not_override_a_unit_column():
     assert ratios(opened("# site A\nsrc,dst,pdr,unit\na,b,0.9,%\n"))["a", "b"] == 0.009
 
 
-def test_a_caption_that_says_percent_applies_to_both_directions():
+def test_a_caption_that_says_percent_scales_the_delivery_ratios_of_both_directions():
     assert ratios(opened("# pdr in %\nsrc,dst,pdr,pdr_ba\na,b,90,1\n"))["b", "a"] == 0.01
 
 
@@ -517,7 +519,7 @@ def test_a_caption_that_says_percent_applies_to_both_directions():
         ("a,\"'b', 'c'\"\nb,\"a,c;d\"\nc,'a'", {*"abcd"}),
     ],
 )
-def test_names_in_lists_of_neighbours_stay_whole(rows, nodes):
+def test_node_names_in_a_neighbour_list_are_not_split_into_several_nodes(rows, nodes):
     assert set(ids(opened(f"node,neighbors\n{rows}\n", format="adjlist"))) == nodes
 
 
@@ -530,14 +532,14 @@ def test_names_in_lists_of_neighbours_stay_whole(rows, nodes):
         ("node,neighbor,pdr_in,pdr_out\na,b,0.9,0.2\nb,c,0.8,0.3\n", "a – b delivers 20 % and back 90 %"),
     ],
 )
-def test_a_refusal_names_what_the_table_seems_to_be(text, problem):
+def test_the_error_for_an_unreadable_table_says_what_kind_of_table_it_seems_to_be(text, problem):
     with pytest.raises(ScenarioError, match=problem):
         opened(text)
 
 
 @pytest.mark.parametrize("good", ["OK", "success", "reply", "no timeout"])
 @pytest.mark.parametrize("bad", ["FAIL", "failed", "error", "timed out", "Request timed out.", "unreachable"])
-def test_rows_of_failed_probes_raise_a_question_instead_of_becoming_links(good, bad):
+def test_an_edge_list_with_timeout_or_error_rows_is_reported_as_ambiguous(good, bad):
     text = f"src,dst,result\na,c,{bad}\na,b,{good}\nb,c,{good}\nc,d,timeout\nb,d,error\na,d,refused\n"
     with pytest.raises(ScenarioError, match="source,target,state for 4 nodes and 2 links"):
         opened(text)

@@ -17,6 +17,7 @@ def read(text: str, name: str = "x") -> NetworkFile:
 
 
 def placed(found: NetworkFile) -> list[tuple[str, float | None, float | None]]:
+    """Return the id, x and y of each node of a network that was read."""
     return [(node.id, node.x, node.y) for node in found.topology.nodes]
 
 
@@ -82,7 +83,7 @@ def test_latitude_and_longitude_make_a_map_with_north_at_the_top() -> None:
     assert found.notes == ()
 
 
-def test_degrees_are_ignored_if_most_nodes_would_overlap_on_the_map() -> None:
+def test_geographic_coordinates_are_ignored_if_most_nodes_would_overlap_on_the_map() -> None:
     nodes = [{"id": k, "location": {"lat": 51 + k % 7 / 1e4, "lng": 12 + k / 1e4}} for k in range(40)]
     nodes.append({"id": 40, "location": {"lat": 59, "lng": 18}})
     links = [{"source": k, "target": k + 1} for k in range(40)]
@@ -247,7 +248,7 @@ def test_movement_files_are_recognised_where_a_network_is_expected() -> None:
         ("Id,Label\n1,Anna\n2,Ben\n", "without links or positions"),
     ],
 )
-def test_the_error_names_an_unsupported_format(text: str, name: str) -> None:
+def test_the_error_for_an_unsupported_network_file_names_its_format(text: str, name: str) -> None:
     with pytest.raises(ScenarioError) as caught:
         read(text)
     assert name in caught.value.problem

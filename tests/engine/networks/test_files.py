@@ -254,7 +254,7 @@ def test_a_note_says_so_if_a_connecting_range_would_give_too_many_links() -> Non
         assert len(found.topology.build().components()) >= 2
 
 
-def test_a_scenario_is_recognised_and_gives_the_network_it_starts_on() -> None:
+def test_a_scenario_opened_as_a_network_file_gives_its_initial_network() -> None:
     scenario = document_of("psvr", {"kind": "ring", "n": 5}, [], 9)
     data = json.dumps(scenario).encode()
     found = read_network_file(data)
@@ -354,7 +354,7 @@ def told(answer: dict[str, Any]) -> None:
 @pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(st.data())
-def test_a_damaged_file_gives_a_network_or_a_refusal(data: st.DataObject) -> None:
+def test_a_damaged_network_file_is_read_or_refused_but_never_crashes_the_reader(data: st.DataObject) -> None:
     network = Builtin(kind="builtin", name="psvr-fig4").build()
     raw = bytearray(write_network(network, data.draw(st.sampled_from(WITH_LINKS))).encode())
     for _ in range(data.draw(st.integers(1, 4))):

@@ -13,6 +13,7 @@ PLAIN = {"kind": "geometric", "n": 200, "range_m": 15, "side_m": 100}
 
 
 def scenario(ring=None, **fields):
+    """Return a flooding scenario on a generated network. `ring` is its `weak_links` setting, if any."""
     topology = PLAIN if ring is None else PLAIN | {"weak_links": ring}
     document = {"version": 1, "topology": topology, "protocol": {"name": "flooding"}, "duration_s": 1}
     return load_scenario(document | fields)

@@ -182,6 +182,7 @@ def test_a_raw_zigbee2mqtt_map_is_read_alone_or_inside_a_response():
 
 
 def otns(*nodes, common="100"):
+    """Return an OTNS topology in YAML. Each node is (x, radio range), and `common` is the network's range."""
     rows = (f"  - {{id: {k}, pos: [{x}, 0, 0], radio-range: {own}}}\n" for k, (x, own) in enumerate(nodes, 1))
     return f"network:\n  radio-range: {common}\nnodes:\n" + "".join(rows)
 
@@ -207,6 +208,7 @@ def test_yaml_aliases_are_resolved_and_ambiguous_scalars_stay_text():
 
 
 def aliases(levels, width):
+    """Return YAML whose aliases expand exponentially: each level refers `width` times to the level before."""
     rows = (f"k{k}: &k{k} [{', '.join([f'*k{k - 1}'] * width)}]\n" for k in range(1, levels))
     return "k0: &k0 [1]\n" + "".join(rows)
 
@@ -278,7 +280,7 @@ def test_a_broken_graph_file_is_refused_with_its_location(text, path, problem):
         ("<gxl><graph/></gxl>", "GXL"),
     ],
 )
-def test_the_error_names_an_unsupported_format(text, name):
+def test_the_error_for_an_unsupported_graph_file_names_its_format(text, name):
     assert name in refusal(text).problem
 
 

@@ -37,11 +37,13 @@ def random_graph(seed):
 
 
 def with_pos(graph, pos, spell=tuple):
+    """Store each position in the node attribute `pos`, converted by `spell`, and return the graph."""
     nx.set_node_attributes(graph, {node: spell(point) for node, point in pos.items()}, "pos")
     return graph
 
 
 def with_axes(graph, pos):
+    """Store each position in the node attributes `x` and `y`, and return the graph."""
     for node, (x, y) in pos.items():
         graph.nodes[node].update(x=x, y=y)
     return graph
@@ -52,6 +54,7 @@ def as_text(graph):
 
 
 def lines(generate):
+    """Turn a NetworkX function that yields the lines of a file into a function that returns the whole text."""
     return lambda graph: "\n".join(generate(graph)) + "\n"
 
 
@@ -91,6 +94,7 @@ def read(text, name="x"):
 
 
 def assert_equal(found, graph, called=lambda node: node.id):
+    """Assert that the file `found` has the nodes and links of the NetworkX graph. `called` gives a node's name there."""
     names = {node.id: called(node) for node in found.topology.nodes}
     assert sorted(names.values()) == sorted(map(str, graph))
     links = [frozenset(names[end] for end in link) for link in found.topology.links]

@@ -34,19 +34,19 @@ def error_of(text, read=open_file, **options):
         (f"time,name,x,y\n0,{LONG},0,0\n5,{LONG},5,5\n", "id too long"),
     ],
 )
-def test_an_error_about_a_value_in_a_guessed_column_offers_columns(text, problem):
+def test_an_error_about_a_value_in_a_guessed_column_suggests_the_columns_option(text, problem):
     error = error_of(text)
     assert error.problem.startswith(problem)
     assert error.allowed.count("--columns to name") == 1
     assert error.args == (str(error),)
 
 
-def test_columns_are_also_offered_with_a_chosen_format_and_for_a_movement_file():
+def test_the_columns_option_is_also_suggested_with_a_given_format_and_for_movement_files():
     assert "--columns" in error_of(SITES, format="csv").allowed
     assert "--columns" in error_of("time,id,x,y\n0,b,0,0\n", read_movements, nodes=["a"]).allowed
 
 
-def test_the_offered_option_reads_the_table():
+def test_the_columns_option_suggested_in_an_error_makes_the_table_readable():
     nodes = open_file(SITES.encode(), columns=["id", "latitude", "longitude", "name"]).network.topology.nodes
     assert [(node.id, node.name) for node in nodes] == [("101", "Mast"), ("102", LONG)]
 
@@ -61,12 +61,12 @@ def test_the_offered_option_reads_the_table():
         ("a b *\n", {"format": "adjlist"}),
     ],
 )
-def test_columns_are_not_offered_if_no_guessed_role_can_be_the_cause(text, options):
+def test_the_columns_option_is_not_suggested_for_errors_unrelated_to_guessed_columns(text, options):
     assert "--columns" not in error_of(text, **options).allowed
 
 
 @pytest.mark.slow
-def test_python_offers_the_keyword_columns(tmp_path):
+def test_table_errors_in_the_python_api_suggest_the_keyword_argument_columns(tmp_path):
     (tmp_path / "sites.csv").write_text(SITES)
     with pytest.raises(ScenarioError, match=r"id too long.*or columns= to name"):
         ringcast.run(topology=tmp_path / "sites.csv")

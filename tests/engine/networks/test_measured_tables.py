@@ -36,7 +36,7 @@ def ratios(file):
 @pytest.mark.slow
 @pytest.mark.parametrize("time", [[], ["time"]])
 @pytest.mark.parametrize("measure", MEASURES)
-def test_random_delivery_ratios_apply_in_each_direction(measure, time):
+def test_each_link_direction_gets_its_delivery_ratio_from_a_random_table(measure, time):
     for seed in range(8):
         r, rows, truth = Random(seed), [], {}
         for a, b in link_rows(r)[0]:
@@ -53,12 +53,12 @@ def test_random_delivery_ratios_apply_in_each_direction(measure, time):
         assert ratios(opened(text)) == truth, text
 
 
-def test_a_ratio_of_0_is_not_taken_for_an_unknown_quality():
+def test_a_delivery_ratio_of_0_is_not_mistaken_for_an_unmeasured_link():
     topology = opened("src,dst,pdr\nc,b,0\nb,c,0.05\na,c,0\n").network.topology
     assert (topology.links, topology.quality) == ((("b", "c"),), ((0.05, NEVER),))
 
 
-def test_a_faulty_count_does_not_hide_the_other_counts():
+def test_an_invalid_frame_count_in_one_row_does_not_discard_the_counts_of_other_rows():
     text = "src,dst,sent,lost\na,b,{}\nb,c,10,10\nb,d,10,5\n"
     assert links(opened(text.format("10,"))) == "a~b b~d"
     found = opened(text.format("#REF!,1"))
@@ -68,7 +68,7 @@ def test_a_faulty_count_does_not_hide_the_other_counts():
 
 
 @pytest.mark.parametrize("time", [[], ["time"]])
-def test_a_word_among_counts_is_reported(time):
+def test_a_word_in_a_column_of_frame_counts_is_reported(time):
     rows = ([0] * len(time) + [row] for row in ("a,b,10,4", "b,c,10,timeout", "c,d,10,0"))
     found = opened(as_csv([*time, "src,dst,sent,received"], *rows))
     assert (links(found), ratios(found)["a", "b"]) == ("a~b" if time else "a~b b~c", 0.4)
@@ -76,12 +76,12 @@ def test_a_word_among_counts_is_reported(time):
     assert note in found.network.notes
 
 
-def test_counts_that_disagree_are_reported():
+def test_contradictory_counts_of_sent_and_received_frames_are_reported():
     notes = opened("src,dst,sent,received\na,b,10,4\nb,c,10,12\n").network.notes
     assert "the counts sent and received are missing or disagree" in notes[-1]
 
 
-def test_a_percentage_of_lost_frames_is_not_a_count():
+def test_a_column_of_lost_frames_in_percent_is_not_read_as_a_frame_count():
     found = opened("src,dst,sent,lost (%)\na,b,200,10\nb,c,200,100\n")
     assert ratios(found) == {("a", "b"): 0.9, ("b", "a"): 0.9}
 
@@ -90,7 +90,7 @@ def test_the_column_unicast_pdr_is_read_as_a_delivery_ratio():
     assert ratios(opened("src,dst,unicast_pdr\na,b,0.9\n"))["a", "b"] == 0.9
 
 
-def test_the_role_pdr_makes_any_column_the_delivery_ratio():
+def test_pdr_in_the_columns_option_makes_any_column_the_delivery_ratio():
     text = "src,dst,Rate\na,b,0.9\nb,a,0.4\n"
     assert "--columns=source,target,pdr" in opened(text).network.notes[-2]
     assert ratios(opened(text, columns=["source", "target", "pdr"])) == {("a", "b"): 0.9, ("b", "a"): 0.4}
@@ -120,7 +120,7 @@ def test_the_channel_option_selects_the_rows_of_one_radio_channel():
         opened("id,x,y,channel\na,0,0,26\nb,5,0,26\n", channel=26)
 
 
-def test_pairs_that_are_sampled_on_their_own_clocks_stay_in_contact():
+def test_node_pairs_sampled_at_different_offsets_stay_linked_between_their_sightings():
     rows = "".join(f"{t},a,b\n{t + 0.013},b,c\n" for t in (0, 10, 20))
     assert changes(opened(f"time,src,dst\n{rows}"))[frozenset("ab")] == [(0, 1, 1), (30, 0, 0)]
 
@@ -135,7 +135,7 @@ def test_times_may_be_written_as_pandas_and_spreadsheets_write_them(times):
     ]
 
 
-def test_the_role_duration_selects_contact_intervals_without_a_format():
+def test_duration_in_the_columns_option_selects_the_contact_interval_format():
     file = opened("0,a,b,7\n20,b,c,3\n", columns=["time", "source", "target", "duration"])
     assert changes(file)[frozenset("ab")] == [(0, 1, 1), (7, 0, 0)]
 
@@ -144,7 +144,7 @@ def test_a_time_column_named_in_a_commented_header_is_not_read_as_nodes():
     assert links(opened("# timestamp,user_a,user_b,rssi\n0,1,2,-80\n0,3,2,-90\n300,1,2,-70\n")) == "1~2 2~3"
 
 
-def test_positions_keep_the_links_that_a_column_lists():
+def test_a_table_of_positions_can_take_its_links_from_a_column_of_neighbours():
     found = answers("node,parent,x,y\n1,,0,0\n2,1,10,0\n3,2,50,0\n")["--format csv --columns id,target,x,y"]
     assert (links(found), found.network.topology.unit, found.network.topology.nodes[2].x) == (
         "1~2 2~3",
@@ -164,7 +164,7 @@ def test_a_second_column_may_give_the_ratio_of_the_reverse_direction():
     assert found == {("a", "b"): 0.9, ("b", "a"): 0.1, ("b", "c"): 0, ("c", "b"): 0.4}
 
 
-def test_a_state_column_beside_a_ratio_raises_a_question():
+def test_a_table_with_a_link_state_beside_a_delivery_ratio_is_reported_as_ambiguous():
     found = answers("time,src,dst,loss,connected\n0,a,b,20,1\n5,a,b,80,0\n")
     assert [changes(file)[frozenset("ab")][1] for file in [*found.values()][:2]] == [(5, 0.2, 0.2), (5, 0, 0)]
 
@@ -191,7 +191,7 @@ def test_a_ratio_column_is_used_unless_the_columns_option_ignores_it(measure):
 @pytest.mark.parametrize(
     "header", ["pdr_ch11,pdr_ch26", "pdr_std,mean", "pdr,prr", "LQ,NLQ", "pdr_1,pdr_2,pdr_3"]
 )
-def test_each_of_several_random_delivery_columns_is_a_candidate(header, time):
+def test_each_of_several_delivery_ratio_columns_is_offered_to_the_user(header, time):
     for seed in range(4):
         r, width = Random(seed), len(header.split(","))
         values = {(a, b): [n / 100 for n in r.sample(range(1, 99), width)] for a, b in link_rows(r)[0]}
@@ -204,7 +204,7 @@ def test_each_of_several_random_delivery_columns_is_a_candidate(header, time):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("title", ["drop_rate", "FER", "Verlust", "delivery_failures", "drop_ratio"])
-def test_a_share_with_an_unknown_name_is_also_offered_as_a_loss(title):
+def test_a_column_of_fractions_with_an_unknown_name_is_also_offered_as_link_loss(title):
     notes = " ".join(opened(f"src,dst,{title}\na,b,0.02\n").network.notes)
     assert "arrive, use --columns=source,target,pdr;" in notes
     assert "are lost, use --columns=source,target,loss" in notes
@@ -215,7 +215,7 @@ def test_a_share_with_an_unknown_name_is_also_offered_as_a_loss(title):
 
 
 @pytest.mark.parametrize("roles", ["sent", "received,sent", "sent,received,lost", "back", "loss,back"])
-def test_roles_that_give_no_ratio_are_refused(roles):
+def test_a_columns_option_from_which_no_delivery_ratio_follows_is_refused(roles):
     with pytest.raises(ScenarioError, match="unusable"):
         opened("a,b,10,7,3\n", columns=["source", "target", *roles.split(",")])
 
@@ -253,12 +253,12 @@ def test_times_in_columns_named_from_and_to_are_offered_as_contacts(time, pairs,
     assert truth in map(changes, answers(text).values())
 
 
-def test_a_missing_signal_strength_removes_only_its_own_sighting():
+def test_a_missing_signal_strength_in_a_contact_log_drops_only_that_row():
     found = opened("time,src,dst,rssi\n0,a,b,-80\n20,a,c,\n", columns=["time", "source", "target", "state"])
     assert changes(found) == {frozenset("ab"): [(0, 1, 1), (20, 0, 0)]}
 
 
-def test_a_row_that_is_switched_off_does_not_lower_the_mean_ratio():
+def test_a_row_whose_link_state_is_off_does_not_lower_the_mean_delivery_ratio():
     text = "src,dst,pdr,valid\na,b,0.9,yes\na,b,0.8,no\nb,a,0.7,no\n"
     found = opened(text, columns=["source", "target", "pdr", "state"])
     assert ratios(found) == {("a", "b"): 0.9, ("b", "a"): 0}
@@ -267,7 +267,7 @@ def test_a_row_that_is_switched_off_does_not_lower_the_mean_ratio():
 @pytest.mark.parametrize(
     "text", ["time,a,b\n10:59:40,p,q\n11:00:00,p,q\n", "time,src,dst,action\n0,p,q,add\n40,p,q,remove\n"]
 )
-def test_contact_logs_with_a_named_time_column_need_no_option(text):
+def test_contact_logs_with_a_named_time_column_are_read_without_any_option(text):
     assert changes(opened(text)) == {frozenset("pq"): [(0, 1, 1), (40, 0, 0)]}
 
 
@@ -278,7 +278,7 @@ def test_contact_logs_with_a_named_time_column_need_no_option(text):
         ("time,src,dst,event\n0,a,b,in\n30,a,b,out\n", ["a – b from 0 s to 30 s", "a – b from 30 s onwards"]),
     ],
 )
-def test_candidates_with_the_same_links_show_how_they_differ(text, samples):
+def test_offered_interpretations_of_a_table_with_the_same_links_show_how_they_differ(text, samples):
     assert {*samples} <= {candidate.sample for candidate in question(text).readings}
 
 
@@ -317,5 +317,5 @@ def test_ambiguous_values_in_a_measured_table_get_a_note(text, note):
         "src,dst,seq,received\na,b,1,1\na,b,2,0\na,b,3,1\na,b,4,0\nb,a,1,1\nb,a,2,1\n",
     ],
 )
-def test_the_ratios_of_both_directions_are_among_the_readings(text):
+def test_one_interpretation_of_a_table_has_the_delivery_ratios_of_both_directions(text):
     assert ((0.5, 1),) in [file.network.topology.quality for file in results(text)]

@@ -95,7 +95,7 @@ def test_random_networks_repeat_with_their_seed_and_are_connected_or_refused(
 
 
 @pytest.mark.slow
-def test_the_mean_degree_is_what_was_asked_for() -> None:
+def test_a_random_network_has_the_requested_mean_degree() -> None:
     for kind in ("gnp", "geometric"):
         made = [
             built({"kind": kind, "n": 60, "mean_degree": 8, "allow_disconnected": True}, seed)
@@ -139,7 +139,7 @@ def test_linked_within_finds_the_same_pairs_as_brute_force(
 
 
 @pytest.mark.slow
-def test_too_long_a_range_is_refused_before_memory_is_full() -> None:
+def test_a_radio_range_that_gives_too_many_links_is_refused_before_memory_is_full() -> None:
     with pytest.raises(ScenarioError, match="too many links"):
         built({"kind": "geometric", "n": 3000, "range_m": 2000})
 
@@ -168,7 +168,7 @@ def test_too_long_a_range_is_refused_before_memory_is_full() -> None:
         ({"kind": "builtin", "name": "leipzig", "range_m": 5}, "topology.range_m", "its own links"),
     ],
 )
-def test_an_impossible_network_is_refused(topology: dict[str, Any], path: str, says: str) -> None:
+def test_invalid_topology_settings_are_refused(topology: dict[str, Any], path: str, says: str) -> None:
     with pytest.raises(ScenarioError) as caught:
         built(topology)
     assert caught.value.path == path
@@ -238,7 +238,7 @@ def test_the_error_for_an_unknown_node_suggests_the_most_similar_id() -> None:
 @pytest.mark.slow
 @settings(max_examples=25, deadline=None)
 @given(st.integers(2, 40), st.integers(0, 10**6))
-def test_the_central_node_is_close_to_a_real_centre(n: int, seed: int) -> None:
+def test_the_approximate_central_node_is_close_to_the_exact_graph_centre(n: int, seed: int) -> None:
     network = built({"kind": "gnp", "n": n, "mean_degree": min(4, n - 1), "allow_disconnected": True}, seed)
     part = network.components()[0]
     depth: Any = nx.eccentricity(as_graph(network).subgraph(part))
@@ -280,7 +280,7 @@ def test_components_of_a_layout_do_not_overlap() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("n", [300, 2100])
-def test_bigger_drawings_keep_nodes_apart(n: int) -> None:
+def test_the_layout_of_a_large_network_has_distinct_positions_and_a_moderate_aspect_ratio(n: int) -> None:
     network = built({"kind": "gnp", "n": n, "mean_degree": 12})
     width = max(network.x) - min(network.x)
     assert len(set(zip(network.x, network.y, strict=True))) == n
@@ -400,11 +400,12 @@ def test_an_impossible_node_count_for_a_built_in_network_is_refused(
 
 
 def lille(**more: Any) -> dict[str, Any]:
+    """Return the topology settings of the built-in IoT-LAB Lille testbed, with these further fields."""
     return {"kind": "builtin", "name": "iotlab-lille", "range_m": 2.0, **more}
 
 
 @pytest.mark.parametrize("city", ["leipzig", "bremen", "munich"])
-def test_a_city_has_neither_the_names_nor_the_coordinates_of_homes(city):
+def test_built_in_city_meshes_omit_the_real_names_and_coordinates_of_their_routers(city):
     data = json.loads((DATA / f"{city}.json").read_text("utf-8"))
     assert data.keys() == {"nodes", "names", "x", "y", "links", "quality"}
     assert data["names"] == [f"R{node}" for node in data["nodes"]]

@@ -29,6 +29,7 @@ TRAFFIC = [
 
 
 def line(spacing="1.2", start="0", axis="x", n=11):
+    """Return a topology of n nodes along one axis, whose radio range is exactly their decimal spacing."""
     along = [float(Decimal(start) + k * Decimal(spacing)) for k in range(n)]
     nodes = [{"id": str(k), "x": 0, "y": 0, axis: value} for k, value in enumerate(along)]
     return {"kind": "explicit", "range_m": float(spacing), "nodes": nodes}
@@ -46,6 +47,7 @@ def simulated(topology, engine="interpreted", **fields):
 
 
 def hops(run):
+    """Return the hop count of every delivery in the run."""
     return [hops for publication in run.publications for _, hops in publication.delivered.values()]
 
 
@@ -61,7 +63,7 @@ def test_nodes_exactly_in_range_are_linked_and_nodes_beyond_it_are_not(spacing, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "range_m", "count"), [("lille", "1.2", 393), ("grenoble", "3", 2148)])
-def test_the_testbeds_have_the_links_of_exact_arithmetic(name, range_m, count):
+def test_the_links_of_built_in_testbeds_equal_those_computed_with_exact_arithmetic(name, range_m, count):
     data = json.loads((DATA / f"iotlab-{name}.json").read_text(), parse_float=Fraction)
     points = [[int(1000 * value) for value in point] for point in zip(*map(data.get, "xyz"), strict=True)]
     exact = tuple(
@@ -90,7 +92,7 @@ def test_commands_and_mobility_also_link_nodes_that_are_exactly_in_range(start, 
     ]
 
 
-def test_a_client_exactly_in_range_of_a_router_changes_to_it():
+def test_a_client_attaches_to_a_router_that_is_exactly_one_radio_range_away():
     routers = line() | {"nodes": [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 0, "y": 2.4}]}
     mobility = {"kind": "trace", "paths": {"c0": [[0, 0, 0], [1, 0, 3.6]]}, "jumps": True}
     run = simulated(routers, clients={"at": ["a"]}, mobility=mobility, protocol={"name": "hash"})
@@ -104,6 +106,7 @@ def haversine(a, b):
 
 
 def sites_file(places, form):
+    """Return the text of a network file in the format `form`. `places` has the latitude and longitude of each node."""
     if form == "csv":
         return "id,lat,lon\n" + "".join(f"{node},{lat},{lon}\n" for node, (lat, lon) in places.items())
     graph = nx.path_graph(places) if form.startswith("linked") else nx.empty_graph(places)
@@ -145,12 +148,13 @@ def test_movements_that_cannot_share_the_networks_map_give_a_note_or_an_error():
 
 
 def linked(unit, spacing, **more):
+    """Return a topology of three linked nodes in a row, `spacing` apart in the given unit."""
     nodes = [{"id": str(k), "x": k * spacing, "y": 0} for k in range(3)]
     return {"kind": "explicit", "nodes": nodes, "links": [["0", "1"], ["1", "2"]], "unit": unit, **more}
 
 
 @pytest.mark.parametrize("mac", ["simple", "ieee802.15.4"])
-def test_a_radio_makes_the_same_links_whatever_the_unit(mac):
+def test_a_radio_model_derives_the_same_links_whatever_the_unit_of_the_positions(mac):
     radio = {"kind": "log-distance", "mac": mac}
     ranged = simulated(line("62.5", n=3), radio=radio)
     for topology in (linked("m", 62.5), linked("km", 0.0625)):
@@ -181,14 +185,14 @@ def test_unit_and_origin_are_serialised_only_if_they_are_set():
         (linked("m", 1, origin={"latitude": 91, "longitude": 11}), r"origin\.latitude"),
     ],
 )
-def test_a_unit_or_an_origin_that_cannot_apply_is_refused(topology, says):
+def test_a_position_unit_or_geographic_origin_that_conflicts_with_the_topology_is_refused(topology, says):
     with pytest.raises(ScenarioError, match=says):
         load_topology(topology)
 
 
 @pytest.mark.parametrize("form", ["graphml", "gml", "netjson", "json"])
 @pytest.mark.parametrize("unit", [None, "m", "km"])
-def test_a_written_network_keeps_its_unit(form, unit):
+def test_an_exported_network_keeps_the_unit_of_its_positions(form, unit):
     text = write_network(load_topology(linked(unit, 3)).build(), form)
     found = read_network_file(text.encode())
     assert (found.topology.unit, found.notes) == (unit, ())
@@ -235,7 +239,7 @@ def test_defaults_of_graphml_apply_to_every_element_that_their_key_is_for(domain
 
 
 @pytest.mark.parametrize("value", [math.nan, math.inf, -math.inf])
-def test_numbers_that_are_not_finite_matter_only_where_they_are_read(value):
+def test_nan_and_infinity_in_a_network_file_matter_only_in_fields_that_are_used(value):
     graph = nx.Graph([(1, 2, {"weight": value})], scale=value)
     graph.nodes[1]["battery"] = value
     as_json = json.dumps(nx.node_link_data(graph, edges="edges"))

@@ -28,10 +28,12 @@ def rows(*lines):
 
 
 def ends(*lines, at=(0, 1)):
+    """Parse the lines as a table, and return its columns `at` as the two nodes of links."""
     return Ends(table(*lines), *at)
 
 
 def show(readings):
+    """Print the format, the strength of the evidence and the column roles of each interpretation of a table."""
     for reading in readings:
         print(reading.format, reading.fit.name, ",".join(reading.columns))  # noqa: T201
 

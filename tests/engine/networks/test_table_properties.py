@@ -33,6 +33,7 @@ def random_graph(seed, blanks):
 
 
 def written(write, *args, **options):
+    """Call a function that writes to a file, given as its last positional argument, and return the bytes."""
     out = io.BytesIO()
     write(*args, out, **options)
     return out.getvalue()
@@ -104,7 +105,7 @@ def assert_no_network(text):
 
 
 @pytest.mark.parametrize("source", ["prose", "code"])
-def test_prose_and_source_code_are_never_a_network(source):
+def test_prose_and_source_code_are_never_read_as_a_network(source):
     if source == "prose":
         text = (Path(nx.__file__).parent / "algorithms/smallworld.py").read_text("utf-8").split('"""')[1]
         text += "\n".join(
@@ -136,7 +137,7 @@ def test_prose_and_source_code_are_never_a_network(source):
         "Dear reader, this is line {k} of a short letter.",
     ],
 )
-def test_logs_and_settings_are_never_a_network(line):
+def test_log_files_and_settings_files_are_never_read_as_a_network(line):
     for seed in SEEDS:
         r = Random(seed)
         assert_no_network("\n".join(line.format(k=k, n=r.randrange(200)) for k in range(1, r.randint(3, 9))))

@@ -24,6 +24,7 @@ def opened(data, name="x.csv", **options):
 
 
 def links(file):
+    """Return the links of an opened file as sorted text, such as `a~b b~c`."""
     return " ".join(sorted("~".join(sorted(link)) for link in file.network.topology.links))
 
 
@@ -32,6 +33,7 @@ def ids(file):
 
 
 def question(data, name="x.csv", **options):
+    """Open an ambiguous file, and return the error that asks the user how to read it."""
     with pytest.raises(Question) as caught:
         opened(data, name, **options)
     return caught.value
@@ -76,7 +78,7 @@ def is_read(data, name, truth):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_random_table_is_read_correctly_or_asked_about(kind):
+def test_a_random_table_is_read_correctly_or_reported_as_ambiguous(kind):
     read = 0
     for seed in range(100):
         r = Random(f"{kind.__name__} {seed}")
@@ -88,7 +90,7 @@ def test_a_random_table_is_read_correctly_or_asked_about(kind):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", WITH_RIVALS)
-def test_a_random_table_with_a_decisive_column_is_read_correctly_or_has_the_right_candidate(kind):
+def test_a_column_that_changes_the_network_is_used_or_offered_but_never_ignored(kind):
     for seed in range(40):
         r = Random(f"{kind.__name__} {seed}")
         rows, truth = kind(r)
@@ -108,7 +110,7 @@ def test_a_random_table_with_a_decisive_column_is_read_correctly_or_has_the_righ
         ("id,name,rack,slot,x,y", "{k},n{k},{a},{b},{x},{y}"),
     ],
 )
-def test_a_grid_of_attributes_does_not_make_nodes_mobile(header, row):
+def test_attribute_columns_that_form_a_grid_are_not_mistaken_for_times_and_node_ids(header, row):
     rows = (row.format(k=k, x=k % 10 * 5, y=k // 10 * 5, a=k // 10, b=k % 10) for k in range(100))
     found = opened("\n".join([header, *rows]))
     assert (len(ids(found)), found.mobility) == (100, None)
@@ -117,7 +119,7 @@ def test_a_grid_of_attributes_does_not_make_nodes_mobile(header, row):
 @pytest.mark.parametrize(
     "title", ["wireless_quality", "wireless_lqi", "bidirectional_lqi", "vpn_connected", "wireless_up"]
 )
-def test_zeros_in_a_column_such_as_wireless_lqi_raise_a_question(title):
+def test_the_reader_asks_whether_a_zero_in_a_link_quality_column_means_no_link(title):
     assert "a~b" in map(links, answers(f"src,dst,{title}\na,b,1\nb,c,0\n").values())
 
 
@@ -133,7 +135,7 @@ def test_the_pandas_header_0_1_gets_a_note_that_names_the_header_option(rows):
     assert "0~1" not in links(opened("0,1\n" + rows, header=1, columns=ENDS))
 
 
-def test_the_header_of_pandas_needs_no_question_if_another_row_has_that_link():
+def test_a_pandas_header_0_1_is_not_ambiguous_if_another_row_links_0_and_1():
     found = opened("0,1,2\n1,2,1.35\n0,1,6.25\n2,3,0.5\n")
     assert links(found) == "0~1 1~2 2~3"
     assert "--header" not in " ".join(found.network.notes)
@@ -147,7 +149,7 @@ def test_time_and_id_columns_after_x_and_y_are_offered_as_movements(names):
 
 
 @pytest.mark.parametrize("day", ["{}.0{}.2024", "{}/0{}/2024", "0{1}/{0}/2024"])
-def test_dates_of_any_form_make_a_track_only_if_they_are_in_order(day):
+def test_positions_with_dates_may_be_a_movement_log_only_if_the_dates_are_sorted(day):
     def table(title, *days):
         return f"x,y,{title}\n" + "".join(f"{k},{9 * k},{day.format(*d)}\n" for k, d in enumerate(days))
 
@@ -164,7 +166,7 @@ def test_a_single_low_matrix_entry_is_not_taken_to_mean_no_link():
     )
 
 
-def test_the_title_of_the_marked_matrix_format_names_no_specific_value():
+def test_the_marked_matrix_format_description_names_no_specific_value_for_no_link():
     assert {form.name: form.title for form in FORMATS}["marked-matrix"].endswith("with a mark for no link")
 
 
@@ -177,7 +179,7 @@ def test_the_title_of_the_marked_matrix_format_names_no_specific_value():
         (",a,b,c,d\na,0,1,0,1\nb,0,0,1,1\nc,1,0,0,1\nd,1,0,0,1\n", list("abcd")),
     ],
 )
-def test_nodes_that_resemble_totals_are_kept(text, nodes):
+def test_nodes_whose_names_resemble_a_row_of_totals_are_not_dropped(text, nodes):
     assert ids(opened(text)) == nodes
 
 
@@ -190,13 +192,13 @@ def test_a_random_movement_log_is_never_read_as_static_nodes():
         assert truth.nodes in [set(file.mobility.paths) for file in mobile], rows
 
 
-def test_a_matrix_keeps_its_marks_as_links_if_the_user_says_so():
+def test_format_matrix_reads_an_entry_of_minus_1_as_a_link_with_a_note():
     found = opened(",a,b,c\na,0,5,-1\nb,5,0,7\nc,-1,7,0\n", format="matrix")
     assert links(found) == "a~b a~c b~c"
     assert "other than 0, even -1, is a link" in found.network.notes[0]
 
 
-def test_dates_in_no_order_do_not_make_positions_without_ids_a_track():
+def test_positions_with_unsorted_dates_and_no_ids_are_read_as_static_nodes():
     assert ids(opened("x,y,last_seen\n9,6,2024-01-14\n3,1,2024-01-12\n8,9,2024-01-13\n")) == list("012")
     assert ids(opened("last_seen,x,y\n2024-01-14,9,6\n2024-01-12,3,1\n")) == list("01")
     with pytest.raises(ScenarioError, match="positions with a time"):
@@ -211,7 +213,7 @@ def changes(file):
 
 
 @pytest.mark.slow
-def test_random_contacts_are_read_correctly_or_have_the_right_candidate():
+def test_a_random_contact_table_is_read_correctly_or_the_right_choice_is_offered():
     shapes = {
         "source,target,start,duration": lambda a, b, s, e: [(a, b, s, e - s)],
         "node1,node2,start_ms,end_ms": lambda a, b, s, e: [(a, b, 1000 * s, 1000 * e)],
@@ -260,7 +262,7 @@ def test_units_of_movements_come_from_a_caption_a_column_or_the_magnitude(text):
         '"x" "y"\n"a" 0 0\n"b" 100 0\n',
     ],
 )
-def test_positions_are_metres_beside_other_units_and_row_names(text):
+def test_unrelated_units_and_row_names_do_not_rescale_positions_in_metres(text):
     assert truth_of(opened(text)).positions == {"a": (0, 0), "b": (100, 0)}
 
 
@@ -275,7 +277,7 @@ def test_positions_are_metres_beside_other_units_and_row_names(text):
         "node,neighbor1,neighbor2\n1,2,\n2,1,3\n3,2,4\n4,3,\n",
     ],
 )
-def test_the_candidates_include_matrices_lists_and_distant_columns(text):
+def test_the_reader_finds_links_in_matrices_adjacency_lists_and_non_adjacent_columns(text):
     assert "1~2 2~3 3~4" in map(links, results(text))
 
 
@@ -294,7 +296,7 @@ def test_the_candidates_include_matrices_lists_and_distant_columns(text):
         "source,target,key,length\na,b,0,0\na,b,1,7\nb,c,0,9\n",
     ],
 )
-def test_attributes_of_links_need_no_question(text):
+def test_an_edge_list_with_extra_attribute_columns_is_read_without_asking_the_user(text):
     assert links(opened(text)) == "a~b b~c"
 
 
@@ -333,14 +335,14 @@ def test_a_small_example_sheet_is_not_silently_preferred_to_the_data_sheet(rows)
 
 
 @pytest.mark.slow
-def test_a_random_workbook_is_read_correctly_or_asked_about():
+def test_a_random_workbook_is_read_correctly_or_reported_as_ambiguous():
     books = [random_tables.random_workbook(Random(seed)) for seed in range(40)]
     assert sum(is_read(data, "x.xlsx", truth) for data, truth in books) >= 25
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", ["source,target", "id,x,y", "two bare columns"])
-def test_plain_edge_lists_and_tables_of_positions_need_no_option(shape):
+def test_plain_edge_lists_and_tables_of_positions_are_read_without_any_option(shape):
     for seed in range(150):
         r = Random(seed)
         rows, truth = random_tables.position_rows(r) if shape == "id,x,y" else random_tables.link_rows(r)
@@ -392,11 +394,11 @@ ROOMS = "kitchen,hall\nhall,attic\nhall,porch\n"
         ("a;b;c;d\nb;d\nc;e\n", "--format adjlist", "a~b a~c a~d b~d c~e"),
     ],
 )  # fmt: skip
-def test_a_question_offers_the_right_reading(text, options, expected):
+def test_the_error_for_an_ambiguous_table_offers_options_that_give_the_right_links(text, options, expected):
     assert links(answers(text, "x.txt")[options]) == expected
 
 
-def test_a_question_shows_each_candidate_with_its_size_and_its_options():
+def test_the_error_for_an_ambiguous_table_lists_each_choice_with_its_size_and_options():
     asked = question(f"V1,V2\n{ROOMS}")
     assert str(asked) == (
         'x.csv, line 1: ambiguous: a header or a link (found "V1, V2"); allowed: '
@@ -406,7 +408,7 @@ def test_a_question_shows_each_candidate_with_its_size_and_its_options():
     assert deepcopy(asked).readings == asked.readings
 
 
-def test_rival_columns_are_asked_about_even_with_a_format():
+def test_two_pairs_of_source_and_target_columns_are_ambiguous_even_with_a_given_format():
     assert len(answers(NAMES_AND_IDS, format="edgelist")) == 2
 
 
@@ -443,7 +445,7 @@ def test_rival_columns_are_asked_about_even_with_a_format():
         ("source,target\na,b\nb,c\nNew York,Boston\n", "Boston~New York a~b b~c"),
     ],
 )  # fmt: skip
-def test_a_table_with_one_fitting_reading_is_read_without_a_question(text, expected):
+def test_a_table_with_one_plausible_interpretation_is_read_without_asking_the_user(text, expected):
     assert links(opened(text)) == expected
 
 
@@ -498,14 +500,16 @@ def test_a_header_without_rows_gives_the_error_for_an_empty_network():
         ("time,source,target,pdr", ",channel", "{},a,b,1"),
     ],
 )
-def test_a_wide_header_does_not_multiply_the_work(header, extra, row, monkeypatch):
+def test_a_header_with_a_thousand_extra_columns_causes_a_bounded_number_of_column_scans(
+    header, extra, row, monkeypatch
+):
     scans, column = [], Table.column
     monkeypatch.setattr(Table, "column", lambda table, k: scans.append(k) or column(table, k))
     assert ids(opened("\n".join([header + extra * 1_000, *map(row.format, range(5))])))
     assert 0 < len(scans) < 200
 
 
-def test_with_columns_a_possible_header_is_read_as_a_link_and_noted():
+def test_with_the_columns_option_a_possible_header_row_is_read_as_a_link_with_a_note():
     text = "here,there\nmill,barn\nbarn,well\nwell,mill\n"
     assert "add --header 1" in opened(text, columns=ENDS).network.notes[0]
     found = opened(text, columns=ENDS, header=1)
@@ -560,13 +564,13 @@ def test_tables_that_could_be_misread_are_refused_with_the_reason(text, problem)
         "1 2 1082040961\n2 3 1082155839\n1 2 1082155900\n",
     ],
 )
-def test_links_with_a_time_are_never_static_without_a_question(text):
+def test_an_edge_list_with_a_time_column_is_never_silently_read_as_static_links(text):
     with suppress(Question):
         assert opened(text).network.topology.trace is not None
     assert len(opened(text, format="edgelist").network.topology.links) == 2
 
 
-def test_day_numbers_are_read_once_the_header_has_their_unit():
+def test_spreadsheet_day_numbers_are_read_as_times_if_the_header_states_the_unit():
     found = opened("time (d),id,x,y\n45356.4166667,a,0,0\n45356.4173611,a,100,0\n")
     assert found.mobility.paths["a"][1] == pytest.approx((60, 100, 0), abs=0.01)
 
@@ -580,7 +584,7 @@ def test_a_column_beside_the_latitude_gives_the_hemisphere():
     "header",
     ["time,uid,x,y,speed", "time,vehicle,x,y,speed", "datetime,uid,x,y,speed", "recorded,who,x,y,speed"],
 )
-def test_nodes_that_recur_over_time_are_mobile(header):
+def test_a_table_with_positions_of_the_same_nodes_at_several_times_is_read_as_movements(header):
     moment = "2024-01-01 10:00:0{}".format if header.startswith(("date", "rec")) else str
     text = header + "".join(f"\n{moment(t)},{k},{10 * k},{t},1.5" for t in (0, 5) for k in (0, 1))
     for found in (opened(text), read_movements(text.encode())):
@@ -594,7 +598,7 @@ def test_nodes_that_recur_over_time_are_mobile(header):
         ("Step,AgentID,x,y\n0,d0,0,0\n0,d1,9,0\n5,d0,1,1\n5,d1,9,1\n", "--format movement-table --columns time,id,x,y"),
     ],
 )  # fmt: skip
-def test_a_row_number_or_a_step_leads_to_a_question(text, options):
+def test_positions_with_a_row_number_or_step_column_are_offered_as_static_or_mobile_nodes(text, options):
     found = answers(text)
     assert found[options].mobility.paths == {"d0": ((0, 0, 0), (5, 1, 1)), "d1": ((0, 9, 0), (5, 9, 1))}
     assert len(ids(found["--format csv"])) == 4
@@ -611,7 +615,7 @@ def test_a_sheet_of_links_is_preferred_to_sheets_of_nodes_or_settings(other):
         assert links(opened(data)) == "AS~EU EU~NA"
 
 
-def test_sheets_with_different_links_are_asked_about():
+def test_a_workbook_with_different_links_on_two_sheets_asks_which_sheet_to_read():
     found = answers(as_workbook(**{"Old links": [ENDS, ["a", "b"]], "New": LINKS}))
     assert {options: links(file) for options, file in found.items()} == {
         "--format edgelist --columns source,target --sheet 'Old links'": "a~b",
@@ -620,12 +624,12 @@ def test_sheets_with_different_links_are_asked_about():
     assert links(opened(as_workbook(Links=LINKS, Copy=LINKS))) == "AS~EU EU~NA"
 
 
-def test_positions_do_not_replace_links_that_cannot_be_read():
+def test_an_invalid_sheet_of_links_is_reported_instead_of_reading_the_sheet_of_positions():
     with pytest.raises(ScenarioError, match="sheet Links, line 4: reserved id"):
         opened(as_workbook(Nodes=NODES, Links=[*LINKS, ["EU", "*"]]))
 
 
-def test_positions_do_not_replace_links_below_unknown_names():
+def test_a_sheet_of_links_with_unknown_column_names_is_offered_beside_the_positions():
     found = answers(
         as_workbook(Nodes=NODES, Cables=[["here", "there", "km"], ["EU", "NA", 7], ["EU", "AS", 9]])
     )
@@ -639,7 +643,7 @@ def test_a_header_such_as_node_a_node_z_is_found_below_a_caption():
     assert "AS~EU EU~NA" in map(links, answers(as_workbook(Nodes=NODES, Links=rows)).values())
 
 
-def test_an_error_value_is_refused_in_a_sheet_without_a_header():
+def test_an_excel_error_value_is_refused_in_a_sheet_without_a_header():
     with pytest.raises(ScenarioError, match="the error #REF!"):
         opened(as_workbook(Links=[["#REF!", "a"], ["a", "b"]]))
 
@@ -662,7 +666,7 @@ def test_movements_come_from_the_sheet_that_has_them():
     ],
     ids=["links", "bare", "sheet", "matrix", "movements"],
 )  # fmt: skip
-def test_one_line_says_how_a_table_was_read(data, line):
+def test_the_table_reader_summarises_the_header_columns_and_rows_that_it_read(data, line):
     assert opened(data).network.read_as == f"read as {line}"
 
 
@@ -676,12 +680,12 @@ def test_one_line_says_how_a_table_was_read(data, line):
     ],
     ids=["no workbook", "unknown sheet", "late header", "negative header"],
 )
-def test_a_sheet_or_a_header_that_does_not_exist_is_named(data, options, problem):
+def test_choosing_a_sheet_or_header_line_that_does_not_exist_gives_an_error(data, options, problem):
     with pytest.raises(ScenarioError, match=problem):
         opened(data, **options)
 
 
-def test_two_bare_columns_of_numbers_with_hyphens_need_no_option():
+def test_an_edge_list_with_hyphenated_numbers_as_ids_is_read_without_any_option():
     assert links(opened("0-0 79-61\n79-61 158-122\n", "x.edges")) == "0-0~79-61 158-122~79-61"
 
 
@@ -696,7 +700,7 @@ def test_two_bare_columns_of_numbers_with_hyphens_need_no_option():
         ("id,x,y,samples,type\n1,0,0,1,red\n2,5,0,1,blue\n3,9,0,2,red\n4,7,7,2,blue\n", "1 2 3 4"),
     ],
 )
-def test_captions_and_unusual_ids_do_not_hide_an_evident_table(text, nodes):
+def test_a_table_is_still_recognised_with_captions_or_unusual_node_ids(text, nodes):
     assert sorted(ids(opened(text))) == nodes.split()
 
 
@@ -710,14 +714,14 @@ def test_captions_and_unusual_ids_do_not_hide_an_evident_table(text, nodes):
         "1 a b\n2 b c\n3 a c\n4 c d\n",
     ],
 )
-def test_a_table_that_may_mean_two_things_is_not_read_without_an_option(text):
+def test_an_ambiguous_table_is_refused_if_no_option_says_how_to_read_it(text):
     with pytest.raises(ScenarioError, match=r"ambiguous|unknown column names"):
         opened(text)
 
 
 @pytest.mark.parametrize("weight", ["", ",0.5"])
 @pytest.mark.parametrize("last", ["2,5", "5,6"])
-def test_a_first_column_that_may_be_a_row_index_raises_a_question(last, weight):
+def test_an_edge_list_whose_first_column_may_be_a_row_index_is_reported_as_ambiguous(last, weight):
     rows = (f"{k},{ends}{weight}\n" for k, ends in enumerate(["1,2", "2,3", "3,4", "4,5", last]))
     found = answers("".join(rows))
     (file,) = [
@@ -791,7 +795,7 @@ def test_tables_side_by_side_are_refused(text):
             opened(data, name)
 
 
-def test_columns_select_a_table_beside_another_table():
+def test_the_columns_option_selects_one_of_two_tables_that_stand_side_by_side():
     text = "From,To,,From,To\na,b,,x,y\nb,c,,y,z\n"
     assert links(opened(text, columns=["-", "-", "-", "source", "target"])) == "x~y y~z"
     assert links(opened("source,x,y,target,x,y\na,0,0,b,1,1\nb,1,1,c,2,2\n")) == "a~b b~c"
@@ -799,7 +803,7 @@ def test_columns_select_a_table_beside_another_table():
 
 @pytest.mark.parametrize("footer", ["2 rows in set (0.00 sec)", "2 rows selected.", "(2 rows affected)"])
 @pytest.mark.parametrize("rows", ["SRC DST\na b\nb c", "| src | dst |\n| a | b |\n| b | c |"])
-def test_the_footer_of_a_query_is_left_out(rows, footer):
+def test_the_row_count_below_an_sql_query_result_is_not_read_as_data(rows, footer):
     assert ids(opened(f"{rows}\n{footer}\n", "x.txt")) == ["a", "b", "c"]
 
 
@@ -810,6 +814,6 @@ def test_a_ditto_mark_and_percentages_without_a_sign_get_a_note():
     assert opened(text.replace("loss", "loss %")).network.topology.quality[1][0] == 0.985
 
 
-def test_the_footer_of_an_sql_query_does_not_change_the_candidates():
+def test_an_sql_footer_does_not_change_the_choices_offered_for_an_ambiguous_table():
     text = "| id | node_id | peer_id |\n| 1 | 10 | 11 |\n| 2 | 11 | 12 |\n| 3 | 12 | 13 |\n"
     assert question(text + "3 rows in set (0.00 sec)\n").readings == question(text).readings

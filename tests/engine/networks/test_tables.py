@@ -21,10 +21,12 @@ def read(text, name="x", **options):
 
 
 def links(found):
+    """Return the links of a network file as sorted text, such as `a~b b~c`."""
     return " ".join(sorted("~".join(sorted(link)) for link in found.topology.links))
 
 
 def placed(found):
+    """Return the id, x and y of each node of a network that was read."""
     return [(node.id, node.x, node.y) for node in found.topology.nodes]
 
 
@@ -149,7 +151,7 @@ def test_every_notation_of_degrees_gives_the_same_distances(text):
     assert (x2 - x1, y1 - y2) == (pytest.approx(163.4, abs=0.3), pytest.approx(144.6, abs=0.3))
 
 
-def test_names_beside_numbers_are_positions():
+def test_rows_of_a_name_and_numbers_are_read_as_node_positions():
     assert placed(read("barn 10.5 20.5\ngate 30.5 2.5\n")) == [("barn", 10.5, 20.5), ("gate", 30.5, 2.5)]
     assert placed(read("barn 10 20\ngate 30 2\n")) == [("barn", 10, 20), ("gate", 30, 2)]
     assert placed(read("id,x,y\n#1,10,5\n# a comment\nsink,30,0\n")) == [("#1", 10, 5), ("sink", 30, 0)]
@@ -193,7 +195,7 @@ def test_notes_name_every_line_and_column_that_is_left_out():
         ("barn 48.1012 11.5021\ngate 48.1025 11.5043\n", ("csv",)),
     ],
 )
-def test_an_unclear_table_names_its_candidates(text, candidates):
+def test_the_error_for_an_ambiguous_table_names_the_possible_formats(text, candidates):
     with pytest.raises(UnclearFormat) as caught:
         read(text)
     assert sorted(caught.value.candidates) == sorted(candidates)
@@ -210,7 +212,7 @@ def test_an_unclear_table_names_its_candidates(text, candidates):
         ("Source,Destination\na,b\nb,Broadcast\n", "Broadcast"),
     ],
 )
-def test_below_a_header_a_doubtful_name_is_a_node_with_a_note(text, node):
+def test_an_id_that_may_be_a_placeholder_is_read_as_a_node_with_a_note_below_a_header(text, node):
     found = read(text)
     assert node in [node.id for node in found.topology.nodes]
     assert f"read as nodes, not as missing values or lists: {node}" in found.notes
@@ -252,7 +254,7 @@ def test_invalid_tables_and_options_are_refused_with_the_problem(text, options, 
 
 
 @pytest.mark.parametrize("form", ["csv", "edgelist"])
-def test_written_ids_stay_text_in_a_spreadsheet_and_read_back(form):
+def test_exported_node_ids_stay_text_in_a_spreadsheet_and_are_read_back_unchanged(form):
     ids = (
         "=1+1",
         "+a",

@@ -38,12 +38,14 @@ def ratios_at(file, t):
 
 
 def pairs_at(file, t):
+    """Return the node pairs, such as `ab`, that the trace links at time t. Assert that they are lossless both ways."""
     found = ratios_at(file, t)
     assert all(ratio == 1 == found[b, a] for (a, b), ratio in found.items())
     return {"".join(sorted(pair)) for pair in found}
 
 
 def row(t, source, target, channel, ratio):
+    """Return a CSV line of a K7 trace, t seconds after a fixed start."""
     moment = datetime(2024, 2, 28, 23, 50) + timedelta(seconds=t)
     return f"{moment.isoformat()}.0,{source},{target},{channel},-80.5,{ratio},100\n"
 
@@ -96,7 +98,7 @@ def test_a_missing_k7_row_means_ratio_0_only_if_others_heard_the_sender():
     assert ratios_at(file, 10) == {("0", "1"): 0.7, ("1", "0"): 0.8}
 
 
-def test_a_pair_whose_ratios_are_always_0_gets_no_link():
+def test_a_node_pair_whose_delivery_ratios_are_always_0_gets_no_link():
     file = read(HEADER + TITLES + row(0, 0, 1, 26, 1.0) + row(0, 0, 2, 26, 0.0) + row(0, 2, 0, 26, 0))
     assert [node.id for node in file.topology.nodes] == ["0", "1", "2"]
     assert file.topology.links == (("0", "1"),)
@@ -130,7 +132,7 @@ def test_k7_filler_rows_do_not_reset_the_other_links_of_their_sender(filled_in, 
 
 
 @pytest.mark.parametrize("separator", [",", ";"])
-def test_a_row_without_a_channel_applies_from_its_time_until_a_later_burst(separator):
+def test_a_k7_row_without_a_channel_applies_until_its_sender_is_measured_again(separator):
     rows = [row(0, 0, 1, 26, 0.9), row(0, 0, 2, "", 0.5), row(100, 1, 0, 26, 0.8), row(200, 0, 3, "", 0.4)]
     rows += [row(300, 1, 0, "", 0.0), row(ROUND_S, 0, 1, 26, 0.7)]
     file = read((TITLES + "".join(rows)).replace(",", separator), "x.csv")
@@ -140,14 +142,14 @@ def test_a_row_without_a_channel_applies_from_its_time_until_a_later_burst(separ
 
 
 @pytest.mark.parametrize("channel", ["", 26])
-def test_a_sender_that_nobody_hears_in_the_first_round_has_no_links_at_the_start(channel):
+def test_a_k7_sender_that_nobody_hears_in_the_first_round_has_no_links_at_the_start(channel):
     rows = [(0, 0, 1, 0.0), (5, 1, 0, 0.5), (ROUND_S, 0, 1, 0.9), (ROUND_S + 5, 1, 0, 0.0)]
     file = read(TITLES + "".join(row(t, a, b, channel, ratio) for t, a, b, ratio in rows))
     assert ratios_at(file, 0) == {("1", "0"): 0.5}
     assert ratios_at(file, ROUND_S + 5) == {("0", "1"): 0.9}
 
 
-def test_a_node_that_stops_reporting_is_named():
+def test_a_note_names_the_node_that_stops_reporting_in_a_k7_trace():
     rows = [row(k * ROUND_S, 0, 1, 26, 1) + row(k * ROUND_S, 2, 1, 26, 1) for k in range(6)]
     rows += [row(k * ROUND_S, 1, 0, 26, 1) for k in range(6)] + [row(0, 1, 2, 26, 1)]
     assert [note[-3:] for note in read(HEADER + TITLES + "".join(rows)).notes if "one way" in note] == [": 2"]
@@ -204,7 +206,7 @@ def test_a_k7_trace_may_be_larger_than_other_files_but_not_without_limit():
             open_file(pack(b"a b\n" * most), "x", most)
 
 
-def test_json_keeps_the_trace():
+def test_exporting_a_network_as_json_keeps_its_link_trace():
     network = read(measured_testbed(3)[0]).topology.build()
     assert read(write_network(network, "json")).topology.build() == network
 
@@ -256,6 +258,7 @@ def test_a_trace_with_too_many_changes_is_refused(monkeypatch):
 
 
 def sightings(contacts):
+    """Return a row (time, a, b) for every 10 s of each contact (start, end, a, b), in time order."""
     return sorted((t, a, b) for start, end, a, b in contacts for t in range(start, end, 10))
 
 
@@ -272,7 +275,7 @@ def sightings(contacts):
         ("Source;Target;Time (ms)\n", "{a};{b};{t}000", {}),
     ],
 )
-def test_a_sighting_links_two_nodes_for_one_sampling_period(seed, header, line, options):
+def test_a_row_of_a_contact_log_links_two_nodes_for_one_sampling_period(seed, header, line, options):
     contacts = random_contacts(seed)
     file = read(header + "\n".join(line.format(t=t, a=a, b=b) for t, a, b in sightings(contacts)), **options)
     assert file.format == "contacts"
@@ -291,7 +294,7 @@ def test_a_sighting_links_two_nodes_for_one_sampling_period(seed, header, line, 
         ("start_time,end_time,node1,node2\n", "{0},{1},{2},{3}", {}),
     ],
 )
-def test_an_interval_links_two_nodes_from_its_start_to_its_end(seed, header, line, options):
+def test_a_contact_interval_links_two_nodes_from_its_start_to_its_end(seed, header, line, options):
     contacts = random_contacts(seed)
     file = read(header + "\n".join(line.format(*contact) for contact in reversed(contacts)), **options)
     assert file.format == "contact-intervals"
@@ -305,7 +308,7 @@ def test_an_interval_links_two_nodes_from_its_start_to_its_end(seed, header, lin
         ("1 2 100 200 1 0\n1 3 150 260 1 0\n2 3 300 400 1 0\n", "contact-intervals", 3, 3),
     ],
 )
-def test_contacts_without_a_header_are_read_or_offered(text, name, nodes, links):
+def test_a_contact_table_without_a_header_is_recognised_or_offered_as_a_choice(text, name, nodes, links):
     try:
         file = read(text)
     except UnclearFormat as question:
@@ -378,7 +381,7 @@ def test_the_start_and_the_end_of_intervals_need_the_same_unit():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
-def test_each_direction_has_the_highest_ratio_of_its_intervals(seed):
+def test_overlapping_contact_intervals_give_each_direction_the_highest_delivery_ratio(seed):
     draw = random.Random(seed)
     rows = [(*contact, draw.choice((0, 0.2, 0.5, 1))) for contact in random_contacts(seed)]
     file = read("start,end,source,target,pdr\n" + "\n".join(",".join(map(str, row)) for row in rows))
@@ -403,7 +406,7 @@ def test_a_k7_trace_with_too_many_lines_fields_or_rows_is_refused(monkeypatch, l
         read(TITLES + row(0, 0, 1, 26, 1) * 21)
 
 
-def test_only_the_k7_reader_gets_a_file_above_the_usual_size():
+def test_only_the_k7_reader_accepts_a_file_above_the_usual_size_limit():
     data = (TITLES + row(0, 0, 1, 11, 1) * 50).encode()
     assert open_file(data, "x", 1_000, format="K7").network.format == "k7"
     for options in ({"format": "adjlist"}, {"columns": ("-", "source", "target")}):
@@ -413,7 +416,7 @@ def test_only_the_k7_reader_gets_a_file_above_the_usual_size():
         read_movements(data, "x", None, 1_000)
 
 
-def test_json_keeps_the_changes_that_come_after_the_longest_run():
+def test_json_export_keeps_link_changes_later_than_the_maximum_run_duration():
     file = read("1 CONN 1 2 up\n2000000 CONN 1 2 down\n")
     network = file.topology.build()
     assert read(write_network(network, "json")).topology.trace == file.topology.trace
@@ -439,7 +442,7 @@ def test_a_row_from_a_node_to_itself_does_not_shift_the_ratios_of_the_links(more
 @pytest.mark.parametrize(
     ("header", "line"), [("time,source,target,state\n", "{},1,2,{}\n"), ("", "{} CONN 1 2 {}\n")]
 )
-def test_a_log_of_outages_gets_advice_that_works(header, line):
+def test_a_log_of_link_outages_gets_a_note_whose_advice_gives_the_intended_links(header, line):
     outage = line.format(10, "down") + line.format(20, "up")
     assert "switches them off: 1, such as 1 – 2" in read(header + outage).notes[0]
     file = read(header + line.format(0, "up") + outage)
@@ -448,7 +451,7 @@ def test_a_log_of_outages_gets_advice_that_works(header, line):
 
 
 @pytest.mark.parametrize("header", [HEADER, "\n" + HEADER, ""])
-def test_a_k7_file_that_lists_only_changes_gets_advice_that_works(header):
+def test_a_k7_file_that_lists_only_changes_gets_a_note_whose_advice_gives_the_right_links(header):
     text = header + TITLES + row(0, 0, 1, 26, 0.9) + row(0, 0, 2, 26, 0.8) + row(600, 0, 1, 26, 0.3)
     assert "other nodes heard the sender: 1;" in read(text).notes[0]
     file = read(text, "x.k7", format="contacts", columns=("time", "source", "target", "-", "-", "pdr"))

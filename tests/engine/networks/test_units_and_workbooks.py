@@ -34,7 +34,7 @@ def test_units_in_column_names_are_converted_to_metres(text, metres):
 
 
 @pytest.mark.parametrize("titles", ["x (furlong),y (furlong)", "x (10 m),y", "lat (gon),lon", "lat,lon (°W)"])
-def test_an_unknown_unit_is_refused(titles):
+def test_an_unknown_unit_in_a_column_name_is_refused(titles):
     with pytest.raises(ScenarioError, match="unknown unit"):
         apart(f"id,{titles}\na,1,1\nb,20,30\n")
     with pytest.raises(ScenarioError, match="unknown unit"):
@@ -95,12 +95,13 @@ def test_dates_times_of_day_and_timestamps_convert_to_elapsed_seconds(titles, st
         ("frame", "0", "25", "--columns"),
     ],
 )
-def test_unclear_times_are_refused(titles, start, end, problem):
+def test_ambiguous_or_invalid_times_in_a_table_are_refused(titles, start, end, problem):
     with pytest.raises(ScenarioError, match=problem):
         read_movements(f"{titles},id,x,y\n{start},a,0,0\n{end},a,5,5\n".encode())
 
 
 def workbook(rows, merged="", hidden=()):
+    """Return an Excel workbook with `rows`, the merged range `merged`, and a hidden sheet with the rows `hidden`."""
     book, out = openpyxl.Workbook(), io.BytesIO()
     for title, content in (("old", hidden), ("new", rows)):
         sheet = book.create_sheet(title)

@@ -26,6 +26,7 @@ CELL = '<row r="9"><c r="A9" {}</c></row></sheetData>'
 
 
 def with_part(data, path, content, method=zipfile.ZIP_DEFLATED):
+    """Return a copy of the workbook in which the zip member `path` has this content and compression method."""
     out = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(data)) as before, zipfile.ZipFile(out, "w", method) as after:
         for name in set(before.namelist()) - {path}:
@@ -35,6 +36,7 @@ def with_part(data, path, content, method=zipfile.ZIP_DEFLATED):
 
 
 def assert_as_openpyxl(data):
+    """Assert that our workbook reader finds the same sheets and cell values as openpyxl."""
     theirs = openpyxl.load_workbook(io.BytesIO(data), data_only=True).worksheets
     book = Workbook(Parts(data, "x.xlsx", MAX_DOCUMENT))
     assert [sheet.title for sheet in book.sheets] == [sheet.title for sheet in theirs]
@@ -108,7 +110,7 @@ def test_the_xml_elements_of_every_workbook_part_count_towards_the_limit(monkeyp
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["xl/styles.xml", "xl/sharedStrings.xml"])
-def test_millions_of_elements_are_refused_unparsed(path):
+def test_a_workbook_with_millions_of_xml_elements_is_refused_before_parsing(path):
     with pytest.raises(ScenarioError, match="3,000,000 XML elements"):
         links(with_part(PLAIN, path, "not even XML" + "<si/>" * 3_000_001))
 
@@ -161,7 +163,7 @@ def test_empty_rows_and_blank_strings_count_towards_the_character_limit(row):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2])
-def test_no_more_is_unpacked_than_a_part_declares(method):
+def test_a_workbook_zip_member_is_not_unpacked_beyond_its_declared_size(method):
     size = 20_000_003
     data = with_part(PLAIN, "xl/styles.xml", bytes(size), method)
     data = data.replace(struct.pack("<I", size), struct.pack("<I", 100))
@@ -176,7 +178,7 @@ def test_no_more_is_unpacked_than_a_part_declares(method):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("error", ["#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!"])
-def test_an_error_value_is_refused_only_in_a_column_that_is_read(error):
+def test_an_excel_error_value_is_refused_only_in_a_column_that_is_read(error):
     with pytest.raises(ScenarioError, match=r"row 3: the cell shows the error .*column 2"):
         sheets_in(workbook([ENDS, ["a", "b"], ["b", error]]), "x.xlsx", MAX_DOCUMENT)
     (text,) = sheets_in(workbook([[*ENDS, "remark"], ["a", "b", error]]), "x.xlsx", MAX_DOCUMENT).values()
@@ -211,7 +213,7 @@ def test_a_formula_error_is_refused_only_in_the_sheet_that_is_read(other, step):
         links(with_sheets(*[other, [ENDS, ["a", "b"], ["b", "#REF!"]]][::step]))
 
 
-def test_an_error_value_does_not_let_a_later_sheet_of_positions_win():
+def test_an_excel_error_value_does_not_make_the_reader_switch_to_a_sheet_of_positions():
     sheets = ([["id", "x", "y"], ["a", 1, y], ["b", 2, 3]] for y in ("#REF!", 4))
     with pytest.raises(ScenarioError, match="row 2: the cell shows the error #REF!"):
         links(with_sheets(*sheets))
@@ -231,7 +233,7 @@ def test_a_damaged_first_sheet_is_not_replaced_by_the_second():
             links(damaged)
 
 
-def test_a_sheet_whose_part_is_missing_is_named():
+def test_the_error_names_a_sheet_whose_xml_file_is_missing_from_the_workbook():
     path = "xl/_rels/workbook.xml.rels"
     with zipfile.ZipFile(io.BytesIO(PLAIN)) as archive:
         data = with_part(PLAIN, path, archive.read(path).replace(b"sheet1.xml", b"sheet9.xml"))

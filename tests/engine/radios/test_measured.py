@@ -18,6 +18,7 @@ NETWORK = {"kind": "explicit", "nodes": [{"id": node} for node in NODES], "links
 
 
 def measured(events: list[dict[str, Any]] | None = None, **radio: Any) -> dict[str, Any]:
+    """Return a scenario of 60 s on the radio `measured`, with these events and radio settings."""
     return scenario(NETWORK, events or [], 60.0, radio={"kind": "measured", **radio})
 
 

@@ -46,7 +46,7 @@ def test_half_of_the_frames_are_lost_at_the_same_distance_as_in_castalia(size: i
     assert radio.quality(power, size) == pytest.approx(0.5, abs=0.03)
 
 
-def test_carrier_sense_reaches_46_metres() -> None:
+def test_carrier_sense_of_the_default_log_distance_radio_reaches_46_metres() -> None:
     radio = LogDistance(kind="log-distance", shadowing_db=0.0)
     reach = [d for d in range(1, 80) if radio.mean_power(1, (0, 0, 0), (d, 0, 0)) >= milliwatts(-95.0)]
     assert reach[-1] == 46

@@ -230,7 +230,7 @@ def test_each_fragment_has_its_own_channel_access_and_ack() -> None:
 
 
 @pytest.mark.parametrize("missed", range(3))
-def test_a_receiver_of_a_broadcast_needs_every_fragment(missed: int) -> None:
+def test_a_fragmented_broadcast_is_received_only_if_every_fragment_arrives(missed: int) -> None:
     sim, step = line(NEAR, 300), ACCESS + FULL + LIFS
     sim.net.broadcast(0, Ping(1))
     sim.net.broadcast(0, Ping(2))
@@ -240,7 +240,7 @@ def test_a_receiver_of_a_broadcast_needs_every_fragment(missed: int) -> None:
     assert (heard(sim), lost(sim)) == ([(2, 0), (1, 0), (2, 0)], [(1, 0, DEAD_LINK)])
 
 
-def test_a_message_is_lost_with_a_fragment_that_is_never_acknowledged() -> None:
+def test_a_message_is_lost_if_one_of_its_fragments_is_never_acknowledged() -> None:
     sim = line(NEAR, 300)
     sim.net.unicast(0, 0, Ping(1))
     sim.run(6e-3)

@@ -100,7 +100,7 @@ def test_the_range_in_a_radio_presets_description_equals_the_computed_range(pres
 
 
 @pytest.mark.parametrize("given", [{"tx_dbm": -80}, {"loss": 0.6}, {"loss": 1}])
-def test_the_summary_gives_no_range_if_most_frames_are_lost_at_every_distance(given):
+def test_the_radio_summary_gives_no_range_if_most_frames_are_lost_at_every_distance(given):
     assert "fewer than half" in load_radio(STANDARD | given).summary()
 
 
