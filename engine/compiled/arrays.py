@@ -50,8 +50,12 @@ def create(
     etx: bool = False,
     timer_rows: int = 0,
 ) -> Any:
-    """Return the arrays of `net` for a network, without any frames or events.
+    """Allocate and return `net`, the named tuple of arrays in which the compiled engine keeps everything but node state.
 
+    It has no frames or events yet. The `need_…` values estimate how much two rules may send, which sets the free room
+    that each buffer must keep. `engine.compiled.kernel.FIELDS` explains the arrays.
+
+    `periods`: the period of each timer. `home`: the router of each node.
     `rows`: the entries of the longest row that a node holds, and of the longest row that a message can carry.
     `etx`: whether routes depend on the quality of the links.
     `timer_rows`: the rows of a node's table, for each of which a rule may send itself two messages, as MPL does.
@@ -67,6 +71,7 @@ def create(
     need_list = list_room(max(most, stored), longest)
     need_local = 4 * timer_rows + (16 + min(2 * most, 512) if medium is None else need_air)
     need_words = need_air * (5 + width) + need_list + most + 64
+    # The calendar queue gets this many buckets per second, so that a bucket holds about 1.5 timers.
     inverse = max(n * float((1 / periods).sum()) / 1.5 if len(periods) else 1.0, 1e-3)
     frames, local = _power_of_two(max(512, 2 * need_air)), 2 * need_local
     entries = timers + local
@@ -168,7 +173,11 @@ def create(
 
 
 def signals(links: storage.Links, medium: Medium, air: dict[str, Any]) -> dict[str, Any]:
-    """Return the arrays of signal strengths between nodes, and the arrays of `on_air`. Fading is computed later."""
+    """Return the arrays of a shared radio medium by name: signal strengths between nodes, and current transmissions.
+
+    The signals of sender v have the indices from `signals_at[v]` up to `signals_at[v + 1]`. `air` describes the
+    transmissions, as for `on_air`. The arrays `link_…` are left blank, because fading is computed later.
+    """
     n, m, gain = len(links.offset) - 1, len(links.near), medium.gain
     sizes = np.array([len(gain[v]) if v < len(gain) else 0 for v in range(n)], np.int64)
     pairs = np.fromiter(chain.from_iterable(chain.from_iterable(gain[:n])), np.float64).reshape(-1, 2)
@@ -199,11 +208,12 @@ def on_air(medium: Medium, air: dict[str, Any], signals_at: Any, signal_to: Any)
 
 
 def _as_arrays(tables: dict[str, list[Any]]) -> dict[str, Any]:
+    """Convert each list in the dictionary to a numpy array."""
     return {name: np.array(table) for name, table in tables.items()}
 
 
 def enlarge(net: Any) -> Any:
-    """Double every array that is too small, except `words`."""
+    """Return `net` with every nearly full buffer enlarged, except the digest's buffer `words`, which the caller empties."""
     k = net.k
     if k[kernel.TAIL] - k[kernel.HEAD] + k[kernel.NEED_FRAMES] > len(net.frame_t):
         net = enlarge_frames(net)
@@ -238,7 +248,10 @@ def enlarge_frames(net: Any) -> Any:
 
 
 def _pack_lists(net: Any) -> Any:
-    """Move the list fields of all frames in flight to the beginning of `lists`, and leave as much free room behind them."""
+    """Return `net` with its buffer of message lists compacted, and enlarged so that at least half of it is free.
+
+    The list fields of all frames in flight move to the beginning of `lists`, and the frames get their new offsets.
+    """
     k, frame = net.k, net.frame
     rows = np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)
     begins, sizes = frame[rows, kernel.F_LIST], frame[rows, kernel.F_SIZE]
@@ -268,7 +281,7 @@ def _free_list_entries(net: Any) -> int:
 
 
 def enlarge_local(net: Any) -> Any:
-    """Double the room in the event queue for messages that nodes send to themselves."""
+    """Return `net` with twice the room in its event queue for messages that nodes send to themselves."""
     k, had, timers = net.k, len(net.due), int(net.k[kernel.TIMERS])
     size = 2 * had - timers
     free = np.zeros(size - timers, np.int32)
@@ -300,7 +313,10 @@ def allow_lists(net: Any, size: int) -> Any:
 
 
 def list_room(most: int, longest: int) -> int:
-    """Return how many list entries two rules may send: a few broadcast lists, or a list to each of `most` neighbours."""
+    """Return how many entries the buffer of message lists must keep free for what two rules may send.
+
+    That is a few broadcast lists, or a list to each of `most` neighbours. A list has at most `longest` entries.
+    """
     return max(16 * longest + 512, min(2 * most * longest, 1 << 16))
 
 

@@ -87,6 +87,7 @@ def _is_marked(place: Path) -> bool:
 
 
 def _last_used(place: Path) -> float:
+    """Return the modification time of a cache folder, which each use updates, or 0 if the folder is gone."""
     try:
         return place.stat().st_mtime
     except OSError:  # another process removed it

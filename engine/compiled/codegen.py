@@ -122,7 +122,11 @@ def stack_of(spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = 
 
 
 def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stack:
-    """Generate and load the module for a protocol, and return its `Stack`. Machine code is made at the first call."""
+    """Generate and load the Python module that joins a protocol's rules with the event loop, and return its `Stack`.
+
+    `parameters` are the names of the protocol's parameters, and `shared` says whether frames share a radio medium.
+    Machine code is made only at the first call of `Stack.advance`.
+    """
     kinds = {m.type: k for k, m in enumerate(spec.messages)}
     names = [int_fields(m) for m in spec.message_types]
     lists = [m._fields[-1] if has_list(m) else None for m in spec.message_types]  # type: ignore[attr-defined]
@@ -205,6 +209,7 @@ class _CompiledFunction:
         self.ready: dict[Any, Any] = {}
 
     def __call__(self, type_key: Any, *args: Any) -> Any:
+        """Call the function with `args`, and compile it first if `type_key`, which stands for their types, is new."""
         entry = self.ready.get(type_key)
         if entry is not None:
             return entry(*args)
@@ -267,7 +272,10 @@ def _names(module: Any) -> str:
 
 
 def _gates(spec: ProtocolSpec, kinds: dict[type, int]) -> tuple[list[int], list[str]]:
-    """Return the number of the gate that each message kind must pass, and the state fields that are gates."""
+    """Return the number of the gate that each message kind must pass (or NONE), and each gate's state field.
+
+    A gate is a layer's flag for each neighbour. The layers above it receive only from neighbours whose flag is set.
+    """
     gates, gate = [kernel.NONE] * len(spec.message_types), kernel.NONE
     fields: list[str] = []
     for layer in spec.layers:
@@ -354,7 +362,10 @@ def _pools_nearly_full(spec: ProtocolSpec) -> str:
 
 
 def _gate_opens(gate_fields: list[str]) -> str:
-    """Generate `gate_opens`, which tells whether a gate admits messages from a neighbour slot."""
+    """Generate `gate_opens`, which tells whether a layer's flag for a neighbour admits that neighbour's messages.
+
+    `gate_fields` names the state field of each such flag, in the order of the gate numbers.
+    """
     cases = [(g, f"return at(st.{name}, place) != 0") for g, name in enumerate(gate_fields)]
     return "@inlined\ndef gate_opens(st, gate, place):\n" + _if_chain("gate", cases) + "\n    return True"
 
@@ -400,7 +411,10 @@ def _prefetch(stack: Stack) -> str:
 
 
 def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
-    """Generate `take_sample`, which runs the judges and records their counts, and add the judges to `scope`."""
+    """Generate `take_sample`, which records each layer's number of wrong variables and the message counts so far.
+
+    It calls the judges, which compare the variables with their correct values. They are added to the globals `scope`.
+    """
     parts = []
     for k, layer in enumerate(stack.judged):
         assert layer.judge is not None
@@ -494,9 +508,11 @@ def _details(stack: Stack, kind: int, m: str) -> tuple[str, ...]:
 
 
 def _sending(stack: Stack, fill: list[str], details: tuple[str, ...], *, far: bool) -> list[str]:
-    """Generate code that sends a frame with `kind` and `size` from v to slot j. `fill` writes its message into `row`.
+    """Generate the lines that send a frame with `kind` and `size` from node v to its neighbour slot j.
 
-    far: j may be an access slot, whose link is not part of a shared medium.
+    fill: the lines that write the message into `row`.
+    details: the expressions that `_details` returns.
+    far: j may stand for the link between a client and its router, which is not part of a shared medium.
     """
     numbers, publication, subscriber = details
     start, queue = "start_frame(net, v, j, kind, size)", "pass"
@@ -515,7 +531,11 @@ def _sending(stack: Stack, fill: list[str], details: tuple[str, ...], *, far: bo
 def _sender(
     net: Any, m: Any, args: str, choose_slot: str = "", *, far: bool = False
 ) -> Callable[..., Any] | None:
-    """Generate the function that sends this kind of message to slot j, which is an argument or set by `choose_slot`."""
+    """Generate the compiled body of `net.unicast`, `net.broadcast` or `net.send` for one type of message.
+
+    `net` and `m` are numba types. `args` is the parameter list, and `choose_slot` is code that sets the neighbour slot j
+    if j is not a parameter. `far` is as for `_sending`. Returns None if `net` does not belong to a compiled protocol.
+    """
     found = _kind_of(net, m)
     if found is None:
         return None
@@ -528,7 +548,10 @@ def _sender(
 
 
 def _after(net: Any, m: Any) -> Callable[..., Any] | None:
-    """Generate the implementation of `net.after` for this kind of message."""
+    """Generate the compiled body of `net.after`, which queues a message from a node to itself after a delay.
+
+    `net` and `m` are numba types. Returns None if `net` does not belong to a compiled protocol.
+    """
     found = _kind_of(net, m)
     if found is None:
         return None
@@ -547,11 +570,13 @@ def _after(net: Any, m: Any) -> Callable[..., Any] | None:
 
 @overload_method(Reference, "unicast", jit_options=INLINE, strict=False)
 def _unicast(net: Any, v: Any, j: Any, m: Any) -> Any:
+    """Implement `net.unicast`, which sends message m from node v to its neighbour slot j, in compiled code."""
     return _sender(net, m, "net, v, j, m")
 
 
 @overload_method(Reference, "broadcast", jit_options=INLINE, strict=False)
 def _broadcast(net: Any, v: Any, m: Any) -> Any:
+    """Implement `net.broadcast`, which sends message m from node v to all its neighbours, in compiled code."""
     return _sender(net, m, "net, v, m", "j = NONE")
 
 
@@ -596,6 +621,7 @@ def _neighbour(net: Any, v: Any, j: Any) -> Any:
 
 @overload_method(Reference, "distance", jit_options=INLINE, strict=False)
 def _distance(net: Any, v: Any, w: Any) -> Any:
+    """Implement `net.distance`, which returns the number of hops between two nodes' routers, in compiled code."""
     return underlay.distance if net.instance_class in _by_net else None
 
 
@@ -607,6 +633,7 @@ def _later(net: Any, v: Any, delay: Any, m: Any) -> Any:
 
 @overload_method(Reference, "deliver", jit_options=INLINE, strict=False)
 def _deliver(net: Any, v: Any, channel: Any, publication: Any) -> Any:
+    """Implement `net.deliver`, which hands a publication to the application of node v, in compiled code."""
     if net.instance_class not in _by_net:
         return None
 
@@ -618,11 +645,13 @@ def _deliver(net: Any, v: Any, channel: Any, publication: Any) -> Any:
 
 @overload_method(Reference, "count_routed", jit_options=INLINE, strict=False)
 def _count_routed(net: Any, v: Any, publication: Any) -> Any:
+    """Implement `net.count_routed`, which records that a publication has a route to subscriber v, in compiled code."""
     return kernel.count_routed if net.instance_class in _by_net else None
 
 
 @overload_method(Reference, "uniform", jit_options=INLINE, strict=False)
 def _uniform(net: Any, v: Any) -> Any:
+    """Implement `net.uniform`, which returns node v's next random number in [0, 1), in compiled code."""
     if net.instance_class not in _by_net:
         return None
     return lambda net, v: kernel.uniform(net, P_PROTOCOL, v)
@@ -630,6 +659,7 @@ def _uniform(net: Any, v: Any) -> Any:
 
 @overload_method(Reference, "now", jit_options=INLINE, strict=False)
 def _now(net: Any) -> Any:
+    """Implement `net.now`, which returns the simulated time in seconds, in compiled code."""
     return (lambda net: net.clock[0]) if net.instance_class in _by_net else None
 
 
@@ -643,12 +673,15 @@ def _provide(name: str, function: Callable[..., Any]) -> None:
     """
 
     def of_one(net: Any, a: Any) -> Any:
+        """Give numba `function` as the method's implementation, or None if `net` is some other named tuple."""
         return function if net.instance_class in _by_net else None
 
     def of_two(net: Any, a: Any, b: Any) -> Any:
+        """Do the same as `of_one` for a method with two arguments."""
         return of_one(net, a)
 
     def of_six(net: Any, a: Any, b: Any, c: Any, d: Any, e: Any, f: Any) -> Any:
+        """Do the same as `of_one` for a method with six arguments."""
         return of_one(net, a)
 
     method = {1: of_one, 2: of_two, 6: of_six}[len(inspect.signature(function).parameters) - 1]

@@ -33,7 +33,11 @@ PublicationFrames = dict[int, tuple[int, int]]
 
 
 def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> None:
-    """Apply a change, such as a new link, through the interpreted engine. Only the nodes that it touches are converted."""
+    """Change the network of a compiled simulator, for example by adding a link, which its fixed arrays do not allow.
+
+    `change` is applied to an interpreted copy, from which the arrays are rebuilt. Only the nodes that it touches are
+    converted to lists.
+    """
     before, columns = sim.columns, {c.path: LazyRows(c.table()) for c in sim.columns}
     other = to_interpreted(sim, columns)
     kinds, nodes = sim.watching
@@ -126,7 +130,10 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
 
 
 def _events(sim: CompiledSimulator, frame_numbers: dict[int, int]) -> list[list[Any]]:
-    """Return the event queue in the interpreted engine's form. `frame_numbers` has its number for each radio frame."""
+    """Return the event queue as the interpreted engine's lists [time, sequence number, node, slot, kind, message].
+
+    `frame_numbers` maps the index of each frame on the shared medium to its number in the interpreted engine.
+    """
     net, timers, timers_per_node = sim.net, int(sim.k[kernel.TIMERS]), len(sim.periods)
     due = [(t, int(seq)) for t, seq in net.due.tolist()]
     events: list[list[Any]] = [
@@ -150,7 +157,10 @@ def _events(sim: CompiledSimulator, frame_numbers: dict[int, int]) -> list[list[
 
 
 def _radio(sim: CompiledSimulator) -> tuple[dict[str, Any], dict[int, int]]:
-    """Return the state of the shared medium in the form of `engine.core.frames_in_flight.FramesInFlight.saved`."""
+    """Return the state of the shared medium for an interpreted checkpoint, and each frame's number in that checkpoint.
+
+    The state has the form of `engine.core.frames_in_flight.FramesInFlight.saved`.
+    """
     net, flight = sim.net, sim.net.frames.tolist()
     messages = [
         _message(sim, frame[M_KIND], row[kernel.E_SIZE + 1 :], entries, row[kernel.E_SIZE])
@@ -276,7 +286,10 @@ def _take_radio(
 
 
 def _take_frame(sim: CompiledSimulator, t: float, header: tuple[int, ...], m: Any) -> None:
-    """Append a frame in flight that arrives at time t. `header` has the first columns of its row."""
+    """Append a frame with message m, which arrives at time t, to the compiled simulator, and enlarge buffers as needed.
+
+    `header` is (sequence number, sender, neighbour slot, kind of message, publication, hops).
+    """
     k = sim.k
     numbers, entries = sim.split(header[kernel.F_KIND], m)
     sim.net = arrays.allow_lists(sim.net, len(entries))

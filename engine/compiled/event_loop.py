@@ -89,52 +89,64 @@ DONE, FULL, STOPPED = range(3)
 
 
 def run_timer(st: Any, net: Any, kind: int, v: int) -> None:
-    """Run timer `kind` of node v."""
+    """Run the rule of timer number `kind` at node v. This is a stub for a generated function."""
     raise NotImplementedError
 
 
 def handle_frame(st: Any, net: Any, f: int) -> bool:
-    """Let the remaining receivers handle the frame in row f; False if an array is nearly full before the last one."""
+    """Let the remaining receivers handle the frame in row f. This is a stub for a generated function.
+
+    Returns False if it has to stop before the last receiver, because an array is nearly full.
+    """
     raise NotImplementedError
 
 
 def pools_nearly_full(st: Any) -> bool:
-    """Whether two more rules might fill the pool of a sparse table."""
+    """Return whether two more rules might fill the storage of a sparse table. This is a stub for a generated function."""
     raise NotImplementedError
 
 
 def gate_opens(st: Any, gate: int, place: int) -> bool:
-    """Return whether gate number `gate` admits messages at a slot. `place` is the slot's index among all links."""
+    """Return whether a layer's flag for a neighbour admits its messages. This is a stub for a generated function.
+
+    `gate` is the number of the flag, and `place` is the index of the neighbour's slot among all links.
+    """
     raise NotImplementedError
 
 
 def prefetch_slot(st: Any, kind: int, place: int) -> None:
-    """Prefetch the state of a slot, and the offsets of its rows if messages of this kind use them."""
+    """Load the state kept for one neighbour into the CPU cache. This is a stub for a generated function.
+
+    `place` is the slot's index among all links. The offsets of its rows are loaded too if messages of `kind` use them.
+    """
     raise NotImplementedError
 
 
 def prefetch_slot_rows(st: Any, kind: int, place: int) -> None:
-    """Prefetch the rows of a slot if messages of this kind use them."""
+    """Load the table rows kept for one neighbour into the CPU cache, if messages of this kind use them.
+
+    `place` is the slot's index among all links. This is a stub for a generated function.
+    """
     raise NotImplementedError
 
 
 def prefetch_node_offsets(st: Any, v: Int) -> None:
-    """Prefetch the offsets of the tables that `prefetch_node` needs."""
+    """Load the offsets of node v's tables into the CPU cache. This is a stub for a generated function."""
     raise NotImplementedError
 
 
 def prefetch_node(st: Any, timer: Int, v: Int) -> None:
-    """Prefetch the state of a node that this timer uses."""
+    """Load the state of node v that this timer uses into the CPU cache. This is a stub for a generated function."""
     raise NotImplementedError
 
 
 def prefetch_hops(net: Any) -> None:
-    """Prefetch the routes of the next frames, if the protocol has messages to far nodes."""
+    """Load the routes of the next multi-hop messages into the CPU cache. This is a stub for a generated function."""
     raise NotImplementedError
 
 
 def take_sample(st: Any, net: Any, truth: Any, t: float) -> None:
-    """Count the wrong variables of every layer."""
+    """Record how many variables of each layer differ from `truth` at time t. This is a stub for a generated function."""
     raise NotImplementedError
 
 
@@ -177,7 +189,10 @@ def prefetch_frames(st: Any, net: Any) -> None:
 
 @inlined
 def prefetch_timers(st: Any, net: Any) -> None:
-    """Prefetch the entries in the next buckets of the event queue, and the state that their timers use."""
+    """Load the next entries of the calendar queue, and the node state that their timers use, into the CPU cache.
+
+    This only saves time. `k[PREFETCHED]` remembers the last bucket that has been loaded.
+    """
     k, mask, timers = net.k, len(net.bucket) - 1, len(net.periods)
     ahead = max(k[PREFETCHED], k[FIRST_BUCKET])
     while ahead < k[FIRST_BUCKET] + 4:
@@ -218,7 +233,10 @@ def loss_reason(net: Any, e: int, v: int, tries: int) -> int:
 
 @inlined
 def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: Int) -> Int:
-    """Record whether w receives a frame at its slot; returns the number of receivers so far."""
+    """Add node w to the receivers of a frame, or record a drop if `reason` is not NONE. Returns the number of receivers.
+
+    `frame` is (sequence number, sender, kind), `slot` is w's slot for the sender, and `count` is the number so far.
+    """
     if reason != NONE:
         record_drop(net, frame, w, reason)
         return count
@@ -230,7 +248,11 @@ def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: 
 
 @inlined
 def receive_frame(st: Any, net: Any, f: int) -> None:
-    """Determine which nodes receive the frame in row f, in slot order, and record the drops."""
+    """Move the clock to the arrival of the frame in row f, list its receivers in `net.receivers`, and record the drops.
+
+    A lost unicast is retried up to `k[TRIES]` attempts in all, and then returned to its sender if the protocol asks for
+    that. The handlers run afterwards, in `handle_frame`.
+    """
     k, row = net.k, net.frame[f]
     net.clock[NOW] = net.frame_t[f]
     v, j, kind = row[F_NODE], row[F_SLOT], row[F_KIND]
@@ -243,7 +265,7 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
     if k[OBSERVE] == 1:
         add_word(net, row[F_SEQ])
     count, frame = np.int64(0), (row[F_SEQ], v, kind)
-    if FAR and j < NONE:
+    if FAR and j < NONE:  # a frame between a client and its router uses no radio link
         k[EVENTS] += 1 - last + first
         last = first
         w = access_slot(j)
@@ -275,7 +297,10 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
 
 @not_inlined
 def load_local(net: Any, x: int) -> None:
-    """Copy the message of queue entry x to where `handle_frame` reads it: behind the frames in flight and their lists."""
+    """Make the message of queue entry x the next message that `handle_frame` handles, with its own node as the receiver.
+
+    It is copied to the spare row behind the frames in flight, and its list to the spare room behind their lists.
+    """
     k, entry, row = net.k, net.local[x - net.k[TIMERS]], net.frame[len(net.frame_t)]
     row[F_KIND], row[F_LIST], row[F_SIZE] = entry[E_KIND], k[LIST_ROOM], entry[E_SIZE]
     for a in range(len(net.frame[0]) - F_FIELDS):
@@ -325,6 +350,8 @@ def play_entry(st: Any, net: Any, x: int) -> None:
 def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: float) -> int:
     """Simulate all events up to and including `until`, and take the samples that are due up to `sample_until`.
 
+    `state` has the variables of the nodes, `arrays` is `net`, and `known` is the ground truth for the samples.
+
     Returns DONE, FULL or STOPPED. Raises Fault.
     """
     st, net, truth = reference(state), reference(arrays), reference(known)
@@ -334,13 +361,14 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
             return FULL
         if ONLY_FOR and net.copies[0][0] + len(net.receivers) >= len(net.copies):
             return FULL
-        if k[HANDLING] != 0:
+        if k[HANDLING] != 0:  # run the handlers of the message that has arrived
             last = len(net.frame_t)
             if not handle_frame(st, net, last if k[HANDLING] == LOCAL_ROW else k[HEAD] & (last - 1)):
                 continue
             if k[HANDLING] != LOCAL_ROW:
                 k[HEAD] += 1
             k[HANDLING] = 0
+        # The next event, at time t, is the oldest frame in flight if f ≥ 0, and otherwise the queue entry x.
         x, f, t = first_entry(net), -1, np.inf
         if x >= 0:
             t = net.due[x][D_TIME]

@@ -86,7 +86,10 @@ def _describe_callable(value: object, seen: dict[object, int]) -> Iterator[str]:
 
 
 def _read(scope: dict[str, object], read: list[str], within: tuple[object, ...]) -> Iterator[object]:
-    """Yield (name, value) for each of these names in a scope, and recursively in the non-library modules among them."""
+    """Yield (name, value) for each name in `read` that `scope` defines, and search the modules among them likewise.
+
+    Library modules are not searched. `within` has the modules that are already being searched, which prevents cycles.
+    """
     for name in read:
         if name in scope:
             value = scope[name]

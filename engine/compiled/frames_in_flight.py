@@ -182,7 +182,10 @@ def ratio_guide(ratios: Sequence[float]) -> Any:
 
 @inlined
 def ratio_index(net: Any, ratio: float) -> int:
-    """Return the number of entries of the sorted table `net.ratios` that are at most this ratio."""
+    """Return the number of entries of the sorted table `net.ratios` that are at most this ratio.
+
+    This replaces a binary search: the leading bits of the float select a starting index from `net.ratio_guide`.
+    """
     ratios, guide = net.ratios, net.ratio_guide
     cell = (bits_of_time(ratio) >> GUIDE_SHIFT) - (bits_of_time(ratios[0]) >> GUIDE_SHIFT)
     i: Int = guide[min(max(cell, 0), len(guide) - 1)]
@@ -250,7 +253,10 @@ def in_reach(net: Any, e: int, v: int) -> bool:
 
 @inlined
 def is_addressed(net: Any, e: int, v: int, j: int) -> bool:
-    """Whether a frame of v for slot j is for the node at the end of v's link e."""
+    """Return whether a frame that v sends to its neighbour slot j is meant for the node at the end of v's link e.
+
+    A broadcast, for which j is NONE, is meant for every node in range.
+    """
     if j == NONE:
         return in_reach(net, e, v)
     return e == net.offset[v] + j
@@ -299,7 +305,11 @@ def start_flight(net: Any, v: int, j: int, kind: int, size: int) -> int:
 
 @not_inlined
 def queue_frame(net: Any, f: int, numbers: int, carries: int) -> None:
-    """Give the frame in row f to the queue of its node, or to an unfair scheduler. `carries` is no longer used."""
+    """Put the frame in row f into its sender's transmit queue, or schedule a separately delayed copy for each receiver.
+
+    The copies are made if the radio sets an order of messages other than FIFO. `numbers` is the number of the message's
+    integer fields. `carries` is no longer used.
+    """
     row, t = net.frame[f], net.clock[NOW]
     v, j = row[F_NODE], row[F_SLOT]
     if net.mac[ORDER] == FIFO:
@@ -339,7 +349,10 @@ def trace_airborne(net: Any, x: int, until: float) -> None:
 
 @not_inlined
 def new_flight(net: Any, row: Any, j: int, numbers: int, carries: int) -> Any:
-    """Allocate a frame for slot j on the shared medium, copy the message in `row` into it, and return its number."""
+    """Allocate a frame for neighbour slot j on the shared medium, copy the message in `row` into it, and return its number.
+
+    `numbers` is the number of the message's integer fields. `carries` is not used.
+    """
     k = net.k
     k[FREE] -= 1
     entry = np.int64(net.free[k[FREE]])
@@ -371,7 +384,7 @@ def arrays_nearly_full(net: Any) -> bool:
 
 
 def gate_opens(st: Any, gate: int, place: int) -> bool:
-    """Whether gate number `gate` lets messages through at a slot."""
+    """Stub for the function of this name in `engine.compiled.event_loop`, which the generated module contains."""
     raise NotImplementedError
 
 
@@ -385,13 +398,17 @@ def load_local(net: Any, x: int) -> None:
 
 @inlined
 def nearly_full(net: Any) -> bool:
-    """Whether two more rules, or the frames on the air, might fill an array."""
+    """Return whether two more rules, or the frames on the air, might fill an array, so that Python must enlarge it."""
     return arrays_nearly_full(net) or lacks_room(net)
 
 
 @not_inlined
 def end_flight(st: Any, net: Any, x: int) -> None:
-    """Continue the frame of queue entry x, which is due. If it ends, determine its receivers and record the drops."""
+    """Take the next MAC step of the frame in queue entry x, which is due now.
+
+    If its transmission ends, list the nodes that receive it for `handle_frame`, and record the drops. A retransmission
+    that has already been received once is not handled again.
+    """
     k, t = net.k, net.clock[NOW]
     place = x - k[TIMERS]
     frame = net.frames[place]

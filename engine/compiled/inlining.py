@@ -58,10 +58,14 @@ _ORIGINALS = _find_originals()
 
 
 def outermost(dispatcher: Any, *, vectorise: bool = True) -> Any:
-    """Make a `numba.njit` function compile within `only`, and return it. Other compiled code then cannot call it."""
+    """Make a `numba.njit` function compile faster, with machine code for itself only and not for each function it calls.
+
+    Returns the same dispatcher, which other compiled code then cannot call. `vectorise` is as for `only`.
+    """
     compile_plainly = dispatcher.compile
 
     def compile_(signature: Any) -> Any:
+        """Compile for this signature while numba is patched."""
         with only(dispatcher.py_func.__qualname__, vectorise=vectorise):
             return on_large_stack(compile_plainly, signature)
 
@@ -70,8 +74,9 @@ def outermost(dispatcher: Any, *, vectorise: bool = True) -> Any:
 
 
 def on_large_stack(function: Callable[[Any], Any], argument: Any) -> Any:
-    """Call a function that recurses deeply, as numba's compiler does.
+    """Return `function(argument)`, called from a frame so large that deep recursion below it needs no new memory.
 
+    The size comes from the statement after this definition, which sets the function's `co_stacksize`.
     CPython maps 16 kB for frames whenever a call finds no room, and unmaps them when it returns. That takes a tenth of the
     time to compile. This frame asks for just over 1 MB and gets 2 MB, so all later frames find room.
     """
@@ -83,7 +88,10 @@ on_large_stack.__code__ = on_large_stack.__code__.replace(co_stacksize=1 << 17)
 
 @contextmanager
 def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
-    """Within this context numba makes machine code only for functions of this name; other threads wait.
+    """Patch numba's internals within this context, so that it compiles faster and emits only functions of this name.
+
+    The nested functions below are the patches. numba's global lock is held, so other threads wait, and garbage collection
+    is paused.
 
     vectorise: whether to vectorise and unroll loops. That takes long, and the short loops of rules gain nothing from it.
     The context changes nothing where numba's internals may differ.

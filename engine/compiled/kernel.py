@@ -125,14 +125,17 @@ def uniform(net: Any, purpose: int, v: int) -> float:
 
 @inlined
 def add_word(net: Any, x: Int) -> None:
-    """Add a number to the digest."""
+    """Append the integer x to the buffer `net.words`, which is later hashed into the digest of the run."""
     net.words[net.k[WORDS]] = x
     net.k[WORDS] += 1
 
 
 @inlined
 def fault(net: Any, what: int, kind: int, value: int, bound: int) -> None:
-    """Store the details of an exceeded limit in `net.k`, and raise Fault to stop the run."""
+    """Store the details of an exceeded limit in `net.k`, and raise Fault to stop the run.
+
+    `what` is a code such as TOO_MANY_FRAMES, `kind` is the kind of message, and `value` has exceeded `bound`.
+    """
     net.k[FAULT], net.k[FAULT_KIND], net.k[FAULT_VALUE], net.k[FAULT_BOUND] = what, kind, value, bound
     raise Fault
 
@@ -147,6 +150,7 @@ def nearly_full(net: Any) -> bool:
         return True
     if k[SENDS] + k[NEED_FRAMES] > len(net.sends_t) or 2 * k[TRACE_END] > len(net.trace):
         return True
+    # `lists` is a ring buffer, and needs one contiguous free block.
     if k[TAIL] == k[HEAD]:
         return k[NEED_LIST] > k[LIST_ROOM]
     first, at = net.frame[k[HEAD] & (len(net.frame_t) - 1)][F_LIST], k[LIST_TAIL]
@@ -166,7 +170,10 @@ def bits_of_time(t: float) -> Int:
 
 @not_inlined
 def add_record(net: Any, numbers: Any, more: Int) -> Int:
-    """Append a trace record with the current time, a code and five numbers. Returns the index for `more` numbers."""
+    """Append a trace record with the current time and `numbers`, which are a record code and five values.
+
+    Room for `more` further numbers is reserved behind the record. Returns the index of that room in `net.trace`.
+    """
     at = net.k[TRACE_END]
     if at + RECORD + more > len(net.trace):
         fault(net, TOO_MANY_WORDS, 0, at, len(net.trace))
@@ -179,7 +186,11 @@ def add_record(net: Any, numbers: Any, more: Int) -> Int:
 
 @not_inlined
 def trace_message(net: Any, header: Any, fields: Any, entries: Any) -> None:
-    """Append a SEND or AIRBORNE record to the trace. `header` lacks time and message, and gives the receiver as a slot."""
+    """Append a SEND or AIRBORNE record with a message to the trace, if its kind or its sender is being traced.
+
+    `header` is (record code, sequence number, cause or end time, sender, neighbour slot, kind). `fields` are the message's
+    integers, and `entries` is its list.
+    """
     code, seq, detail, v, j, kind = header
     if net.traced[kind] or net.watched[v]:
         at = add_record(net, (code, seq, detail, v, receiver(net, v, j), kind), len(fields) + len(entries))
@@ -200,7 +211,10 @@ def trace_send(net: Any, f: int) -> None:
 
 @not_inlined
 def trace_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
-    """Trace that w receives a frame, or why not; `frame`: its sequence number, sender and kind."""
+    """Trace that node w receives a frame, or drops it if `reason` is not NONE, provided that the trace settings ask for it.
+
+    `frame` is (sequence number, sender, kind of message).
+    """
     seq, v, kind = frame
     is_lost = reason != NONE and reason != FILTERED
     is_watched = 0 <= w < len(net.watched) and net.watched[w] == 1  # a corrupt message may be for anybody
@@ -210,7 +224,10 @@ def trace_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
 
 @inlined
 def record_drop(net: Any, frame: Any, w: Int, reason: Int) -> None:
-    """Record that w does not receive a frame, given as for `trace_outcome`."""
+    """Record in the counters, the digest and the trace that node w does not receive a frame, for this reason.
+
+    `frame` is (sequence number, sender, kind of message). The reasons are those of `engine.core.trace`.
+    """
     net.dropped[reason] += 1
     if net.k[OBSERVE] == 1:
         add_word(net, w)
@@ -224,13 +241,19 @@ def record_drop(net: Any, frame: Any, w: Int, reason: Int) -> None:
 
 @inlined
 def receiver(net: Any, v: Int, j: Int) -> Int:
-    """Return the node in neighbour slot or access slot j of node v, or NONE for a broadcast."""
+    """Return the node that v addresses with slot j, or NONE for a broadcast (j = -1).
+
+    j ≥ 0 is a neighbour slot. j ≤ -2 encodes the node -2 - j directly, as on the link between a client and its router.
+    """
     return net.link[net.offset[v] + j][L_NODE] if j >= 0 else NONE - 1 - j
 
 
 @not_inlined
 def allocate_list(net: Any, kind: int, size: int) -> int:
-    """Reserve `size` consecutive entries in `lists`, and return the index of the first."""
+    """Reserve `size` consecutive entries in the ring buffer `lists` for a message's list, and return the first index.
+
+    The list of the oldest frame in flight marks the end of the free room. Raises Fault, naming `kind`, if it is too small.
+    """
     k = net.k
     at = k[LIST_TAIL]
     if k[TAIL] == k[HEAD]:
@@ -268,7 +291,10 @@ def start_frame(net: Any, v: int, j: int, kind: int, size: int) -> int:
 
 @inlined
 def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
-    """Fill in row f, except for the fields of the message, and record that it is sent."""
+    """Write the header of a frame from v to slot j into row f, and count the frame and add its header to the digest.
+
+    `kind` is the kind of message, and room is reserved for `size` list entries. The caller writes the message's fields.
+    """
     k, row = net.k, net.frame[f]
     if k[OBSERVE] == 1 and k[WORDS] + size + len(row) > len(net.words):
         fault(net, TOO_MANY_WORDS, kind, k[WORDS] + size, len(net.words))
@@ -287,7 +313,7 @@ def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
 
 @inlined
 def add_words(net: Any, row: Any, first: Int, count: Int) -> None:
-    """Add `count` numbers of a row to the digest."""
+    """Append `row[first : first + count]` to the buffer `net.words`, which is later hashed into the digest of the run."""
     words, at = net.words, net.k[WORDS]
     for i in range(count):
         words[at + i] = row[first + i]
@@ -324,7 +350,11 @@ def check_size(net: Any, kind: int, size: Int, entries: int) -> None:
 
 @inlined
 def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int) -> None:
-    """Count the bytes of a frame that v sends to slot j, whose list has this number of entries."""
+    """Add the size in bytes of a frame that v sends to slot j to the traffic counters.
+
+    The size is the fixed size of this `kind` of message plus that of its `entries` list entries. A slot below NONE stands
+    for the link between a client and its router.
+    """
     sizes = net.sizes[kind]
     row, size = sizes[0], sizes[1] + sizes[2] * entries
     if j < NONE:
@@ -350,7 +380,11 @@ def note_copy(net: Any, v: Int, subscriber: Int) -> None:
 
 @inlined
 def hops_made(net: Any, v: int, publication: int, subscriber: int = NONE) -> Int:
-    """Return the hops that a subscriber's copy has made to node v, as in `engine.run.deliveries.DeliveryLog._hops`."""
+    """Return the number of hops over which a publication has reached node v, or UNTRACED if it has not.
+
+    The frame that is being handled counts first, then v's latest copy for `subscriber`, and then v's first reception.
+    This mirrors `engine.run.deliveries.DeliveryLog._hops`.
+    """
     if net.k[PUBLICATION] == publication:
         return net.k[HOPS]
     at = np.int64(net.last_copy[publication][v] if net.copies[0][0] > 0 else 0)
@@ -363,7 +397,10 @@ def hops_made(net: Any, v: int, publication: int, subscriber: int = NONE) -> Int
 
 @not_inlined
 def is_split(net: Any, seq: Int) -> bool:
-    """Return whether the frames with this sequence number are the separated copies of a broadcast."""
+    """Return whether the frames with this sequence number are copies of a broadcast that a command has split by receiver.
+
+    This is a binary search in the sorted array `net.split`.
+    """
     low, high = 0, len(net.split)
     while low < high:
         middle = (low + high) // 2
@@ -376,7 +413,11 @@ def is_split(net: Any, seq: Int) -> bool:
 
 @not_inlined
 def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
-    """Mark the delayed copies that frame `seq` of v overtakes by reaching the first `count` of `receivers`."""
+    """Record which delayed messages are overtaken by a frame that has just arrived.
+
+    The frame has the sequence number `seq`, the sender v and this `kind`, and has reached the first `count` nodes of
+    `net.receivers`. It overtakes each older message of v to one of them. `net.delayed` is sorted by sender.
+    """
     low, high = 0, len(net.delayed)
     while low < high:
         middle = (low + high) // 2
@@ -396,7 +437,11 @@ def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
 
 @inlined
 def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: int) -> None:
-    """Prepare to handle a frame at the first `count` of `receivers`; `depth` is its F_HOPS."""
+    """Make an arrived frame the current frame, and record its reception at the first `count` nodes of `net.receivers`.
+
+    `frame` is (sequence number, sender, kind), and `publication` is the number of the publication in it, or 0. `depth` is
+    its hop count, plus (s + 1) · FOR_ONE if it is meant only for the subscriber s.
+    """
     k, hops = net.k, depth & (FOR_ONE - 1)
     k[NEXT_RECEIVER], k[RECEIVERS], k[CAUSE], k[PUBLICATION], k[HOPS] = 0, count, frame[0], publication, hops
     if k[TRACING] != OFF:
@@ -421,7 +466,11 @@ def next_receiver(net: Any, i: Int) -> tuple[Int, Int]:
 
 @not_inlined
 def log_send(net: Any, f: int, v: int, j: int, publication: int, subscriber: int = NONE) -> None:
-    """Log that a frame with a publication is sent, and count its hop."""
+    """Record that the frame in row f carries a publication from v to slot j: count it, and store its hop count in the row.
+
+    The first `KEPT_SENDS` messages of each publication are also copied to the log `net.sends`. `subscriber` is the only
+    subscriber that the message is meant for, or NONE.
+    """
     k = net.k
     hops = hops_made(net, v, publication, subscriber) + 1 + max(subscriber + 1, 0) * FOR_ONE
     net.frame[f][F_PUBLICATION], net.frame[f][F_HOPS] = publication, hops
@@ -440,7 +489,10 @@ def log_send(net: Any, f: int, v: int, j: int, publication: int, subscriber: int
 
 @not_inlined
 def deliver(net: Any, v: int, channel: int, publication: int) -> None:
-    """Deliver a publication to the application of node v."""
+    """Record that node v delivers a publication to its application, in the digest, the trace and the log of deliveries.
+
+    A repeated delivery counts as a duplicate. `net.delivered` has one bit for each publication and node.
+    """
     k = net.k
     if k[DELIVERIES] == len(net.deliveries_t) or k[WORDS] + 6 > len(net.words):
         fault(net, TOO_MANY_DELIVERIES, 0, publication, k[NEED_FRAMES])
@@ -470,7 +522,7 @@ def deliver(net: Any, v: int, channel: int, publication: int) -> None:
 
 @not_inlined
 def count_routed(net: Any, v: int, publication: int) -> None:
-    """Count that the system knows how to reach subscriber v with a publication."""
+    """Record that the protocol has a route to subscriber v for this publication, in the trace and the bit set `routed`."""
     if net.k[TRACING] != OFF:
         add_record(net, (ROUTE, net.k[CAUSE], v, np.int64(publication), 0, 0), np.int64(0))
     if 1 <= publication <= net.k[PUBLICATIONS]:
@@ -507,7 +559,7 @@ def earlier(net: Any, x: Int, y: Int) -> bool:
 
 @inlined
 def copy_row(to: Any, row: Any) -> None:
-    """Copy a row of `heap`."""
+    """Copy the time, sequence number and entry number from one row of the event queue's heap to another."""
     to[D_TIME], to[D_SEQ], to[H_ENTRY] = row[D_TIME], row[D_SEQ], row[H_ENTRY]
 
 
@@ -525,7 +577,7 @@ def bucket_of(net: Any, x: Int) -> Int:
 
 @not_inlined
 def push(net: Any, x: int) -> None:
-    """Add entry x to the queue."""
+    """Add the event with the entry number x to the event queue, which is either a binary heap or a calendar queue."""
     k = net.k
     if k[IS_HEAP] == 1:
         heap, due, at = net.heap, net.due[x], k[QUEUED]
@@ -591,7 +643,10 @@ def find_first_entry(net: Any) -> None:
 
 @inlined
 def remove_first(net: Any, x: int) -> None:
-    """Remove entry x, which must be the earliest, from the event queue."""
+    """Remove entry x, which must be the earliest, from the event queue.
+
+    A calendar queue is converted to a heap if the recent searches for the earliest entry have taken too many steps.
+    """
     k = net.k
     k[QUEUED] -= 1
     if k[IS_HEAP] == 1:

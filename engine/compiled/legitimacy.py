@@ -14,7 +14,7 @@ from engine.layers.truth import Truth, work_out
 
 
 def blank(links: Links) -> Truth:
-    """Allocate the arrays for the ground truth of a network with these links."""
+    """Allocate a zeroed `Truth`, in which `work_out` stores the correct tree and ring of a network with these links."""
     n, m = len(links.offset) - 1, len(links.near)
     positions = ends(np.maximum(1, links.degree))
     columns = {name: np.zeros(n, np.int64) for name in Truth._fields}

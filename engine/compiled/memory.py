@@ -144,6 +144,7 @@ class _Item(AbstractTemplate):
     """Tells numba the result type of `memory[i]`."""
 
     def generic(self, args: Any, kws: Any) -> Any:
+        """Return the signature of `memory[i]`, whose result has one dimension less, or None for other types."""
         memory, i = args
         if not isinstance(i, types.Integer):
             return None
@@ -162,6 +163,7 @@ class _Store(AbstractTemplate):
     """Tells numba which assignments `row[i] = value` are allowed. A float cannot be stored in a row of integers."""
 
     def generic(self, args: Any, kws: Any) -> Any:
+        """Return the signature of `row[i] = value` for these argument types, or None if the assignment is not allowed."""
         row, i, value = args
         if isinstance(value, types.Float) and isinstance(getattr(row, "entry", None), types.Integer):
             return None  # Python would keep the fraction
@@ -196,7 +198,10 @@ def check_index(context: Any, builder: Any, i: Any, size: Any) -> None:
 
 
 def _only(access: Any, what: Any) -> Any:
-    """Tell LLVM that this load or store touches only memory of the type `what`, so that other memory needs no reload."""
+    """Mark a load or store as touching only memory of the type `what`, and return it.
+
+    This is metadata for LLVM's type-based alias analysis (TBAA), which then need not reload other memory after a store.
+    """
     module = access.module
     kind = module.add_metadata([str(what), module.add_metadata(["ringcast"]), WORD(0)])
     access.set_metadata("tbaa", module.add_metadata([kind, kind, WORD(0)]))
@@ -282,6 +287,7 @@ class _Length(AbstractTemplate):
     """Tells numba the result type of `len(memory)`."""
 
     def generic(self, args: Any, kws: Any) -> Any:
+        """Return the signature of `len(memory)`, or None for other types."""
         return signature(types.intp, *args) if isinstance(args[0], Memory) else None
 
 
@@ -296,6 +302,7 @@ def view(typing: Any, row: Any, begin: Any, end: Any) -> Any:
     """Return row[begin:end] without copying, in compiled code."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        """Generate the LLVM code for a row that begins at entry `args[1]` of `args[0]` and ends before entry `args[2]`."""
         kind, source = sig.args[0], new(context, builder, sig.args[0], args[0])
         _check(
             context,
@@ -317,6 +324,7 @@ def at(typing: Any, memory: Any, i: Any) -> Any:
     """Return entry i of a table's flat storage, regardless of the row that it belongs to."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        """Generate the LLVM code that loads entry `args[1]` from the data of `args[0]`, without a bounds check."""
         kind, struct = sig.args[0], new(context, builder, sig.args[0], args[0])
         place = _advance(builder, struct.data, args[1], kind.stride)
         stored = builder.load(builder.bitcast(place, context.get_data_type(kind.entry).as_pointer()))
@@ -337,6 +345,7 @@ def _prefetching(memory: Any, emit: Callable[[Any, Any, Any, Any], None]) -> Any
     """Return the signature and code generator of an intrinsic (memory, i) whose prefetch code `emit` generates."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        """Generate the LLVM code of the prefetch intrinsic, which has no result."""
         kind = sig.args[0]
         emit(builder, kind, new(context, builder, kind, args[0]), args[1])
         return context.get_dummy_value()
@@ -358,6 +367,7 @@ def prefetch_row(typing: Any, grid: Any, i: Any) -> Any:
     """Prefetch the beginning of row i of a grid."""
 
     def emit(builder: Any, kind: Any, struct: Any, i: Any) -> None:
+        """Generate a prefetch of the address at which row i of the grid `struct` begins."""
         _prefetch(builder, _advance(builder, struct.data, builder.mul(i, struct.width), kind.stride))
 
     return _prefetching(grid, emit)
@@ -376,6 +386,7 @@ def prefetch_offsets(typing: Any, cube: Any, v: Any) -> Any:
     """Prefetch the offsets of the inner rows of table v of a cube. This reads the offset of the table."""
 
     def emit(builder: Any, kind: Any, struct: Any, v: Any) -> None:
+        """Generate a prefetch of `inner[outer[v]]`, the offset of node v's first row."""
         _prefetch(builder, _advance(builder, struct.inner, _offset(builder, struct.outer, v), ENTRY))
 
     return _prefetching(cube, emit)
@@ -386,6 +397,7 @@ def prefetch_inside(typing: Any, cube: Any, i: Any) -> Any:
     """Prefetch the first entries of inner row i of a cube. This reads the offset of the row."""
 
     def emit(builder: Any, kind: Any, struct: Any, i: Any) -> None:
+        """Generate a prefetch of `data[inner[i]]`, the first entry of row i."""
         _prefetch(builder, _advance(builder, struct.data, _offset(builder, struct.inner, i), kind.stride))
 
     return _prefetching(cube, emit)
@@ -396,6 +408,7 @@ def prefetch_table(typing: Any, cube: Any, v: Any) -> Any:
     """Prefetch the first entries of every inner row of table v of a cube. This reads the offsets of the rows."""
 
     def emit(builder: Any, kind: Any, struct: Any, v: Any) -> None:
+        """Generate a loop that prefetches the first entry of each row of node v."""
         first, last = _bounds(builder, struct.outer, v)
         with cgutils.for_range(builder, builder.sub(last, first)) as loop:
             begin = _offset(builder, struct.inner, builder.add(first, loop.index))
@@ -414,6 +427,7 @@ class Flat:
     arrays: tuple[str, ...] = ("data",)
 
     def __init__(self, data: NDArray[Any], *offsets: NDArray[np.int32]) -> None:
+        """Wrap the array `data`. The subclasses for tables also get the `offsets` of their rows, the outer axis first."""
         self.data, self.offsets = data, offsets
         stride = data.strides[0] or data.itemsize  # an empty array has none, and would need code of its own
         self._numba_type_ = self.kind(from_dtype(data.dtype), stride)
@@ -472,6 +486,7 @@ def _unboxing(kind: type[Memory]) -> None:
 
     @unbox(kind)
     def open_box(kind: Any, box: Any, c: Any) -> Any:
+        """Generate the LLVM code that fills the struct of this numba type from the tuple `box.addresses`."""
         result = new(c.context, c.builder, kind)
         numbers = c.pyapi.object_getattr_string(box, "addresses")
         for i, (name, part) in enumerate(kind.parts):
@@ -608,6 +623,7 @@ def reference(typing: Any, value: Any) -> Any:
         return Reference(value.inner)(value), lambda context, builder, sig, args: args[0]
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        """Generate the LLVM code that stores the converted tuple on the stack, and gives its address."""
         return cgutils.alloca_once_value(builder, _converted(context, builder, sig.args[0], args[0]))
 
     return Reference(_inside(value))(value), build
@@ -629,6 +645,7 @@ class _Attribute(AttributeTemplate):
     key = Reference
 
     def generic_resolve(self, kind: Any, name: str) -> Any:
+        """Return the numba type of the field `name` of the referenced tuple, or None if it has no such field."""
         member = _member(kind, name)
         if member is None:
             return None

@@ -40,7 +40,7 @@ class Pool:
         return int(self.index[RECORDS])
 
     def make_room(self, records: int = 0, cells: int = 0) -> None:
-        """Make room for this many more records and cells, and for what two rules may write."""
+        """Enlarge the arrays if needed, for this many more records and index cells, and for what two rules may write."""
         end = int(self.index[END])
         cells += end + sparse.SPARE_CELLS * (self.width + sparse.LEAST_CELLS)
         if cells > len(self.index):
@@ -79,7 +79,11 @@ class Pool:
         return records[np.searchsorted(codes, wanted)]
 
     def _replace_cells(self, nodes: Ints, before: Ints, codes: Ints, records: Ints) -> None:
-        """Rewrite the cells of these nodes, which had `before` cells. `codes` are sorted `node · width + position`."""
+        """Rewrite the index entries (cells) of these nodes, which had `before` cells each.
+
+        `codes` has `node · width + position` for each new cell, sorted, and `records` has its record number. The cells of a
+        node that outgrows its capacity move to the end of the index.
+        """
         sizes = np.diff(np.searchsorted(codes, nodes * self.width), append=len(codes))
         room, added = _cells_for(sizes), int((sizes - before).sum())
         room[room == _cells_for(before)] = 0  # these stay where they are
@@ -154,6 +158,7 @@ class PooledRow:
         return self.tolist()[i]
 
     def __setitem__(self, i: int | slice, value: Any) -> None:
+        """Set an entry or a slice. A position gets a record only for a value other than the initial value."""
         table, pool = self._table, self._table.pool
         places = range(len(self))[i]
         if isinstance(places, range):

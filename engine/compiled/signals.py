@@ -76,7 +76,10 @@ def _compiled(function: Callable[..., None], *examples: Any) -> Any:
 
 
 def _update_links(near: Any, works: Any, alive: Any, link: Any, offset: Any, traffic: Any) -> None:
-    """Run the loop of `update_links` over all links."""
+    """Set the state of every link from `near` (in range), `works` and `alive`. This is the loop of `update_links`.
+
+    When a link changes, its receiver's count in `traffic` is corrected by the bytes that the sender v has not settled yet.
+    """
     v = 0
     for e in range(len(near)):
         state, before = works[e] & alive[link[e, L_NODE]] if near[e] else AWAY, link[e, L_WORKS]
@@ -89,7 +92,11 @@ def _update_links(near: Any, works: Any, alive: Any, link: Any, offset: Any, tra
 
 
 def _hear(signals: Any, positions: Any, keys: Any, mw: Any, linked: Any) -> None:
-    """Fill `mw` and `linked` for all pairs of nodes from path loss and shadowing. `keys` is scratch space."""
+    """Fill `mw` with the received power and `linked` with whether it suffices for a link, for all ordered pairs of nodes.
+
+    The path loss is interpolated from a table that the bits of the squared distance index. The shadowing is a hash of the
+    two grid cells that contain the nodes. `keys` is scratch space.
+    """
     x, y, z = positions[0], positions[1], positions[2]
     n, power, cell, key = len(x), signals.power_mw, keys[0], keys[1]
     for v in range(n):

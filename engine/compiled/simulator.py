@@ -89,7 +89,10 @@ class CompiledSimulator:
     # --- state
 
     def create_state(self, env: Env) -> None:
-        """Create all arrays for the present network: every node at power-on, no events."""
+        """Create all arrays for the present network, with every node at power-on and no events.
+
+        These are the variables of the nodes (`st`), their correct values (`truth`), and the queues and counters (`net`).
+        """
         self.env = env = env._replace(
             crowded=crowded(self.spec, self.par, max(map(len, self.peers), default=0))
         )
@@ -135,7 +138,10 @@ class CompiledSimulator:
         self.watch(*self.watching)
 
     def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
-        """Trace these kinds of messages, or nothing if None. `nodes` makes the trace brief: see `engine.compiled.trace`."""
+        """Choose what is traced. `kinds` has a flag for each kind of message; None switches the trace off.
+
+        If `nodes` is given, receptions are traced only at these nodes, which is much faster (`engine.compiled.trace`).
+        """
         self.watching = kinds, nodes
         if kinds is None:
             self.k[kernel.TRACING] = kernel.OFF
@@ -146,14 +152,17 @@ class CompiledSimulator:
         self.net.watched[[v for v in nodes or () if v < self.n]] = 1
 
     def _content_has_grown(self) -> bool:
-        """Whether there are more filters, more events, or more keys of an event than the arrays hold."""
+        """Return whether the tables of content filters and published contents have outgrown their array copies in `st`."""
         held, keys = self.st.content, self.content.keys
         if held.matches.shape != (len(self.content.filter_keys), len(keys)):
             return True
         return bool(keys) and bool(held.keys.shape[1] != len(keys[0]))
 
     def _content_arrays(self) -> Content:
-        """Return the tables of `content` as arrays. The tables may grow between calls of `run`."""
+        """Return the tables that match content filters with published contents as arrays, for compiled rules.
+
+        The tables may grow between calls of `run`, and must then be converted again.
+        """
         matches, filter_keys, keys, covered_by = self.content
         most = max(map(len, covered_by), default=0) + 1
         rows = [np.frombuffer(bytes(row), np.int8) for row in matches]
@@ -186,7 +195,10 @@ class CompiledSimulator:
         self.fill_queue(np.arange(timers))
 
     def fill_queue(self, entries: NDArray[Any]) -> None:
-        """Put all entries into the empty event queue."""
+        """Put the events with these entry numbers into the empty calendar queue, all at once.
+
+        They are sorted by bucket, and the entries of each bucket are chained through `next_entry`.
+        """
         net = self.net
         numbers = np.minimum(net.due[entries, kernel.D_TIME] * net.clock[kernel.INVERSE], 4e18).astype(
             np.int64
@@ -400,14 +412,20 @@ class CompiledSimulator:
     # --- legitimacy
 
     def sample_layers(self, layers: list[str], sample_s: float) -> bool:
-        """Count wrong variables every `sample_s` seconds; False if only Python code can judge these layers."""
+        """Ask the event loop to count the wrong variables of these layers every `sample_s` seconds.
+
+        Returns False, and takes no samples, unless these are exactly the layers whose judges are compiled.
+        """
         self.k[kernel.SAMPLING] = layers == [layer.name for layer in self.stack.judged]
         self.net.clock[kernel.SAMPLE_S] = sample_s
         return bool(self.k[kernel.SAMPLING])
 
     @property
     def follows_nodes(self) -> bool:
-        """Whether the legitimate structure depends on the links that the nodes use."""
+        """Whether the ground truth is computed from the links that the nodes have chosen, instead of all working links.
+
+        That is so if `by_use` is set, or if some node has more neighbours than its table holds.
+        """
         return self.by_use or bool(self.env.crowded)
 
     def legitimate_structure(self) -> Truth:
@@ -427,13 +445,16 @@ class CompiledSimulator:
         return self._work_out(self._whole, self.open_links(), NONE, self.n).part.tolist()  # type: ignore[attr-defined]
 
     def _work_out(self, truth: Truth, works: NDArray[np.int8], root: int, most: int) -> Truth:
-        """Fill in `truth` for these links: see `engine.layers.truth.work_out`."""
+        """Compute the correct tree and ring into `truth`, and return it (`engine.layers.truth.work_out`).
+
+        `works` flags the links that count, and `most` is the largest number of neighbours that a node keeps.
+        """
         truth.works.data[:], truth.alive[:] = works, self.net.alive  # type: ignore[attr-defined]
         legitimacy.kernel()(truth, root, most)
         return truth
 
     def open_links(self) -> NDArray[np.int8]:
-        """Per slot, whether the link works."""
+        """Return for each directed link whether it works. The array is cached while a static network is unchanged."""
         if self.reach is not None:
             self._open = self.reach.works.astype(np.int8)
         elif not self.structure_valid:  # converting lists is slow
@@ -441,7 +462,11 @@ class CompiledSimulator:
         return self._open
 
     def judged_links(self) -> NDArray[np.int8]:
-        """Per slot, whether the link counts for the legitimate structure: see `engine.run.simulation.Simulation`."""
+        """Return a flag for each directed link that tells whether the ground truth is computed with that link.
+
+        These are all working links, unless `follows_nodes` is true. Then they are the working links that both ends list as
+        up, to which `_completed` may add links.
+        """
         works = self.open_links()
         if not self.follows_nodes:
             return works
@@ -451,8 +476,9 @@ class CompiledSimulator:
         return used if self.by_use else self._completed(works, used)
 
     def _completed(self, works: NDArray[np.int8], used: NDArray[np.int8]) -> NDArray[np.int8]:
-        """Return the links that count if nodes have more neighbours than their tables hold.
+        """Return the links that count for the ground truth if nodes have more neighbours than their tables hold.
 
+        `works` flags the working links, and `used` flags the links that both ends have in their tables.
         `engine.layers.truth.completed` chooses them. It is plain Python, and is therefore called only after a change.
         """
         offset = self.links.offset
@@ -532,6 +558,7 @@ class CompiledSimulator:
         self.net = arrays.doubled(self.net, ("words",), arrays.WORDS_KEPT + int(self.k[kernel.NEED_WORDS]))
 
     def _hash_if_full(self) -> None:
+        """Hash the digest's buffer if it has too little room left for what two more rules may add."""
         if self.k[kernel.WORDS] + self.k[kernel.NEED_WORDS] > len(self.net.words):
             self.hash_words()
 
@@ -551,7 +578,7 @@ class CompiledSimulator:
     # --- changes of the network, between calls of `run`
 
     def update_receivers(self, v: int) -> None:
-        """Update whether v's links work."""
+        """Copy into the compiled arrays whether node v is alive, and which of its links work and lead to a live node."""
         self.net.alive[v] = self.alive[v]
         if self.reach is None:
             settle(self.net, v)
@@ -580,6 +607,7 @@ class CompiledSimulator:
             self.update_receivers(w)
 
     def set_alive(self, v: int, alive: bool) -> None:
+        """Fail or restart node v, and update its links. A failure also invalidates the node's queued messages to itself."""
         if alive != self.alive[v]:
             switch(self.net.radio_s, v, alive, self.now)
         if not alive:
@@ -601,6 +629,7 @@ class CompiledSimulator:
         self._ratios_changed()
 
     def set_link_losses(self, losses: Mapping[tuple[int, int], float]) -> None:
+        """Set the loss probability of each directed link (v, w). Pairs that are not neighbours are ignored."""
         for (v, w), share in losses.items():
             if w in self.peers[v]:
                 self.net.loss[self.links.offset[v] + self.peers[v].index(w)] = share
@@ -648,7 +677,11 @@ class CompiledSimulator:
             clear_lists(net)
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
-        """Assign slots to new neighbours, and reset their state. Frames for the old neighbours move to the last slot."""
+        """Assign neighbour slots to new neighbours as mobile nodes meet, and reset the state that is kept for these slots.
+
+        Each change is (node, slot, new neighbour, that neighbour's slot for the node). Pending frames for a replaced
+        neighbour are redirected to the node's last slot.
+        """
         net, links, left = self.net, self.links, []
         for v, j, w, back in changes:
             e = links.offset[v] + j
@@ -672,6 +705,7 @@ class CompiledSimulator:
             rows[gone, slot] = links.degree[rows[gone, node]] - 1
 
     def set_parameter(self, name: str, value: int) -> None:
+        """Change a protocol parameter during the run, both in `par` and in the copy that compiled rules read."""
         self.par = self.par._replace(**{name: value})
         self.st = self.st._replace(par=self.st.par._replace(**{name: value}))
 
@@ -687,9 +721,11 @@ class CompiledSimulator:
                 switch_off(self.net, v)
 
     def reset_node(self, v: int) -> None:
+        """Reset the variables of node v to their values at power-on, except for its inputs."""
         storage.reset_node(self.columns, self.env, v)
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
+        """Overwrite variables of these nodes with random values from `stream`. `which` may give a layer, field or value."""
         storage.corrupt(self.spec, self.columns, self.env, self.links, stream, nodes, now=self.now, **which)
 
 

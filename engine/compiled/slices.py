@@ -15,6 +15,7 @@ def _same_entries(row: Any, begin: int, other: Any, other_begin: int, count: int
 
 
 def _is_ascending(row: Any, begin: int, end: int) -> bool:
+    """Return whether `row[begin:end]` is strictly ascending."""
     for k in range(begin + 1, end):
         if row[k] <= row[k - 1]:
             return False

@@ -31,7 +31,11 @@ INDEX = Row(types.int64, 8)
 
 
 def first_cell(index: Any, v: int, i: int) -> int:
-    """Return the first cell of node v whose row position is at least i, or the end of its cells if there is none."""
+    """Return where in `index` node v's first cell with a row position of at least i is, or the end of its cells.
+
+    A cell packs a row position (upper 32 bits) and the number of its record. A node's cells are sorted, so this is a
+    binary search, unless the row is full.
+    """
     low, size = index[HEADS + 2 * v], index[HEADS + 2 * v + 1]
     if size == index[WIDTH]:
         return low + i
@@ -52,7 +56,11 @@ def record_of(index: Any, v: int, i: int) -> int:
 
 
 def add_record(index: Any, v: int, i: int) -> int:
-    """Add a record for row position i of node v, which has none there yet, and return its number."""
+    """Add a record for row position i of node v, which has none there yet, and return its number.
+
+    Its cell is inserted into the node's sorted cells, which first move to the end of `index` if they have no room left.
+    The flag NEARLY_FULL is set if the event loop must return to Python to enlarge the arrays.
+    """
     begin, size, record = index[HEADS + 2 * v], index[HEADS + 2 * v + 1], index[RECORDS]
     if not 0 <= i < index[WIDTH]:
         raise IndexError("index out of range")
@@ -103,6 +111,7 @@ class _Parts:
     """Generates code that accesses the index and the records of a sparse row or table as ordinary rows."""
 
     def __init__(self, context: Any, builder: Any, kind: Any, value: Any) -> None:
+        """Generate the code that unpacks `value`, a sparse row or table of the numba type `kind`."""
         self.context, self.builder = context, builder
         self.struct, self.kind = new(context, builder, kind, value), Row(kind.entry, kind.stride)
         self.index = self._row(INDEX, self.struct.index, self.counter(LENGTH))
@@ -177,6 +186,7 @@ def is_nearly_full(typing: Any, table: Any) -> Any:
     """Whether two more rules might fill the pool of this table."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        """Generate the LLVM code that tests the flag NEARLY_FULL in the table's index."""
         flag = _Parts(context, builder, sig.args[0], args[0]).counter(NEARLY_FULL)
         return builder.icmp_signed("!=", flag, WORD(0))
 
@@ -210,6 +220,7 @@ def _provide(loop: type[where], equal: bool) -> None:
         """Tell numba the result type of a call of the iterator."""
 
         def typer(row: Any, value: Any, begin: Any = None, end: Any = None) -> Search | None:
+            """Return the iterator's numba type for these argument types, or None if they are not a row and a number."""
             if isinstance(row, Row | SparseRow) and isinstance(value, types.Integer | types.Float):
                 return Search(row, types.int64 if isinstance(value, types.Integer) else types.float64, equal)
             return None

@@ -56,6 +56,7 @@ class _Layer:
         self._view, self._key = view, key
 
     def __getattr__(self, name: str) -> list[Any]:
+        """Return the state field `name` as nested lists, and keep it as an attribute so that it is looked up only once."""
         if name.startswith("_"):
             raise AttributeError(name)
         found = self._view.column(self._key, name)

@@ -75,7 +75,10 @@ def ends(sizes: Ints) -> Offsets:
 
 
 def _width(axis: str, links: Links, env: Env, par: Any) -> Ints:
-    """The number of entries along an axis, per node."""
+    """Return each node's number of entries along a table axis.
+
+    The axis names one entry per neighbour slot, ring position, channel or node, or it is a number or a parameter's name.
+    """
     if axis in ("slot", "pos"):
         return links.degree if axis == "slot" else np.maximum(1, links.degree)
     if axis == SLOTS_AND_TRAILER:
@@ -87,7 +90,10 @@ def _width(axis: str, links: Links, env: Env, par: Any) -> Ints:
 
 
 def shape(axes: tuple[str, ...], needs: str, links: Links, env: Env, par: Any) -> tuple[Offsets, ...]:
-    """The offsets of the rows of a field with these axes, the outer axis first."""
+    """Return the row offsets of a table with these axes, as one array for each axis, the outer axis first.
+
+    `needs` names the condition under which the protocol uses the table. If it does not hold, all rows are empty.
+    """
     if not axes:
         return ()
     if not Kind(needs=needs).is_needed(env, par):
@@ -202,16 +208,19 @@ class SparseColumn(Column):
         return self.pool.width
 
     def entries(self, nodes: Ints) -> tuple[Ints, Ints]:
+        """Return the record numbers of all entries of these nodes, and each node's count. Missing records are created."""
         sizes, _, records = self.pool.stored(nodes)
         if (sizes < (width := self.pool.width)).any():
             records = self.pool.records_for(np.repeat(nodes, width), np.tile(np.arange(width), len(nodes)))
         return records, np.full(len(nodes), width)
 
     def stored(self, nodes: Ints) -> tuple[Ints, Ints]:
+        """Return the numbers of the records that these nodes already have, and how many each node has."""
         sizes, _, records = self.pool.stored(nodes)
         return records, sizes
 
     def fill(self, rows: Mapping[int, Any], old: Column | None = None) -> None:
+        """Fill a new field from `rows` and `old` like `Column.fill`, but do not store initial values."""
         if isinstance(old, SparseColumn):
             self._table.write(*old._table.written(np.setdiff1d(np.arange(old.pool.n), list(rows))))
         start = self.data[0].item()
@@ -221,10 +230,12 @@ class SparseColumn(Column):
             self._table.write(np.array(nodes), np.array(places), values)
 
     def saved(self) -> Any:
+        """Return the bytes of the pool's index and of this field's values. Only the pool's first field saves the index."""
         index = self.pool.index[: self.pool.index[END]]
         return index.tobytes() if self._table.name == "f0" else None, self.data[: self.pool.used].tobytes()
 
     def restore(self, saved: Any) -> None:
+        """Restore the result of `saved`. Restore the fields of a pool in order, because the first has the index."""
         index, data = saved
         if index is not None:  # the first field of the pool
             self.pool.restore(index)
@@ -239,7 +250,10 @@ def _flat(column: Any, depth: int) -> Any:
 def make(
     declared: Sequence[tuple[str, Field]], env: Env, links: Links, par: Any, *, sparse: bool = True
 ) -> list[Column]:
-    """Create a column with initial values for each (layer key, field). Without `sparse`, all entries are stored."""
+    """Create a column with initial values for each (layer key, field). Without `sparse`, all entries are stored.
+
+    Fields of the same shape are interleaved in one array of records, so that a rule finds them in the same cache line.
+    """
     groups: dict[tuple[Any, ...], list[tuple[str, Field]]] = {}
     for key, field in declared:
         alone = (key, field.name) if len(field.axes) == 2 else None  # read field by field
@@ -316,7 +330,10 @@ def reset_node(held: list[Column], env: Env, v: int) -> None:
 
 
 def reset_slots(held: list[Column], env: Env, nodes: Ints, slots: Ints) -> None:
-    """Reset slot `slots[i]` of node `nodes[i]` for each i, like `engine.core.storage.reset_slot`."""
+    """Forget the neighbour in slot `slots[i]` of node `nodes[i]` for each i, like `engine.core.storage.reset_slot`.
+
+    The entries kept for that slot get their initial values, and variables that point to the slot become NONE.
+    """
     for column in held:
         kind, offsets = column.field.kind, column.offsets
         if isinstance(kind, Input) or (offsets and not offsets[0][-1]):

@@ -57,7 +57,7 @@ def rules(spec: ProtocolSpec) -> list[Callable[..., Any]]:
 
 
 def judges(spec: ProtocolSpec) -> list[Callable[..., Any]]:
-    """The functions of the judges of a protocol; empty if one of them is outside the subset."""
+    """Return the functions that compare the protocol's layers with the ground truth, or [] unless all can be compiled."""
     given = [layer.judge for layer in spec.layers if layer.judge is not None]
     found = [f for x in given for f in (x.at_node, x.everywhere, x.update) if f is not None]
     inside = all(x.truth is None or hasattr(x.truth, "_fields") for x in given) and not _outside(found)
@@ -131,7 +131,7 @@ def _call(node: ast.Call, name: str, f: FunctionType) -> Iterator[tuple[int, str
     elif hasattr(builtins, name) and name not in BUILTINS:
         yield node.lineno, f"`{name}(…)` does not compile; allowed are {', '.join(sorted(BUILTINS))}"
     if any(isinstance(arg, ast.Starred) for arg in node.args):
-        return  # named by the walk
+        return  # `_violations` reports the unpacking
 
 
 def _call_in_module(node: ast.Call, func: ast.Attribute, f: FunctionType) -> Iterator[tuple[int, str]]:
@@ -159,6 +159,7 @@ def _inexact(node: ast.Call, called: object) -> Iterator[tuple[int, str]]:
 
 
 def _is_docstring(node: ast.Constant, tree: ast.AST) -> bool:
+    """Return whether this string constant is the docstring of the function `tree`."""
     body = getattr(tree, "body", [])
     return bool(body) and isinstance(body[0], ast.Expr) and body[0].value is node
 

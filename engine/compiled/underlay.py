@@ -79,7 +79,10 @@ def works(net: Any, e: Int) -> bool:
 
 @not_inlined
 def find_usable(net: Any) -> None:
-    """Note for each link the neighbour and its slot for the link. A link that cannot be used leads to its own node."""
+    """Fill `net.usable` for the route searches: for each link, the neighbour and its slot for the link, packed in one int.
+
+    A link that cannot be used leads to its own node instead, so that the searches need no test for it.
+    """
     for v in range(len(net.alive)):
         for e in range(net.offset[v], net.offset[v + 1]):
             w, slot = net.link[e][L_NODE], min(net.link[e][L_SLOT], LAST_WAY)
@@ -242,7 +245,10 @@ def prefetch_hops(net: Any) -> None:
 
 @not_inlined
 def start_hop(net: Any, v: Int, kind: Int, w: Int) -> Int:
-    """Return the `next_slot` for a message to node w and count the hop, or record the message as lost and return NONE."""
+    """Return the slot through which v passes a multi-hop message of this kind on towards node w, and count the hop.
+
+    If there is no route, record the message as lost and return NONE.
+    """
     j = next_slot(net, v, w)
     if j == NONE:
         record_drop(net, (net.k[SEQ], v, kind), w, np.int64(DEAD_LINK))

@@ -41,6 +41,7 @@ def highest(typing: Any, word: Any) -> Any:
     """Return the index of the highest set bit. The word must not be zero."""
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        """Generate the LLVM code for 63 minus the number of leading zeros."""
         zeros = builder.ctlz(args[0], _FLAG(1))
         return builder.sub(zeros.type(63), zeros)
 

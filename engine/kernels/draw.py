@@ -38,7 +38,10 @@ def below(draw: Draw, n: int) -> Any:
 
 @not_inlined
 def gnp(g: Graph, p: float, draw: Draw) -> int:
-    """Fill `g.near` with the same random graph G(n, p) as `engine.networks.random_networks`, and return its link count."""
+    """Fill `g.near` with the same random graph G(n, p) as `engine.networks.random_networks`, and return its link count.
+
+    Instead of one draw for each pair of nodes, it draws the geometrically distributed number of pairs to skip.
+    """
     near, n, links = g.near, len(g.near), 0
     for v in range(n):
         for k in range(len(g.seen)):
@@ -74,7 +77,11 @@ def workload(g: Graph, draw: Draw) -> None:
 
 @not_inlined
 def centre(g: Graph) -> int:
-    """Return the same central node of a connected network as `engine.networks.network.central_node`."""
+    """Return the same central node of a connected network as `engine.networks.network.central_node`.
+
+    Breadth-first searches find two nodes that are far apart. Of up to `CANDIDATES` nodes halfway between them, the node
+    whose farthest node is nearest is chosen.
+    """
     length = search(g, 0, g.from_b)
     a = _first(g.from_b[length])
     length = search(g, a, g.from_a)

@@ -39,9 +39,11 @@ def farthest(row: Any, goal: int) -> int:
 
 @not_inlined
 def psvr(g: Graph, length: int, publisher: int, rows: Any) -> tuple[int, int]:
-    """Route one publication with PSVR, and return the numbers of messages and of duplicate deliveries.
+    """Route one publication with PSVR on a ring of `length` positions, and return its numbers of messages and duplicates.
 
     `rows` has the ring positions to which each node can send. Sets `g.hops[v]` to the fewest hops to subscriber v, or NONE.
+    Each pending message on the stack is (ring position `cur`, end `ep` of the ring section that it serves, hops). A node
+    splits that section among its own positions, and sends towards the next subscriber `ns` in each part.
     """
     first, pos, owner, hops, subscribed, stack = g.first, g.pos, g.owner, g.hops, g.subscribed, g.stack
     for v in range(len(hops)):

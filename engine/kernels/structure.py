@@ -55,6 +55,7 @@ def blank(n: int, subscribers: int, publications: int) -> Graph:
         return np.zeros(size, np.int64)
 
     def bits(rows: int, size: int) -> Bits:
+        """Return `rows` empty bit sets, each for the integers below `size`."""
         return np.zeros((rows, words(size)), np.uint64)
 
     return Graph(
@@ -136,6 +137,7 @@ def ring(g: Graph, root: int, depth: int) -> int:
     for v in range(n):
         below[v], first[v + 1] = 1, 1
     first[0], first[root + 1], parent[root] = 0, 0, NONE
+    # From the leaves up: choose the parents, and count the subtree sizes and each node's positions.
     for d in range(depth, 0, -1):
         for k in range(size):
             rest = level[d][k]
@@ -149,6 +151,7 @@ def ring(g: Graph, root: int, depth: int) -> int:
     for v in range(n):
         filled[v] = first[v]
         first[v + 1] += first[v]
+    # From the root down: a node gets one position before each child's subtree. `at[v]` is v's next position.
     at[root] = 0
     for d in range(1, depth + 1):
         for k in range(size):
@@ -162,7 +165,7 @@ def ring(g: Graph, root: int, depth: int) -> int:
                 at[v] = at[u] + 1
                 at[u] += 2 * below[v]
     for v in range(n):
-        if v != root:
+        if v != root:  # its last position, before the ring returns to its parent
             pos[filled[v]], owner[at[v]] = at[v], v
     return 2 * (n - 1)
 

@@ -135,7 +135,11 @@ def _columns(ways: Sequence[str], found: Any) -> Columns:
 
 
 def _gains(p: float, bases: Any, works: Any, mask: int, graph: Graph, links: Any, found: Any) -> int:
-    """Fill `links` and a row of `found` for each seed. Returns the first row without a connected network, or NONE."""
+    """Draw a random network G(n, p) and a workload for each seed, and count its links and messages in `links` and `found`.
+
+    `bases` and `works` have each seed's random keys for the network and the workload, and `mask` selects the delivery
+    methods. Returns the first row for which no connected network was drawn, or NONE.
+    """
     g: Any = by_reference(graph)
     for row in range(len(bases)):
         connected = False
@@ -154,7 +158,10 @@ def _gains(p: float, bases: Any, works: Any, mask: int, graph: Graph, links: Any
 
 
 def _messages(ends: Any, root: int, mask: int, graph: Graph, found: Any) -> bool:
-    """Fill a row of `found` for each publication, and return whether the network is connected."""
+    """Count the messages of each publication in a row of `found`, and return whether the network is connected.
+
+    `ends` has the two nodes of each link, and `mask` selects the delivery methods.
+    """
     g: Any = by_reference(graph)
     for i in range(len(ends)):
         put(g.near[ends[i][0]], ends[i][1])
@@ -191,7 +198,11 @@ def _publications(g: Any, root: int, mask: int, found: Any) -> None:
 
 @not_inlined
 def _publish(g: Any, length: int, publisher: int, rows: Any, row: Any, way: int) -> None:
-    """Route one publication with PSVR, and add its messages, hops, duplicates and misses to `row`."""
+    """Route one publication with PSVR, and add its messages, hops, duplicates and misses to the result `row`.
+
+    `length` is the length of the ring, `rows` has the ring positions to which each node can send, and `way` is the column
+    of this variant of PSVR.
+    """
     sent, again = routing.psvr(g, length, publisher, rows)
     row[way] += sent
     row[DUPLICATES] += again
