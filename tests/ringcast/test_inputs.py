@@ -56,6 +56,7 @@ pytestmark = [
 
 @pytest.fixture(autouse=True)
 def _files(tmp_path, monkeypatch):
+    """Change into a temporary folder with the input files of these tests, including a workbook with two sheets."""
     monkeypatch.chdir(tmp_path)
     for name, text in FILES.items():
         Path(name).write_text(text)

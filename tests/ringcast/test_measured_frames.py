@@ -49,7 +49,7 @@ def test_the_error_for_an_ambiguous_table_suggests_options_in_python_syntax(tmp_
     ]
 
 
-def test_delivery_ratios_change_only_the_runs_on_the_measured_radio():
+def test_link_delivery_ratios_affect_a_run_only_with_the_radio_model_measured():
     links = pd.DataFrame({"src": [*"abbc"], "dst": [*"bacb"], "pdr": [1, 1, 0, 0.9]})
     events = [{"t": 0, "do": "subscribe", "node": node, "channel": "x"} for node in "bc"]
     traffic = {"duration_s": 20, "events": [*events, {"t": 15, "do": "publish", "node": "a", "channel": "x"}]}
@@ -79,7 +79,7 @@ def test_named_index_levels_are_read_as_columns(table, options):
     assert set(run(table, **options).graph().edges) == {(1, 2), (2, 3)}
 
 
-def test_a_columns_option_that_fits_with_and_without_the_index_is_refused():
+def test_column_roles_are_refused_if_it_is_unclear_whether_they_cover_the_frames_index():
     frame = BY_LINK.pdr.agg(["min", "max"]).rename_axis(["p", "q"])
     with pytest.raises(ringcast.ScenarioError, match=r"with or without the index.*p, q, min, max"):
         run(frame, columns="source,target")
@@ -118,7 +118,7 @@ def test_node_ids_that_are_lists_or_contain_spaces_are_never_split():
         run(pd.DataFrame({"src": ["Lab 1", "Lab 2"], "dst": [["Lab 2"], [None]]}))
 
 
-def test_the_columns_option_decides_which_list_cells_are_neighbours():
+def test_the_columns_option_selects_which_data_frame_column_holds_neighbour_lists():
     sites = pd.DataFrame({"id": ["Lab 1", "Lab 2"], "x": [0, 5], "y": [0, 0], "neighbours": [["Lab 2"], []]})
     assert set(run(sites, columns="id,x,y,-").graph()) == {"Lab 1", "Lab 2"}
     with pytest.raises(ringcast.ScenarioError, match="explode"):

@@ -47,7 +47,7 @@ def karate():
 
 
 @pytest.mark.slow
-def test_report_digest_and_link_are_those_of_the_command_line(karate):
+def test_the_python_api_gives_the_same_report_digest_and_share_link_as_the_cli(karate):
     graph = nx.karate_club_graph()
     document = {
         "version": 1,
@@ -124,7 +124,7 @@ def test_numpy_and_pandas_values_are_accepted_in_scenario_fields():
         assert (scenario["workload"]["subscribers"], scenario["workload"]["publishers"]) == (["1", "2"], 2)
 
 
-def test_deliveries_have_a_row_for_each_delivery():
+def test_a_runs_deliveries_data_frame_has_a_row_for_each_delivered_publication():
     table = ringcast.run(LINE, radio={"kind": "ideal", "delay_s": 0.25}).deliveries
     assert list(table.columns) == COLUMNS.split()
     assert table.values.tolist() == [
@@ -203,7 +203,7 @@ def test_invalid_run_arguments_raise_an_error_that_names_the_problem(source, fie
 
 
 @pytest.mark.slow
-def test_the_checker_passes_a_protocol_and_finds_a_broken_promise(tmp_path):
+def test_check_passes_a_correct_protocol_and_finds_a_violated_delivery_guarantee(tmp_path):
     passed = ringcast.check("flooding", cases=np.int64(5))
     assert passed
     assert (sum(passed.passed.values()), passed.counterexample) == (5, None)

@@ -35,7 +35,9 @@ def _tried(monkeypatch: pytest.MonkeyPatch, *takes: float) -> tuple[calibration.
     return calibration.calibrate(sweep()), played
 
 
-def test_calibration_ignores_the_loading_time_of_the_first_run(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_run_time_estimate_ignores_the_code_loading_time_of_the_first_run(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     found, played = _tried(monkeypatch, 9.0, 0.01)
     assert found.mean == pytest.approx(0.01)
     assert sorted(set(played)) == calibration.spread_out(48, 9)
@@ -43,7 +45,9 @@ def test_calibration_ignores_the_loading_time_of_the_first_run(monkeypatch: pyte
     assert (behind - first) * found.mean == pytest.approx(calibration.CHUNK_S)
 
 
-def test_calibration_simulates_a_long_run_only_once_or_twice(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_estimating_the_run_time_simulates_a_long_run_only_once_or_twice(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     assert _tried(monkeypatch, 5.0) == (calibration.Calibration((5.0,)), [0, 0])
     assert _tried(monkeypatch, 60.0) == (calibration.Calibration((60.0,)), [0])
 
@@ -64,7 +68,7 @@ print(json.dumps([Player(of).row(0)["error"], compiled]))
 
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["compiled", "routes"])
-def test_after_load_code_a_run_compiles_nothing_more(method: str) -> None:
+def test_a_run_compiles_nothing_once_its_sweeps_code_has_been_preloaded(method: str) -> None:
     more: dict[str, Any] = {"method": method}
     if method == "routes":
         more["base"] = {**BASE, "events": [e for e in BASE["events"] if e["do"] != "fail-node"]}

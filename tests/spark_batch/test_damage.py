@@ -46,6 +46,7 @@ DAMAGE = {
 
 @pytest.fixture(scope="module")
 def intact(session, tmp_path_factory):
+    """Return the result folder of a complete, undamaged sweep."""
     made = support.folder(tmp_path_factory.mktemp("intact"), SWEEP)
     made.write_plan(PLAN)
     Job(session, made, "intact").play()
@@ -94,7 +95,7 @@ def test_a_flipped_bit_in_a_chunk_is_detected_or_leaves_the_rows_unchanged(tmp_p
 @pytest.mark.parametrize(
     ("name", "kind"), list(product([CHUNK, TABLE, "summary.json", "plan.json"], [*DAMAGE, "lost"]))
 )
-def test_a_damaged_sweep_is_not_complete(out, name, kind):
+def test_a_result_folder_with_a_damaged_file_does_not_count_as_a_complete_sweep(out, name, kind):
     assert repair.is_complete(out, SWEEP, repair.survey(out))
     if kind == "lost":
         out.remove(name)
@@ -273,7 +274,7 @@ def test_an_edited_sweep_json_is_reported_and_no_file_is_deleted(session, out, t
     assert contents(out) == before
 
 
-def test_claiming_a_folder_reports_an_edited_sweep_json_and_restores_a_missing_file(intact, out):
+def test_reserving_a_result_folder_reports_an_edited_sweep_json_and_restores_a_missing_one(intact, out):
     out.write("sweep.json", json.dumps(OTHER.plain).encode())
     with pytest.raises(ringcast.ScenarioError, match=r"sweep\.json is not the document"):
         out.claim(SWEEP)
@@ -284,7 +285,7 @@ def test_claiming_a_folder_reports_an_edited_sweep_json_and_restores_a_missing_f
     assert contents(out) == contents(intact)
 
 
-def test_one_copied_chunk_does_not_let_another_sweep_claim_a_version_2_1_0_folder(out, tmp_path):
+def test_one_foreign_result_file_does_not_let_another_sweep_take_over_a_2_1_0_folder(out, tmp_path):
     for number in range(PLAN.chunks):
         out.chunk(number).write_bytes(as_released(*PLAN.chunk(number)))
     copy_from_other_sweep(out, tmp_path, 1)

@@ -73,7 +73,7 @@ def owner_process(path, kind):
         yield process
 
 
-def test_a_second_writer_is_refused_and_changes_nothing(open_folder, tmp_path):
+def test_a_second_writer_to_a_result_folder_is_refused_and_changes_nothing(open_folder, tmp_path):
     first = open_folder()
     with claimed(first, SWEEP):
         for second in (open_folder(), first):
@@ -89,7 +89,7 @@ def test_a_second_writer_is_refused_and_changes_nothing(open_folder, tmp_path):
     assert not list((tmp_path / "bucket").iterdir())
 
 
-def test_exactly_one_of_many_simultaneous_writers_is_admitted(open_folder):
+def test_exactly_one_of_many_simultaneous_writers_gets_the_result_folders_lock(open_folder):
     barrier = threading.Barrier(6)
 
     def contend(_):
@@ -156,7 +156,7 @@ def test_a_lease_that_is_not_renewed_expires(tmp_path, monkeypatch, content):
     assert not list(tmp_path.iterdir())
 
 
-def test_a_suspended_owner_learns_that_it_has_lost_the_folder(tmp_path, monkeypatch):
+def test_a_suspended_writer_detects_that_it_has_lost_the_lease_on_its_result_folder(tmp_path, monkeypatch):
     monkeypatch.setattr(Lease, "_keep", lambda self: None)
     monkeypatch.setattr(lease, "EXPIRY_S", 0.05)
     suspended, successor = Lease(Folder(tmp_path)), Lease(Folder(tmp_path))

@@ -20,6 +20,7 @@ SWEEP = sweep(axes=[], compare=None, repetitions=2, method="interpreted", metric
 
 @pytest.fixture(scope="module")
 def complete(session, tmp_path_factory):
+    """Run a sweep to its end, and return the path of its result folder."""
     made = folder(tmp_path_factory.mktemp("complete"), SWEEP)
     Job(session, made, "paths").play()
     return made.path

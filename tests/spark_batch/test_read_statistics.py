@@ -16,11 +16,16 @@ INTERVAL = ["n", "mean", "ci95_low", "ci95_high"]
 
 
 def assert_same(found, stored, columns):
+    """Assert that these columns of the DataFrame `found` equal those of the `stored` rows, apart from rounding."""
     expected = pd.DataFrame(stored, columns=columns).astype(found[columns].dtypes.to_dict())
     pd.testing.assert_frame_equal(found[columns], expected, atol=1e-6)
 
 
 def assert_statistics(found, summary, columns):
+    """Assert that the statistics of the `read_sweep` result `found` equal those in the content of summary.json.
+
+    `columns` names further columns to compare.
+    """
     points = [
         {"point": point["point"], **point["values"], "metric": name, **statistics}
         for point in summary["points"]
@@ -33,7 +38,7 @@ def assert_statistics(found, summary, columns):
         assert_same(found.differences, summary["differences"], ["point_a", "point_b", "metric", *INTERVAL])
 
 
-def test_intervals_and_differences_equal_those_in_the_summary_files(session, tmp_path):
+def test_read_sweep_gives_the_confidence_intervals_and_differences_of_the_summary_files(session, tmp_path):
     document = DOCUMENT | {
         "axes": [
             {"path": "protocol.name", "values": ["flooding", "single-tree", "psvr"]},

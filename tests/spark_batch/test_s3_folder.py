@@ -28,6 +28,7 @@ SECRET = "hidden"
 
 @pytest.fixture(autouse=True)
 def _only_loopback(monkeypatch, closed_address):
+    """Point the AWS variables at a closed local port, so that no test can reach a real S3 store."""
     for name, value in support.aws_variables(f"http://{closed_address}", "key", SECRET).items():
         monkeypatch.setenv(name, value)
 
@@ -47,6 +48,7 @@ class Store(fs.SubTreeFileSystem):
 
 @pytest.fixture
 def remote(tmp_path):
+    """Return an S3 result folder whose store is imitated by a local directory."""
     store = Store(str(tmp_path), fs.LocalFileSystem())
     return Folder(S3Files(store, S3Address("bucket", "a/b"), "out"))
 
@@ -278,6 +280,7 @@ def test_a_file_that_is_deleted_between_opening_and_reading_is_missing(remote, m
 
 @pytest.fixture
 def set_proxies(monkeypatch):
+    """Clear all proxy variables, and return a function that sets the given environment variables."""
     for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
         monkeypatch.delenv(name)
     return lambda **variables: [monkeypatch.setenv(name, value) for name, value in variables.items()]

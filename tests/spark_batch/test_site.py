@@ -42,6 +42,7 @@ class Site(Cluster):
 
 @contextmanager
 def running_site(path):
+    """Start a Spark cluster without workers in this folder, yield it once its master is up, and stop it afterwards."""
     made = Site(path)
     try:
         made.start(workers=0)

@@ -21,6 +21,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_registry", "simulat
 
 
 def swept(path, base, **fields):
+    """Run a sweep of the scenario `base` into the folder `path`, and return that path."""
     play(Folder(path), load_sweep({"version": 1, "base": base, "method": "interpreted", **fields}))
     return path
 

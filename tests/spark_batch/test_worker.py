@@ -64,6 +64,7 @@ class Worker:
 
 @pytest.fixture
 def worker() -> Iterator[Callable[..., Worker]]:
+    """Yield a function that starts a batch process with these options, and close all such processes afterwards."""
     made: list[Worker] = []
 
     def make(*options: str, gate: Gate | None = None) -> Worker:

@@ -53,6 +53,7 @@ def scripted(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
 
 
 def post(server: Serving, name: str = "", status: int = 201, **changes: Any) -> dict[str, Any]:
+    """Submit a test sweep with these changes, check the response's status, and return its JSON body."""
     response = server.http.post("/api/sweeps", json=sweep(name, **changes))
     assert response.status_code == status, response.text
     return dict(response.json())
@@ -206,7 +207,7 @@ def test_the_operator_can_cancel_any_sweep(own_server: Callable[..., Serving]) -
         assert operator.get("/api/work").json() == []
 
 
-def test_an_old_sweeps_table_is_migrated_by_adding_the_owner_column(tmp_path: Path) -> None:
+def test_an_old_database_table_of_sweeps_is_migrated_by_adding_the_owner_column(tmp_path: Path) -> None:
     store = Store(tmp_path)
     with store.database() as db:
         db.execute(TABLE.replace(",\n    owner TEXT NOT NULL DEFAULT ''", ""))

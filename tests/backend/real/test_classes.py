@@ -86,11 +86,12 @@ class Taker(Protocol):
 
 
 def item_of(station, name, *values):
+    """Return the kind and the encoded fields of the message `name` with these values, as a neighbour would send them."""
     kind, m = next((k, m) for k, m in enumerate(station.host._spec.messages) if m.name == name)
     return kind, list(m.type.signature.pack(values))
 
 
-def test_timers_repeat_and_can_be_cancelled():
+def test_a_protocols_timers_on_a_real_node_repeat_and_can_be_cancelled():
     node = object_of(mesh_of(Taker).run(9)[0])
     assert (node.ticks, node.got) == (10, [])
 
@@ -203,12 +204,14 @@ def test_nodes_on_loopback_deliver_payloads(cls, counter):
 
 
 def until(run, condition):
+    """Advance the run in steps of 0.1 s until the condition holds."""
     while not condition():
         run.advance(run.now + 0.1)
 
 
 @pytest.fixture
 def from_file(monkeypatch):
+    """Register the protocol classes of `classes_for_runs` as a plug-in file, so that node processes can load them."""
     monkeypatch.setenv(VARIABLE, "")  # so that the testbed's value is removed afterwards
     register(classes_for_runs.__file__)
 

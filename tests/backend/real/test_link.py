@@ -25,6 +25,7 @@ def pair(seed=1):
 
 
 def send(mesh, sent):
+    """Unicast each of the encoded items in `sent` from node 0 to node 1."""
     for item in sent:
         mesh[0].link.unicast(1, Raw(item))
 
@@ -81,7 +82,7 @@ def test_an_unreachable_neighbour_is_forgotten_but_an_idle_neighbour_is_kept():
     assert mesh.run(10)[0].upper.gone == [1]
 
 
-def test_recorded_frames_are_refused_also_after_either_end_restarts():
+def test_replayed_frames_are_refused_also_after_sender_or_receiver_restarts():
     mesh = pair()
     send(mesh, items(3, 1000))
     mesh[0].link.broadcast(Raw(encode("to all")))
@@ -125,7 +126,7 @@ def test_every_altered_or_shortened_frame_is_refused():
 
 @pytest.mark.slow
 @given(st.lists(st.binary(max_size=200), max_size=20))
-def test_garbage_is_counted_and_gets_no_answer(frames):
+def test_invalid_datagrams_are_counted_and_get_no_answer(frames):
     mesh = pair()
     sent = len(mesh.frames)
     for frame in frames:

@@ -90,7 +90,9 @@ def test_a_property_that_paho_cannot_decode_blocks_no_message(net, lab):
     ],
     ids=["network limit", "announced limit", "negative PUBACK", "closed connection"],
 )
-def test_a_refused_message_is_named_in_a_warning_and_blocks_no_other(net, lab, payload, node, reason):
+def test_a_message_that_the_broker_refuses_causes_a_warning_and_blocks_no_other(
+    net, lab, payload, node, reason
+):
     receiver, sender = lab.application(net.b, "reading"), lab.application(net.a)
     sender.publish("picture", payload)
     sender.publish("reading", *numbers(0, 50))
@@ -119,7 +121,7 @@ def test_a_restarted_broker_gets_its_retained_messages_again(net, lab):
     until(lambda: lab.retained(net.b, "setting/#") == {"setting/imported": "on", "setting/own": "off"})
 
 
-def test_a_broker_without_qos_1_and_retained_messages_gets_ordinary_messages(net, lab):
+def test_messages_are_downgraded_for_a_broker_that_supports_neither_qos_1_nor_retain(net, lab):
     restart(net.b, net.far, "max_qos 0", "retain_available false")
     receiver = lab.application(net.b, "plain")
     lab.application(net.a).publish("plain", "text", retain=True)
@@ -177,7 +179,7 @@ def test_messages_that_expire_while_the_node_is_stopped_are_counted(lab):
 
 
 @pytest.mark.long
-def test_a_node_with_a_new_name_does_not_import_earlier_messages_again(net, lab):
+def test_a_renamed_bridge_does_not_pass_earlier_messages_to_its_broker_again(net, lab):
     receiver, sender = lab.application(net.b, "command"), lab.application(net.a)
     sender.publish("command", "earlier")
     receiver.receive_until("earlier")

@@ -52,7 +52,7 @@ def export(messages):
     return asyncio.run(run())
 
 
-def test_a_full_queue_counts_and_acknowledges_its_oldest_messages(monkeypatch):
+def test_a_full_bridge_queue_drops_counts_and_acknowledges_its_oldest_messages(monkeypatch):
     m = Publication("t", bytes(50_000), 1, False)
     monkeypatch.setattr(_mqtt_export, "MOST_BYTES", 160_000)
     assert export([m] * 5) == ([1, 2], {"lost: queue full": 2})

@@ -146,7 +146,7 @@ def test_the_testbeds_comparison_reports_deliveries_that_are_still_in_transit():
 
 
 @pytest.mark.slow
-def test_the_asyncio_api_carries_a_burst_in_order():
+def test_the_asyncio_node_api_delivers_a_burst_of_messages_in_order():
     sent = [b"%d" % k * 100 for k in range(3000)]
 
     async def exchange():
@@ -245,6 +245,7 @@ def test_a_single_peer_needs_no_list_and_a_missing_key_file_is_a_scenario_error(
 
 
 def until(run, condition):
+    """Advance the run in steps of 0.1 s until the condition holds."""
     while not condition():
         run.advance(run.now + 0.1)
 
@@ -254,13 +255,14 @@ def is_correct(run):
 
 
 def delivers(run):
+    """Publish at node 0, and return whether a subscriber gets the publication within half a second."""
     run.command({"do": "publish", "node": "0", "channel": "news"})
     run.advance(run.now + 0.5)
     return bool(run.publications[-1].delivered)
 
 
 @pytest.mark.slow
-def test_a_testbed_heals_after_real_faults_and_leaves_no_process():
+def test_a_testbed_recovers_from_injected_faults_and_leaves_no_process_running():
     subscribe = {"t": 0, "do": "subscribe", "node": "3", "channel": "news"}
     with testbed.real_run(load_scenario(scenario(events=[subscribe]))) as run:
         processes = testbed.mirror_of(run).processes

@@ -71,7 +71,7 @@ def test_a_second_subscription_gets_the_retained_message_again():
     assert mesh.run(15)[1].payloads == [b"x", b"x"]
 
 
-def test_a_retained_message_that_the_store_has_discarded_is_repeated(monkeypatch):
+def test_a_retained_message_is_resent_even_after_leaving_the_retransmission_buffer(monkeypatch):
     monkeypatch.setattr(_store, "STORE_BYTES", 1000)
     mesh = settled(line(2), 1)
     mesh.cut_link(0, 1)

@@ -50,7 +50,7 @@ class Site:
 @pytest.mark.parametrize(
     "seed", [seed if seed == 2 else pytest.param(seed, marks=pytest.mark.long) for seed in range(20)]
 )
-def test_brokers_agree_on_the_latest_value_that_a_running_node_knows(seed):
+def test_all_mqtt_brokers_end_with_the_latest_retained_value_that_a_running_node_knows(seed):
     random, site, latest, snapshots = Random(seed), Site(seed), None, [b""]
     missed = {k: set() for k in NODES}  # a returning node may first catch up on these publications
     site.run(15)
@@ -80,7 +80,7 @@ def test_brokers_agree_on_the_latest_value_that_a_running_node_knows(seed):
 
 
 @pytest.mark.parametrize("latest", [b"new", b""])
-def test_a_stale_value_never_reaches_the_broker_of_a_node_that_has_just_restarted(latest, caplog):
+def test_a_stale_retained_value_never_reaches_the_broker_of_a_just_restarted_node(latest, caplog):
     site = Site(1)
     site.publish(0, b"old")
     site.run(12)
@@ -109,7 +109,7 @@ def test_a_retained_value_queued_during_bridge_downtime_loses_only_to_a_change_i
     assert site.mesh[1].counters["retained conflicts"] == (winner == b"live")
 
 
-def test_conflicting_values_of_unknown_age_converge_with_a_warning_and_then_cost_no_traffic():
+def test_conflicting_undated_retained_values_converge_with_a_warning_and_traffic_stops():
     site = Site(1)
     for k in NODES:
         site.brokers[k] = b"%d" % k

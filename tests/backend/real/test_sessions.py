@@ -12,6 +12,7 @@ pytestmark = pytest.mark.slow
 
 
 def start_bridge(mesh, k, is_resumed=False):
+    """Start node k as an MQTT bridge would: it subscribes to all topics, and publishers remember its progress."""
     station = mesh.start(k)
     station.topics.keep_session(is_resumed=is_resumed)
     station.topics.subscribe("#")
@@ -29,6 +30,7 @@ def restart_bridge(mesh, k, is_killed=True):
 
 
 def bridges(count):
+    """Return a simulated line of `count` bridge nodes, after 15 s in which they find their routes."""
     mesh = Mesh(line(count), "psvr2")
     for k in range(count):
         start_bridge(mesh, k)
@@ -114,7 +116,7 @@ def test_a_publisher_that_started_isolated_counts_no_message_as_delivered_premat
     assert mesh[1].payloads == [b"x"]
 
 
-def test_the_publisher_counts_the_unconfirmed_messages_of_a_session_that_expires(monkeypatch):
+def test_a_publisher_counts_unconfirmed_messages_as_lost_when_a_bridges_session_expires(monkeypatch):
     monkeypatch.setattr(_publisher, "FORGET_SESSION_S", 40)
     mesh = bridges(2)
     publish(mesh, 0, b"confirmed")
@@ -134,7 +136,7 @@ def test_a_stopping_bridge_counts_unconfirmed_messages_of_a_stopped_publisher_as
     assert mesh[1].counters["lost: shutdown"] == int(publisher_stops)
 
 
-def test_a_burst_that_overflows_the_protocols_memory_loses_nothing_and_causes_no_warning(caplog):
+def test_a_message_burst_that_overflows_the_protocols_tables_causes_no_loss_or_warning(caplog):
     mesh = bridges(2)
     for k in range(400):
         publish(mesh, 0, b"%d" % k)

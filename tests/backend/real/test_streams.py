@@ -189,7 +189,7 @@ def test_no_message_is_lost_if_the_publisher_stops_as_soon_as_delivery_is_confir
     assert mesh[2].payloads == sent
 
 
-def test_a_subscriber_that_lacks_a_part_withholds_the_confirmation():
+def test_a_subscriber_does_not_confirm_delivery_while_a_fragment_is_missing():
     mesh = settled(line(3), 1)
     mesh[2].topics.subscribe("#")
     mesh[2].room, own = 0, mesh[0].topics.streams
@@ -201,7 +201,7 @@ def test_a_subscriber_that_lacks_a_part_withholds_the_confirmation():
 
 
 @pytest.mark.parametrize("publishes_again", [False, True])
-def test_a_subscriber_that_stops_first_confirms_the_parts_it_has_received(publishes_again):
+def test_a_subscriber_that_stops_before_the_publisher_confirms_what_it_has_received(publishes_again):
     mesh = settled(line(3), 2)
     publish(mesh, 0, b"read")
     mesh.run(1)[2].topics.streams.close()

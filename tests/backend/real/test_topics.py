@@ -15,6 +15,7 @@ from tests.backend.real.virtual import Mesh, line, ring
 
 
 def settled(links, subscriber, wanted="#", protocol="psvr2", seed=1):
+    """Return a simulated network in which one node subscribes to the filter `wanted`, after 12 s to find its routes."""
     mesh = Mesh(links, protocol, seed=seed)
     mesh[subscriber].topics.subscribe(wanted)
     return mesh.run(12)
@@ -58,7 +59,7 @@ def test_payloads_near_the_fragment_size_and_of_64_kb_arrive_intact(qos):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "seed"), [("psvr2", 1), ("psvr2", 2), ("psvr2", 3), ("flooding", 1)])
-def test_qos_1_loses_nothing_through_loss_cuts_kills_and_a_partition(protocol, seed):
+def test_qos_1_delivers_everything_despite_frame_loss_link_cuts_crashes_and_a_partition(protocol, seed):
     mesh, sent = settled(ring(8), 4, protocol=protocol, seed=seed), []
     mesh.loss = 0.1
     faults = [
@@ -95,7 +96,7 @@ def test_a_restarted_subscriber_does_not_get_earlier_messages_again():
     assert mesh[2].counters["parts lost"] == 0
 
 
-def test_a_publisher_that_restarts_is_heard_again():
+def test_subscribers_receive_the_messages_of_a_restarted_publisher():
     mesh = settled(line(3), 2)
     publish(mesh, 0, b"first life")
     mesh.run(1).start(0)
@@ -116,6 +117,10 @@ def test_the_first_or_last_message_of_a_stream_survives_a_long_partition(history
 
 
 def partitioned_after(history):
+    """Return a line of three nodes in which the publisher, node 0, is cut off from the subscriber, node 2.
+
+    Unless `history` is "none", a message was published before the cut. Node 2 got it only if `history` is "received".
+    """
     mesh = settled(line(3), 2, "news" if history == "received" else "$nothing")
     if history != "none":
         publish(mesh, 0, b"before")
@@ -127,7 +132,9 @@ def partitioned_after(history):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("history", ["none", "received", "before the subscription"])
-def test_a_message_that_a_full_store_discards_during_a_partition_is_counted(history, monkeypatch, caplog):
+def test_a_message_evicted_from_the_retransmission_buffer_in_a_partition_counts_as_lost(
+    history, monkeypatch, caplog
+):
     monkeypatch.setattr(_store, "STORE_BYTES", 1000)
     mesh = partitioned_after(history)
     publish(mesh, 0, b"lost")
@@ -282,7 +289,7 @@ def test_arbitrary_records_neither_raise_nor_block_later_messages(payloads):
     ],
     ids=lambda value: ascii(value)[:12],
 )
-def test_a_message_that_cannot_be_sent_is_refused(topic, size, qos, problem):
+def test_publishing_an_invalid_message_raises_an_error(topic, size, qos, problem):
     with pytest.raises(ScenarioError, match=problem):
         check(topic, bytes(size), qos)
 

@@ -31,7 +31,7 @@ def test_settings_and_messages_of_a_protocol_change_only_with_its_message_versio
 @pytest.mark.parametrize(
     ("record", "count"), [("Whole", 6), ("Plain", 2), ("Part", 5), ("Ask", 9), ("Skip", 3)]
 )
-def test_a_record_requires_only_the_fields_that_version_2_2_sends(record, count):
+def test_wire_records_can_be_decoded_with_only_the_fields_that_version_2_2_sends(record, count):
     assert sum(field.required for field in structs.fields(getattr(_records, record))) == count
 
 
