@@ -41,6 +41,7 @@ class AddLink(Command):
         simulation.check_room(path, [simulation.network.index(node) for node in self.link])
 
     def follow(self, registry: NodeRegistry) -> None:
+        """Record the new link in the registry, which validates later commands. An earlier removal or failure is undone."""
         registry.cables.add(registry.pair(*self.link))
         registry.removed.discard(registry.pair(*self.link))
         registry.cut -= directions(self.link, oneway=False)
@@ -67,6 +68,7 @@ class RemoveLink(Command):
         _check_ends(registry, self.link, f"{path}.link")
 
     def follow(self, registry: NodeRegistry) -> None:
+        """Record the link as removed in the registry, which validates later commands."""
         registry.removed.add(registry.pair(*self.link))
         registry.cables.discard(registry.pair(*self.link))
 

@@ -53,9 +53,11 @@ class AddNode(Command):
         registry.check_nodes(self.links, f"{path}.links")
 
     def check_state(self, simulation: World, path: str) -> None:
+        """Raise ScenarioError if the running simulation has no room for another node with these links."""
         simulation.check_room(path, [simulation.network.index(node) for node in self.links], joins=True)
 
     def follow(self, registry: NodeRegistry) -> None:
+        """Record the new node's links and position in the registry, which validates later commands."""
         registry.joined[self.id] = frozenset(self.links)
         registry.moved[self.id] = (self.x, self.y)
         registry.heights[self.id] = self.z or 0.0

@@ -39,6 +39,7 @@ class Attach(Command):
             )
 
     def check_state(self, simulation: World, path: str) -> None:
+        """Raise ScenarioError if the running simulation has no room for the change of links."""
         simulation.check_room(path)
 
     def follow(self, registry: NodeRegistry) -> None:

@@ -27,10 +27,12 @@ class ChangeLinks(Command):
 
     @property
     def promises(self) -> tuple[Promise, ...]:
+        """The promises needed to recover from this change, including ONE_WAY if a link now works one way only."""
         is_one_way = any(bool(there) != bool(back) for _, _, there, back in self.ratios)
         return (Promise.ONE_WAY, *self.covered_by) if is_one_way else self.covered_by
 
     def follow(self, registry: NodeRegistry) -> None:
+        """Record in the registry which link directions now deliver nothing, which is a delivery ratio of 0."""
         for a, b, there, back in self.ratios:
             for direction, ratio in (((a, b), there), ((b, a), back)):
                 (registry.silent.discard if ratio else registry.silent.add)(direction)

@@ -113,6 +113,7 @@ class Corrupt(NodeCommand):
         simulation.corrupt(stream, nodes, layer=layer, field_name=self.field, value=value)
 
     def _indices(self, simulation: World) -> list[int]:
+        """Return the node indices of the command's targets."""
         return [simulation.network.index(node) for node in self.ids]
 
     def _kind(self, simulation: World) -> Kind:

@@ -50,6 +50,7 @@ class RestoreLink(Command):
         registry.cut -= directions(self.link, self.oneway)
 
     def check_live(self, simulation: World, path: str) -> None:
+        """Raise ScenarioError if the link is down only because of the network's link trace, which this cannot override."""
         a, b = map(simulation.network.index, self.link)
         if simulation.is_down_by_trace_alone(directions((a, b), self.oneway)):
             allowed, problem = "a link that was cut", "the trace of the network keeps this link down"

@@ -38,6 +38,7 @@ class Leave(NodeCommand):
     def expand(
         self, registry: NodeRegistry, seed: int, index: int, taken: Iterable[str]
     ) -> Sequence[Command]:
+        """Return commands that end each working node's subscriptions now, and switch the node off LEAVE_S seconds later."""
         working = [node for node in self.ids if node not in registry.failed]
         ends = [
             Unsubscribe.at(self.t, node=node, **fields_of(subject))

@@ -88,6 +88,7 @@ class LossBurst(Command):
     def expand(
         self, registry: NodeRegistry, seed: int, index: int, taken: Iterable[str]
     ) -> Sequence[Command]:
+        """Return the command that ends this loss burst."""
         end = min(self.t + self.duration_s, MAX_TIME_S)
         return [LossBurstOver.at(end, burst=index)]
 

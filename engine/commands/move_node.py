@@ -35,6 +35,7 @@ class MoveNode(Command):
             raise ScenarioError(f"{path}.node", self.node, allowed, "this node is mobile")
 
     def check_state(self, simulation: World, path: str) -> None:
+        """Raise ScenarioError if the running simulation has no room for the change of links."""
         simulation.check_room(path)
 
     def follow(self, registry: NodeRegistry) -> None:

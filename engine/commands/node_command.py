@@ -82,6 +82,7 @@ class NodeCommand(Command):
         return self
 
     def named(self, registry: NodeRegistry, seed: int, index: int, path: str) -> Self:
+        """Return this command with `nodes` resolved to a list of ids, also if the nodes are selected by role."""
         if not isinstance(self.nodes, NodesByRole):
             return super().named(registry, seed, index, path)
         stream = Stream(seed, "nodes of a command", index)

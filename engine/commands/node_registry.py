@@ -101,7 +101,11 @@ class NodeRegistry:
         return (node in self.network.index_by_id or node in self.joined) and node not in self.removed_nodes
 
     def linked(self, a: str, b: str) -> bool:
-        """Whether a link exists now, failed or not."""
+        """Whether a link between a and b exists now, failed or not.
+
+        A client is linked only to its router. For other nodes, `add-link` and `remove-link` take precedence over the
+        positions, and the positions over the listed links.
+        """
         net = self.network
         if a in self.removed_nodes or b in self.removed_nodes:
             return False

@@ -23,6 +23,7 @@ class Partition(Command):
     nodes: NodeChoice = Field(description="the nodes on one side of the cut")
 
     def follow(self, registry: NodeRegistry) -> None:
+        """Record in the registry that all links between the selected nodes and the other nodes have failed."""
         inside = set(self.node_ids)
         for a, b in registry.links():
             if (a in inside) != (b in inside):

@@ -30,7 +30,9 @@ class Publish(Request):
     )
 
     def number(self, simulation: World) -> int:
+        """Return the number under which the simulation knows the published channel or content."""
         return simulation.topics.event(self.about)
 
     def ask(self, simulation: World, v: int, number: int) -> None:
+        """Make node v publish the channel or content with this number."""
         simulation.publish(v, number, self.data)

@@ -17,7 +17,7 @@ from engine.documents.field_types import Channel, NodeId, invalid
 
 
 def fields_of(subject: Subject) -> dict[str, Any]:
-    """Return the field `channel` or `content` with which a request refers to this subject."""
+    """Return the keyword argument, `channel` or `content`, for a command about this channel or content filter."""
     about = dict(subject)
     return about if about.keys() == {"channel"} else {"content": about}
 

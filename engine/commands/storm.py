@@ -82,6 +82,7 @@ class Storm(Command):
 
     @property
     def new_nodes(self) -> float:
+        """An upper estimate of the nodes that join: the mean of the Poisson distribution plus five standard deviations."""
         expected = self.joins_per_s * self.duration_s
         return expected + 5 * sqrt(expected)
 
@@ -121,6 +122,10 @@ class _Writer:
     """Generates the commands of a fault storm, and tracks which nodes and links are down. It only reads the registry."""
 
     def __init__(self, storm: Storm, registry: NodeRegistry, seed: int, index: int, taken: set[str]) -> None:
+        """Copy from `registry` the nodes, links and subscriptions that the storm may hit.
+
+        seed: the scenario's seed; index: the storm's index among its events; taken: ids that new nodes must not get.
+        """
         self.storm, self.registry, self.taken = storm, registry, taken
         self.end = min(storm.t + storm.duration_s, MAX_TIME_S)
         self.seed, self.stream = (seed, index) if storm.seed is None else (storm.seed, 0)
@@ -148,7 +153,11 @@ class _Writer:
         self.index_by_id: dict[str, tuple[float, float, float]] = {}  # the positions of nodes that join
 
     def write(self) -> list[Command]:
-        """Return all commands of the fault storm, in order of time."""
+        """Return all commands of the fault storm, in order of time.
+
+        First draw the times of each kind of fault from a Poisson process. Then choose the targets in order of time, so that
+        each fault hits a node or link that works at that time.
+        """
         hits: dict[str, Callable[[float, Stream], None]] = {
             "link_flaps_per_s": self._flap,
             "crashes_per_s": self._crash,
@@ -167,6 +176,7 @@ class _Writer:
         return sorted(self.events, key=lambda event: event.t)
 
     def _works(self, node: str, t: float) -> bool:
+        """Whether a node is up at time t: it has not failed for good, and any crash in this storm is repaired by then."""
         return node not in self.down and self.repaired.get(node, 0.0) <= t
 
     def _at(self, node: str) -> tuple[float, float, float]:
@@ -245,7 +255,11 @@ class _Writer:
             self.events.append(event)
 
     def _join(self, t: float, stream: Stream) -> None:
-        """Add a node near a random working node, and link the two unless links are derived from positions."""
+        """Add a node near a random working node at time t.
+
+        If links follow from positions, it is put between that node and one of its neighbours, if there is one. Otherwise
+        it gets links to that node and to some of its neighbours.
+        """
         by_place, reach = self.registry.by_place, self.registry.network.range_m or inf
         first = self._pick(stream, self.nodes, lambda v: self._works(v, t) and self._at(v)[2] < reach)
         # Joins stop at a server's node limit. Memory must not decide here, because a run is the same on every machine.

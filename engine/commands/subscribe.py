@@ -30,11 +30,13 @@ class _Subscription(Request):
         registry.subscribe(self.node, self.subject, self.on)
 
     def check_state(self, simulation: World, path: str) -> None:
+        """Also raise ScenarioError if the protocol's tables have no room for one more subscription."""
         super().check_state(simulation, path)
         if self.on:
             simulation.check_records()
 
     def ask(self, simulation: World, v: int, number: int) -> None:
+        """Make node v subscribe to, or unsubscribe from, the channel or filter with this number."""
         simulation.subscribe(v, number, self.on)
 
 

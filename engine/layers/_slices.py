@@ -10,7 +10,7 @@ from operator import lt
 
 
 def same_entries(row: list[int], begin: int, other: list[int], other_begin: int, count: int) -> bool:
-    """Whether two rows have the same `count` entries from these indices on."""
+    """Whether the `count` entries of `row` from index `begin` equal those of `other` from index `other_begin`."""
     return row[begin : begin + count] == other[other_begin : other_begin + count]
 
 

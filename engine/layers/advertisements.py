@@ -44,7 +44,10 @@ class Adv(NamedTuple):
 
 
 def overlaps(st: Any, keys: int, f: int) -> bool:
-    """Whether filter f can match an event with these keys, which are given as bits."""
+    """Whether filter f can match an event whose attribute hashes (keys) are in the bit set `keys`.
+
+    A key is stored as the bit with the index key % BITS, so the answer may be a false positive.
+    """
     return key_of(st, f) != NONE and keys >> key_of(st, f) % BITS & 1 == 1
 
 
@@ -61,7 +64,10 @@ def is_advertised_behind(st: Any, v: int, j: int, f: int) -> bool:
 
 
 def advertise(st: Any, net: Net, v: int, event: int) -> bool:
-    """Add the keys of an event to v's advertisement, and return whether all of them are already established."""
+    """Add the attribute hashes (keys) of an event to publisher v's advertisement, and spread it if it has grown.
+
+    Return whether all these keys are established: advertised long enough ago for the subscriptions to have arrived.
+    """
     table, keys = st.filters, 0
     for i in range(len(st.content.keys[event])):
         if st.content.keys[event][i] != NONE:

@@ -106,12 +106,16 @@ def hello(st: AodvState, net: Net, v: int) -> None:
 
 
 def on_hello(st: AodvState, net: Net, v: int, j: int, m: Hello) -> None:
+    """Store a one-hop route to the sender of a HELLO, unless that neighbour is blacklisted."""
     if admit(st, net, v, j):
         learn(st, net, v, j, st.aodv.peer[v][j], m.number, 1, HELLO_LOSS * st.par.hello_s)
 
 
 def clean(st: AodvState, net: Net, v: int) -> None:
-    """Delete expired routes, and repair what only a memory fault writes: times too far ahead, and endless waits."""
+    """Delete node v's expired routes, and repair entries that only memory corruption can have written.
+
+    Such entries are timestamps too far in the future, and events or route discoveries that would wait forever.
+    """
     a, now = st.aodv, net.now()
     horizon = now + delete_s(st)
     if a.reboot_s[v] > now:
@@ -210,7 +214,7 @@ def on_data_back(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
 
 
 def diameter_needed(demand: Demand) -> int:
-    """Return the automatic value of `diameter`, in hops.
+    """Return the automatic value of the parameter `diameter`, which is the hop limit of routes.
 
     No route passes a node twice, and in a large network routes are much shorter than that bound.
     """
@@ -227,7 +231,11 @@ def factor_needed(demand: Demand) -> int:
 
 
 def events_waiting(demand: Demand) -> int:
-    """Return the automatic size of the store: an entry for each subscriber and each event published during a search."""
+    """Return the automatic size of the store in which events wait for a route.
+
+    It has an entry for each subscriber and each event published during the longest route discovery, up to a total of
+    MOST_STORED entries in the network.
+    """
     subscribers = min(demand.subscriptions, demand.nodes + demand.joins)
     factor = max(demand.params["timeout_factor"], factor_needed(demand))
     wait_s = SEARCH_S * factor + subscribers * SEARCH_REQUESTS / RREQ_RATELIMIT

@@ -57,7 +57,10 @@ def abandon_search(st: AodvState, v: int, w: int) -> None:
 
 
 def is_due(st: AodvState, net: Net, v: int, w: int, radius: int) -> bool:
-    """Whether a timeout belongs to the present search for w, and not to an earlier one."""
+    """Whether a timer message with this hop radius belongs to v's current route discovery for w, and its time has come.
+
+    Timers cannot be cancelled, so a timer of an earlier discovery may still fire.
+    """
     return w != NONE and radius > 0 and st.aodv.radius[v][w] == radius and st.aodv.due_s[v][w] <= net.now()
 
 
@@ -86,7 +89,7 @@ def ring_traversal_s(st: AodvState, radius: int) -> float:
 
 
 def on_wait(st: AodvState, net: Net, v: int, j: int, m: Wait) -> None:
-    """Handle a request that got no reply: widen the search, then repeat it network-wide, and finally abandon it."""
+    """Handle a route request that got no reply: widen its radius, then repeat it network-wide, and finally give up."""
     a, w = st.aodv, m.target
     if not is_due(st, net, v, w, m.radius):
         return

@@ -45,7 +45,10 @@ def delete_s(st: AodvState) -> float:
 
 
 def is_rebooting(st: AodvState, net: Net, v: int) -> bool:
-    """§6.13: whether v has lost its memory, and waits until no route leads through it. The first call starts the wait."""
+    """Whether v is in the waiting period after a reboot, which lets old routes through v expire (§6.13).
+
+    The first call after v has lost its memory starts that period. The very first power-on has no waiting period.
+    """
     a = st.aodv
     if a.reboot_s[v] == NEVER:
         a.reboot_s[v] = net.now() if a.has_run[v] == 1 else NEVER / 2
@@ -145,7 +148,10 @@ def send_waiting(st: AodvState, net: Net, v: int, w: int) -> None:
 
 
 def is_silent(st: AodvState, net: Net, v: int, j: int) -> bool:
-    """§6.9, §6.10: whether v sends events to a neighbour, which must then send hellos, and hears nothing from it."""
+    """Whether the neighbour at slot j has timed out (§6.9, §6.10).
+
+    Only a neighbour to which v has recently sent events can time out, because only such a neighbour must send hellos.
+    """
     is_active = is_within(net, st.aodv.sent_s[v][j], ACTIVE_ROUTE_S)
     return is_active and not is_within(net, st.aodv.heard[v][j], HELLO_LOSS * st.par.hello_s)
 
@@ -163,7 +169,7 @@ def admit(st: AodvState, net: Net, v: int, j: int) -> bool:
 
 
 def on_echo(st: AodvState, net: Net, v: int, j: int, m: Echo) -> None:
-    """Take the sender off the blacklist, and answer a request. Only a neighbour that has just heard v sends an ECHO."""
+    """Take the sender off the blacklist, because its ECHO proves that the link works both ways. Answer a request."""
     st.aodv.heard[v][j], st.aodv.failed_s[v][j] = net.now(), NEVER
     if m.reply == 0:
         net.unicast(v, j, Echo(1))
@@ -180,7 +186,10 @@ def break_link(st: AodvState, net: Net, v: int, j: int) -> None:
 
 
 def give_up(st: AodvState, net: Net, v: int, w: int, size: int) -> int:
-    """Invalidate the route to w, and list w for the next RERR if the route has precursors. Return the list's new size."""
+    """Invalidate v's route to w, and append w to the list for the next route error (RERR) if other nodes use the route.
+
+    `size` is the current length of that list, `lost[v]`. Return its new length.
+    """
     a = st.aodv
     a.next[v][w], a.until[v][w] = NONE, net.now()
     if is_within(net, a.used_s[v][w], ACTIVE_ROUTE_S):
@@ -190,7 +199,7 @@ def give_up(st: AodvState, net: Net, v: int, w: int, size: int) -> int:
 
 
 def on_rerr(st: AodvState, net: Net, v: int, j: int, m: Rerr) -> None:
-    """Invalidate the listed routes that lead through the sender, and report them to their precursors."""
+    """Handle a route error: invalidate the listed routes that lead through its sender, and tell the nodes that use them."""
     st.aodv.heard[v][j] = net.now()
     size = 0
     for i in range(m.size):

@@ -61,7 +61,10 @@ LEASES = (
 
 
 def basis_changed(wants: Column[int], truth: Any) -> bool:
-    """Return whether the tree or the subscriptions have changed, and copy `wants` to `truth.pubsub.wants`. For judges."""
+    """Return whether the tree or the subscriptions have changed, so that a judge must recompute the correct routes.
+
+    `wants` has the channels that each node subscribes to. The call saves a copy in `truth` for the next comparison.
+    """
     known, changed = truth.pubsub.wants, bool(truth.changed[0])
     for v in range(len(wants)):
         if known[v] != wants[v]:

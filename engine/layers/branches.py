@@ -23,7 +23,10 @@ class Sides(NamedTuple):
 
 
 def update(st: Any, truth: Any) -> bool:
-    """Recompute the correct channel sets if the tree or the subscriptions have changed, and return whether they have."""
+    """Recompute the ground truth: the channels with subscribers inside and outside each node's subtree (see `Sides`).
+
+    Return False, and do nothing, if neither the tree nor the subscriptions have changed.
+    """
     right, order, parent = truth.pubsub, truth.order, truth.parent
     wants, inside, outside, once, twice = right.wants, right.inside, right.outside, right.once, right.twice
     if not basis_changed(st.pubsub.wants, truth):
@@ -66,7 +69,7 @@ def wrong(st: Any, truth: Any, v: int) -> int:
 
 
 def entry(st: Any, truth: Any, v: int, c: int, j: int) -> bool:
-    """Whether v's entry for channel c and slot j is incorrect."""
+    """Whether v is wrong about whether channel c has subscribers behind its neighbour at slot j."""
     return bool((st.pubsub.behind[v][j] ^ behind(truth, v, j)) >> c & 1)
 
 

@@ -25,7 +25,7 @@ FULL = TooSmall(parameter="records")
 
 
 def place_of(table: Any, v: int, s: int, f: int) -> int:
-    """Return the index at which the pair (s, f) is or belongs in v's sorted table, by binary search."""
+    """Return the index at which (subscriber s, filter f) is or belongs in broker v's sorted table, by binary search."""
     who, low, high = table.who[v], 0, end_of_records(table, v)
     while low < high:
         k = (low + high) // 2
@@ -37,7 +37,7 @@ def place_of(table: Any, v: int, s: int, f: int) -> int:
 
 
 def places_of(table: Any, v: int, s: int) -> range:
-    """Return the indices of the pairs of subscriber s in v's table."""
+    """Return the indices of subscriber s's entries in broker v's sorted table of (subscriber, filter) pairs."""
     return range(place_of(table, v, s, 0), place_of(table, v, s + 1, 0))
 
 
@@ -48,7 +48,7 @@ def has_filter(table: Any, v: int, s: int, f: int) -> bool:
 
 
 def has_same_records(table: Any, v: int, w: int) -> bool:
-    """Whether brokers v and w have the same pairs at the same indices. For judges."""
+    """Whether brokers v and w have identical tables of (subscriber, filter) pairs."""
     end = end_of_records(table, v)
     return (
         end == end_of_records(table, w)
@@ -58,7 +58,7 @@ def has_same_records(table: Any, v: int, w: int) -> bool:
 
 
 def is_sorted(table: Any, v: int) -> bool:
-    """Whether the pairs are in order. Only a memory fault can disorder them."""
+    """Whether broker v's (subscriber, filter) pairs are in ascending order. Only memory corruption can disorder them."""
     who, k, end = table.who[v], 0, end_of_records(table, v)
     while k < end:
         first, k = k, end_of_run(who, k, end)
@@ -68,9 +68,10 @@ def is_sorted(table: Any, v: int) -> bool:
 
 
 def own_in_order(table: Any, v: int, s: int) -> int:
-    """Count how many of v's first pairs of subscriber s equal the first filters of s, in the same ascending order.
+    """Return the length of the common prefix of subscriber s's own filters and the filters that broker v stores for s.
 
-    Filters are numbered at first use, so this often covers all of them, and saves a binary search for each.
+    The prefix also ends where the filters stop ascending. Filters are numbered at first use, so it often covers all of
+    them, and callers then need no binary search for each filter.
     """
     who, filters, own, before = table.who[v], table.filters[v], table.own[s], NONE
     first = place_of(table, v, s, 0)
@@ -86,7 +87,10 @@ def own_in_order(table: Any, v: int, s: int) -> int:
 
 
 def set_filter(table: Any, v: int, s: int, f: int, on: int) -> bool:
-    """Add the pair (s, f) to v's table if `on` is 1, or remove it if `on` is 0. Return whether the table has changed."""
+    """Add (subscriber s, filter f) to broker v's sorted table if `on` is 1, or remove it if `on` is 0.
+
+    Return whether the table has changed. If the table has no room for the pair, it is marked as full.
+    """
     if has_filter(table, v, s, f) == (on == 1):
         return False
     who, filters, k, end = table.who[v], table.filters[v], place_of(table, v, s, f), end_of_records(table, v)
@@ -108,7 +112,7 @@ def clear_filters(table: Any, v: int, s: int) -> None:
 
 
 def remove_places(table: Any, v: int, first: int, count: int) -> None:
-    """Remove `count` pairs from index `first` on, and close the gap."""
+    """Remove `count` (subscriber, filter) pairs from broker v's table, from index `first` on, and close the gap."""
     who, filters, end = table.who[v], table.filters[v], end_of_records(table, v) - count
     move_entries(who, first + count, first, end - first)
     move_entries(filters, first + count, first, end - first)

@@ -163,7 +163,7 @@ def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> bool:
 
 
 def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
-    """Add to `wrong` the reachable subscribers that each node's events would miss, and those that have unsubscribed."""
+    """Add to `wrong[x]` the reachable subscribers that x's events would miss, and ex-subscribers that x still lists."""
     routes = st.routes
     find_equal_tables(st, truth)
     for s in range(st.env.n):
@@ -178,7 +178,10 @@ def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
 
 
 def find_equal_tables(st: RoutesState, truth: Any) -> None:
-    """Set `truth.spare[n + x]` to a broker with the same records as broker x. Usually all brokers have the same records."""
+    """Group the brokers whose subscription tables are identical, so that the judge examines such a table only once.
+
+    The scratch entry `truth.spare[n + x]` gets the representative of broker x. Usually all brokers have the same table.
+    """
     routes, first = st.routes, NONE
     for x in range(st.env.n):
         if st.overlay.brokers[x] == 1:
@@ -188,9 +191,10 @@ def find_equal_tables(st: RoutesState, truth: Any) -> None:
 
 
 def count_misses(st: RoutesState, truth: Any, s: int, wrong: Any) -> None:
-    """Add 1 to `wrong` for each node whose events would miss subscriber s.
+    """Add 1 to `wrong[x]` for each node x whose events would miss subscriber s.
 
-    The result is that of `is_cut_off` or `is_wrong`, but shared routes and equal tables are examined only once.
+    The result is that of `is_cut_off` or `is_wrong`, but shared routes and equal tables are examined only once. For this,
+    the scratch entry `spare[x]` holds x's next hop to s, and `spare[n + x]` a broker with the same table as x.
     """
     n, leader, spare, home = st.env.n, truth.overlay.leader, truth.spare, broker_of(st, truth, s)
     for x in range(n):
@@ -214,7 +218,10 @@ def is_cut_off(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
 
 
 def is_wrong(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
-    """Whether broker x has incorrect filters of subscriber s, or no route to it. `home` is the broker of s."""
+    """Whether broker x stores incorrect filters for subscriber s, or has no route to it. `home` is the broker of s.
+
+    The result is False if x is no broker, if s has failed, or if x and `home` are not in the same tree of brokers.
+    """
     leader, routes = truth.overlay.leader, st.routes
     if home == NONE or st.overlay.brokers[x] == 0 or leader[x] != leader[home] or truth.alive[s] == 0:
         return False

@@ -93,7 +93,10 @@ def is_recent(st: OverlayState, net: Net, t: float) -> bool:
 
 
 def pulse(st: OverlayState, net: Net, v: int) -> None:
-    """Every period: drop silent children and brokers. A leader, or a broker that has lost its leader, begins a round."""
+    """Every heartbeat period: drop the children that have fallen silent and, at a client, a silent broker.
+
+    The leader broadcasts a heartbeat with a new round number. A broker that hears no new rounds becomes a leader too.
+    """
     o = st.overlay
     for j in range(len(o.peer[v])):
         if not is_recent(st, net, o.heard[v][j]):
@@ -151,7 +154,11 @@ class Leaders(NamedTuple):
 
 
 def find_leaders(st: OverlayState, truth: Any) -> bool:
-    """Compute the correct leader of each live broker that has none in `truth` yet. Return whether there was any."""
+    """Fill in the ground truth `truth.overlay.leader` where it is missing, and return whether anything was missing.
+
+    A broker's correct leader is the smallest broker that it can reach through other brokers. A depth-first search from
+    each such broker `top` labels them, with `waiting` as its stack.
+    """
     leader, waiting, brokers, found = truth.overlay.leader, truth.spare, st.overlay.brokers, False
     for top in range(st.env.n):
         if brokers[top] == 1 and truth.alive[top] and leader[top] == NONE:
@@ -178,7 +185,7 @@ def broker_of(st: OverlayState, truth: Any, x: int) -> int:
 
 
 def judge(st: OverlayState, truth: Any, wrong: Any) -> None:
-    """Add each node's errors to `wrong`: its leader, parents that do not lead to the leader, and its child flags.
+    """Add to `wrong[x]` the errors of each broker x: a wrong leader, parents that miss the leader, and wrong child flags.
 
     A client is wrong if it has no broker although a broker is in range.
     """

@@ -71,7 +71,7 @@ def covers(st: Any, f: int, other: int) -> bool:
 
 
 def key_of(st: Any, f: int) -> int:
-    """Return the key of filter f, which is the hash under which it is stored, or NONE if there is no such filter."""
+    """Return the attribute hash (key) under which filter f is stored, or NONE if there is no such filter."""
     if 0 <= f < len(st.content.filter_keys):
         key: int = st.content.filter_keys[f][0]
         return key

@@ -129,7 +129,11 @@ def is_other(v: int, w: int) -> bool:
 
 
 def next_peer(st: ChordState, v: int, goal: int) -> int:
-    """Return v's next hop towards the first peer at or after the id `goal`, or v if it is that peer itself."""
+    """Return v's next hop towards the peer that is responsible for the id `goal`, or v if it is responsible itself.
+
+    The responsible peer is the first at or after `goal` on the Chord circle. The next hop is v's farthest finger that lies
+    before `goal`, or else its successor.
+    """
     c, here, before = st.chord, id_of(v), id_of(st.chord.predecessor[v])
     if ahead(before, goal) <= ahead(before, here):
         return v
@@ -175,13 +179,17 @@ def stabilise(st: ChordState, net: RoutedNet, v: int) -> None:
 
 
 def on_notify(st: ChordState, net: RoutedNet, v: int, j: int, m: Notify) -> None:
+    """Answer a peer that takes v for its successor with v's predecessor, and consider that peer as a neighbour."""
     if is_other(v, m.sender):
         net.send(v, Here(m.sender, v, st.chord.predecessor[v]))
         meet(st, v, m.sender, net.now())
 
 
 def on_here(st: ChordState, net: RoutedNet, v: int, j: int, m: Here) -> None:
-    """Record the sender. If its predecessor would be a closer successor, notify that peer, which answers if it is alive."""
+    """Handle a peer's answer (HERE): consider the peer as v's successor or predecessor.
+
+    If the peer's own predecessor would be a closer successor, v notifies that node, which answers if it is alive.
+    """
     if is_other(v, m.sender):
         meet(st, v, m.sender, net.now())
         here = id_of(v)
@@ -222,7 +230,10 @@ def fix_fingers(st: ChordState, net: RoutedNet, v: int) -> None:
 
 
 def set_fingers(st: ChordState, net: RoutedNet, v: int, k: int, w: int) -> None:
-    """Set the k-th finger to peer w, and the following fingers up to w's id too. Then send a FIND for the next finger."""
+    """Store peer w as v's k-th finger, and as each following finger whose target id, id + 2^k, does not lie beyond w.
+
+    Then send a lookup (FIND) for the next finger. The answer calls this function again.
+    """
     here = id_of(v)
     while k < BITS:
         if ahead(here, id_of(w)) < 1 << k:
@@ -297,7 +308,10 @@ def update(st: ChordState, truth: Any) -> bool:
 
 
 def wrong(st: ChordState, truth: Any, v: int) -> int:
-    """Count the incorrect fingers of node v, plus 1 if its predecessor is incorrect."""
+    """Count the incorrect fingers of node v, plus 1 if its predecessor is incorrect.
+
+    Finger k is correct if it is reachable, and id + 2^k lies after that peer's true predecessor and not after the peer.
+    """
     c, here, before = st.chord, id_of(v), truth.chord.before
     count = int(c.predecessor[v] != before[v])
     for k in range(BITS):

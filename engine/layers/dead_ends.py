@@ -28,7 +28,11 @@ TURNED_AFTER = Int("Highest event routed when a route turned away", NONE, LARGES
 
 
 def turn(st: RoutesState, v: int, s: int, j: int) -> None:
-    """Change v's route to subscriber s to slot j. Events that were sent on the old route may still come back."""
+    """Change broker v's next hop to subscriber s to slot j.
+
+    Events that were sent to the old next hop may still come back unacknowledged. So `turned_after` records the highest
+    publication number so far for that neighbour, by which `on_lost_pub` recognises them.
+    """
     routes, y = st.routes, st.routes.next[v][s]
     if y not in (j, NONE) and st.overlay.peer[v][y] != s:  # `pub_back` keeps the events for that neighbour
         routes.turned_after[v][y] = routes.highest[v]
@@ -62,7 +66,11 @@ def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
-    """Forward an event that came from slot j, and keep it for the subscribers whose routes end here."""
+    """Forward an event that came from slot j (NONE: from v itself), and store it for subscribers that it cannot reach.
+
+    Besides subscribers without a route, these are subscribers with a dead end: a neighbour whose own route to them leads
+    back to v. The event is lost there if v would send it to that neighbour, or if it came from there and stops at v.
+    """
     routes = st.routes
     routes.highest[v] = max(routes.highest[v], m.publication)
     route(st, net, v, j, m)
@@ -81,7 +89,11 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def _may_have_dead_end(st: RoutesState, v: int) -> bool:
-    """Whether v has to search its records for dead ends. With fewer records than nodes, that is cheaper than this test."""
+    """Return False if broker v certainly knows no neighbour whose route to a subscriber leads back to v (a dead end).
+
+    This only saves a search of v's subscriptions. If they are fewer than the nodes, that search is cheaper than the check,
+    so the result is True without checking.
+    """
     if end_of_records(st.routes, v) < st.env.n:
         return True
     for _ in where_not(st.routes.dead_end[v], NONE):
@@ -98,7 +110,7 @@ def is_matched(st: RoutesState, v: int, s: int, event: int) -> bool:
 
 
 def on_lost_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
-    """Keep an event that slot j did not acknowledge.
+    """Store an event that the neighbour at slot j did not acknowledge, so that it can be sent again later.
 
     If routes have turned away from slot j since the event was sent, it is kept for every matching subscriber.
     """

@@ -49,7 +49,10 @@ REMEMBER_S = remember_for(30.0, CROSSINGS)
 
 
 def is_new(st: Any, net: Net, table: Any, v: int, publication: int) -> bool:
-    """Record a publication at node v, and return whether v did not remember it. `table` is the state of the layer."""
+    """Record a publication at node v, and return whether v did not remember it. `table` is the state of the layer.
+
+    An entry older than `remember_s` counts as forgotten. A new entry overwrites the oldest entry of the ring buffer.
+    """
     served, served_at = table.served[v], table.served_at[v]
     for k in range(len(served)):
         if served[k] == publication and net.now() - served_at[k] > st.par.remember_s:

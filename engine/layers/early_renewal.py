@@ -29,7 +29,11 @@ RENEWALS_LEFT = Int("early renewals left", 0, MOST_RENEWALS, needs=EARLY_RENEWAL
 
 
 def renews_early(st: Any, v: int) -> bool:
-    """Whether node v renews in this clean period. Call it once per period, and only if `early_renewals` is above 0."""
+    """Return whether node v renews its subscriptions now, before the lease ends, because its ring positions have changed.
+
+    A change starts a countdown of `early_renewals` calls that return True. Call this once per clean period, and only if
+    `early_renewals` is above 0.
+    """
     known, left = st.pubsub.ring_checksum[v], st.pubsub.renewals_left[v]
     checksum = st.ring.length[v]
     for k in own(st, v):

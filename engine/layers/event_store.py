@@ -34,7 +34,10 @@ STORE = Param(
 
 
 def keep(table: Any, v: int, channel: int, publication: int, s: int) -> None:
-    """Keep an event for subscriber s. Only if the store is full does it replace the oldest event."""
+    """Store a publication at node v for later delivery to subscriber s, unless it is already stored for s.
+
+    The store is a ring buffer. If it is full, the oldest event is overwritten, and that counts as an overflow.
+    """
     for k in where(table.kept[v], publication):
         if table.owed[v][k] == s:
             return

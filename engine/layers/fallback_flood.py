@@ -29,7 +29,11 @@ class Flood(NamedTuple):
 
 
 def remember(st: Any, net: Net, v: int, publication: int) -> tuple[int, bool]:
-    """Record a publication in v's memory. Return its index, or NONE if the memory is full, and whether it is new."""
+    """Record a publication in v's table for duplicate detection. Return (its index, whether it is new).
+
+    A new publication takes a free entry, or else the oldest entry. If all entries are too recent to be overwritten, the
+    index is NONE.
+    """
     seen, seen_at, free = st.pubsub.seen[v], st.pubsub.seen_at[v], NONE
     oldest = net.now() - PROTECTED * st.par.remember_s
     for k in range(st.par.memory):
@@ -64,6 +68,10 @@ def flood(st: Any, net: Net, v: int, c: int, publication: int, hops: int) -> boo
 
 
 def on_flood(st: Any, net: Net, v: int, j: int, m: Flood) -> None:
+    """Deliver a flooded publication if it is new and v subscribes, and rebroadcast it once, within a limit of n hops.
+
+    Do nothing if v's table for duplicate detection has no room for it.
+    """
     k, is_new = remember(st, net, v, m.publication)
     if k != NONE and is_new and st.pubsub.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)

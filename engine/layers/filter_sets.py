@@ -57,10 +57,10 @@ def replace_filters(table: Any, v: int, s: int, bits: int, size: int, further: I
 
 
 def copy_own(table: Any, v: int) -> None:
-    """Make v's records of itself equal to its own subscriptions.
+    """Update the entries that broker v has for itself in its (subscriber, filter) table to match its own subscriptions.
 
-    Each insertion shifts the rest of the table, so the correct records stay. A table that a fault may have damaged is
-    cleared of v's records instead.
+    Each insertion shifts the rest of the table, so entries that are already correct are kept. If the table may be corrupt
+    or would overflow, or if it has several entries too many, all of v's entries are removed and inserted again.
     """
     first, count, correct = place_of(table, v, v, 0), len(places_of(table, v, v)), 0
     added = table.owned[v] - count

@@ -108,13 +108,18 @@ def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_pub_once(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:
-    """Call `on_pub`, but do not forward an event twice. An event arrives twice only while the tree has cycles."""
+    """Handle an event with `on_pub`, but drop a copy that v has already forwarded, which happens while the tree has cycles.
+
+    Injected events all have the number 0, so they are never dropped as copies. Beyond their limit, they get the maximum hop
+    count, so that they are delivered but not forwarded.
+    """
     repeated = is_tree(st, v, j) and was_forwarded(st.filters, v, m.publication)
     if not is_copy(repeated, m.publication):
         on_pub(st, net, v, j, Pub(m.event, m.publication, st.env.n) if repeated else m)
 
 
 def on_pub(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:
+    """Deliver an event that came over a tree link if v subscribes to it, and forward it within a limit of n hops."""
     if not is_tree(st, v, j):
         return  # the tree is being repaired: nodes disagree about it
     if is_wanted(st, st.filters, v, m.event):
@@ -134,12 +139,15 @@ def forward(st: FiltersState, net: Net, v: int, back: int, m: Pub) -> None:
 
 
 def judge(st: FiltersState, truth: Truth, wrong: Any) -> None:
-    """Add each node's missing and stale records to `wrong`, without allowing for covering."""
+    """Add to `wrong` each node's missing and stale subscription records. A wider filter does not replace a missing one."""
     count_wrong(st, truth, wrong, 0)
 
 
 def count_wrong(st: FiltersState, truth: Truth, wrong: Any, covering: int) -> None:
-    """Add each node's missing and stale records to `wrong`. With `covering`, a filter that is covered is not missing."""
+    """Add to `wrong` each node's missing and stale subscription records.
+
+    If `covering` is 1, a filter is not missing where the node has recorded a wider filter for the same link.
+    """
     for who in range(st.env.n):
         if st.filters.owned[who] > 0 and truth.alive[who]:
             for node in range(st.env.n):
@@ -180,7 +188,7 @@ def slot_towards(truth: Truth, node: int, goal: int) -> int:
 
 
 def is_known(st: FiltersState, truth: Truth, node: int, j: int, f: int, covering: int) -> bool:
-    """Whether a node has a record of this filter behind slot j, or with `covering` of one that covers it."""
+    """Whether `node` has a record of filter f for the link at slot j or, if `covering` is 1, of a wider filter."""
     table, end = st.filters, end_of_records(st.filters, node)
     # Records mostly have the order in which the judge asks for them, so the search begins at the previous result.
     start = max(0, min(truth.spare[st.env.n + node], end))
@@ -212,7 +220,10 @@ def is_right(st: FiltersState, truth: Truth, node: int, k: int, count: int) -> b
 
 
 def is_own(st: Any, truth: Truth, who: int, f: int) -> bool:
-    """Whether a node subscribes to a filter. The entry after the previous result is tried first, to save a search."""
+    """Whether node `who` subscribes to filter f.
+
+    Callers mostly ask in table order, so the index after the previous hit is cached in `truth.spare` and tried first.
+    """
     table, k = st.filters, truth.spare[st.env.n + who]
     if not (0 <= k < table.owned[who] and table.own[who][k] == f):
         k = find_own(table, who, f)
@@ -232,6 +243,7 @@ def table(st: Any, v: int, event: int, now: float) -> dict[str, Any]:
     """Return the inspector's table of node v's records, with those that match the event first."""
 
     def cells(k: int) -> tuple[Any, ...]:
+        """Return the extra cell of record k: the neighbour that leads towards its subscriber."""
         j = st.filters.towards[v][k]
         return (NONE if j == NONE else st.hood.peer[v][j],)
 

@@ -44,9 +44,11 @@ def offer(hood: Hood, v: int, j: int) -> tuple[int, int, int]:
 
 
 def valid_parent(hood: Hood, v: int, n: int) -> int:
-    """Return the slot of v's parent, or NONE if v cannot keep it.
+    """Return the slot of v's parent in its group's spanning tree, or NONE if v cannot keep that parent.
 
-    A frozen parent must have a smaller label than v, which breaks cycles.
+    The link must be in use, the parent's group must be named after a node smaller than v, and its depth must be below the
+    number of nodes n. A parent that waits to change its label (FROZEN or READY) must also have a smaller label
+    (group, branch, depth) than v, which breaks cycles.
     """
     j = hood.via[v]
     if (
@@ -63,7 +65,11 @@ def valid_parent(hood: Hood, v: int, n: int) -> int:
 
 
 def follow_parent(hood: Hood, v: int, n: int) -> None:
-    """Take the label that the parent offers, but freeze the subtree first if that label is larger."""
+    """Update v's label (group, branch, depth) in its group's spanning tree from its parent. n is the number of nodes.
+
+    A label that shrinks is taken at once. Before a label may grow, v must be sure not to take a descendant as its parent:
+    it becomes FROZEN, waits until its children are READY and its parent is no longer frozen, and only then relabels.
+    """
     j = valid_parent(hood, v, n)
     label, offered = (hood.group[v], hood.branch[v], hood.depth[v]), offer(hood, v, j)
     is_parent_frozen = j != NONE and hood.heard_status[v][j] <= READY
@@ -88,7 +94,11 @@ def follow_parent(hood: Hood, v: int, n: int) -> None:
 
 
 def may_join(hood: Hood, v: int, j: int, n: int) -> bool:
-    """Whether the neighbour behind slot j is a better parent for v, and has room for it."""
+    """Whether v may take the neighbour at slot j as its new parent in the group's spanning tree. n is the number of nodes.
+
+    The neighbour must be in a smaller group, or in a smaller branch of v's group, and have room for the link. It must not
+    be v's parent or child already, and neither node may be waiting to change its label (FROZEN or READY).
+    """
     group, status = hood.heard_group[v][j], hood.heard_status[v][j]
     if hood.candidate[v][j] == 0 or group == NONE or min(status, hood.status[v]) <= READY:
         return False
@@ -100,7 +110,11 @@ def may_join(hood: Hood, v: int, j: int, n: int) -> bool:
 
 
 def standing(hood: Hood, v: int, most: int) -> tuple[int, bool]:
-    """Return the status that v should have, and whether an unused link leads to another group or branch."""
+    """Return the status that v should announce, and whether an unused link leads to another group or branch.
+
+    Below the limit of `most` tree links, the status is OPEN, or RESERVED if a neighbour of a larger group may want to join.
+    At the limit it is FULL, or PRESSED if such a neighbour has waited long. FROZEN and READY stay as they are.
+    """
     in_tree, has_outsider, differs = 0, False, False
     for j in range(hood.degree[v]):
         group = hood.heard_group[v][j]
@@ -118,7 +132,11 @@ def standing(hood: Hood, v: int, most: int) -> tuple[int, bool]:
 
 
 def is_settled(hood: Hood, v: int, n: int, most: int) -> bool:
-    """Whether v keeps its label, status and parent for as long as its neighbours do."""
+    """Whether v's state in its group's spanning tree is a fixed point: it stays the same as long as the neighbours' does.
+
+    That requires no better parent, and a label, status and wait counter that equal what v would compute next. n is the
+    number of nodes, and `most` the limit on a node's links.
+    """
     if hood.group[v] == NONE:
         return True
     if hood.has_news[v] == 1:  # the neighbours may not have heard it yet

@@ -66,7 +66,7 @@ def is_lone(st: ZonesState, v: int) -> bool:
 
 
 def stays(st: ZonesState, v: int, k: int) -> bool:
-    """Whether there is a k-th contact, and it is not leaving."""
+    """Whether entry k of v's contact table holds a peer, and that peer has not announced that it is leaving."""
     return st.zones.contact[v][k] != NONE and st.zones.contact_held[v][k][LEAVES] == 0
 
 
@@ -119,7 +119,10 @@ def vacate(st: ZonesState, v: int, k: int) -> None:
 
 
 def gap_at(st: ZonesState, v: int, a: Area, d: int) -> int:
-    """Return the coordinate along edge d of v's zone `a` from which v knows no adjacent zone, or NONE if it knows all."""
+    """Return the first coordinate along edge d of v's zone `a` at which v knows no adjacent zone.
+
+    The result is NONE if known zones line the whole edge, or if the edge lies on the border of the area.
+    """
     z, before = st.zones, NONE
     at, end = (a.top, a.bottom) if d < UP else (a.left, a.right)
     if a[d] == (SIDE if d & 1 else 0):
@@ -143,7 +146,11 @@ def flaws(st: ZonesState, v: int) -> int:
 
 
 def tidy(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Merge v's zones where they form rectangles, and list its neighbours as heirs, the smallest holding first."""
+    """Normalise the record of v's zones: merge zones that form a rectangle, and set its main zone, which has its position.
+
+    Then rebuild the list of heirs, the neighbours that take over if v is lost. They are sorted by the area that they hold,
+    then by id, with leaving neighbours last. Each iteration selects the next larger sort key.
+    """
     z, mine = st.zones, st.zones.held[v]
     while merge_pair(mine):
         pass
@@ -165,7 +172,10 @@ def tidy(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def send_row(st: ZonesState, net: RoutedNet, v: int, w: int, purpose: int, row: Ints) -> None:
-    """Send peer w a HOLD with the zones and heirs of a row."""
+    """Send peer w a HOLD message with the zones in `row`, and the neighbours that would inherit them (heirs).
+
+    `purpose` is TELLS, ASKS, GRANTS or GIVES.
+    """
     z, edges, numbers = st.zones, 4 * count(row), st.zones.spare[v]
     for i in range(edges):
         numbers[i] = row[FIRST_ZONE + i]
@@ -202,6 +212,6 @@ def announce(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def meet(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
-    """Ask w whether it is a neighbour, unless it is a contact already."""
+    """Send peer w a message with v's zones that asks for w's zones in return, unless w is already among v's contacts."""
     if 0 <= w < st.env.n and w != v and find_contact(st, v, w) == NONE:
         send_row(st, net, v, w, ASKS, st.zones.held[v])

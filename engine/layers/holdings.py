@@ -35,6 +35,7 @@ def heirs(row: Ints) -> int:
 
 
 def zone_at(row: Ints, i: int) -> Area:
+    """Return the i-th zone of a row, which stores each zone as four consecutive edge coordinates."""
     at = FIRST_ZONE + 4 * i
     return Area(row[at], row[at + 1], row[at + 2], row[at + 3])
 
@@ -152,7 +153,7 @@ def do_overlap(row: Ints, other: Ints) -> bool:
 
 
 def outer_edge(row: Ints, d: int) -> int:
-    """Return the coordinate of the outermost edge of a row's zones in direction d."""
+    """Return the coordinate of the outermost edge of a row's zones in direction d: LEFT, RIGHT, UP or DOWN (0 to 3)."""
     edge = 0 if d & 1 else SIDE
     for i in range(count(row)):
         at = row[FIRST_ZONE + 4 * i + d]
@@ -161,7 +162,7 @@ def outer_edge(row: Ints, d: int) -> int:
 
 
 def lies_behind(row: Ints, other: Ints, d: int) -> bool:
-    """Whether a zone of the other row lies behind the outer edge d of this row."""
+    """Whether a zone of the row `other` borders on the outermost edge of `row`'s zones in direction d."""
     edge = outer_edge(row, d)
     for i in range(count(row)):
         a = zone_at(row, i)
@@ -172,9 +173,9 @@ def lies_behind(row: Ints, other: Ints, d: int) -> bool:
 
 
 def covered_until(row: Ints, a: Area, d: int, at: int) -> int:
-    """Return how far along edge d of `a` the row's zone reaches that borders on it at the coordinate `at`.
+    """Find the zone in `row` that borders on edge d of rectangle `a` at the coordinate `at` along that edge.
 
-    If the row has no such zone, the result is `at`.
+    Return the coordinate at which that zone ends along the edge, or `at` if there is no such zone.
     """
     begin = UP if d < UP else 0
     for i in range(count(row)):

@@ -42,10 +42,10 @@ def next_slot(st: Any, v: int, goal: int) -> int:
 
 
 def candidate(st: Any, v: int, key: int, k: int) -> int:
-    """Return the k-th choice for the broker of a key, for k ≤ SIDES + n, or NONE.
+    """Return the k-th choice of router for storing the subscriptions with the hash `key`, for k ≤ SIDES + n, or NONE.
 
-    First comes the router of its zone, then the side neighbours, which have copies, then the following zones. Routers that
-    have joined have no zone. They are the last nodes, so counting down meets them before any client.
+    First comes the router of the key's zone, then its four neighbours, which have copies, then the following zones. Last
+    come routers that joined later and have no zone. They have the highest indices, so counting down meets them first.
     """
     routers: int = st.broker.routers[v]
     zone, rest = key % routers, k - SIDES - 1

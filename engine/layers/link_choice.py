@@ -42,7 +42,11 @@ def score(hood: Hood, v: int, j: int) -> int:
 
 
 def better_parent(hood: Hood, v: int, n: int) -> int:
-    """Return the slot of a better parent for v, or NONE. Links in use come first, then neighbours that have agreed."""
+    """Return the slot of the best neighbour that v may take as its new parent in the group's spanning tree, or NONE.
+
+    Links in use come first, then neighbours that want the link, then the smallest group and branch. An unused link is
+    considered only after v has waited for some periods. n is the number of nodes.
+    """
     is_patient = hood.waited[v] >= (LONG_PATIENCE if hood.status[v] <= FULL else PATIENCE)
     best, best_key = NONE, (0, 0, 0, 0)
     for j in range(hood.degree[v]):
@@ -55,7 +59,10 @@ def better_parent(hood: Hood, v: int, n: int) -> int:
 
 
 def need(hood: Hood, v: int, j: int, target: int) -> int:
-    """Return v's level of need for the link at slot j. `target` is the slot of the neighbour that v wants to join."""
+    """Return how much v needs the link at slot j, as a level from USELESS to NEW_PARENT; links with high levels are kept.
+
+    `target` is the slot of the neighbour that v wants as its new parent. `theirs` is 2 if the neighbour wants the link.
+    """
     if hood.theirs[v][j] != 2:
         return USELESS if hood.free[v][j] == 0 else FREE + hood.want[v][j]
     if j == target:
@@ -103,9 +110,11 @@ def keep_best(hood: Hood, v: int, target: int, most: int) -> int:
 
 
 def choose(hood: Hood, v: int, n: int, most: int, oldest: float) -> int:
-    """Choose v's links and parent, and write its hello to `outgoing`; returns the size of that list.
+    """Choose at most `most` links and a parent for v, write its next hello to `outgoing`, and return the hello's length.
 
-    The hello asks the neighbour that v wants to join, but v drops a link for it only after it has agreed.
+    n is the number of nodes, and neighbours last heard before the time `oldest` are left out. The hello lists each
+    neighbour as 2·node, plus 1 if v wants the link, and ends with six fields about v's group. It asks the neighbour that v
+    wants as its parent, but v drops another link for that neighbour only after it has agreed.
     """
     before = (hood.group[v], hood.branch[v], hood.depth[v], hood.status[v])
     follow_parent(hood, v, n)

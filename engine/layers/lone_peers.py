@@ -13,7 +13,10 @@ ALONE = Input("searches without a contact", 0, SEARCHES)
 
 
 def counted(alone: int, is_alone: bool) -> int:
-    """Return the count of unsuccessful searches after one more search. At SEARCHES, the peer should ask all nodes."""
+    """Return the new count of consecutive searches that found no peer; `alone` is the count so far.
+
+    The count cycles from 1 to SEARCHES, at which the peer should ask all nodes. It is 0 once the peer is not alone.
+    """
     return alone % SEARCHES + 1 if is_alone else 0
 
 

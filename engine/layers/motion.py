@@ -31,7 +31,10 @@ class MotionState(HoodState, Protocol):
 
 
 def watch_links(st: MotionState, net: Net, v: int) -> None:
-    """Every hello period: note a change of links, and forget old ones."""
+    """Every hello period: record the time if v's set of links has changed, and forget changes older than `restless_s`.
+
+    The set is compared by a checksum. Changes in quick succession count as one.
+    """
     changed, now, links = st.motion.changed[v], net.now(), 0
     for j in slots(st, v):
         if st.hood.up[v][j] == 1:
@@ -55,7 +58,7 @@ def is_restless(st: MotionState, v: int, now: float) -> bool:
 
 
 def takes_turn(st: MotionState, net: Net, v: int) -> bool:
-    """Whether a higher layer's timer should act now: always at a calm node, and with probability 1/SLOWER otherwise."""
+    """Whether a higher layer's periodic rule should run now. If v's links keep changing, the chance is 1/SLOWER."""
     return not is_restless(st, v, net.now()) or net.uniform(v) * SLOWER < 1.0
 
 

@@ -22,7 +22,10 @@ def _keep_s(demand: Demand) -> int:
 
 
 def _buffer(demand: Demand) -> int:
-    """Return the automatic `buffer`: the messages of `keep_s`, and as many older messages from a neighbour."""
+    """Return the automatic size of a node's message buffer: twice the publications within `keep_s`, but at most all.
+
+    The second half is for older messages that a neighbour sends late.
+    """
     recent = demand.publications_within(max(_keep_s(demand), demand.params["keep_s"]) + demand.crossing_s)
     return min(2 * recent, demand.publications_within(inf))
 

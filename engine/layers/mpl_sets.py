@@ -91,7 +91,11 @@ def clear_entry(st: MplState, v: int, k: int) -> None:
 
 
 def make_room(st: MplState, v: int, publication: int, now: float) -> int:
-    """Return a free buffer index. Delete old messages whose timers have stopped (9.2), or else the oldest message (9.3)."""
+    """Return a free index in v's message buffer for `publication`. The numbers are sections of RFC 7731.
+
+    First delete messages older than `keep_s` that are no longer being forwarded (9.2). If the buffer is still full, delete
+    the oldest message (9.3), and count an overflow if it was still being forwarded.
+    """
     s = st.mpl
     while True:
         free, oldest = NONE, NONE
@@ -136,7 +140,10 @@ def bitmap(st: MplState, v: int, seed: int, first: int) -> int:
 
 
 def summarise(st: MplState, v: int, now: float) -> int:
-    """Forget expired seeds, and write the summary of the others (10.1). Returns its size, or NONE if it does not fit."""
+    """Write a summary of v's buffered messages for its next CONTROL, and forget expired publishers (RFC 7731, 10.1).
+
+    The summary has triples: publisher (seed), first sequence number, bitmap. Return its length, or NONE if it is too long.
+    """
     s, size = st.mpl, 0
     for seed in where_not(s.min_sequence[v], NONE):
         forget_if_expired(st, v, seed, now)
@@ -154,13 +161,20 @@ def summarise(st: MplState, v: int, now: float) -> int:
 
 
 def offers_news(st: MplState, v: int, seed: int, first: int, bits: int) -> bool:
-    """Whether a triple of a neighbour's summary shows a message that v would accept (10.3)."""
+    """Whether a neighbour has a message of the publisher `seed` that v lacks and would accept (RFC 7731, 10.3).
+
+    Bit i of `bits` is set if the neighbour has the sequence number `first` + i. v refuses numbers below its MinSequence.
+    """
     too_old = min(max(st.mpl.min_sequence[v][seed] - first, 0), BITS)
     return (bits & ~bitmap(st, v, seed, first) & ((1 << BITS) - 1)) >> too_old != 0
 
 
 def lacks(summary: Ints, size: int, seed: int, sequence: int) -> bool:
-    """Whether the neighbour that sent this summary lacks a message and would accept it (10.3)."""
+    """Whether the neighbour that sent this summary lacks a message and would accept it (RFC 7731, 10.3).
+
+    The first `size` numbers of the summary are triples: publisher (seed), first sequence number, bitmap of messages held.
+    The neighbour accepts the message unless it lists the seed only with higher sequence numbers.
+    """
     is_listed, is_wanted = False, False
     for i in range(0, size - 2, 3):
         if summary[i] == seed:

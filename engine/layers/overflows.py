@@ -23,14 +23,18 @@ HORIZON = Input("highest number that was overwritten before it expired", 0, LARG
 
 
 def is_real(old: int, new: int) -> bool:
-    """Whether the entry `old` stems from a publication, and not from a memory fault. `new` replaces it."""
+    """Whether the stored publication number `old` is close enough to the current number `new` to be genuine.
+
+    Memory corruption writes random 31-bit numbers, which are almost always far from the numbers in use.
+    """
     return old > 0 and -AHEAD < new - old < BEHIND
 
 
 def note_replaced(table: Any, v: int, old: int, new: int, is_live: bool) -> None:
-    """Count an overflow if publication `new`, which overwrites v's oldest entry `old`, is too late for v's memory.
+    """Update v's overflow statistics when publication `new` overwrites `old` in its table for duplicate detection.
 
-    `is_live` says that `old` has not expired.
+    `is_live` says that `old` had not expired. `memory_horizon` is the highest number that was overwritten that early. A
+    publication at or below it counts as an overflow, because v cannot tell whether it is a duplicate.
     """
     horizon, is_lost = table.memory_horizon[v], is_live and is_real(old, new)
     if new > 0 and (0 <= horizon - new < BEHIND or (is_lost and old > new)):

@@ -43,7 +43,11 @@ class QuietState(RingState, MotionState, Protocol):
 
 
 def number_in_turn(st: QuietState, net: Net, v: int) -> None:
-    """Every period: count the subtree, compute v's ring positions, and broadcast them if that is due."""
+    """Every period: count the nodes in v's subtree, compute v's ring positions, and broadcast both if that is due.
+
+    A node whose links keep changing skips most periods. With the parameter `repeat`, it broadcasts only after a change,
+    once more AGAIN periods later, and then after each longest pause.
+    """
     if not takes_turn(st, net, v):
         return
     ring, at_root = st.ring, is_root(st, v)
@@ -65,7 +69,10 @@ def number_in_turn(st: QuietState, net: Net, v: int) -> None:
 
 
 def on_numbers(st: QuietState, net: Net, v: int, j: int, m: Numbers) -> None:
-    """Store the sender's positions and, from a child, its subtree size. Send a DCM if the child's numbers are wrong."""
+    """Store the sender's ring positions and, if it is a child of v, the size of its subtree.
+
+    If the child has a wrong first position or ring length, send it the correct values in a DCM message.
+    """
     ring, near = st.ring, st.ring.near[v][j]
     ring.near_size[v][j] = min(m.size, len(near))
     for i in range(ring.near_size[v][j]):

@@ -70,6 +70,7 @@ def on_receipt(st: Any, net: Net, v: int, j: int, m: Receipt) -> None:
 
 
 def on_timeout(st: Any, net: Net, v: int, j: int, m: Timeout) -> None:
+    """Report a failed notification unless router v has heard from the client within the hello timeout."""
     if not 0.0 <= net.now() - st.broker.receipt_s[v][m.who] <= st.par.hello_timeout_s:
         report_failure(st, net, v, m.who, v, m.event)
 

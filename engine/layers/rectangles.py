@@ -21,7 +21,7 @@ def shared(a: int, b: int, c: int, d: int) -> int:
 
 
 def is_behind(a: Area, b: Area, d: int) -> bool:
-    """Whether b lies behind edge d of a: they share a piece of that edge, not just a corner."""
+    """Whether b borders on edge d (LEFT, RIGHT, UP or DOWN) of a. Touching at a corner is not enough."""
     if b[d ^ 1] != a[d]:
         return False
     return (
@@ -69,7 +69,10 @@ def distance_to(a: Area, x: int, y: int) -> int:
 
 
 def line(a: int, b: int) -> int:
-    """Return the coordinate of the first cut that separates a and b when an axis is halved repeatedly."""
+    """Return the coordinate of the first cut that separates a and b when an axis is halved repeatedly.
+
+    That is the larger coordinate with all bits cleared that are below the highest bit in which the two differ.
+    """
     differing = a ^ b
     differing |= differing >> 1
     differing |= differing >> 2
@@ -80,7 +83,10 @@ def line(a: int, b: int) -> int:
 
 
 def cut(area: Area, x: int, y: int, other_x: int, other_y: int) -> Area:
-    """Return the zone of a peer at (x, y) without the part beyond the first cut between it and another peer."""
+    """Shrink the zone `area` of a peer at (x, y) so that it ends at the dividing line to a peer at (other_x, other_y).
+
+    That line is the first to separate the two positions when the whole area is halved repeatedly, along x and y in turn.
+    """
     left, right, top, bottom = area.left, area.right, area.top, area.bottom
     dx, dy = x ^ other_x, y ^ other_y
     if dx < dy and dx < dx ^ dy:  # the highest differing bit is one of y; if both have it, x is cut first

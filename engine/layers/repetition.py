@@ -27,7 +27,10 @@ def mixed(checksum: int, x: int) -> int:
 
 
 def is_time(sent: Column[int], quiet: Column[int], checksum: int, longest: int) -> bool:
-    """Count a period, and return whether to send the state with this checksum. `sent` and `quiet` have one entry each."""
+    """Count a period, and return whether to send now: the state has changed, or a repetition is due (see `is_due`).
+
+    `checksum` identifies the current state, `sent[0]` the state last sent, and `quiet[0]` counts periods since the change.
+    """
     if checksum != sent[0]:
         sent[0], quiet[0] = checksum, NONE
     return is_due(quiet, 0, longest)

@@ -53,7 +53,7 @@ def right_zone(truth: Any, v: int) -> Area:
 
 
 def is_needed(truth: Any, v: int, w: int) -> bool:
-    """Whether v and w should be contacts of each other."""
+    """Whether peers v and w must know each other: they share a partition, and their correct zones touch or overlap."""
     part = truth.zones.part
     if v == w or part[v] == NONE or part[v] != part[w]:
         return False
@@ -103,7 +103,11 @@ def checksum(row: Ints) -> int:
 
 
 def count_neighbours(st: ZonesState, truth: Any) -> None:
-    """Count each peer's required contacts and clashes as `count_contacts` does, for peers that may hold several zones."""
+    """Count for each peer the peers with adjacent zones (`needed`), and those with conflicting zones (`clashes`).
+
+    This is the left-to-right sweep of `count_contacts`, for peers that may hold several zones. Zones conflict if they
+    overlap, or if peers at the same position hold different zones.
+    """
     right, held, n = truth.zones, st.zones.held, st.env.n
     for v in range(n):
         right.needed[v], right.clashes[v] = 0, 0

@@ -85,18 +85,19 @@ def doubt(st: RepairState, net: Net, v: int) -> None:
 
 
 def has_doubt(st: RepairState, v: int) -> bool:
-    """Whether v doubts the routes, and is waiting for the tree to stop changing."""
+    """Whether v suspects wrong routes, and is waiting for the tree to stop changing before it has them renewed."""
     return st.repair.doubted[v] != NEVER
 
 
 def on_doubt(st: RepairState, net: Net, v: int, j: int, m: Doubt) -> None:
+    """Record that v's routes may be wrong, and start the timer for their renewal unless it is already running."""
     if not 0.0 <= net.now() - st.repair.doubted[v] <= 2.0 * st.par.silence_s:
         net.after(v, 2.0 * st.par.silence_s, Calm(v))
     st.repair.doubted[v] = net.now()
 
 
 def on_calm(st: RepairState, net: Net, v: int, j: int, m: Calm) -> None:
-    """Flood a RENEW if v's latest doubt is 2·`silence_s` old, or else keep waiting."""
+    """Ask all subscribers to resubscribe (RENEW) if v last suspected wrong routes 2·`silence_s` ago, or keep waiting."""
     left_s = st.repair.doubted[v] + 2.0 * st.par.silence_s - net.now()
     if left_s > 0.0:
         net.after(v, left_s, m)
@@ -123,7 +124,7 @@ def on_poll(st: RepairState, net: Net, v: int, j: int, m: Poll) -> None:
 
 
 def doubt_lost(st: RepairState, net: Net, v: int, j: int, m: Any) -> None:
-    """Handle a routing message that was not acknowledged, by doubting the routes."""
+    """Handle a routing message that was not acknowledged, by telling the repair layer that routes may now be wrong."""
     doubt(st, net, v)
 
 

@@ -83,6 +83,7 @@ def on_unsubscribe(st: RoutesState, net: Net, v: int, j: int, m: Unsubscribe) ->
 
 
 def on_new_parent(st: RoutesState, net: Net, v: int, j: int, m: NewParent) -> None:
+    """Record when a broker's parent changed. It reports its subscriptions only after the tree has had time to settle."""
     if is_broker(st, v):
         st.routes.since[v] = net.now()
 
@@ -129,7 +130,10 @@ def first_unreported(routes: Any, v: int) -> int:
 
 
 def share_one(st: RoutesState, net: Net, v: int) -> bool:
-    """Send a new tree neighbour the next subscription that broker v knows. Return False if nothing is left to send."""
+    """Send one stored subscription of broker v to a tree neighbour that has not had them all. Return whether one was sent.
+
+    `shared[j]` is the index of the next record for the neighbour at slot j, or MOST if that neighbour needs no more.
+    """
     routes, shared = st.routes, st.routes.shared[v]
     for j in range(len(shared) if is_broker(st, v) else 0):
         if in_tree(st, v, j) and shared[j] != MOST:
@@ -146,7 +150,10 @@ def share_one(st: RoutesState, net: Net, v: int) -> bool:
 
 
 def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
-    """Store and forward a SUB that changes v's table. A SUB from slot NONE makes v continue a report or repeat the SUB."""
+    """Apply a subscription or unsubscription (SUB) to broker v's table, and forward it if the table has changed.
+
+    With j = NONE the SUB is v's own timer message: v goes on reporting its own subscriptions, or resends a lost SUB.
+    """
     s = m.s
     if s == v and j == NONE:
         report(st, net, v)
@@ -163,6 +170,7 @@ def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def on_lost_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
+    """Arrange to resend an unacknowledged subscription, unless it is another node's and enough repeats are pending."""
     if m.s == v or reserve_repeat(st, net, v, m.s, m.channel):
         sub_back(st, net, v, j, m)
 

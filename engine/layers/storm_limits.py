@@ -66,6 +66,7 @@ def spare_subs_param(period: str) -> Param:
     """Return the parameter `spare_subs`. `period` names the parameter that sets how often the count of SUBs is reset."""
 
     def needed(demand: Demand) -> int:
+        """Return by how much the subscriptions within two periods exceed the allowance of one per node and channel."""
         requests = demand.subscribes_within(2.0 * demand.params[period])
         return int(requests - demand.nodes * demand.params.get("channels", 0))
 
@@ -103,17 +104,18 @@ FREE_COPIES_PARAM = Param(
 
 
 def room_between(start: int, end: int, n: int) -> int:
-    """Return the number of ring positions between `start` and `end`, which limits the copies of a PUB (its room).
+    """Return the number of ring positions between `start` and `end`, which is a publication's budget of forwarded copies.
 
-    `start` is NONE at the publisher, whose room suffices for all its copies.
+    `start` is NONE at the publisher, whose budget suffices for all its copies. n is the number of nodes.
     """
     return 2 * n * n if start == NONE else (end - start - 1) % (2 * n)
 
 
 def pay(room: int, cost: int, unpaid: Column[int], free: int = FREE_COPIES) -> tuple[bool, int]:
-    """Charge a copy's cost to a PUB's room, or else use a free copy. Return whether to send it, and the remaining room.
+    """Decide whether a node may forward one more copy of a publication. Return (whether it may, the remaining budget).
 
-    `unpaid[0]` counts the free copies.
+    `room` is the publication's budget of messages, which prevents message storms, and `cost` is what this copy needs. A
+    copy beyond the budget is allowed `free` times per period, and `unpaid[0]` counts those copies.
     """
     if cost <= room:
         return True, room - cost
@@ -121,7 +123,10 @@ def pay(room: int, cost: int, unpaid: Column[int], free: int = FREE_COPIES) -> t
 
 
 def pay_for_copy(st: Any, v: int, room: int, cost: int) -> tuple[bool, int]:
-    """Call `pay` for node v of the layer `pubsub`, and count an overflow if the copy must be dropped."""
+    """Decide with `pay` whether node v may forward a copy of a publication, and count an overflow if it may not.
+
+    `room` is the publication's budget of messages, and `cost` the copy's share. Return (whether to send, remaining budget).
+    """
     sends, rest = pay(room, cost, st.pubsub.unpaid[v], st.par.free_copies)
     if not sends:
         st.pubsub.copy_overflows[v] += 1
@@ -129,7 +134,11 @@ def pay_for_copy(st: Any, v: int, room: int, cost: int) -> tuple[bool, int]:
 
 
 def is_repeated(handled: Column[int], publication: int) -> bool:
-    """Whether a node has already forwarded this publication. The call records that it does so now."""
+    """Record a publication in a node's table of forwarded publications, and return whether it was already there.
+
+    The table `handled` is indexed by the number modulo its size. Injected messages all have the number 0 and cannot be told
+    apart, so they are counted instead: the first size - 1 of them are new, and all later ones are repeats.
+    """
     if handled[0] < NONE:  # no timer resets this table: see `engine.plugins.added_state`
         return False
     # Entry 0 holds a multiple of the size, so its remainder is free to count the PUBs with number 0.
@@ -173,7 +182,10 @@ def forget_handled(handled: Column[int]) -> None:
 
 
 def may_relay(relayed: Column[int], n: int, channels: int, period_s: float, spare: int = SPARE_SUBS) -> bool:
-    """Whether one more SUB may be forwarded in this period. `relayed[0]` counts the SUBs."""
+    """Count one forwarded subscription (SUB) in `relayed[0]`, and return False if this period's rate limit is used up.
+
+    Per second, the limit allows each of the n nodes one SUB per channel and its renewals, plus `spare` SUBs in total.
+    """
     return count_up(relayed, int((spare + n * (channels + RENEWALS_PER_S)) * max(1.0, period_s)))
 
 

@@ -88,7 +88,11 @@ class Contacts(NamedTuple):
 
 
 def watch(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Take over vacant zones whose turn has come, tell the contacts, and look for the peers behind gaps."""
+    """Every hello period: maintain peer v's zones under CAN's takeover.
+
+    Drop silent contacts, take over their zones when it is v's turn among the neighbours, and announce the result. While v
+    sees a gap or an overlap, it searches for the missing peers. If that lasts too long, all peers join anew.
+    """
     z, now, mine = st.zones, net.now(), st.zones.held[v]
     if is_leaving(st, net, v):
         announce(st, net, v)
@@ -126,7 +130,7 @@ def watch(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def rank_of(row: Ints, w: int) -> int:
-    """Return the number of heirs before w in a row, or the number of all heirs if w is not among them."""
+    """Return peer w's turn, from 0, among the neighbours that take over the zones in `row`. Unlisted peers come last."""
     for i in range(heirs(row)):
         if row[FIRST_HEIR + i] == w:
             return i
@@ -134,7 +138,10 @@ def rank_of(row: Ints, w: int) -> int:
 
 
 def take(st: ZonesState, net: RoutedNet, v: int, row: list[int]) -> None:
-    """Take over the zones of a row that nobody else holds, and tell its heirs. Without room, the next heir gets them."""
+    """Add to v's zones those zones of `row` that no other peer holds, and contact the former owner's neighbours (heirs).
+
+    Do nothing if v is leaving, has no room for the zones, or shares its position with a smaller peer, which acts for it.
+    """
     mine = st.zones.held[v]
     keep_vacant(st, v, row)
     has_room = 0 < count(row) <= MOST_ZONES - count(mine)
@@ -187,6 +194,7 @@ def send_contacts(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
 
 
 def on_contacts(st: ZonesState, net: RoutedNet, v: int, j: int, m: Contacts) -> None:
+    """Introduce v to each peer in a received contact list that it does not know yet, if v belongs to an overlay."""
     if takes_over(st) and count(st.zones.held[v]) > 0 and not is_lone(st, v):
         for i in range(m.size):
             meet(st, net, v, m.contacts[i])
@@ -351,7 +359,11 @@ def hear(st: ZonesState, net: RoutedNet, v: int, m: Hold) -> None:
 
 
 def after_news(st: ZonesState, net: RoutedNet, v: int, has_changed: bool, mate: int) -> None:
-    """Tell the contacts if v's zones have changed, or if v is leaving and has another first heir."""
+    """Update v's list of successors (heirs) after news from a contact, and notify the layer above.
+
+    Also tell all contacts if v's zones have changed (`has_changed`), or if v is leaving and has another first heir. `mate`
+    is a new peer at v's own position, which now shares v's zones, or NONE.
+    """
     mine = st.zones.held[v]
     first = mine[FIRST_HEIR]
     tidy(st, net, v)

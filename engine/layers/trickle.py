@@ -39,7 +39,10 @@ TIMER_MESSAGES = (
 
 
 def reset_timer(net: Net, v: int, timer: Column[int], name: int, imin_s: float) -> None:
-    """Rules 1 and 6: start with the shortest interval, unless the timer is already in an interval of that length."""
+    """Reset a Trickle timer to its shortest interval `imin_s`, unless it is already there (RFC 6206, rules 1 and 6).
+
+    `timer` holds the timer's state, and `name` identifies it among the timers of node v.
+    """
     timer[EXPIRED] = 0
     if timer[STEP] != 1:
         timer[STEP] = 1
@@ -70,7 +73,10 @@ def may_transmit(timer: Column[int], m: Fire, k: int) -> bool:
 def end_interval(
     net: Net, v: int, timer: Column[int], m: Expire, imin_s: float, imax_s: float, expirations: int
 ) -> None:
-    """Rule 5: go on with an interval of twice the length, up to Imax. After so many `expirations` the timer stops."""
+    """Handle the end of a Trickle interval: start the next with twice the length, up to `imax_s` (RFC 6206, rule 5).
+
+    The timer stops after `expirations` intervals. A message m from an earlier interval is ignored.
+    """
     if timer[STEP] == 0 or timer[INTERVAL] != m.interval:
         return
     if timer[EXPIRED] + 1 >= expirations:

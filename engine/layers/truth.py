@@ -86,11 +86,11 @@ def completed(
     used: Sequence[Sequence[int]],
     most: int,
 ) -> list[list[int]]:
-    """Return a copy of `works` with LEFT_OUT for the links outside a legitimate choice of at most `most` links per node.
+    """Return a copy of `works` in which links beyond the limit of `most` per node are marked LEFT_OUT.
 
-    Many choices are legitimate, so this choice follows the nodes. It takes the working links that both ends have `used`,
-    then links that join partitions, and then all others whose ends have room. It equals `used` if that leaves out no such
-    link.
+    `peers`, `works` and `used` give for each node and slot the neighbour, whether frames get through, and whether the node
+    uses the link. Many choices of links are legitimate, so this one follows the nodes: it keeps the working links that both
+    ends use, then links that join partitions, and then all others whose ends have room.
     """
     found = [list(map(int, row)) for row in works]
     links = []
@@ -178,7 +178,10 @@ def choose_links(truth: Truth, most: int) -> None:
 
 
 def grow(truth: Truth, top: int, begin: int) -> int:
-    """Compute the tree and the ring under the root `top`. Write its nodes to `order[begin:end]`, and return `end`."""
+    """Compute the breadth-first tree under the root `top`, and its ring positions.
+
+    Write the tree's nodes to `truth.order` from index `begin` on, and return the index after the last of them.
+    """
     order, root, dist = truth.order, truth.root, truth.dist
     order[begin], root[top] = top, top
     i, end = begin, begin + 1
@@ -248,7 +251,10 @@ def walk_again(truth: Truth) -> None:
 
 
 def number_parts(truth: Truth) -> None:
-    """Number the partitions by falling size from 0. In a tie, the partition with the smallest node comes first."""
+    """Set `truth.part` to each node's partition number: 0 for the largest, with ties broken by the smallest node.
+
+    This is a counting sort by size. The size of a partition is that of its root's subtree, `below[root]`.
+    """
     part, root, below, larger, before = truth.part, truth.root, truth.below, truth.spare, 0
     for size in range(len(part) + 1):
         larger[size] = 0

@@ -187,7 +187,7 @@ def on_more(st: RoutesState, net: Net, v: int, j: int, m: More) -> None:
 
 
 def retry(st: RoutesState, net: Net, v: int) -> None:
-    """Every period: try again for all subscribers that events are kept for."""
+    """Every period: start to resend the stored events of all subscribers that were unreachable, unless `replay` is once."""
     if st.par.replay == ONCE:
         return
     for k in where_not(st.routes.owed[v], NONE):

@@ -108,9 +108,9 @@ def count_subtree(st: RingState, v: int, at_root: bool) -> tuple[int, bool]:
 
 
 def number(st: RingState, net: Net, v: int) -> None:
-    """Every period: count the subtree, report it, take the own positions, number the children, send the positions.
+    """Every period: report the size of v's subtree to its parent, and compute and broadcast v's ring positions.
 
-    With `repeat`, messages are only sent when they are due.
+    Each child is sent its first position. With the parameter `repeat`, messages are sent only when they are due.
     """
     ring, parent, at_root = st.ring, st.tree.parent[v], is_root(st, v)
     nodes, complete = count_subtree(st, v, at_root)
@@ -147,10 +147,12 @@ def place(st: RingState, net: Net, v: int, at_root: bool, sends: bool) -> None:
 
 
 def on_ucm(st: RingState, net: Net, v: int, j: int, m: Ucm) -> None:
+    """Store the subtree size that the child at slot j has reported."""
     st.ring.below[v][j] = m.nodes
 
 
 def on_dcm(st: RingState, net: Net, v: int, j: int, m: Dcm) -> None:
+    """Store the first ring position and the ring length that v's parent has assigned."""
     if is_parent(st, v, j):
         st.ring.first[v], st.ring.length[v] = m.first, m.length
 

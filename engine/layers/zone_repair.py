@@ -44,6 +44,7 @@ def lost_zone(st: ZonesState, v: int, d: int) -> Area:
 
 
 def set_lost(st: ZonesState, v: int, d: int, area: Area) -> None:
+    """Remember `area` as the zone beyond edge d of v's zone whose peer has fallen silent."""
     for edge in range(4):
         st.zones.lost[v][4 * d + edge] = area[edge]
 
@@ -59,7 +60,10 @@ def note_loss(st: ZonesState, v: int, k: int) -> None:
 
 
 def merge(st: ZonesState, v: int, now: float) -> None:
-    """Stretch v's zone over each adjacent lost zone for which it is the turn of v's side."""
+    """Stretch v's zone over each adjacent zone whose peer has fallen silent, if it is the turn of v's side.
+
+    The four sides of such a zone get their turns one `silent_s` apart, so that only one side takes it.
+    """
     for d in range(4):
         turn = (now - st.zones.lost_at[v][d]) / st.par.silent_s
         if FIRST_TURN + d <= turn <= TURNS and can_stretch(st, v, d):
@@ -105,7 +109,7 @@ def is_broken(st: ZonesState, v: int) -> bool:
 
 
 def has_left(st: ZonesState, v: int) -> bool:
-    """Whether v has moved out of its zone, or away from the peers that it shares it with."""
+    """Whether v has moved out of its zone, or away from the position that it shared with other peers."""
     z = st.zones
     x, y = place_of(st, v)
     for k in range(len(z.contact[v])):
@@ -116,7 +120,10 @@ def has_left(st: ZonesState, v: int) -> bool:
 
 
 def repair(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Every hello period: join anew after a hand-over, merge, and dissolve the overlay if that does not help."""
+    """Every hello period: restart v in an overlay of its own if it has moved, and absorb the zones of silent neighbours.
+
+    If a gap or an overlap next to v's zone lasts too long, dissolve the overlay, so that all peers join anew.
+    """
     z = st.zones
     if has_left(st, v):
         # The first peer must not take the name of the overlay with it.

@@ -178,7 +178,7 @@ def is_mate(st: ZonesState, v: int, k: int) -> bool:
 
 
 def leads(st: ZonesState, v: int, k: int, d: int) -> bool:
-    """Whether the zone of the k-th contact lies behind edge d of v's. Of several zones, the outermost edge counts."""
+    """Whether the zone of v's k-th contact borders on edge d of v's zone. Of several zones, the outermost edge counts."""
     if st.zones.contact[v][k] == NONE:
         return False
     if st.par.takeover == CAN and st.par.zones == JOINED:  # `takes_over`, without the cost of a call
@@ -188,9 +188,9 @@ def leads(st: ZonesState, v: int, k: int, d: int) -> bool:
 
 
 def gap(st: ZonesState, v: int, d: int) -> int:
-    """Return the coordinate along edge d of v's zone from which v knows no adjacent zone.
+    """Return the first coordinate along edge d of v's zone at which v knows no adjacent zone.
 
-    The result is NONE if v knows the zones along the whole edge, or if the area ends there.
+    The result is NONE if known zones line the whole edge, or if the edge lies on the border of the area.
     """
     mine = zone_of(st, v)
     if mine[d] == (SIDE if d & 1 else 0):

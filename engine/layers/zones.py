@@ -156,7 +156,10 @@ def tell_contacts(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def search(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Every period: ask a random node for the owner of v's position, so that peers that do not know each other meet."""
+    """Every period: ask a random node for the owner of v's position, so that peers that do not know each other meet.
+
+    After SEARCHES periods in which v had no contact, or a gap next to its zone, it asks all reachable nodes instead.
+    """
     z, w = st.zones, int(net.uniform(v) * st.env.n)
     if z.is_peer[v] == 0:
         return
@@ -243,7 +246,11 @@ def pass_on(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
 
 
 def on_join(st: ZonesState, net: RoutedNet, v: int, j: int, m: Join) -> None:
-    """Forward a JOIN, answer it if v owns the position, or admit its peer. Join the peer's overlay if that is smaller."""
+    """Handle a JOIN, which asks for the owner of a position: forward it, or answer it if v's zone contains the position.
+
+    With `zones = joined`, the overlay with the smaller name absorbs the other. So v asks to join the asking peer's overlay
+    (`later` < 0), or grants that peer a zone in its own overlay (`later` > 0).
+    """
     if m.peer == v or m.peer == NONE or st.zones.is_peer[v] == 0:
         return
     if st.par.takeover == CAN and st.par.zones == JOINED:
@@ -281,7 +288,7 @@ def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
 
 
 def on_grant(st: ZonesState, net: RoutedNet, v: int, j: int, m: Grant) -> None:
-    """Move to another overlay, and forget the contacts in the old one."""
+    """Accept a zone in an overlay with a smaller name than v's: drop the old contacts, and greet the sender's contacts."""
     z = st.zones
     if st.par.zones == JOINED and z.is_peer[v] == 1 and m.overlay < z.overlay[v]:
         enter(st, v, m.overlay, Area(m.left, m.right, m.top, m.bottom))
