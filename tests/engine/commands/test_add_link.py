@@ -46,7 +46,7 @@ def test_links_can_be_added_and_removed_before_and_after_resuming_a_snapshot(
         assert working(again) == {"01", "12", "23", "34"}
 
 
-def test_added_and_removed_links_stay_so_when_their_nodes_move() -> None:
+def test_add_link_and_remove_link_override_the_radio_range_when_a_node_moves() -> None:
     run = Run(load_scenario(scenario(MOTES, [])))
     run.command({"do": "add-link", "link": ["0", "4"]})
     run.command({"do": "remove-link", "link": ["0", "1"]})

@@ -63,7 +63,7 @@ def test_a_user_defined_command_can_use_all_methods_of_the_simulation() -> None:
     assert run.simulation.part() == [0, 0, 1, 1, -1, 2]
 
 
-def test_a_link_that_fails_one_way_is_not_used() -> None:
+def test_the_protocol_stops_using_a_link_that_fails_in_one_direction() -> None:
     run = calm({"kind": "ring", "n": 6})
     run.command({"do": "fail-link", "link": ["2", "3"], "oneway": True})
     k = run.network.link(2, 3)
@@ -155,7 +155,7 @@ def test_set_loss_with_a_link_affects_only_that_link() -> None:
     assert not run.simulation.sim.lossy
 
 
-def test_a_new_node_joins_and_gets_messages() -> None:
+def test_a_node_added_during_a_run_can_subscribe_and_receives_publications() -> None:
     run = calm()
     run.command({"do": "add-node", "id": "late", "x": 1, "y": 1, "links": ["5", "0"]})
     run.command({"do": "subscribe", "node": "late", "channel": "c"})
@@ -268,7 +268,7 @@ def test_publishing_at_a_failed_node_is_refused_live_and_ignored_in_a_scenario()
     assert play(scenario(LINE, events), 3.0).publications == []
 
 
-def test_using_more_channels_than_the_parameter_allows_is_refused() -> None:
+def test_subscribing_to_more_channels_than_the_channels_parameter_allows_is_refused() -> None:
     run = play(scenario(LINE, [subscribe("1", "a")], params={"channels": 2}), 1.0)
     run.command({"do": "subscribe", "node": "2", "channel": "b"})
     with pytest.raises(ScenarioError, match="too many channels"):

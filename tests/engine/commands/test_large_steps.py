@@ -102,7 +102,7 @@ def test_adding_a_node_with_many_links_updates_each_nodes_receivers_only_once(
 
 
 @pytest.mark.slow
-def test_sparse_storage_of_long_rows_gives_the_same_run_as_plain_lists(
+def test_sparse_storage_of_state_tables_gives_the_same_run_as_plain_lists(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     outcomes = []
@@ -183,7 +183,7 @@ def test_a_node_with_too_many_neighbours_ranks_its_links_in_linear_time(
     assert 0 < len(ranked) < 5 * 3 * 120
 
 
-def test_judging_a_corrupt_subscription_record_does_not_search_all_nodes(
+def test_checking_corrupt_subscription_tables_takes_few_lookups_per_entry(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     run, found = run_of("sf"), list[int]()

@@ -15,7 +15,7 @@ LEAVES = {"t": 1, "do": "leave", "node": "2"}
 
 
 @pytest.mark.parametrize("name", [slow_unless(name == "flooding", name) for name in BUILT_IN])
-def test_leave_equals_unsubscribing_and_failing_a_second_later(name):
+def test_the_leave_command_equals_unsubscribing_and_then_failing_a_second_later(name):
     wanted = [("2", "x"), ("3", "x"), ("2", "y")] if BUILT_IN[name].services else []
     first = [subscribe(node, channel) for node, channel in wanted]
     ends = [subscribe("2", channel, 1) | {"do": "unsubscribe"} for node, channel in wanted if node == "2"]

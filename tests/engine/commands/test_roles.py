@@ -37,7 +37,7 @@ def test_the_router_role_can_select_every_router_but_never_a_client():
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_a_role_selects_the_same_router_under_every_protocol(seed):
+def test_selecting_a_random_router_picks_the_same_node_under_every_protocol(seed):
     runs = [started(ANY_ROUTER, protocol=name, seed=seed) for name in ("flooding", "hash", "mft")]
     assert off(runs[0]) == off(runs[1]) == off(runs[2])
     for run in runs:
@@ -61,7 +61,7 @@ def test_the_centre_role_selects_the_middle_of_a_grid_which_is_the_trees_root():
     assert off(run) == ["4"] == [run.network.ids[run.root]]
 
 
-def test_a_role_selects_fewer_nodes_than_its_count_if_too_few_match():
+def test_selecting_nodes_by_role_returns_fewer_than_requested_if_too_few_match():
     assert len(off(started({"role": "router", "count": 9}))) == 4
     run = started({"role": "failed"})
     assert off(run) == []

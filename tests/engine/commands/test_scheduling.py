@@ -65,7 +65,7 @@ def lost(run):
         ([{"t": 10.1, "do": "fail-link", "link": ["B", "C"]}, act("deliver")], None),
     ],
 )
-def test_rescheduling_a_broadcast_affects_only_the_named_receiver(events, at_c):
+def test_delaying_or_dropping_a_broadcast_affects_only_the_named_receiver(events, at_c):
     run = play(flood(*events))
     assert arrivals(run) == {"D": 10.25, "E": 10.25} | ({"C": at_c} if at_c else {})
     assert {hops for _, hops in run.publications[0].delivered.values()} == {1}
@@ -81,7 +81,7 @@ def test_messages_can_be_rescheduled_under_every_delivery_order_of_the_ideal_rad
     assert lost(run)["command"] == 1
 
 
-def test_nth_counts_from_the_oldest_and_includes_delayed_messages():
+def test_the_nth_field_counts_messages_in_flight_from_the_oldest_including_delayed_ones():
     run = play(flood(act("delay", by_s=2), act("drop", nth=2), act("deliver", nth=2), publications=3))
     assert [arrivals(run, k).get("C") for k in (1, 2, 3)] == [12.25, None, 10.125]
 
@@ -98,7 +98,7 @@ def test_dropping_one_copy_of_a_broadcast_keeps_the_order_at_other_receivers():
     assert received == sent
 
 
-def test_a_command_that_finds_no_message_gives_a_warning():
+def test_drop_message_gives_a_warning_if_no_such_message_is_in_flight():
     run = play(flood(act("drop", 10.25), act("drop", to="A", t=11)))
     assert arrivals(run) == dict.fromkeys("CDE", 10.25)
     expected = "events[4] (and 1 more): drop-message had no effect, because no PUB was in flight from B to C at 10.25 s"
@@ -132,7 +132,7 @@ def test_the_trace_records_delayed_and_dropped_messages():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "stale"])
-def test_rescheduling_gives_the_same_run_when_resumed_stepped_live_or_shared(order):
+def test_a_run_with_delayed_messages_is_identical_when_resumed_stepped_live_or_shared(order):
     commands = [act("delay", by_s=2), act("delay", to="D", by_s=1), act("deliver", 11, "D")]
     radio = {"delay_s": 0.25, "order": order, "worst_delay_s": 1}
     whole = play(flood(*commands, radio=radio))

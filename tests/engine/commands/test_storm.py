@@ -142,7 +142,7 @@ def test_a_later_event_may_name_a_node_that_a_fault_storm_added() -> None:
         schedule(STORM, {"t": first.t - 0.5, "do": "corrupt", "node": first.id, "layer": "*"})
 
 
-def test_a_generated_command_runs_before_a_scenario_event_of_the_same_time() -> None:
+def test_the_end_of_a_loss_burst_is_scheduled_before_a_scenario_event_at_the_same_time() -> None:
     burst = {"t": 10, "do": "loss-burst", "loss": 0.5, "duration_s": 5}
     made = schedule(burst, {"t": 15, "do": "set-loss", "loss": 0.1})
     order = []

@@ -177,7 +177,7 @@ def test_all_layers_become_legitimate_after_a_fault_storm_that_repairs_everythin
     assert faults[-1]["layers"]["all"]["rounds"] > 0
 
 
-def test_churn_and_workloads_are_refused_for_a_protocol_without_subscriptions() -> None:
+def test_subscriber_churn_and_workloads_are_refused_for_a_protocol_without_subscriptions() -> None:
     with pytest.raises(ScenarioError, match="has no subscriptions"):
         load_event({"t": 1, **WILD}).check_protocol(protocol("token-ring"), "event")
     document = scenario(GNP, [], workload=WORKLOAD) | {"protocol": {"name": "token-ring"}}

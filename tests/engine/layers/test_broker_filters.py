@@ -34,7 +34,7 @@ def random_table(draw):
 
 
 @pytest.mark.slow
-def test_optimised_table_operations_match_their_definitions_even_on_corrupt_tables():
+def test_optimised_filter_table_operations_match_naive_versions_even_on_corrupt_tables():
     draw = Random(1)
     for _ in range(3000):
         table = random_table(draw)
@@ -53,7 +53,7 @@ def test_optimised_table_operations_match_their_definitions_even_on_corrupt_tabl
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["mft", "phoenix", "simple-routing"])
-def test_four_times_the_topics_take_at_most_five_times_the_function_calls(protocol):
+def test_broker_protocols_handle_4_times_the_topics_with_under_5_times_the_function_calls(protocol):
     def calls(count):
         events = [
             {"t": t, "do": do, "node": node, "channel": f"a/{k}"}

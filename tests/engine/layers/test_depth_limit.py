@@ -96,7 +96,7 @@ DEEPER = {
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ON_TREE)
 @pytest.mark.parametrize("case", ["deep-after-failure", "deep-after-joins"])
-def test_every_tree_protocol_heals_when_the_network_gets_deeper(case, name):
+def test_every_tree_protocol_recovers_when_failures_or_joins_deepen_the_spanning_tree(case, name):
     given = json.loads((Path(__file__).parents[1] / "scenarios" / f"{case}.json").read_text("utf-8"))
     serves = bool(protocol(name).services)
     events = [event for event in given["events"] if serves or "channel" not in event]
@@ -107,7 +107,7 @@ def test_every_tree_protocol_heals_when_the_network_gets_deeper(case, name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cause", DEEPER)
-def test_publications_arrive_whatever_made_the_tree_deeper(cause):
+def test_publications_arrive_after_any_fault_makes_the_tree_exceed_its_first_depth_limit(cause):
     run = play(DEEPER[cause], 0.0, judged=False)
     first = run.params["max_depth"]
     run.advance(70)
@@ -137,7 +137,7 @@ def test_an_explicit_max_depth_is_not_raised_and_causes_a_warning():
     assert "max_depth = 10 is less than the depth of the tree: 3 of the nodes" in run.warnings()[0]
 
 
-def test_there_is_no_warning_about_a_depth_limit_that_is_about_to_rise():
+def test_a_tree_that_outgrows_its_automatic_depth_limit_causes_no_warning():
     assert play(DEEPER["root fails"], 5.5).warnings() == []
 
 
@@ -150,7 +150,7 @@ def test_there_is_no_warning_about_a_depth_limit_that_is_about_to_rise():
         {"do": "add-link", "link": ["n0", "n13"]},  # a cycle, in which nodes count up to the limit
     ],
 )
-def test_the_depth_limit_is_not_raised_while_it_excludes_no_node(then):
+def test_the_trees_depth_limit_is_not_raised_while_all_nodes_are_within_it(then):
     run = play(document([HUB_FAILS, then]), judged=False)
     assert run.params["max_depth"] == 10
     assert deliveries(run) == [1, 1]
@@ -178,7 +178,7 @@ def test_a_run_whose_depth_limit_rose_replays_from_its_scenario_and_from_snapsho
 
 
 @pytest.mark.slow
-def test_stepping_event_by_event_raises_the_depth_limit_at_the_same_time():
+def test_single_stepping_gives_the_same_digest_when_the_trees_depth_limit_rises():
     stepped = Run(load_scenario(DEEPER["root fails"]), judged=False)
     while stepped.now < 40:
         stepped.step_event()

@@ -94,14 +94,16 @@ def atlas_outcomes(most: int, every: int) -> Counter[tuple[bool, bool]]:
 @pytest.mark.slow
 @pytest.mark.parametrize("every", [37, pytest.param(1, marks=pytest.mark.long)])
 @pytest.mark.parametrize(("most", "share"), [(2, 0.8), (3, 0.99), (4, 1.0), (5, 1.0)])
-def test_small_graphs_are_connected_where_they_can_be(most: int, share: float, every: int) -> None:
+def test_most_small_graphs_stay_connected_under_a_neighbour_limit_that_allows_it(
+    most: int, share: float, every: int
+) -> None:
     outcomes = atlas_outcomes(most, every)
     print(f"C_N = {most}: {outcomes[True, True]} of {outcomes[True, True] + outcomes[True, False]} connected")  # noqa: T201
     assert outcomes[True, True] >= share * (outcomes[True, True] + outcomes[True, False]) > 0
 
 
 @pytest.mark.slow
-def test_must_cut_is_true_only_if_no_choice_of_links_connects_the_network() -> None:
+def test_must_cut_is_true_only_if_the_neighbour_limit_makes_a_partition_unavoidable() -> None:
     for graph in ATLAS[:142]:  # up to six nodes
         near = [sorted(graph[v]) for v in range(len(graph))]
         pieces = max(nx.number_connected_components(graph.subgraph(set(graph) - {v})) for v in graph)
@@ -130,7 +132,7 @@ def test_a_clique_of_eight_delivers_everything_with_three_links_per_node(name: s
     assert not any(run.samples[-1][1])
 
 
-def test_a_run_warns_that_routes_to_distant_nodes_ignore_the_limit() -> None:
+def test_a_run_warns_that_multi_hop_routing_ignores_the_neighbour_limit() -> None:
     topology = topology_of(nx.complete_graph(5))
     runs = [play(document_of("hash", topology, [], 1, params={"max_neighbours": most})) for most in (3, 4)]
     assert [sum("routes to distant nodes" in text for text in run.warnings()) for run in runs] == [1, 0]
@@ -155,12 +157,14 @@ def joined(before: Any, most: int, link: tuple[int, int]) -> Any:
         pytest.param(nx.disjoint_union(nx.path_graph(1), nx.cycle_graph(9)), 2, (0, 3), id="the ring joins"),
     ],
 )
-def test_a_full_node_makes_room_for_another_group(before: Any, most: int, link: tuple[int, int]) -> None:
+def test_a_node_at_its_neighbour_limit_swaps_a_link_to_connect_another_component(
+    before: Any, most: int, link: tuple[int, int]
+) -> None:
     assert nx.is_connected(joined(before, most, link))
 
 
 @pytest.mark.slow
-def test_a_full_node_drops_its_worst_link_outside_the_tree() -> None:
+def test_a_node_at_its_neighbour_limit_drops_its_worst_non_tree_link_for_a_new_neighbour() -> None:
     """In the tree of a clique, 0 is the parent of all. So node 3 can spare its links to 1 and to 2."""
     for worst in (1, 2):
         run = run_on(nx.disjoint_union(nx.complete_graph(4), nx.path_graph(1)), 3, quality_in=0.1)
@@ -175,7 +179,7 @@ def test_a_full_node_drops_its_worst_link_outside_the_tree() -> None:
 
 
 @pytest.mark.slow
-def test_the_chosen_links_stay_while_their_measured_qualities_fluctuate() -> None:
+def test_links_chosen_under_a_neighbour_limit_stay_while_their_qualities_fluctuate() -> None:
     run = run_on(nx.complete_graph(8), 3, radio={"kind": "ideal", "loss": 0.15}, **CAREFUL)
     run.advance(60.0)
     chosen = in_use(run)
@@ -187,7 +191,7 @@ def test_the_chosen_links_stay_while_their_measured_qualities_fluctuate() -> Non
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, *(pytest.param(k, marks=pytest.mark.long) for k in range(3, 41))])
-def test_the_chosen_links_reconnect_the_network_after_corruption_and_failures(seed: int) -> None:
+def test_a_network_with_a_neighbour_limit_reconnects_after_corruption_and_failures(seed: int) -> None:
     graph = nx.random_regular_graph(6, 14, seed)
     run = run_on(graph, 3, seed)
     assert nx.is_connected(settled(run))
@@ -204,7 +208,7 @@ def test_the_chosen_links_reconnect_the_network_after_corruption_and_failures(se
 
 
 @pytest.mark.slow
-def test_a_limit_that_partitions_the_network_causes_a_warning_and_missed_deliveries() -> None:
+def test_a_neighbour_limit_that_splits_the_network_causes_a_warning_and_missed_deliveries() -> None:
     """No node of the larger side is a cut vertex, so only the run can show that two hubs cannot serve seven nodes."""
     run = run_on(nx.complete_bipartite_graph(2, 7), 3)
     assert run.warnings() == []

@@ -42,7 +42,7 @@ def lines_to_judge(protocol, topology, seconds):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["spine", "rb"])
-def test_the_work_of_judging_an_overlay_grows_almost_linearly_with_its_peers(protocol):
+def test_checking_an_overlays_state_takes_almost_linear_work_in_the_number_of_peers(protocol):
     small, large = (
         lines_to_judge(protocol, {"kind": "geometric", "n": n, "mean_degree": 8}, 1) for n in (40, 240)
     )
@@ -50,7 +50,7 @@ def test_the_work_of_judging_an_overlay_grows_almost_linearly_with_its_peers(pro
 
 
 @pytest.mark.parametrize("protocol", ["simple-routing", "mft", "sb"])
-def test_the_work_of_judging_routes_on_a_line_grows_linearly_with_its_length(protocol):
+def test_checking_routing_tables_on_a_line_takes_linear_work_in_the_number_of_nodes(protocol):
     small, large = (lines_to_judge(protocol, {"kind": "line", "n": n}, 7) for n in (10, 60))
     assert large < 9 * small
 
@@ -65,14 +65,14 @@ def test_finding_a_route_to_a_near_node_takes_the_same_work_in_any_network_size(
     assert lines_for_route(20) == lines_for_route(200)
 
 
-def test_end_of_returns_the_last_node_of_a_chain_or_a_node_of_its_cycle():
+def test_end_of_follows_next_hops_to_the_last_node_or_to_a_node_on_a_cycle():
     step = [0, 0, 1, 4, 5, 3, 3]
     assert end_of(step, 2) == 0
     assert end_of(step, 6) in {3, 4, 5}
 
 
 @pytest.mark.parametrize("n", [0, 1, 2, 3, 100])
-def test_nodes_are_sorted_by_their_keys(n):
+def test_sort_nodes_orders_node_indices_by_ascending_key(n):
     key, order = Random(n).sample(range(1000), n), [0] * n
     sort_nodes(order, key, n)
     assert order == sorted(range(n), key=key.__getitem__)
@@ -85,7 +85,7 @@ def many_topics(count):
 
 
 @pytest.mark.slow
-def test_four_times_the_subscriptions_take_at_most_five_times_the_work():
+def test_simulating_4_times_the_subscriptions_executes_under_5_times_the_lines():
     def lines(count):
         scenario = many_topics(count)
         return lines_run(lambda: Run(scenario, judged=False).advance(11))
@@ -94,7 +94,7 @@ def test_four_times_the_subscriptions_take_at_most_five_times_the_work():
     assert lines(400) < 5 * lines(100)
 
 
-def test_each_of_many_simultaneous_commands_gets_its_own_judged_sample():
+def test_each_of_many_simultaneous_commands_records_its_own_sample_of_wrong_variables():
     def samples(count):
         run = Run(many_topics(count))
         run.advance(11)
@@ -104,7 +104,7 @@ def test_each_of_many_simultaneous_commands_gets_its_own_judged_sample():
 
 
 @pytest.mark.slow
-def test_judging_a_burst_of_subscriptions_takes_work_in_proportion_to_its_size():
+def test_checking_the_state_during_a_burst_of_subscriptions_takes_linear_work():
     def lines(count):
         scenario = many_topics(count)
         return lines_run(lambda: Run(scenario).advance(11))
@@ -114,7 +114,7 @@ def test_judging_a_burst_of_subscriptions_takes_work_in_proportion_to_its_size()
 
 
 @pytest.mark.slow
-def test_mft_judges_and_stores_four_times_the_subscriptions_with_at_most_five_times_the_work():
+def test_mft_with_state_checks_runs_4_times_the_subscriptions_in_under_5_times_the_work():
     def lines(count):
         events = [
             {"t": 10 + k / 100, "do": "subscribe", "node": str(k % 3), "channel": f"c{k}"}
@@ -129,7 +129,9 @@ def test_mft_judges_and_stores_four_times_the_subscriptions_with_at_most_five_ti
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["brokers", "sb", "sf"])
-def test_one_sample_does_not_search_a_table_for_each_subscription(protocol, monkeypatch):
+def test_one_state_check_searches_a_number_of_table_entries_linear_in_the_subscriptions(
+    protocol, monkeypatch
+):
     """The compiled engine judges everything in each sample. A search hides its work from `lines_run`, so it is counted."""
     searched, places = [], where.__iter__
 

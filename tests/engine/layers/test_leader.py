@@ -43,7 +43,7 @@ def test_another_node_becomes_the_root_until_the_failed_root_returns(
 
 
 @either
-def test_each_partition_has_its_own_root(params: dict[str, Any], leader: str) -> None:
+def test_each_partition_builds_a_spanning_tree_with_its_own_root(params: dict[str, Any], leader: str) -> None:
     run = play(scenario({"kind": "line", "n": 8}, [], 15.0, params=params))
     run.command({"do": "fail-link", "link": ["2", "3"]})
     settle(run, 40.0)

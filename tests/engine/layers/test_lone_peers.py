@@ -8,7 +8,7 @@ from tests.engine.support import document_of, play, publish, subscribe
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("protocol", ["spine", "rb"])
-def test_two_peers_among_a_hundred_nodes_find_each_other(protocol, seed):
+def test_the_only_two_connected_overlay_peers_among_100_nodes_find_each_other(protocol, seed):
     nodes = [{"id": str(k), "x": k, "y": 0} for k in range(100)]
     a, b = ("c0", "c1") if protocol == "spine" else ("0", "1")
     topology = {"kind": "explicit", "nodes": nodes, "links": [["0", "1"]]}
@@ -19,7 +19,7 @@ def test_two_peers_among_a_hundred_nodes_find_each_other(protocol, seed):
 
 
 @pytest.mark.slow
-def test_a_peer_whose_closest_contact_is_a_dead_end_finds_its_other_neighbours():
+def test_a_spine_peer_finds_all_adjacent_zones_even_if_its_closest_contact_knows_none():
     """After the partition, node 3 borders on 4 and 6. It knows only 2 and 5, and the closer of them knows nobody else."""
     cut = {"t": 34, "do": "partition", "nodes": ["0", "1", "7"]}
     topology = {"kind": "gnp", "n": 8, "mean_degree": 5}

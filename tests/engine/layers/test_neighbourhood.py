@@ -38,6 +38,7 @@ def watch(run: Run, until: float) -> list[bool]:
 
 
 def changes(seen: list[bool]) -> int:
+    """Count how often consecutive samples differ, which is how often the link went up or down."""
     return sum(a != b for a, b in pairwise(seen))
 
 
@@ -64,7 +65,7 @@ def test_a_link_bad_in_one_direction_is_not_used() -> None:
 
 
 @pytest.mark.slow
-def test_hysteresis_damps_flapping() -> None:
+def test_hysteresis_between_two_quality_thresholds_reduces_link_flapping() -> None:
     """At quality 0.7, 0.7 as the only threshold flaps; between 0.9 and 0.4 next to nothing happens."""
     flaps = {}
     for low, high in ((0.7, 0.7), (0.4, 0.9)):
@@ -82,7 +83,7 @@ def test_a_new_link_is_used_only_after_its_quality_has_been_measured() -> None:
     assert used(run, 0, 5)
 
 
-def test_an_untrusted_link_does_not_count_against_max_neighbours() -> None:
+def test_a_link_rejected_for_low_quality_does_not_count_against_max_neighbours() -> None:
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in "abc"], "links": [["a", "b"], ["a", "c"]]}
     events = [{"t": 0, "do": "set-loss", "loss": 0.95, "link": ["a", "b"]}]
     run = play(scenario(topology, events, 60.0, params={"max_neighbours": 1, **CAREFUL}))
@@ -102,7 +103,7 @@ def test_link_selection_recovers_from_corruption_of_all_layers(seed: int) -> Non
     assert all(share == 1000 for row in quality for share in row), "in the end every hello counts"
 
 
-def test_the_quality_tables_are_empty_while_link_selection_is_off() -> None:
+def test_no_link_quality_is_stored_while_link_selection_is_off() -> None:
     run = play(scenario({"kind": "ring", "n": 5}, [], 5.0))
     assert run.simulation.sim.st.hood.quality == run.simulation.sim.st.hood.trusted == [[]] * 5
 

@@ -18,6 +18,7 @@ from tests.engine.support import converge, legitimate, play, publish, rings, sce
 
 
 def truth_of(graph: Any, root: int, most: int = 99) -> Truth:
+    """Return the correct tree and ring of a NetworkX graph without failures, with at most `most` links per node."""
     peers = [sorted(graph[v]) for v in range(len(graph))]
     works = [[True] * len(row) for row in peers]
     return structure(peers, works, [True] * len(peers), root=root, most=most)
@@ -51,7 +52,9 @@ def test_the_ground_truth_of_tree_and_ring_matches_their_definitions(n: int, see
 
 @settings(deadline=None, max_examples=40)
 @given(some.integers(2, 25), some.integers(0, 10_000), some.data())
-def test_find_next_agrees_with_a_plain_walk_around_the_ring(n: int, seed: int, data: Any) -> None:
+def test_find_next_gives_the_same_next_subscriber_as_a_linear_search_along_the_ring(
+    n: int, seed: int, data: Any
+) -> None:
     graph = nx.random_labeled_tree(n, seed=seed)
     truth = truth_of(graph, 0)
     subscribed = data.draw(some.lists(some.booleans(), min_size=n, max_size=n))
@@ -85,7 +88,9 @@ DETOUR = [
 
 
 @pytest.mark.parametrize(("choice", "parent"), [("first", "1"), ("sticky", "2")])
-def test_any_shortest_path_tree_is_legitimate_if_parents_are_sticky(choice: str, parent: str) -> None:
+def test_any_shortest_path_tree_counts_as_correct_if_nodes_may_keep_their_parents(
+    choice: str, parent: str
+) -> None:
     params = {"root": "0", "parent": choice}
     run = play(scenario(DIAMOND, DETOUR, params=params), 60.0)
     assert run.network.ids[run.simulation.parent(3)] == parent
@@ -101,7 +106,7 @@ def test_any_shortest_path_tree_is_legitimate_if_parents_are_sticky(choice: str,
 
 
 @pytest.mark.slow
-def test_both_engines_judge_sticky_trees_by_the_nodes_actual_parents() -> None:
+def test_both_engines_accept_a_tree_in_which_nodes_keep_their_equally_close_parents() -> None:
     faults = [{"t": 8, "do": "corrupt", "node": "*", "layer": "tree"}]
     for t in range(12, 36, 4):
         faults += [{"t": t, "do": "fail-node", "node": str(t)}, {"t": t + 2, "do": "restore-all"}]

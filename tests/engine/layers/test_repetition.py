@@ -18,13 +18,15 @@ RARELY = {"beacon_s": 0.25, "number_s": 0.25, "repeat": 16}
     ("longest", "times"),
     [(16, [0, 1, 2, 4, 8, 16, 32, 48]), (5, [0, 1, 2, 4, 5, 10, 15, 20]), (0, [*range(8)])],
 )
-def test_pauses_double_up_to_the_longest(longest: int, times: list[int]) -> None:
+def test_the_pause_between_repeats_of_unchanged_state_doubles_up_to_the_maximum(
+    longest: int, times: list[int]
+) -> None:
     quiet = [-1]
     assert [t for t in range(100) if is_due(quiet, 0, longest)][:8] == times
 
 
 @pytest.mark.parametrize("quiet", [0, 17, 63, 128])
-def test_a_corrupt_count_delays_a_repetition_by_no_more_than_the_longest_pause(quiet: int) -> None:
+def test_a_corrupt_period_counter_delays_a_repeated_message_by_at_most_the_maximum_pause(quiet: int) -> None:
     counts = [quiet]
     assert any(is_due(counts, 0, 16) for _ in range(16))
 
@@ -35,7 +37,7 @@ def sent(run: Run) -> list[int]:
     return [messages["BEACON"], messages["POS"]]
 
 
-def test_with_repeat_a_stable_network_sends_little_and_still_heals_quickly() -> None:
+def test_with_beacon_backoff_a_stable_network_sends_little_and_still_recovers_quickly() -> None:
     run = play(scenario(GRID, [], params=RARELY), 40.0)
     before = sent(run)
     run.advance(run.now + 8.0)
@@ -45,7 +47,7 @@ def test_with_repeat_a_stable_network_sends_little_and_still_heals_quickly() -> 
     converge(run, 4.0)
 
 
-def test_with_repeat_a_restarted_node_rejoins_the_ring_within_seconds() -> None:
+def test_with_beacon_backoff_a_restarted_node_rejoins_the_ring_within_seconds() -> None:
     run = play(scenario(GRID, [], params=RARELY), 20.0)
     run.command({"do": "fail-node", "node": "5"})
     run.advance(40.0)
@@ -56,7 +58,7 @@ def test_with_repeat_a_restarted_node_rejoins_the_ring_within_seconds() -> None:
     assert ring - 40.0 <= 4.0, "it takes 2 s until links are in use"
 
 
-def test_both_engines_give_the_same_results_with_repeat() -> None:
+def test_both_engines_give_the_same_results_with_beacon_backoff() -> None:
     faults = [
         {"t": 8, "do": "corrupt", "node": "*", "layer": "ring"},
         {"t": 12, "do": "fail-node", "node": "5"},

@@ -18,6 +18,7 @@ def line(n, events=(), **params):
 
 
 def assert_renews_every(run, lease_s):
+    """Simulate five more leases, and check that node 0 renews its subscription about every `lease_s` seconds."""
     run.drain()
     run.advance(run.now + 5 * lease_s)
     times = [r[1] for r in run.drain() if r[0] == SEND and r[4] == 0 and isinstance(r[7], Sub)]
@@ -28,13 +29,13 @@ def assert_renews_every(run, lease_s):
 @pytest.mark.parametrize(
     ("n", "per_position_s", "lease_s"), [(7, 0.0, 1), (7, 0.01, 1), (3, 0.5, 2), (7, 0.5, 6), (7, 0.3, 4)]
 )
-def test_the_lease_is_in_proportion_to_the_ring(n, per_position_s, lease_s):
+def test_psvrs_subscription_renewal_period_is_proportional_to_the_ring_length(n, per_position_s, lease_s):
     run = line(n, lease_per_position_s=per_position_s)
     assert_renews_every(run, lease_s)
     assert not any(any(wrong) for t, wrong in run.samples if t > 40), "a live subscriber was forgotten"
 
 
-def test_the_lease_follows_a_ring_that_shrinks_and_grows():
+def test_psvrs_subscription_renewal_period_adapts_when_the_ring_shrinks_and_grows():
     run = line(7)
     for do, lease_s in (("fail-node", 2), ("restore-node", 6)):
         run.command({"do": do, "node": "3"})
@@ -42,7 +43,7 @@ def test_the_lease_follows_a_ring_that_shrinks_and_grows():
         assert_renews_every(run, lease_s)
 
 
-def test_the_expiry_time_of_entries_grows_in_proportion_to_the_lease():
+def test_psvrs_routing_entries_expire_later_in_proportion_to_the_renewal_period():
     leaves = {"t": 40, "do": "unsubscribe", "node": "0", "channel": "c"}
     run = line(7, [subscribe("0", "renews all", t=40), leaves, publish("6", 54), publish("6", 57)])
     run.advance(58)
@@ -51,14 +52,14 @@ def test_the_expiry_time_of_entries_grows_in_proportion_to_the_lease():
 
 
 @pytest.mark.parametrize(("now", "candidate"), [(5.9, -1), (6.1, 8)])
-def test_an_entry_accepts_a_candidate_only_after_the_scaled_lease(now, candidate):
+def test_a_psvr_routing_entry_notes_a_replacement_subscriber_only_once_its_lease_is_over(now, candidate):
     st = stack(list(pairwise(range(7))), 7, **PARAMS)
     st.ring.length[0], st.ring.size[0], st.ring.pos[0][0], st.pubsub.ns[0][0][0] = 12, 1, 0, 4
     update_next(st, FakeNet(now), 0, 0, 8)
     assert st.pubsub.spare[0][0][0] == candidate
 
 
-def test_psvr_with_a_scaled_lease_heals_after_corruption():
+def test_psvr_recovers_from_corruption_when_its_lease_scales_with_the_ring_length():
     run = line(7)
     for _ in range(3):
         run.command({"do": "corrupt", "node": "*", "layer": "*"})

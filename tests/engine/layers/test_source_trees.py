@@ -50,7 +50,7 @@ def wrong_entries(up: list[list[int]], st: Any) -> list[int]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_the_judge_counts_wrong_entries_without_recomputing_trees_on_subscriptions(
+def test_the_source_tree_check_agrees_with_a_bfs_and_reuses_its_trees_after_subscriptions(
     seed: int,
 ) -> None:
     topology = {"kind": "geometric", "n": 30, "mean_degree": 5}

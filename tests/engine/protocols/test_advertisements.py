@@ -18,7 +18,7 @@ def records(run):
     return {(v, who) for v, row in enumerate(table.who) for who in row[: table.held[v]] if who >= 0}
 
 
-def test_subscriptions_are_stored_only_on_the_route_to_their_publishers():
+def test_with_advertisements_subscriptions_are_stored_only_on_the_route_to_the_publisher():
     run = on_a_line([], 19)
     assert (run.counts["SUB"], run.counts["ADV"], legitimate(run)) == (0, 0, True)
     for t in (20.5, 100):
@@ -27,7 +27,7 @@ def test_subscriptions_are_stored_only_on_the_route_to_their_publishers():
         assert legitimate(run)
 
 
-def test_events_are_flooded_only_while_their_advertisement_is_new():
+def test_a_publisher_floods_events_only_just_after_it_first_advertises_their_channel():
     run = on_a_line([publish("1", 32), publish("1", 32, "other"), publish("1", 44, "other")], 45)
     assert [(p.messages, list(p.delivered)) for p in run.publications] == [
         (6, [4]),
@@ -37,7 +37,7 @@ def test_events_are_flooded_only_while_their_advertisement_is_new():
     ]
 
 
-def test_an_advertisement_ends_with_its_lease():
+def test_brokers_drop_subscriptions_after_the_publishers_advertisement_has_expired():
     reboot = [{"t": 30, "do": "fail-node", "node": "1"}, {"t": 31, "do": "restore-node", "node": "1"}]
     run = on_a_line(reboot, 90)
     assert (records(run), legitimate(run)) == (set(), True)
@@ -45,7 +45,7 @@ def test_an_advertisement_ends_with_its_lease():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("field", "value"), [("advertised", 0), ("advertised_behind", 1), ("who", -1)])
-def test_a_corrupted_broker_entry_is_judged_wrong_and_repaired_by_renewal(field, value):
+def test_a_corrupted_broker_table_is_detected_and_then_repaired_by_periodic_renewal(field, value):
     run = on_a_line([publish("1", 65)], 40)
     row = getattr(run.simulation.sim.st.filters, field)[2]
     row[:] = [value] * len(row)

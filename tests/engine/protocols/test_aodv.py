@@ -57,7 +57,7 @@ def test_a_broken_route_is_replaced_by_another() -> None:
     assert delivered[-2:] == [1, 1]
 
 
-def test_events_for_an_unreachable_node_are_dropped_when_the_search_ends() -> None:
+def test_events_for_an_unreachable_node_are_dropped_when_route_discovery_gives_up() -> None:
     run = play(document({"kind": "line", "n": 5}, ["4"], [publish("0", 10)]), 5.0)
     run.command({"do": "fail-node", "node": "3"})
     run.advance(11.0)
@@ -109,7 +109,9 @@ def to_the_last_node(st: Any, net: Net, v: int, j: int, m: Arrived) -> None:
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
-def test_any_layer_can_send_by_aodv(engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_custom_protocol_layer_can_send_messages_over_aodv_routes(
+    engine: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     rules: dict[type, Any] = {**UNICASTS.on, Publish: by_way_of_node_0, Arrived: to_the_last_node}
     relay = replace(AODV, layers=(AODV_LAYER, replace(UNICASTS, on=rules)))
     monkeypatch.setitem(registry.PROTOCOLS, "aodv", relay)

@@ -68,13 +68,15 @@ def test_a_reply_from_a_cached_route_carries_its_remaining_lifetime(st):
         (0, 11, LARGEST, 1, False),
     ],
 )
-def test_stale_routes_are_refused(st, known, t, number, hops, is_taken):
+def test_a_route_reply_is_accepted_only_if_it_is_newer_or_equally_new_and_shorter(
+    st, known, t, number, hops, is_taken
+):
     handle(st, 10, 1, reply(known, 2))
     handle(st, t, 2, reply(number, hops))
     assert (st.aodv.next[0][TARGET] == 2) == is_taken
 
 
-def test_further_replies_are_passed_on_only_if_they_are_better(st):
+def test_repeated_route_replies_are_forwarded_only_if_they_offer_a_shorter_route(st):
     handle(st, 10, 0, request(1))
     assert [len(handle(st, 10, 1, reply(7, hops, ORIGIN))) for hops in (2, 2, 3, 1)] == [1, 0, 0, 1]
 
@@ -90,7 +92,7 @@ def test_a_forwarded_request_carries_the_newest_known_sequence_number(st):
     assert [m.number for m in handle(st, 17, 0, request(1, 3))] == [8]
 
 
-def test_an_event_renews_the_routes_to_both_ends(st):
+def test_forwarding_data_extends_the_routes_to_its_source_and_destination(st):
     handle(st, 10, 0, request(1))
     handle(st, 10, 1, reply(7))
     handle(st, 15, 0, Data(TARGET, 0, 1, 9, ORIGIN))
@@ -98,13 +100,13 @@ def test_an_event_renews_the_routes_to_both_ends(st):
         assert [has_route(st, FakeNet(t), 0, w) for t in (17.9, 18.1)] == [True, False]
 
 
-def test_a_new_search_begins_two_hops_beyond_the_last_distance(st):
+def test_rediscovering_a_route_starts_with_a_ttl_of_the_last_hop_count_plus_two(st):
     handle(st, 10, 1, reply(7, 3))
     assert handle(st, 20, NONE, Send(TARGET, 0, 1)) == [Search(TARGET, 4 + 2)]
 
 
 @pytest.mark.parametrize("precursors", [0, 1])
-def test_a_route_error_is_forwarded_only_if_the_route_has_precursors(st, precursors):
+def test_a_route_error_is_forwarded_only_if_other_nodes_use_the_route(st, precursors):
     handle(st, 10, 1, reply(7))
     if precursors:
         handle(st, 10, 0, request(1))
@@ -133,13 +135,13 @@ def test_no_event_is_lost_while_a_route_expires():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("params", "count"), [({}, 1), ({"diameter": 35}, 0)])
-def test_the_diameter_follows_the_network_unless_it_is_set(params, count):
+def test_the_hop_limit_grows_with_the_network_unless_the_diameter_parameter_is_set(params, count):
     run = played({"kind": "line", "n": 80}, [subscribe("79"), publish("0", 1)], 25, params)
     assert deliveries(run) == [count]
 
 
 @pytest.mark.slow
-def test_the_default_store_holds_a_burst_of_a_hundred_publications():
+def test_by_default_100_publications_can_wait_for_route_discovery_without_loss():
     events = [*(subscribe(str(v)) for v in range(1, 12)), *100 * [publish("0", 1)]]
     assert deliveries(played({"kind": "line", "n": 12}, events)) == 100 * [11]
 
@@ -161,14 +163,14 @@ def test_requests_from_a_blacklisted_neighbour_are_ignored_until_an_echo_returns
     assert [type(m) for m in handle(st, 12, 0, request(2))] == [Rreq]
 
 
-def test_without_acknowledgements_silence_breaks_a_route(st):
+def test_without_acknowledgements_a_silent_next_hop_triggers_a_new_route_discovery(st):
     handle(st, 10, 1, reply(7))
     sent = [handle(st, t, NONE, Send(TARGET, 0, t)) for t in (10, 11, 12, 13)]
     assert [type(m) for (m,) in sent] == [Data, Data, Data, Search]
 
 
 @pytest.mark.parametrize("node", "abc")
-def test_a_node_waits_for_the_delete_period_after_a_reboot(node):
+def test_a_rebooted_node_takes_no_part_in_routing_for_the_rfcs_delete_period(node):
     events = [subscribe("c"), publish("a", 1), publish("a", 20), publish("a", 45)]
     events += [{"t": 9, "do": "fail-node", "node": node}, {"t": 10, "do": "restore-node", "node": node}]
     run = played("ab bc", events)

@@ -29,7 +29,7 @@ def a_run(spec: ProtocolSpec, topology: dict[str, Any], events: list[dict[str, A
 # --- weaknesses
 
 
-def test_flooding_recovers_from_a_memory_corrupted_with_future_publication_numbers() -> None:
+def test_flooding_recovers_from_a_duplicate_cache_corrupted_with_future_numbers() -> None:
     run = a_run(FLOODING, {"kind": "line", "n": 3}, [subscribe("2")], params={"memory": 4})
     run.advance(5.0)
     for number in range(1, 5):
@@ -47,7 +47,7 @@ def test_flooding_recovers_from_a_memory_corrupted_with_future_publication_numbe
     assert len(run.publications[-1].delivered) == 1
 
 
-def test_flooding_delivers_duplicates_if_more_is_in_flight_than_its_memory_holds() -> None:
+def test_flooding_delivers_duplicates_if_its_duplicate_cache_is_too_small() -> None:
     together = [publish(str(v), 20.0) for v in range(8)]
     for memory, twice in ((1, True), (8, False)):
         events = [subscribe("4"), *together]
@@ -58,7 +58,7 @@ def test_flooding_delivers_duplicates_if_more_is_in_flight_than_its_memory_holds
         assert run.publications[0].last < 30.0, "copies die out, at the latest after n hops"
 
 
-def test_a_single_tree_routes_between_neighbours_through_the_root_unlike_source_trees() -> None:
+def test_one_shared_tree_detours_through_the_root_where_per_source_trees_take_one_hop() -> None:
     events = [subscribe("5"), publish("4", 40.0)]
     for spec, hops in ((SINGLE_TREE, 8), (SOURCE_TREES, 1)):
         params = {"root": "0"} if spec is SINGLE_TREE else {}
@@ -80,7 +80,7 @@ def stack(spec: ProtocolSpec) -> Any:
     return st
 
 
-def test_single_tree_tells_each_neighbour_the_channels_wanted_on_the_other_side(net: FakeNet) -> None:
+def test_single_tree_tells_each_neighbour_the_channels_subscribed_outside_its_branch(net: FakeNet) -> None:
     st = stack(SINGLE_TREE)
     st.tree.child[0][:] = [1, 1, 1]
     st.pubsub.wants[0], st.pubsub.behind[0][:] = 0b001, [0b011, 0b100, 0]
@@ -129,7 +129,7 @@ def test_the_report_and_the_inspector_show_the_layers_of_each_baseline(spec: Pro
     assert all(fact["label"] and fact["value"] for layer in layers for fact in layer["facts"])
 
 
-def test_a_report_names_no_receiver_of_a_broadcast():
+def test_the_run_report_lists_a_broadcast_with_no_receiver():
     line = {"kind": "line", "n": 3}
     events = [{"t": 9, "do": "publish", "node": "0", "channel": "c"}]
     run = play(document_of("flooding", line, events, 10))

@@ -51,7 +51,7 @@ def test_stored_fault_scenarios_deliver_to_the_expected_subscribers(name, protoc
 
 
 @pytest.mark.parametrize("mode", ["paper", "access"])
-def test_the_rules_of_the_paper_suffice_for_one_migration_among_subscribing_brokers(mode):
+def test_mft_without_route_repair_still_delivers_after_one_broker_changes_its_parent(mode):
     events = [*(subscribe(v, t=5) for v in "abc"), {"t": 10, "do": "fail-link", "link": ["a", "c"]}]
     events += [publish(v, 16) for v in "abc"]
     run = play(scenario("mft", "ab bc ac", events, repair="none", mode=mode))
@@ -69,7 +69,7 @@ def test_the_rules_of_the_paper_suffice_for_one_migration_among_subscribing_brok
     ids=["between brokers", "from the client", "by a restart"],
 )
 @pytest.mark.parametrize(("repair", "expected"), [("renew", ["s"]), ("none", [])])
-def test_mft_renews_a_subscription_that_was_lost_unnoticed(faults, repair, expected):
+def test_mft_restores_a_silently_lost_subscription_only_if_route_repair_is_on(faults, repair, expected):
     events = [*faults, subscribe("s", t=10), publish("a", 40)]
     run = play(scenario("mft", "ab bs", events, brokers=["a", "b"], repair=repair))
     assert reached(run) == [expected]
@@ -85,7 +85,7 @@ def test_mft_renews_a_subscription_that_was_lost_unnoticed(faults, repair, expec
         assert run.counts["BQUERY"] <= (170 - 40) / 9
 
 
-def test_mft_heals_when_a_migration_ends_at_a_link_that_comes_back():
+def test_mft_repairs_its_routes_when_a_link_flaps_while_a_broker_changes_its_parent():
     events = [subscribe("g", t=4), {"t": 6.57, "do": "fail-link", "link": ["c", "h"]}]
     events += [*outage("link", 6.79, 10.13, link=["a", "e"]), publish("a", 36), publish("h", 36)]
     run = play(scenario("mft", "ae ah be bf cd cg ch de ef eh", events) | {"seed": 5897}, 35.5)
@@ -94,7 +94,7 @@ def test_mft_heals_when_a_migration_ends_at_a_link_that_comes_back():
     assert reached(run) == [["g"], ["g"]]
 
 
-def test_mft_heals_when_the_hub_fails_and_the_tree_gets_deep():
+def test_mft_still_delivers_after_a_hub_failure_turns_the_tree_into_a_long_line():
     rim = "bcdefghijklmnopqrstuvwxyz"
     links = " ".join([*(f"a{v}" for v in rim), *(rim[k : k + 2] for k in range(len(rim) - 1))])
     events = [subscribe("b", t=5), subscribe("z", t=5), {"t": 10, "do": "fail-node", "node": "a"}]
@@ -112,7 +112,7 @@ def test_a_subscription_made_before_its_broker_joined_the_tree_takes_effect(prot
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ALL)
-def test_brokers_that_join_in_a_row_learn_earlier_subscriptions(protocol):
+def test_a_chain_of_newly_added_brokers_learns_the_existing_subscriptions(protocol):
     row = "bcdefghijklmnop"
     events = [subscribe("a", f"c{k}", t=5) for k in range(40)]
     events += [join(row[k], row[k - 1], 10) for k in range(1, len(row))]
@@ -124,7 +124,7 @@ def test_brokers_that_join_in_a_row_learn_earlier_subscriptions(protocol):
 @pytest.mark.parametrize("protocol", ALL)
 @pytest.mark.parametrize("brokers", [["a"], ["a", "c"]])
 @pytest.mark.parametrize(("subscriber", "publisher"), ["ac", "ca"])
-def test_a_network_whose_brokers_are_connected_only_by_a_client_is_not_legitimate(
+def test_a_client_does_not_relay_between_brokers_and_the_state_counts_as_incorrect(
     protocol, brokers, subscriber, publisher
 ):
     run = play(
@@ -182,7 +182,7 @@ def test_an_explicit_limit_on_channels_is_enforced(protocol):
 
 
 @pytest.mark.slow
-def test_the_default_store_holds_a_burst_for_disconnected_clients():
+def test_by_default_a_broker_stores_140_publications_for_each_of_8_disconnected_clients():
     clients = "stuvwxyz"
     events = [subscribe(v, t=5) for v in clients] + [publish("a", 12)] * 140
     events += [event for v in clients for event in outage("link", 10, 16, link=["a", v])]

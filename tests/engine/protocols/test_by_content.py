@@ -54,7 +54,7 @@ def test_spine_rejects_subscriptions_by_routers_if_the_network_has_clients() -> 
 
 
 @pytest.mark.slow
-def test_the_records_table_is_sized_for_ended_subscriptions_that_have_not_expired() -> None:
+def test_the_subscription_table_has_room_for_cancelled_entries_that_have_not_expired() -> None:
     events = [
         {"t": 10 + 0.1 * k, "do": what, "node": str(k % 6), "channel": f"c{k}"}
         for k in range(100)
@@ -66,7 +66,7 @@ def test_the_records_table_is_sized_for_ended_subscriptions_that_have_not_expire
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
-def test_a_full_contact_table_is_an_error_unless_a_memory_fault_filled_it(engine: str) -> None:
+def test_overflowing_spines_contact_table_is_an_error_except_after_memory_corruption(engine: str) -> None:
     crowd = {"kind": "zones", "Z": 1, "clients": 8}
     with pytest.raises(ScenarioError, match=r"protocol\.params\.contacts: .*more than 6"):
         begin("spine", crowd, [], engine, contacts=6).advance(20)

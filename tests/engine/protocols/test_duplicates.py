@@ -38,18 +38,18 @@ def after_corruption(name, memory, settle_s, stamp):
     "stamp", [lambda t: 20, lambda t: t - 1, lambda t: 999], ids=["now", "then", "later"]
 )
 @pytest.mark.parametrize("name", MEMORIES)
-def test_a_corrupted_number_suppresses_no_publication_after_settling(name, stamp):
+def test_a_corrupted_duplicate_cache_suppresses_no_publication_after_the_settling_time(name, stamp):
     document = after_corruption(name, MEMORIES[name], protocol(name).promised.settle_s, stamp)
     assert deliveries(play(document)) == [(1, 0)]
 
 
 @pytest.mark.slow
-def test_hash_delivers_long_after_only_its_numbers_were_corrupted():
+def test_the_hash_protocol_delivers_long_after_its_duplicate_cache_was_corrupted():
     events = [subscribe("1"), corrupt(20, "brokers", "served", 1) | {"node": "1"}, publish("0", 500)]
     assert deliveries(play(document_of("hash", {"kind": "line", "n": 2}, events, 505))) == [(1, 0)]
 
 
-def test_remembered_publication_numbers_expire_in_the_plugin_template(monkeypatch):
+def test_the_plugin_templates_duplicate_cache_entries_expire(monkeypatch):
     names = {"__name__": __name__}
     exec(template().text, names)
     spec = names["PROTOCOL"]
@@ -60,7 +60,7 @@ def test_remembered_publication_numbers_expire_in_the_plugin_template(monkeypatc
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize(("value", "written"), [(None, 20.0), (5, 5.0), (500, 20.0)])
-def test_a_fault_cannot_set_a_stopwatch_to_the_future(value, written, engine):
+def test_the_corrupt_command_cannot_set_a_duplicate_cache_timestamp_to_the_future(value, written, engine):
     run = play(document_of("flooding", LINE, [corrupt(20, "flooding", "seen_at", value)], 21), engine=engine)
     assert set(run.simulation.sim.st.flood.seen_at[1]) == {written}
 
@@ -74,7 +74,7 @@ def test_a_fault_cannot_set_a_stopwatch_to_the_future(value, written, engine):
         {"kind": "ideal", "order": "stale", "worst_delay_s": 10},
     ],
 )
-def test_late_copies_on_slow_links_are_still_duplicates(radio):
+def test_flooding_still_suppresses_duplicates_that_arrive_late_over_slow_links(radio):
     events = [*(subscribe(str(v)) for v in range(1, 9)), publish("0", 60)]
     params = {"hello_timeout_s": 30.0}
     run = play(
@@ -86,13 +86,13 @@ def test_late_copies_on_slow_links_are_still_duplicates(radio):
     assert run.counts["PUB"] == 9
 
 
-def test_a_remember_s_shorter_than_the_network_needs_causes_a_warning():
+def test_a_duplicate_cache_lifetime_too_short_for_the_network_causes_a_warning():
     radio = {"kind": "ideal", "delay_s": 2}
     run = play(document_of("flooding", LINE, [], 1, radio=radio, params={"remember_s": 3.0}))
     assert any("remember_s = 3.0 is less than the 10" in warning for warning in run.sizes.warnings())
 
 
-def test_a_copy_that_a_command_delays_is_still_a_duplicate():
+def test_flooding_still_suppresses_a_duplicate_that_delay_message_holds_back():
     delay = {"t": 10, "do": "delay-message", "from": "0", "to": "2", "message": "PUB", "by_s": 100}
     triangle = {
         "kind": "explicit",

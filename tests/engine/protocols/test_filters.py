@@ -55,7 +55,9 @@ def way(run: Run, v: int, who: int) -> Iterator[int]:
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("name", ["sf", "brokers"])
-def test_a_publication_takes_the_links_of_the_smallest_subtree(name: str, seed: int) -> None:
+def test_a_publication_uses_only_the_subtree_that_spans_its_publisher_and_subscribers(
+    name: str, seed: int
+) -> None:
     r = Random(seed)
     subscribers = r.sample(range(20), r.randint(1, 6))
     publisher = r.randrange(20)
@@ -70,7 +72,7 @@ def test_a_publication_takes_the_links_of_the_smallest_subtree(name: str, seed: 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_covering_sends_a_filter_over_each_link_once_for_each_side_that_wants_it(seed: int) -> None:
+def test_with_covering_a_filter_crosses_each_link_once_from_each_side_with_subscribers(seed: int) -> None:
     r = Random(seed)
     subscribers = r.sample(range(20), 5)
     events = [subscribe(str(v), t=SETTLED + k / 10) for k, v in enumerate(subscribers)]
@@ -91,7 +93,7 @@ def test_covering_sends_a_filter_over_each_link_once_for_each_side_that_wants_it
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
-def test_a_covered_filter_is_sent_when_the_wider_one_ends(seed: int) -> None:
+def test_a_filter_suppressed_by_a_wider_filter_is_sent_when_that_one_is_unsubscribed(seed: int) -> None:
     r = Random(seed)
     wanted = ["a/#", "a/+", "a/b", "a/+/#", "a/b/#"]
     asked = [(str(v), name) for v in r.sample(range(20), 5) for name in r.sample(wanted, 2)]
@@ -114,7 +116,9 @@ def test_a_covered_filter_is_sent_when_the_wider_one_ends(seed: int) -> None:
 
 
 @pytest.mark.parametrize(("flood", "sent"), [("broadcast", 6 * 6), ("links", (3 * 6 - 1) * (6 - 1))])
-def test_an_sb_flood_on_a_lattice_takes_the_predicted_number_of_messages(flood: str, sent: int) -> None:
+def test_flooding_a_subscription_on_a_grid_sends_the_predicted_number_of_messages(
+    flood: str, sent: int
+) -> None:
     params = {**ONCE["sb"], "flood": flood}
     run = play(document("sb", {"kind": "zones", "Z": 6}, [subscribe("r2-1", t=10.0)], 12.0, params=params))
     assert messages(run)["SUB"] == sent
@@ -127,7 +131,7 @@ def test_an_sb_flood_on_a_lattice_takes_the_predicted_number_of_messages(flood: 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_a_notification_takes_the_union_of_the_reverse_paths(seed: int) -> None:
+def test_sb_sends_an_event_once_over_each_link_of_the_paths_to_its_subscribers(seed: int) -> None:
     r = Random(seed)
     subscribers, publisher = r.sample(range(20), 5), r.randrange(20)
     events = [subscribe(str(v), t=SETTLED) for v in subscribers] + [publish(str(publisher), 25.0)]
@@ -140,7 +144,7 @@ def test_a_notification_takes_the_union_of_the_reverse_paths(seed: int) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("covering", [0, 1])
 @pytest.mark.parametrize("topology", [{"kind": "line", "n": 3}, {"kind": "line", "n": 40}, GEOMETRIC])
-def test_subscriptions_wait_for_the_first_tree_and_are_sent_once(topology, covering):
+def test_early_subscriptions_are_held_until_the_spanning_tree_exists_and_then_sent_once(topology, covering):
     ended = [subscribe("1", t=0.5), {"t": 1, "do": "unsubscribe", "node": "1", "channel": "c"}]
     events = [subscribe("2"), *ended, publish("0", 30)]
     run = play(document("sf", topology, events, 36, params={"covering": covering}))
@@ -170,7 +174,7 @@ def test_sf_sends_subscriptions_eventually_even_if_no_tree_spans_the_network():
     assert run.publications[0].delivered.keys() == {0}
 
 
-def test_a_change_of_the_tree_loses_a_subscription_without_leases():
+def test_a_spanning_tree_change_loses_a_subscription_unless_subscriptions_are_renewed():
     topology = {"kind": "ring", "n": 4}
     events = [subscribe("0"), {"t": 8, "do": "fail-link", "link": ["0", "1"]}, publish("1", 29)]
     run = play(document("sf", topology, events, params={"root": "0"}))
@@ -187,7 +191,7 @@ def test_in_sb_an_unsubscription_and_a_new_subscription_each_flood_a_ring_once()
 
 
 @pytest.mark.parametrize("again", [False, True])
-def test_subscriptions_that_end_at_once_are_flooded_once(again):
+def test_subscribing_and_unsubscribing_at_the_same_time_floods_each_request_once(again):
     steps = ["subscribe", "unsubscribe"] + ["subscribe"] * again
     events = [{"t": 10, "do": do, "node": "0", "channel": f"c{k}"} for do in steps for k in range(20)]
     run = play(document("sb", {"kind": "ring", "n": 5}, events, 10.2))

@@ -56,7 +56,7 @@ def played(events: list[dict[str, Any]], clients: int = 0, **params: Any) -> Run
 
 @pytest.mark.slow
 @pytest.mark.parametrize("copies", [0, 1])
-def test_sub_and_copy_counts_equal_the_mean_distance_and_the_mean_degree(copies: int) -> None:
+def test_a_subscription_costs_the_mean_hop_count_and_its_replicas_the_mean_node_degree(copies: int) -> None:
     """Every router subscribes to a topic of every zone, so means are exact: D = 2(Z² - 1)/3Z, δ = 4 - 4/Z."""
     events = [{"t": 8, "do": "subscribe", "node": at(v), "channel": name} for v in ZONES for name in TOPICS]
     run = played(events, copies=copies)
@@ -65,7 +65,7 @@ def test_sub_and_copy_counts_equal_the_mean_distance_and_the_mean_degree(copies:
     assert sum(run.samples[-1][1]) == 0
 
 
-def test_publishing_takes_the_mean_distance_for_each_attribute() -> None:
+def test_a_publication_costs_the_mean_hop_count_in_messages_for_each_of_its_attributes() -> None:
     events = [
         {"t": 8, "do": "publish", "node": at(v), "content": {"channel": [TOPICS[zone], TOPICS[-1 - zone]]}}
         for v in ZONES
@@ -75,7 +75,9 @@ def test_publishing_takes_the_mean_distance_for_each_attribute() -> None:
 
 
 @pytest.mark.parametrize("subscribers", [[5], [0, 15], [3, 7, 11, 12], list(ZONES)])
-def test_a_notification_uses_every_link_of_the_routes_once(subscribers: list[int]) -> None:
+def test_a_broker_sends_an_event_once_over_each_link_of_the_routes_to_its_subscribers(
+    subscribers: list[int],
+) -> None:
     broker, publisher = 6, 9
     events = [{"t": 8, "do": "subscribe", "node": at(v), "channel": TOPICS[broker]} for v in subscribers]
     events.append({"t": 15, "do": "publish", "node": at(publisher), "channel": TOPICS[broker]})
@@ -85,7 +87,7 @@ def test_a_notification_uses_every_link_of_the_routes_once(subscribers: list[int
     assert set(run.publications[0].delivered) == set(subscribers) - {publisher}
 
 
-def test_clients_are_served_over_their_routers() -> None:
+def test_messages_of_clients_take_one_access_hop_plus_the_route_between_routers() -> None:
     events = [{"t": 8, "do": "subscribe", "node": "c0", "channel": TOPICS[0]}]
     events.append({"t": 15, "do": "publish", "node": "c1", "channel": TOPICS[0]})
     run = played(events, clients=2)
@@ -106,7 +108,7 @@ def test_clients_are_served_over_their_routers() -> None:
     assert hops == 2 + distance(home[1], 0) + distance(home[0], 0)
 
 
-def test_a_neighbour_takes_over_when_the_broker_fails() -> None:
+def test_a_neighbour_with_replicated_subscriptions_takes_over_from_a_failed_broker() -> None:
     events = [{"t": 8, "do": "subscribe", "node": at(15), "channel": TOPICS[5]}]
     events += [{"t": 12, "do": "fail-node", "node": at(5)}]
     events += [{"t": 17, "do": "publish", "node": at(0), "channel": TOPICS[5]}]
@@ -115,7 +117,7 @@ def test_a_neighbour_takes_over_when_the_broker_fails() -> None:
 
 
 @pytest.mark.parametrize("failed", [[0, 1, 4], [1, 5, 9, 13]], ids=["with its neighbours", "cut off"])
-def test_another_router_takes_over_when_no_router_with_a_copy_is_reachable(failed):
+def test_another_router_takes_over_if_a_broker_and_all_its_replicas_are_unreachable(failed):
     events = [subscribe(at(15), TOPICS[0], 5), publish(at(10), 19, TOPICS[0])]
     events += [{"t": 7, "do": "fail-node", "node": at(v)} for v in failed]
     assert set(played(events, renewal="leases").publications[0].delivered) == {15}
@@ -129,7 +131,7 @@ def subscribers_kept(run):
 @pytest.mark.slow
 @pytest.mark.parametrize("node", [at(15), "c0"])
 @pytest.mark.parametrize("leaves", [{"do": "unsubscribe", "channel": TOPICS[5]}, {"do": "fail-node"}])
-def test_a_failed_notification_ends_a_subscription_and_its_copies(node, leaves):
+def test_lazy_unsubscription_deletes_a_subscription_and_its_replicas_when_delivery_fails(node, leaves):
     events = [subscribe(node, TOPICS[5], 5), subscribe("c1", TOPICS[5], 5), {"t": 6, "node": node, **leaves}]
     assert subscribers_kept(played(events, 2, lazy_unsubscribe=1)) == {node: 1 + 4, "c1": 1 + 4}
     run = played([*events, *(publish(at(0), t, TOPICS[5]) for t in (10, 15))], 2, lazy_unsubscribe=1)
@@ -138,7 +140,7 @@ def test_a_failed_notification_ends_a_subscription_and_its_copies(node, leaves):
     assert run.publications[1].messages == distance(0, 5) + distance(5, run.network.home[-1]) + 1
 
 
-def test_a_failed_notification_keeps_the_subscribers_other_filters():
+def test_lazy_unsubscription_deletes_only_the_filter_whose_delivery_failed():
     steps = [(5, "subscribe", [0, 9]), (5, "subscribe", [20, 29]), (6, "unsubscribe", [0, 9])]
     events = [{"t": t, "do": do, "node": "c0", "content": {"temp": x}} for t, do, x in steps]
     events += [
@@ -149,7 +151,7 @@ def test_a_failed_notification_keeps_the_subscribers_other_filters():
     assert (run.counts["ERROR"], subscribers_kept(run)) == (1, {"c0": 1})
 
 
-def test_sweep_results_split_travel_into_overlay_underlay_and_access() -> None:
+def test_sweep_results_count_overlay_underlay_and_access_hops_separately() -> None:
     run = played([{"t": 8, "do": "subscribe", "node": at(15), "channel": TOPICS[0]}])
     row = results(run)
     assert [row[f"travel.SUB.{part}"] for part in ("overlay", "underlay", "access")] == [6, 6, 0]

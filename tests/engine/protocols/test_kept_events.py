@@ -29,6 +29,7 @@ def outage(link, begin, end):
 
 
 def run_of(links, events, duration, **more):
+    """Simulate MFT-PubSub on links given as pairs of letters, such as "AB", and return the run."""
     return play(document_of("mft", network(links), sorted(events, key=lambda e: e["t"]), duration, **more))
 
 
@@ -38,7 +39,7 @@ def failures(run, subscribers):
     return [p.t for p in run.publications if p.duplicates or set(p.delivered) != wanted - {p.node}]
 
 
-def test_an_event_waits_although_two_brokers_route_to_each_other():
+def test_an_event_is_stored_and_delivered_later_despite_a_routing_loop_between_brokers():
     events = [subscribe("A"), *outage("AC", 40, 60), publish("B", 52)]
     run = run_of(["AC", "BC"], events, 70)
     assert failures(run, "A") == []
@@ -60,7 +61,7 @@ def test_events_arrive_exactly_once_whichever_link_fails_and_whoever_publishes(s
                 assert failures(run_of(links, events, 45), subscribers) == [], (links, cut, subscribers)
 
 
-def test_an_event_waits_at_a_new_parent_that_has_never_heard_of_the_subscriber():
+def test_an_event_is_delivered_later_although_a_brokers_new_parent_lacks_the_subscriber():
     """C subscribes and is cut off before B meets A."""
     events = [*outage("AB", 1, 30), subscribe("C", t=10), *outage("BC", 20, 50), publish("B", 40)]
     assert failures(run_of(["AB", "BC"], events, 80), "C") == []
@@ -82,7 +83,7 @@ def test_a_clients_events_arrive_although_its_broker_has_lost_the_leader(seed):
     assert failures(run_of(["AB"], events, 45, clients={"count": 1, "at": ["B"]}, seed=seed), "A") == []
 
 
-def test_an_event_for_the_new_parent_itself_is_not_kept():
+def test_an_event_is_not_stored_for_resending_if_its_subscriber_is_the_brokers_new_parent():
     """C was a child of E, and leads after A and B have failed. The route from E to C cannot lead back."""
     faults = [{"t": t, "do": "fail-node", "node": node} for t, node in ((25, "A"), (31, "B"))]
     events = [subscribe("C"), *faults, publish("E", 41)]
@@ -107,7 +108,7 @@ def take(table, s):
     return taken
 
 
-def test_a_store_with_room_overwrites_no_event():
+def test_the_event_store_overwrites_nothing_while_it_has_a_free_entry():
     table = store(4)
     for publication in (1, 2, 3):
         keep(table, 0, 10 * publication, publication, 7)
@@ -117,7 +118,7 @@ def test_a_store_with_room_overwrites_no_event():
     assert take(table, 7) == [(1, 10), (2, 20), (3, 30)]
 
 
-def test_a_full_store_drops_its_oldest_event():
+def test_a_full_event_store_drops_its_oldest_event():
     table = store(3)
     for publication in range(1, 6):
         keep(table, 0, 0, publication, 7)

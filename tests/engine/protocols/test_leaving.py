@@ -14,13 +14,13 @@ from tests.engine.support import converge, document_of, legitimate, play, reache
 T_WB = 25.0
 
 
-def test_psvr_skips_a_subscriber_after_two_others_leave_and_declares_this_weakness():
+def test_psvr_misses_a_subscriber_after_two_others_unsubscribe_and_declares_this_weakness():
     assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr"}))) == [[]]
     assert "§4.3" in protocol("psvr").promised.weaknesses[Promise.CHURN]
 
 
 @pytest.mark.slow
-def test_psvr2_skips_no_subscriber_after_two_others_leave():
+def test_psvr2_delivers_to_the_remaining_subscriber_after_two_others_unsubscribe():
     assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr2"}))) == [["D"]]
     assert Promise.CHURN in protocol("psvr2").promised.made
 
@@ -34,13 +34,13 @@ def time_to_consistency(name):
     return max((t for t, wrong in run.samples if any(wrong) and t >= left), default=left) - left
 
 
-def test_psvr_takes_longer_than_t_wb_to_become_consistent():
+def test_psvrs_tables_stay_wrong_after_unsubscriptions_for_longer_than_its_paper_claims():
     """A takes C as its candidate, and gives it a full T_wb although C has left by then."""
     assert time_to_consistency("psvr") > T_WB + 5
 
 
 @pytest.mark.slow
-def test_psvr2_is_consistent_within_a_second_after_subscribers_leave():
+def test_psvr2s_routing_tables_are_correct_within_a_second_after_unsubscriptions():
     assert time_to_consistency("psvr2") <= 1
 
 
@@ -87,6 +87,6 @@ def check_leavers(links, leavers):
 
 
 @pytest.mark.slow
-def test_psvr2_skips_nobody_and_is_consistent_within_two_seconds():
+def test_psvr2_misses_no_subscriber_for_various_timings_of_two_unsubscriptions():
     """tests/long/test_leaving_pairs.py has more networks, and every pair of leavers."""
     check_leavers(["AB", "BC", "CD"], "BC")

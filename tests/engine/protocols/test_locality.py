@@ -20,7 +20,7 @@ LAYERS = {id(layer): layer for spec in protocols().values() for layer in spec.la
 
 @pytest.mark.slow
 @pytest.mark.parametrize("layer", LAYERS.values(), ids=lambda layer: layer.name)
-def test_rules_stay_at_their_node_and_in_their_layer(layer: Layer) -> None:
+def test_handler_source_code_accesses_only_its_own_node_and_writes_only_its_own_layer(layer: Layer) -> None:
     names = {thing.__module__ for thing in (layer.state, *layer.every, *layer.on.values())}
     for name in names:
         assert violations(inspect.getsource(sys.modules[name]), layer.key, name) == []
@@ -28,7 +28,7 @@ def test_rules_stay_at_their_node_and_in_their_layer(layer: Layer) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", protocols())
-def test_no_rule_touches_another_node(protocol: str) -> None:
+def test_no_handler_accesses_another_nodes_state_during_a_run(protocol: str) -> None:
     requests = [subscribe("c1", t=9.0), publish("c0", 12.0)] if protocols()[protocol].services else []
     # Corruption fills a store of events, and its rules search all of it for each event.
     params = {p.name: 64 for p in protocols()[protocol].all_params() if p.name == "store"}
@@ -45,7 +45,7 @@ def test_shared_helper_modules_write_no_protocol_state(module: ModuleType) -> No
     assert violations(inspect.getsource(module), "", module.__name__) == []
 
 
-def test_a_per_node_judge_that_reads_another_nodes_state_is_a_violation() -> None:
+def test_the_locality_check_rejects_a_per_node_judge_that_reads_another_nodes_state() -> None:
     body = "(st, truth, {}):\n    x = st.tree.dist[truth.peer[v][0]]\n"
     assert violations("def wrong" + body.format("v"), "tree")
     assert not violations("def judge" + body.format("wrong"), "tree")

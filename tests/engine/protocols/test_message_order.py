@@ -12,7 +12,7 @@ RADIO = {True: {"radio": {"kind": "ideal"}}, False: {}}
 
 
 @pytest.mark.parametrize(("in_order", "receivers"), [(True, ["B"]), (False, [])])
-def test_in_sf_a_late_unsub_ends_the_new_subscription(in_order, receivers):
+def test_in_sf_an_unsubscription_that_arrives_out_of_order_cancels_a_newer_subscription(in_order, receivers):
     assert reached(play(schedule("sf-reordered-unsub", **RADIO[in_order]))) == [receivers]
     assert Assumption.FIFO in protocol("sf").promised.assumptions
 
@@ -26,7 +26,7 @@ def test_protocols_that_repeat_their_state_recover_from_a_reordered_unsubscripti
 
 @pytest.mark.slow
 @pytest.mark.parametrize("in_order", [True, False])
-def test_a_late_value_creates_a_second_token(in_order):
+def test_reordered_messages_create_a_second_token_in_the_token_ring(in_order):
     run, counts = play(schedule("token-ring-two-tokens", **RADIO[in_order]), 100), set()
     for step in range(200):
         run.advance(100 + step / 4)

@@ -37,7 +37,7 @@ def fig_1a() -> Document:
 
 
 @pytest.mark.slow
-def test_the_migration_of_fig_1a_takes_two_messages() -> None:
+def test_a_broker_changing_its_parent_as_in_the_papers_fig_1a_costs_two_messages() -> None:
     run = play(fig_1a(), 19.0)
     before = dict(run.counts)
     run.advance(50.0)
@@ -49,7 +49,7 @@ def test_the_migration_of_fig_1a_takes_two_messages() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
-def test_a_bmig_that_returns_to_its_sender_does_not_change_the_route_to_its_client(mode: str) -> None:
+def test_a_brokers_own_migration_message_coming_back_keeps_the_route_to_its_client(mode: str) -> None:
     run = play(fig_1a() | {"protocol": {"name": "mft", "params": {"brokers": "b*", "mode": mode}}}, 19.0)
     st, (b1, b3, s) = run.simulation.sim.st, map(run.network.index, ("b1", "b3", "s"))
     there = st.routes.next[b3][s]
@@ -71,7 +71,9 @@ def test_a_returning_subscriber_gets_stored_events_without_duplicates(until: flo
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("choice", "kept"), [("again", 1), ("once", 0)])
-def test_an_unacknowledged_stored_event_is_stored_again_unless_replay_is_once(choice: str, kept: int) -> None:
+def test_an_unacknowledged_resent_event_is_stored_again_unless_resending_is_set_to_once(
+    choice: str, kept: int
+) -> None:
     run = play(
         subscriber_away(50.0) | {"protocol": {"name": "mft", "params": {"brokers": "b*", "replay": choice}}},
         15.0,
@@ -97,7 +99,7 @@ def test_the_inspector_shows_the_events_that_a_broker_keeps_for_each_subscriber(
 
 
 @pytest.mark.slow
-def test_the_node_columns_show_the_broker_of_each_client() -> None:
+def test_the_per_node_view_data_shows_the_current_broker_of_each_client() -> None:
     run, seen = play(subscriber_away(50.0), 20.0), []
     for t in (20.0, 40.0, 70.0):
         run.advance(t)
@@ -109,7 +111,7 @@ def test_the_node_columns_show_the_broker_of_each_client() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_deliveries_are_counted_against_reachable_all_and_known_subscribers(engine: str) -> None:
+def test_results_count_reachable_subscribers_all_subscribers_and_those_known_to_brokers(engine: str) -> None:
     """A known (`routed`) subscriber is a subscriber that some broker on the event's route had a record of."""
     places = {"b1": [0.0, 0.0], "b2": [50.0, 0.0], "s": [5.0, 0.0], "p": [50.0, 5.0]}
     path: Path = [[20, 50, 0], [21, 10, 0], [30, 10, 0], [31, 50, 0], [70, 50, 0], [71, 10, 0]]
@@ -136,7 +138,7 @@ def test_deliveries_are_counted_against_reachable_all_and_known_subscribers(engi
     ],
     ids=["publisher", "former subscriber", "later subscriber"],
 )
-def test_a_known_node_that_is_no_subscriber_of_the_publication_is_not_a_loss(name, also) -> None:
+def test_delivery_ratio_ignores_the_publisher_and_former_or_later_subscribers(name, also) -> None:
     events = [{"t": 0, "do": "subscribe", "node": "c1"}, {"t": 15, "do": "publish", "node": "c0"}, *also]
     document = {
         "version": 1,
@@ -151,7 +153,7 @@ def test_a_known_node_that_is_no_subscriber_of_the_publication_is_not_a_loss(nam
 
 
 @pytest.mark.slow
-def test_protocols_without_subscriber_tables_report_no_routed_count() -> None:
+def test_flooding_reports_no_count_of_subscribers_known_to_brokers() -> None:
     run = play({**fig_1a(), "protocol": {"name": "flooding"}})
     assert "routed" not in run_report(run)["publications"][0]
     assert "routed" not in results(run)
@@ -159,7 +161,7 @@ def test_protocols_without_subscriber_tables_report_no_routed_count() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["mft", "phoenix"])
-def test_subscriptions_are_corrected_where_brokers_missed_them(protocol: str) -> None:
+def test_subscription_changes_made_out_of_range_take_effect_when_the_client_returns(protocol: str) -> None:
     run = play(subscriber_away(50.0, protocol), 30.0)
     run.command({"do": "unsubscribe", "node": "s", "channel": "c"})
     run.command({"do": "subscribe", "node": "s", "channel": "other"})

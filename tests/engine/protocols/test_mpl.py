@@ -65,19 +65,22 @@ class Node(FakeNet):
         return [t for t, m in self.until(1000).sent if isinstance(m, kind)]
 
     def summary(self):
+        """Return the summary of the node's buffer, as triples of publisher, first sequence number and bitmap."""
         size = summarise(self.st, 0, self.time)
         return self.st.mpl.summary[0][:size]
 
 
 def data(sequence, seed=1):
+    """Return a DATA message of the publisher `seed`, whose publication number is 100 · seed + sequence."""
     return Data(seed, sequence, 0, 100 * seed + sequence)
 
 
 def control(*summary):
+    """Return a CONTROL message whose summary has these triples of publisher, first sequence number and bitmap."""
     return Control(len(summary), summary)
 
 
-def test_5_4_the_defaults_follow_the_latency_of_a_link():
+def test_default_trickle_parameters_scale_with_link_latency_as_in_rfc_section_5_4():
     params = play(document_of("mpl", LINE, [], 1, radio={"kind": "ideal", "delay_s": 0.05})).params
     data_timer = [params[f"data_{name}"] for name in ("imin_s", "doublings", "k", "expirations")]
     control_timer = [params[f"control_{name}"] for name in ("imin_s", "imax_s", "k", "expirations")]
@@ -100,12 +103,12 @@ def test_trickle_transmits_in_the_second_half_of_an_interval(chance, t):
 
 
 @pytest.mark.parametrize(("k", "copies", "sends"), [(1, 1, False), (2, 1, True), (2, 2, False), (0, 9, True)])
-def test_9_2_copies_suppress_a_message_for_one_interval(k, copies, sends):
+def test_hearing_k_copies_suppresses_a_message_for_one_trickle_interval_rfc_9_2(k, copies, sends):
     node = Node(data_k=k).hears(0, data(0)).hears(0.5, *[data(0)] * copies)
     assert (node.times(Data), node.delivered) == ([0.75] * sends + [1.75, 2.75], [100])
 
 
-def test_10_2_a_new_message_resets_the_control_timer_unless_it_is_at_imin():
+def test_a_new_message_resets_the_control_timer_unless_it_is_at_imin_rfc_10_2():
     assert Node(control_expirations=2).hears(0, data(0)).hears(0.5, data(1)).times(Control) == [0.75, 2.5]
     assert Node(control_expirations=2).hears(0, data(0)).hears(2, data(1)).times(Control) == [0.75, 2.75, 4.5]
 
@@ -115,7 +118,7 @@ def test_proactive_and_reactive_forwarding_can_each_be_turned_off():
     assert Node(proactive=0).hears(0, data(0)).hears(5, control()).times(Data) == [5.75, 6.75, 7.75]
 
 
-def test_6_3_a_summary_has_the_minimum_and_a_bitmap_for_each_seed():
+def test_a_buffer_summary_has_the_lowest_sequence_and_a_bitmap_per_publisher_rfc_6_3():
     node = Node().hears(0, data(0), data(2), data(40), data(41), data(1, seed=2))
     assert node.summary() == [1, 0, 0b101, 1, 40, 0b11, 2, 0, 0b10]
 
@@ -134,7 +137,9 @@ def test_6_3_a_summary_has_the_minimum_and_a_bitmap_for_each_seed():
         ((), False, [2, 3]),
     ],
 )
-def test_10_3_a_summary_is_compared_with_the_buffer(summary, is_consistent, sent_again):
+def test_a_differing_buffer_summary_resets_the_timer_and_resends_what_is_missing_rfc_10_3(
+    summary, is_consistent, sent_again
+):
     node = Node(buffer=2, proactive=0, data_expirations=1).hears(0, data(0), data(2), data(3))
     assert node.summary() == [1, 1, 0b110]
     node.hears(4, control(*summary))  # in the interval from 3 s to 7 s
@@ -142,23 +147,23 @@ def test_10_3_a_summary_is_compared_with_the_buffer(summary, is_consistent, sent
     assert sorted(m.sequence for _, m in node.sent if isinstance(m, Data)) == sent_again
 
 
-def test_10_3_a_gap_in_a_neighbours_summary_extends_forwarding_by_three_intervals():
+def test_a_message_that_a_neighbour_lacks_is_sent_for_three_more_intervals_rfc_10_3():
     assert Node().hears(0, data(0)).hears(2.5, control()).times(Data) == [0.75, 1.75, 2.75, 3.75, 4.75]
 
 
-def test_9_3_a_deleted_message_raises_the_minimum_and_is_never_accepted_again():
+def test_a_message_evicted_from_the_buffer_is_never_accepted_again_rfc_9_3():
     node = Node(buffer=2).hears(0, data(5), data(3), data(6), data(3), data(2), data(4))
     assert (node.delivered, node.summary()) == ([105, 103, 106, 104], [1, 6, 0b1])
     assert node.st.mpl.buffer_overflows[0] == 2
     assert {m.sequence for _, m in node.until(9).sent if isinstance(m, Data)} == {6}
 
 
-def test_9_2_old_messages_are_deleted_without_an_overflow():
+def test_deleting_expired_messages_does_not_count_as_a_buffer_overflow_rfc_9_2():
     node = Node(keep_s=10).hears(0, data(0)).hears(5, data(1)).hears(11, data(2))
     assert (node.summary(), node.st.mpl.buffer_overflows[0]) == ([1, 1, 0b11], 0)
 
 
-def test_7_3_a_seed_is_forgotten_only_after_its_lifetime():
+def test_a_publishers_sequence_numbers_are_forgotten_only_after_the_seed_lifetime_rfc_7_3():
     node = Node(seed_lifetime_s=50).hears(0, data(0)).hears(30, data(1)).hears(79, data(0))
     assert node.delivered == [100, 101]
     assert node.until(81).summary() == []
@@ -166,18 +171,18 @@ def test_7_3_a_seed_is_forgotten_only_after_its_lifetime():
 
 
 @pytest.mark.parametrize(("heard", "first"), [((), 0), ((data(6, seed=0),), 7), ((control(0, 9, 0),), 9)])
-def test_8_a_seed_continues_after_the_sequence_number_that_its_neighbours_report(heard, first):
+def test_a_publisher_resumes_after_its_last_sequence_number_known_to_neighbours_rfc_8(heard, first):
     node = Node().hears(0, *heard, Publish(0, 1), Publish(0, 2)).until(1)
     own = [m.sequence for _, m in node.sent if isinstance(m, Data) and m.publication in (1, 2)]
     assert (own, node.delivered) == ([first, first + 1], [])
 
 
-def test_a_timer_that_does_not_exist_is_ignored():
+def test_a_timer_message_with_an_unknown_timer_id_is_ignored():
     assert Node().hears(0, Fire(99, 0), Expire(99, 0)).until(9).sent == []
 
 
 @pytest.mark.slow
-def test_a_seed_that_restarts_is_heard_at_once_and_the_network_falls_silent():
+def test_a_restarted_publishers_message_is_delivered_and_all_traffic_later_stops():
     restart = [{"t": 200, "do": "fail-node", "node": "0"}, {"t": 201, "do": "restore-node", "node": "0"}]
     run = play(
         document_of("mpl", LINE, [subscribe("2"), publish("0", 1), *restart, publish("0", 202)], 900), 400
@@ -190,7 +195,7 @@ def test_a_seed_that_restarts_is_heard_at_once_and_the_network_falls_silent():
     assert run.events == events
 
 
-def test_suppression_can_starve_a_node_so_the_default_parameters_promise_nothing():
+def test_trickle_suppression_can_starve_a_node_so_mpls_defaults_guarantee_no_delivery():
     fan = tuple(f"n{k}" for k in range(21))
     links = (*((end, v) for end in "pm" for v in fan), ("m", "s"))
     events = ({"t": 0, "do": "subscribe", "node": "s", "channel": "x"},)
@@ -214,7 +219,9 @@ def test_the_explanation_of_a_missed_delivery_names_the_suppressed_neighbour():
     ("expirations", "kept", "advice"),
     [(0, 0, ""), (10, 1, "in a longer run"), (2, 1, "older than keep_s")],
 )
-def test_a_publication_is_kept_only_if_a_control_message_can_repair_its_loss(expirations, kept, advice):
+def test_a_lost_publication_is_reported_as_stored_only_if_control_messages_are_enabled(
+    expirations, kept, advice
+):
     cut = [{"t": 1.001, "do": "fail-link", "link": ["1", "2"]}]
     events, params = [subscribe("2"), publish("0", 1), *cut], {"control_expirations": expirations}
     report = run_report(play(document_of("mpl", LINE, events, 10, params=params)))

@@ -33,7 +33,9 @@ def middle_of_three() -> Any:
     return st
 
 
-def test_steps_lead_to_the_next_subscriber_on_the_other_side(net: FakeNet) -> None:
+def test_step_count_messages_give_each_neighbour_the_ring_distance_to_the_next_subscriber(
+    net: FakeNet,
+) -> None:
     st = middle_of_three()
     on_steps(st, net, 1, 1, Steps(1, (0,)))  # node 2 subscribes
     tell(st, net, 1)
@@ -61,7 +63,7 @@ def test_an_unacknowledged_publication_goes_to_the_next_best_neighbour(net: Fake
     assert [m for _, m in net.sent[2:]] == [Flood(0, 7, 1)], "nobody is left"
 
 
-def test_fig_5_takes_the_messages_of_the_paper() -> None:
+def test_psvr2_sends_the_same_three_messages_as_figure_5_of_the_psvr_paper() -> None:
     events = [subscribe("a"), subscribe("b"), publish("d", 15)]
     run = play(scenario(FIG_5, events, params={"root": "r"}))
     sends = sorted((m.from_pos, m.goal, m.ep) for _, _, _, m in run.publications[0].sends)
@@ -70,7 +72,7 @@ def test_fig_5_takes_the_messages_of_the_paper() -> None:
     assert run.publications[0].duplicates == 0
 
 
-def test_the_inspector_shows_the_step_counts_that_neighbours_reported() -> None:
+def test_the_inspector_shows_the_ring_distances_to_subscribers_that_neighbours_reported() -> None:
     run = play(scenario(FIG_5, [subscribe("a"), subscribe("b")], params={"root": "r"}))
     table = views.inspect(run.simulation, run.network.index("d"), "c")["table"]
     # After d comes its child b, then its parent e, four steps before a.
@@ -92,7 +94,7 @@ def test_a_subscription_is_known_everywhere_within_two_seconds() -> None:
     assert healing_s(run, {"do": "unsubscribe", "node": "3", "channel": "c"}) <= 2.0
 
 
-def test_steps_are_resent_only_if_unacknowledged_or_after_the_refresh_period(net: FakeNet) -> None:
+def test_subscriber_distances_are_resent_only_if_unacknowledged_or_due_for_a_refresh(net: FakeNet) -> None:
     st = middle_of_three()
     st.hood.up[1][:], st.tree.child[1][1] = [1, 1], 1
     for _ in range(REFRESH - 1):
@@ -119,7 +121,7 @@ def test_a_stable_network_sends_only_broadcasts_which_suffice_to_repair_faults()
 
 
 @pytest.mark.slow
-def test_a_flood_passes_a_failed_node_and_delivers_once() -> None:
+def test_fallback_flooding_bypasses_a_failed_node_and_delivers_exactly_once() -> None:
     events = [subscribe(v) for v in "0268"]
     events += [
         publish("0", 9),
@@ -133,19 +135,19 @@ def test_a_flood_passes_a_failed_node_and_delivers_once() -> None:
     assert play(scenario(GRID, events, params={"memory": 0})).publications[1].missing()
 
 
-def test_a_publication_for_another_position_is_flooded(net: FakeNet) -> None:
+def test_a_publication_addressed_to_a_ring_position_that_the_node_lacks_is_flooded(net: FakeNet) -> None:
     on_pub(middle_of_three(), net, 1, 0, Pub(0, 2, 0, 0, 7, 1))
     assert [m for _, m in net.sent] == [Flood(0, 7, 1)]
 
 
-def test_floods_do_not_multiply_when_the_memory_is_full(net: FakeNet) -> None:
+def test_a_node_floods_only_as_many_publications_as_its_duplicate_cache_holds(net: FakeNet) -> None:
     st = middle_of_three()
     for publication in [*range(40)] * 2:
         on_flood(st, net, 1, 0, Flood(0, publication, 1))
     assert [m.publication for _, m in net.sent] == [*range(st.par.memory)]
 
 
-def test_a_node_is_restless_only_while_its_links_keep_changing() -> None:
+def test_is_restless_is_true_only_while_a_nodes_links_change_frequently() -> None:
     commands = ["fail-node", "restore-node"] * 2
     events = [{"t": 40 + 6 * k, "do": do, "node": "0"} for k, do in enumerate(commands)]
     run = play(scenario({"kind": "line", "n": 3}, events))

@@ -49,7 +49,7 @@ def right_fingers(peers: list[int]) -> dict[int, list[int]]:
 # --- costs
 
 
-def test_no_two_nodes_have_the_same_id() -> None:
+def test_chord_ids_of_20000_nodes_are_distinct_and_in_range() -> None:
     ids = [id_of(v) for v in range(20_000)]
     assert len(set(ids)) == len(ids)
     assert 0 <= min(ids) < max(ids) < SIZE
@@ -66,7 +66,7 @@ def test_a_subscription_takes_about_half_of_log2_n_plus_one_hops() -> None:
     assert hops < log2(64) / 2 + 1
 
 
-def test_each_attribute_adds_a_sub_but_only_one_rendezvous_notifies() -> None:
+def test_a_filter_is_registered_once_per_attribute_but_a_matching_event_notifies_once() -> None:
     run = begin(LATTICE, [], lease_s=100.0, forget_s=300.0)
     converge(run, 30.0)
     alone = [
@@ -85,7 +85,7 @@ def test_each_attribute_adds_a_sub_but_only_one_rendezvous_notifies() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("delivery", ["direct", "tree"])
-def test_each_subscriber_gets_one_note_with_direct_and_with_tree_delivery(delivery: str) -> None:
+def test_each_subscriber_gets_one_notification_with_direct_and_with_tree_delivery(delivery: str) -> None:
     events = [subscribe(f"r{x}-{y}", t=12.0) for x in range(4) for y in range(4)]
     run = begin(LATTICE, events, delivery=delivery)
     run.advance(13.0)
@@ -98,7 +98,7 @@ def test_each_subscriber_gets_one_note_with_direct_and_with_tree_delivery(delive
 # --- healing
 
 
-def test_the_circle_closes_over_failed_peers() -> None:
+def test_chord_repairs_its_fingers_and_delivers_again_after_peers_fail() -> None:
     run = begin(LATTICE, [subscribe("r0-1"), subscribe("r3-3")])
     converge(run, 30.0)
     for node in ("r1-1", "r2-1", "r3-0", "r2-3"):
@@ -111,7 +111,7 @@ def test_the_circle_closes_over_failed_peers() -> None:
     assert len(run.publications[-1].delivered) == 2
 
 
-def test_a_peer_that_is_alone_forgets_all_others() -> None:
+def test_the_last_surviving_chord_peer_drops_all_fingers_to_failed_peers() -> None:
     run = begin({"kind": "line", "n": 6}, [])
     for node in "01234":
         run.command({"do": "fail-node", "node": node})

@@ -17,7 +17,7 @@ MOVE = {"t": 20, "do": "attach", "node": "c0", "to": "C"}
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "moves"), [("simple-routing", []), ("phoenix", []), ("phoenix", [MOVE])])
-def test_repeats_are_bounded_on_a_lossy_radio(name, moves):
+def test_retransmissions_of_lost_subscriptions_stay_bounded_on_a_lossy_radio(name, moves):
     """The hub loses 2.5 of 10 copies on average, so each round of repeats could be 2.5 times as large as the last."""
     losses = [{"t": 10, "do": "set-loss", "loss": 0.25}, {"t": 60, "do": "set-loss", "loss": 0}]
     events = [losses[0], subscribe("c0", t=10), *moves, losses[1], publish("L", 70)]

@@ -70,7 +70,7 @@ def test_a_publication_in_fig_5_visits_the_positions_given_in_the_paper(shortcut
 
 
 @pytest.mark.slow
-def test_fig_4_takes_twelve_messages_from_the_publishers_later_positions() -> None:
+def test_the_papers_figure_4_costs_12_messages_except_from_the_publishers_first_position() -> None:
     """PSVR counts twelve. With its non-tree shortcuts that is so from positions 3 and 7 of the publisher, 1, 3, 7; from the
     first of them, where publications begin, the walk has 13 hops, and 10 when links of the tree are shortcuts too.
     """
@@ -105,14 +105,16 @@ def stack(**params: Any) -> Any:
     return sim.st
 
 
-def test_a_subscription_starts_at_the_first_position_for_each_channel(net: FakeNet) -> None:
+def test_a_subscriber_sends_one_renewal_per_channel_from_its_first_ring_position(net: FakeNet) -> None:
     st = stack()
     st.pubsub.wants[0] = 0b11
     renew(st, net, 0)
     assert net.sent == [(0, 0, Sub(0, 1, 1, c, 2, [0, 2])) for c in (0, 1)]
 
 
-def test_a_sub_updates_all_own_positions_and_is_forwarded_until_the_ring_ends(net: FakeNet) -> None:
+def test_a_subscription_updates_the_routes_of_all_a_nodes_ring_positions_and_circles_once(
+    net: FakeNet,
+) -> None:
     st = stack()
     on_sub(st, net, 0, 0, Sub(1, 2, 1, 1, 1, [1]))
     assert st.pubsub.ns[0][1] == [1, 1]
@@ -131,7 +133,7 @@ def test_a_node_never_stores_itself_as_its_next_subscriber(net: FakeNet) -> None
     assert st.pubsub.ns[0][0] == [NONE, NONE]
 
 
-def test_clean_deletes_expired_entries_and_resets_timestamps_in_the_future(net: FakeNet) -> None:
+def test_periodic_cleanup_deletes_expired_routes_and_resets_timestamps_in_the_future(net: FakeNet) -> None:
     st = stack(**FAST)
     st.pubsub.ns[0][0][:], st.pubsub.heard[0][0][:] = [1, 3], [5.0, 500.0]
     net.time = 13.5
@@ -140,7 +142,7 @@ def test_clean_deletes_expired_entries_and_resets_timestamps_in_the_future(net: 
     assert st.pubsub.heard[0][0][1] == 13.5
 
 
-def test_without_an_entry_a_publication_goes_to_the_next_position(net: FakeNet) -> None:
+def test_without_a_known_subscriber_a_publication_goes_to_the_next_ring_position(net: FakeNet) -> None:
     st = stack()
     on_publish(st, net, 0, NONE, Publish(0, 7))
     on_pub(st, net, 1, 0, Pub(0, 1, 0, 0, 7, 1))
@@ -150,7 +152,9 @@ def test_without_an_entry_a_publication_goes_to_the_next_position(net: FakeNet) 
     assert net.sent == [], "the next hop would reach the start"
 
 
-def test_a_subscriber_delivers_only_at_its_first_position_on_the_route(net: FakeNet) -> None:
+def test_a_subscriber_with_several_ring_positions_delivers_only_at_the_first_one_visited(
+    net: FakeNet,
+) -> None:
     st = stack()
     st.pubsub.wants[0] = 1
     on_pub(st, net, 0, 1, Pub(3, 0, 3, 0, 7, 1))
@@ -173,7 +177,7 @@ def test_inconsistent_messages_are_dropped_without_an_exception(net: FakeNet) ->
 # --- whole networks
 
 
-def test_a_renewal_takes_a_walk_around_the_ring_for_each_channel() -> None:
+def test_renewing_a_subscription_sends_one_message_around_the_whole_ring_per_channel() -> None:
     events = [subscribe("4", "x"), subscribe("4", "y")]
     run = play(ringps({"kind": "grid", "rows": 3, "cols": 3}, events, 20))
     before = run.counts["SUB"]
@@ -197,7 +201,7 @@ def test_an_ended_subscription_expires_and_routing_stays_correct_meanwhile(made:
     converge(run, 30.0)
 
 
-def test_the_inspector_labels_no_positions_of_a_failed_node_with_current_owners() -> None:
+def test_the_inspector_shows_a_failed_nodes_stale_ring_positions_without_node_names() -> None:
     run = fig_5()
     run.command({"do": "fail-node", "node": "c"})
     run.advance(run.now + 30)

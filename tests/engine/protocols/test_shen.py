@@ -105,7 +105,7 @@ def test_a_subscription_is_stored_and_floods_the_tree(net: FakeNet) -> None:
     assert len(net.sent) == 3, "a leaf does not forward"
 
 
-def test_a_table_message_lists_the_channels_on_both_sides_of_its_link(net: FakeNet) -> None:
+def test_a_routing_table_message_lists_the_channels_subscribed_on_each_side_of_its_link(net: FakeNet) -> None:
     st = stack()
     st.pubsub.wants[1] = st.pubsub.own[1] = 1
     st.pubsub.behind[1][:] = [3, 6]
@@ -113,7 +113,9 @@ def test_a_table_message_lists_the_channels_on_both_sides_of_its_link(net: FakeN
     assert net.sent == [(1, 0, Tables(mine=1 | 6, yours=3)), (1, 1, Tables(mine=1 | 3, yours=6))]
 
 
-def test_a_neighbour_is_reminded_of_a_lost_entry_and_restores_it_only_if_subscribed(net: FakeNet) -> None:
+def test_a_node_restores_its_lost_subscription_entry_from_a_neighbour_only_if_subscribed(
+    net: FakeNet,
+) -> None:
     st = stack()
     st.pubsub.behind[1][:] = [0, 8]
     on_tables(st, net, 1, 1, Tables(0, 0))
@@ -128,7 +130,9 @@ def test_a_neighbour_is_reminded_of_a_lost_entry_and_restores_it_only_if_subscri
     assert st.pubsub.own[2] == 0, "who does not subscribe is not to be talked into it"
 
 
-def test_the_own_entry_drops_unsubscribed_channels_and_is_rebuilt_only_at_power_on(net: FakeNet) -> None:
+def test_a_nodes_entry_for_itself_drops_stale_channels_but_regains_lost_ones_only_at_boot(
+    net: FakeNet,
+) -> None:
     st = stack()
     st.pubsub.wants[1], st.pubsub.own[1] = 0b011, 0b110
     exchange(st, net, 1)
@@ -149,7 +153,7 @@ def test_entries_for_neighbours_outside_the_tree_are_not_updated_and_get_cleared
     assert net.sent == [(1, 0, Tables(0, 1))]
 
 
-def test_publications_go_into_branches_but_not_back(net: FakeNet) -> None:
+def test_a_publication_is_forwarded_to_branches_with_subscribers_but_not_to_its_sender(net: FakeNet) -> None:
     st = stack()
     st.pubsub.behind[1][:] = [1, 1]
     st.pubsub.wants[1] = 1
@@ -164,7 +168,7 @@ def test_publications_go_into_branches_but_not_back(net: FakeNet) -> None:
     assert net.sent == [(1, 0, 6)]
 
 
-def test_unsubscribing_clears_the_own_entry(net: FakeNet) -> None:
+def test_unsubscribing_clears_the_nodes_routing_entry_for_itself(net: FakeNet) -> None:
     st = stack()
     on_subscribe(st, net, 1, NONE, Subscribe(0))
     on_unsubscribe(st, net, 1, NONE, Unsubscribe(0))
@@ -215,7 +219,7 @@ def test_the_ground_truth_lists_the_channels_wanted_inside_and_outside_each_subt
 # --- whole networks
 
 
-def test_fig_5_takes_the_links_of_the_tree() -> None:
+def test_in_the_psvr_papers_figure_5_shen_sends_four_messages_along_the_tree() -> None:
     events = [subscribe("a"), subscribe("b"), publish("d", 60)]
     run = play(shen({"kind": "builtin", "name": "psvr-fig5"}, events, 61, params={"root": "r"}))
     ids = run.network.ids
@@ -243,7 +247,7 @@ def subtree(truth: Truth, ends: set[int]) -> int:
 @pytest.mark.slow
 @FEW
 @given(networks(), some.integers(0, 10_000))
-def test_publications_take_the_links_of_the_pruned_tree_and_arrive_exactly_once(
+def test_publications_use_only_the_subtree_spanning_the_subscribers_and_arrive_once(
     network: tuple[dict[str, Any], list[str]], seed: int
 ) -> None:
     topology, nodes = network
@@ -256,7 +260,7 @@ def test_publications_take_the_links_of_the_pruned_tree_and_arrive_exactly_once(
     assert [p.messages for p in messages] == [subtree(truth, {p.node, *p.expected}) for p in messages]
 
 
-def test_the_loss_of_any_one_table_is_repaired() -> None:
+def test_neighbours_restore_the_erased_routing_table_of_any_single_node() -> None:
     topology = {"kind": "builtin", "name": "mesh-17"}
     ids = Run(load_scenario(shen(topology, []))).network.ids
     run = play(shen(topology, [subscribe(ids[3], "x"), subscribe(ids[9], "y")]), 20.0)
@@ -269,7 +273,7 @@ def test_the_loss_of_any_one_table_is_repaired() -> None:
 
 
 @pytest.mark.slow
-def test_an_entry_that_a_subscriber_and_its_neighbour_lose_together_stays_lost() -> None:
+def test_a_subscription_erased_at_both_the_subscriber_and_its_neighbour_is_never_restored() -> None:
     line = {"kind": "line", "n": 5}
     losses = [event for node in ("3", "4") for event in lose(node, 20.0)]
     events = [subscribe("4"), *losses, publish("0", 19), publish("0", 290)]
@@ -311,7 +315,7 @@ def test_a_node_that_is_switched_on_again_subscribes_anew() -> None:
     assert run.simulation.sim.st.pubsub.own[8] == 1
 
 
-def test_the_end_of_a_subscription_spreads_table_by_table() -> None:
+def test_an_unsubscription_spreads_through_the_periodic_exchange_of_routing_tables() -> None:
     run = play(shen({"kind": "line", "n": 6}, [subscribe("1"), subscribe("5")], params={"root": "0"}), 20.0)
     run.command({"do": "unsubscribe", "node": "5", "channel": "c"})
     assert run.samples[-1][1][-1] > 0

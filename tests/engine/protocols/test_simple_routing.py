@@ -17,7 +17,7 @@ PLACES = {
 }
 
 
-def test_a_sub_floods_the_brokers_and_an_event_is_sent_once_per_next_hop() -> None:
+def test_a_subscription_reaches_all_brokers_and_an_event_is_sent_once_per_next_hop() -> None:
     events = [subscribe("s", t=10), subscribe("t", t=11), publish("p", 20)]
     run = play(walkers(PLACES, {"p": [[1, 25, 0]]}, "simple-routing", events=events), 30.0)
     assert run.counts["SUB"] == 2 * 3
@@ -31,14 +31,14 @@ def test_a_sub_floods_the_brokers_and_an_event_is_sent_once_per_next_hop() -> No
     assert reached(run)[1] == ["t"]
 
 
-def test_a_client_subscribes_when_it_finds_its_broker() -> None:
+def test_a_subscription_made_out_of_range_takes_effect_once_the_client_finds_a_broker() -> None:
     path: Path = [[0, 0, 90], [15, 0, 90], [16, -5, 0]]
     events = [subscribe("s", t=5), publish("p", 30)]
     run = play(walkers({**PLACES, "s": [0.0, 90.0]}, {"s": path}, "simple-routing", events=events), 31.0)
     assert reached(run) == [["s"]]
 
 
-def test_an_unacknowledged_sub_is_sent_again() -> None:
+def test_an_unacknowledged_subscription_message_is_sent_again() -> None:
     loss = {"do": "set-loss", "link": ["b1", "b2"]}
     events = [
         {"t": 10, "loss": 1.0, **loss},

@@ -91,7 +91,9 @@ def chain(zones: list[Area], start: int, directions: tuple[int, int]) -> set[int
 @pytest.mark.slow
 @both_rules
 @given(points=places)
-def test_zones_tile_the_area(zones_of: Rule, points: list[tuple[int, int]]) -> None:
+def test_the_peers_zones_cover_the_whole_area_and_each_contains_only_its_own_peer(
+    zones_of: Rule, points: list[tuple[int, int]]
+) -> None:
     zones = zones_of(points)
     assert sum((a.right - a.left) * (a.bottom - a.top) for a in zones) == SIDE * SIDE
     for (x, y), zone in zip(points, zones, strict=True):
@@ -107,7 +109,7 @@ def test_zones_tile_the_area(zones_of: Rule, points: list[tuple[int, int]]) -> N
 @pytest.mark.slow
 @both_rules
 @given(points=places, data=some.data())
-def test_a_row_and_a_column_share_exactly_one_zone(
+def test_a_horizontal_and_a_vertical_chain_of_zones_share_exactly_one_zone(
     zones_of: Rule, points: list[tuple[int, int]], data: Any
 ) -> None:
     zones = zones_of(points)
@@ -120,7 +122,7 @@ def test_a_row_and_a_column_share_exactly_one_zone(
 
 
 @pytest.mark.slow
-def test_each_operation_costs_what_the_closed_forms_say() -> None:
+def test_subscribe_publish_and_unsubscribe_send_the_predicted_message_counts_on_a_grid() -> None:
     run = begin(LATTICE, [], lease_s=100.0, forget_s=300.0)
     converge(run, 30.0)
     for k, (x, y) in enumerate([(0, 0), (2, 3), (4, 1)]):
@@ -136,7 +138,7 @@ def test_each_operation_costs_what_the_closed_forms_say() -> None:
 
 
 @pytest.mark.slow
-def test_a_contact_that_a_fault_has_duplicated_gets_a_sub_only_once() -> None:
+def test_a_peer_listed_twice_in_a_corrupt_contact_table_gets_a_subscription_only_once() -> None:
     run = begin(LATTICE, [], lease_s=100.0, forget_s=300.0)
     converge(run, 30.0)
     for contacts in run.simulation.sim.st.zones.contact:
@@ -156,7 +158,7 @@ def test_a_reverse_path_shared_by_subscribers_carries_an_event_once() -> None:
     assert sent(run, {"do": "publish", "node": "r4-0", "channel": "c"})["CBR"] == 4
 
 
-def test_clients_at_one_router_share_a_zone() -> None:
+def test_clients_that_share_a_router_and_thus_a_zone_receive_all_publications() -> None:
     topology = {"kind": "zones", "Z": 3, "clients": 8}
     run = begin(topology, [subscribe("c1", "x"), subscribe("c3", "y"), subscribe("c6", "x")])
     converge(run, 60.0)
@@ -167,7 +169,7 @@ def test_clients_at_one_router_share_a_zone() -> None:
 
 
 @pytest.mark.slow
-def test_zones_as_joined_cost_what_the_paper_measured() -> None:
+def test_with_zones_split_in_join_order_subscriptions_cost_as_many_messages_as_in_the_paper() -> None:
     """450 subscriptions of 45 peers on 64 routers take 3,322 messages (Fig. 10, by an independent model)."""
     found = []
     for seed in range(20):
@@ -182,7 +184,7 @@ def test_zones_as_joined_cost_what_the_paper_measured() -> None:
 
 
 @pytest.mark.slow
-def test_joined_zones_with_shared_routers_deliver_and_agree_in_both_engines() -> None:
+def test_zones_split_in_join_order_deliver_alike_in_both_engines_if_clients_share_routers() -> None:
     events = [subscribe(f"c{k}", "x", t=30.0) for k in (1, 3, 6)]
     runs = [
         begin({"kind": "zones", "Z": 3, "clients": 12}, events, engine=engine, zones="joined")
@@ -218,6 +220,7 @@ def zones_now(run):
 
 
 def assert_tiled(run):
+    """Check that the zones of the live peers cover the whole area without overlapping."""
     zones = set(zones_now(run).values())
     assert sum((a.right - a.left) * (a.bottom - a.top) for a in zones) == SIDE * SIDE
     for a, b in combinations(zones, 2):
@@ -237,7 +240,7 @@ FAULTS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS)
-def test_joined_zones_tile_the_area_again_after_a_fault_in_both_engines(fault):
+def test_zones_split_in_join_order_cover_the_area_again_after_a_fault_in_both_engines(fault):
     events = [subscribe(v, "x") for v in ("c0", "c5", "c7")] + FAULTS[fault]
     clients, params = {"count": 13, "at": list("012345678")}, {"zones": "joined"}
     document = document_of("spine", {"kind": "grid", "n": 9}, events, 80, clients=clients, params=params)
@@ -252,7 +255,7 @@ def test_joined_zones_tile_the_area_again_after_a_fault_in_both_engines(fault):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("params", "places"), [({}, [0, 2, 2, 4]), ({"handover": 0}, [1, 2, 3, 4])])
-def test_a_client_takes_a_new_position_after_moving_a_tenth_of_the_side(params, places):
+def test_a_clients_overlay_position_changes_only_after_it_moves_a_tenth_of_the_areas_width(params, places):
     """Sixteen routers in a row: one step is a fifteenth of the side."""
     row = {
         "kind": "explicit",

@@ -64,7 +64,7 @@ def row(event, b_at=40):
 
 
 @pytest.mark.parametrize(("b_at", "heir", "other"), [(30, "A", "C"), (70, "C", "A")])
-def test_a_peer_leaves_in_a_tenth_of_a_second_and_at_most_one_publication_is_lost(b_at, heir, other):
+def test_a_leaving_peer_hands_over_its_zone_within_100_ms_losing_at_most_one_publication(b_at, heir, other):
     run = row("leave", b_at)
     run.advance(14.99)
     before = holdings(run)
@@ -82,7 +82,7 @@ def test_a_peer_leaves_in_a_tenth_of_a_second_and_at_most_one_publication_is_los
     assert lost(run) <= 1
 
 
-def test_after_a_crash_publications_are_lost_until_the_silence_is_noticed():
+def test_after_a_peer_crashes_publications_are_lost_only_until_its_neighbour_times_out():
     """B was last heard up to 1.1 s before the crash. Its heir notices that 2.5 to 3.6 s later."""
     run = row("fail-node")
     run.advance(24)
@@ -98,7 +98,7 @@ TEE = {"big": (0, 50), "upper": (100, 0), "lower": (100, 80)}
 
 @pytest.mark.slow
 @pytest.mark.parametrize("event", ["leave", "fail-node"])
-def test_a_peer_holds_two_zones_until_a_newcomer_gets_one_or_they_merge(event):
+def test_a_peer_keeps_an_inherited_zone_until_a_newcomer_takes_it_or_the_zones_merge(event):
     def after(*events):
         """`lower` joins last, so `big` holds the left half, and `upper` the upper 40 % of the right half."""
         late = [{"t": 0, "do": "fail-node", "node": "lower"}, {"t": 6, "do": "restore-node", "node": "lower"}]
@@ -116,7 +116,7 @@ def test_a_peer_holds_two_zones_until_a_newcomer_gets_one_or_they_merge(event):
     assert after(gone, gone | {"t": 20, "node": other}) == {heir: {(0, SIDE, 0, SIDE)}}
 
 
-def test_a_new_peer_gets_the_records_of_its_zone():
+def test_a_joining_peer_receives_the_subscriptions_stored_in_its_zone():
     """Without leases, nothing else tells c2 of the subscription."""
     events = [{"t": 0, "do": "fail-node", "node": "c2"}, subscribe("c1", t=15)]
     events.append({"t": 16, "do": "restore-node", "node": "c2"})
@@ -127,7 +127,7 @@ def test_a_new_peer_gets_the_records_of_its_zone():
     assert len(run.publications[0].delivered) == 1
 
 
-def test_can_takeover_without_joined_zones_causes_a_warning():
+def test_the_takeover_option_causes_a_warning_unless_zones_are_split_in_join_order():
     run = play(document_of("spine", complete(TEE), [], 0.1, params={"takeover": "can"}))
     assert any("Set zones = joined" in warning for warning in run.warnings())
 

@@ -85,7 +85,7 @@ def agree_on_positions(st, n, same_length):
 @pytest.mark.slow
 @pytest.mark.parametrize("states", [150, pytest.param(3000, marks=pytest.mark.long)])
 @pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps"])
-def test_on_any_ring_a_free_copy_leads_to_at_most_2n_messages(name, states):
+def test_on_a_corrupt_ring_of_n_nodes_each_initial_copy_causes_at_most_2n_messages(name, states):
     spec, longest = protocol(name), 0
     (pub,) = (m.type for m in spec.messages if m.name == "PUB")
     for seed in range(states):
@@ -166,7 +166,7 @@ def test_publications_do_not_multiply_in_a_tree_full_of_cycles(name, fault, para
 
 
 @pytest.mark.parametrize("number", [1, 7, 8, 9, 16])
-def test_a_publication_and_injected_pubs_do_not_erase_each_others_records(number):
+def test_injected_messages_and_a_real_publication_do_not_reset_each_others_forward_limits(number):
     handled = [NONE] * storm_limits.RECENT
     forwarded = Counter(x for x in [0, number] * 20 if not storm_limits.is_repeated(handled, x))
     assert forwarded == {0: 7, number: 1}
@@ -175,7 +175,9 @@ def test_a_publication_and_injected_pubs_do_not_erase_each_others_records(number
 @pytest.mark.slow
 @pytest.mark.parametrize(("injected", "forwarded"), [(2, 2), (7, 7), (12, 7)])
 @pytest.mark.parametrize("name", ["shen", "single-tree", "sf", "brokers"])
-def test_an_injected_pub_is_not_taken_for_a_copy_of_another(name, injected, forwarded):
+def test_injected_publications_are_forwarded_up_to_a_limit_not_dropped_as_duplicates(
+    name, injected, forwarded
+):
     inject = {"t": 30, "do": "inject", "from": "0", "to": "1", "message": "PUB"}
     events = [subscribe("3", t=15), publish("2", 25), *[inject] * injected]
     run = play(document_of(name, {"kind": "line", "n": 4}, events, 31))
@@ -184,7 +186,7 @@ def test_an_injected_pub_is_not_taken_for_a_copy_of_another(name, injected, forw
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr", "shen"])
-def test_subs_do_not_multiply_in_a_tree_full_of_cycles(name):
+def test_subscription_messages_do_not_multiply_in_a_corrupt_tree_with_cycles(name):
     n = 5
     document = complete(name, n, [subscribe("0", t=30), publish("1", 60)], 61)
     assert 100 < sent_after_the_fault(document, "SUB") < 2500
@@ -193,7 +195,7 @@ def test_subs_do_not_multiply_in_a_tree_full_of_cycles(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr", "shen"])
-def test_no_sub_is_dropped_if_all_nodes_subscribe_to_all_channels_at_once(name):
+def test_the_rate_limit_drops_nothing_if_all_nodes_subscribe_to_all_channels_at_once(name):
     n, channels = 6, 32
     ids = "ABCDEF"
     star = {"kind": "explicit", "nodes": [{"id": x} for x in ids], "links": [["A", x] for x in ids[1:]]}
@@ -202,7 +204,7 @@ def test_no_sub_is_dropped_if_all_nodes_subscribe_to_all_channels_at_once(name):
     assert run.counts["SUB"] >= 2 * (n - 1) * channels
 
 
-def test_a_corrupted_sub_counter_does_not_lift_the_limit_on_forwarded_subs():
+def test_a_corrupted_counter_does_not_disable_the_rate_limit_on_forwarded_subscriptions():
     st, net = stack([(0, 1), (0, 2)], 3), FakeNet()
     st.tree.child[0][:], st.tree.heard[0][:] = [1, 1], [1, 1]
     st.pubsub.relayed[0][0] = 10**9
@@ -218,7 +220,7 @@ def test_a_corrupted_sub_counter_does_not_lift_the_limit_on_forwarded_subs():
 @pytest.mark.parametrize(
     ("name", "layer"), [("shen", "pubsub"), ("single-tree", "pubsub"), ("brokers", "filters")]
 )
-def test_a_corrupted_number_does_not_block_a_later_publication(name, layer):
+def test_a_corrupted_table_of_forwarded_publications_does_not_block_a_later_publication(name, layer):
     events = [subscribe("0"), corrupt(layer, "handled", 1), publish("2", 33)]
     assert reached(play(document_of(name, {"kind": "line", "n": 3}, events, 34))) == [["0"]]
 
@@ -236,7 +238,7 @@ def test_a_corrupted_ring_causes_a_few_pubs_instead_of_a_message_storm():
     assert list(run.overflows()) == ["free_copies"]
 
 
-def test_a_node_sends_only_two_copies_per_period_that_exceed_their_interval():
+def test_a_node_forwards_only_two_publications_per_period_beyond_their_ring_interval():
     st, net = stack([(0, 1)], 4), FakeNet()
     st.ring.length[0], st.ring.size[0], st.ring.pos[0][0] = 6, 1, 3
     st.ring.near_size[0][0], st.ring.near[0][0][0], st.pubsub.ns[0][0][0] = 1, 4, 4

@@ -64,7 +64,7 @@ def test_from_any_state_every_ring_ends_with_exactly_one_token(
     assert holders(run) == [1] * len(set(run.simulation.part()))
 
 
-def test_several_tokens_are_judged_wrong_and_merge_into_one() -> None:
+def test_surplus_tokens_after_corruption_are_counted_as_errors_and_merge_into_one() -> None:
     run = token_ring({"kind": "ring", "n": 8}, [])
     run.advance(10.0)
     assert legitimate(run)
@@ -86,7 +86,7 @@ def test_the_token_visits_every_position_in_turn() -> None:
     assert all(b.from_pos == a.goal for a, b in pairwise(sent))
 
 
-def test_a_lost_token_is_recovered_by_repeated_values() -> None:
+def test_a_token_lost_in_transit_is_restored_by_periodic_retransmission() -> None:
     run = token_ring({"kind": "line", "n": 3}, [])
     run.advance(10.0)
     value = max(run.simulation.sim.st.token.value[0])
@@ -113,7 +113,7 @@ def stack() -> Any:
     ("node", "own", "heard", "now"),
     [(0, 5, 5, 6), (0, 5, 4, 5), (0, K - 1, K - 1, 0), (1, 5, 6, 6), (1, 5, 5, 5)],
 )
-def test_position_0_increments_the_value_and_other_positions_copy_it(
+def test_ring_position_0_increments_the_token_counter_and_other_positions_copy_it(
     net: FakeNet, node: int, own: int, heard: int, now: int
 ) -> None:
     st = stack()
@@ -122,7 +122,7 @@ def test_position_0_increments_the_value_and_other_positions_copy_it(
     assert (st.token.value[node][0], st.token.fresh[node][0]) == (now, int(now != own))
 
 
-def test_a_new_value_is_sent_as_a_token_and_then_repeated_as_a_value(net: FakeNet) -> None:
+def test_a_changed_counter_is_sent_once_as_a_token_message_and_then_as_value_messages(net: FakeNet) -> None:
     st = stack()
     st.token.value[1][0], st.token.fresh[1][0] = 9, 1
     tell(st, net, 1)

@@ -37,6 +37,7 @@ def played(document, engine="interpreted"):
 
 
 def receivers(run):
+    """Return the set of receiving nodes of each publication."""
     return [set(p.delivered) for p in run.simulation.deliveries.all]
 
 

@@ -22,7 +22,7 @@ def builtin(name: str) -> dict[str, Any]:
     return {"kind": "builtin", "name": name}
 
 
-def test_fig_1_gives_the_ring_of_the_paper() -> None:
+def test_psvr_builds_the_virtual_ring_shown_in_figure_1_of_its_paper() -> None:
     run = play(scenario(builtin("psvr-fig5"), [], 20, params={"root": "r"}))
     ring = run_report(run)["ring"]
     by_position = {p: node for node, row in ring["positions"].items() for p in row}
@@ -31,7 +31,7 @@ def test_fig_1_gives_the_ring_of_the_paper() -> None:
     assert ring["positions"]["d"] == [6, 8]
 
 
-def test_fig_5_sends_exactly_three_messages() -> None:
+def test_psvr_sends_the_three_messages_shown_in_figure_5_of_its_paper() -> None:
     events = [subscribe("a"), subscribe("b"), publish("d", 60)]
     run = play(scenario(builtin("psvr-fig5"), events, 61, params={"root": "r"}))
     assert sends(run) == [(2, 3, 4), (6, 7, 8), (8, 2, 6)]
@@ -54,12 +54,12 @@ def fig_4(shortcuts: str, publisher: str) -> Any:
     return run
 
 
-def test_fig_4_takes_seven_messages_with_shortcuts_outside_the_tree() -> None:
+def test_the_papers_figure_4_costs_seven_messages_if_only_non_tree_links_are_shortcuts() -> None:
     expected = [(1, 2, 3), (3, 4, 7), (4, 5, 6), (7, 13, 1), (13, 14, 1), (14, 15, 0), (15, 16, 19)]
     assert sends(fig_4("non-tree", "a")) == expected
 
 
-def test_fig_4_takes_six_messages_when_tree_links_are_shortcuts_too() -> None:
+def test_the_papers_figure_4_costs_six_messages_if_tree_links_are_shortcuts_too() -> None:
     run = fig_4("all-links", "a")
     assert run.publications[0].messages == 6
     assert (7, 14) in [(p, goal) for p, goal, _ in sends(run)]
@@ -70,7 +70,9 @@ def test_fig_4_publisher_b_sends_the_first_two_pubs_given_in_the_paper() -> None
     assert first == [(15, 16, 19), (19, 2, 15)]
 
 
-def test_update_next_reproduces_the_example_of_section_4_1(net: FakeNet) -> None:
+def test_updating_the_next_subscriber_table_reproduces_the_papers_example_in_section_4_1(
+    net: FakeNet,
+) -> None:
     st = stack([(0, 1), (0, 2), (0, 3)], 4)
     st.ring.length[0], st.ring.size[0] = 24, 3
     st.ring.pos[0][:] = [5, 12, 18]
@@ -102,7 +104,7 @@ def test_fig_3_a_subscriber_does_not_forward_the_subscription_of_another() -> No
     assert legitimate(run)
 
 
-def test_a_publisher_splits_the_ring_at_its_own_positions(net: FakeNet) -> None:
+def test_a_publisher_sends_one_copy_per_ring_segment_between_its_own_positions(net: FakeNet) -> None:
     # PSVR §4.2: d of Fig. 5 knows both subscribers.
     st = stack([(0, 1), (0, 2)], 3)
     st.ring.length[0], st.ring.size[0] = 10, 2
@@ -117,7 +119,7 @@ def test_a_publisher_splits_the_ring_at_its_own_positions(net: FakeNet) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 5])
-def test_the_printed_rule_duplicates_where_the_corrected_one_delivers_exactly_once(seed: int) -> None:
+def test_the_papers_forwarding_rule_causes_duplicates_and_the_corrected_rule_does_not(seed: int) -> None:
     events = [subscribe(str(v)) for v in (3, 7, 11, 15, 19, 23, 27)] + [publish("1", 20)]
     topology = {"kind": "gnp", "n": 30, "mean_degree": 4}
     printed = play(
