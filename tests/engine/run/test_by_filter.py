@@ -21,7 +21,7 @@ OPTIONS = [
 ]
 
 
-def test_protocols_with_subscription_tables_recheck_only_the_filters_that_changed():
+def test_exactly_six_named_built_in_protocols_declare_a_legitimacy_check_per_filter():
     assert set(BY_FILTER) == {"brokers", "hash", "rb", "sb", "sf", "spine"}
 
 

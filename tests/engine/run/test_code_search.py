@@ -103,7 +103,7 @@ def test_a_traced_call_names_the_senders_slot_and_marks_its_changes_in_the_table
     assert [row["label"] for row in by_slot["rows"]] == ["0 (0)", "1 (2)"]
 
 
-def test_the_state_tables_of_a_traced_call_list_only_the_nodes_own_ring_positions():
+def test_psvr_state_tables_have_rows_only_for_ring_positions_that_exist():
     """The ring follows a spanning tree of the triangle, so it has 4 positions, although the nodes have 6 slots."""
     links = [["a", "b"], ["b", "c"], ["a", "c"]]
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in "abc"], "links": links}

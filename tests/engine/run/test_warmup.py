@@ -143,7 +143,7 @@ def test_the_warmup_ends_at_the_same_moment_when_a_run_advances_by_events_or_in_
     assert results(stepped) == results(sliced) == results(play(WARM))
 
 
-def test_the_metrics_of_a_node_that_joins_after_the_warmup_start_when_it_joins():
+def test_the_radio_time_of_a_node_that_joins_after_the_warmup_counts_from_when_it_joins():
     joins = {"t": 12, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["0"]}
     use = run_report(play(WARM | {"events": [joins]}))["radio_use"]["nodes"]
     on_s = map(sum, zip(use["air_time_s"], use["receiving_s"], use["listening_s"], strict=True))
@@ -198,7 +198,7 @@ def test_computed_static_routes_exclude_the_same_warmup_publications_as_a_simula
     assert all(static[name] == row[name] for name in ("expected", "delivered", "transmissions"))
 
 
-def test_the_result_table_of_a_testbed_run_excludes_the_warmup_in_every_row():
+def test_the_first_delivery_in_the_testbed_comparison_table_ignores_warmup_publications():
     report = run_report(play(WARM, END_S))
     first_s = min(t for p in traced()[0].publications[2:] for t, _ in p.delivered.values())
     assert re.search(rf"first delivery +{first_s:.1f} s", "\n".join(comparison(report, report)))

@@ -56,7 +56,7 @@ def test_the_mistyped_channel_check_compares_workload_channels_with_those_of_eve
     assert warned(run_of([publish("0", 1, "Rain")], "hash", workload={"content": {"channel": ["rain"]}}))
 
 
-def test_interactive_commands_cause_the_mistyped_channel_warning_once_for_each_channel():
+def test_interactive_commands_cause_one_mistyped_channel_warning_that_counts_each_channel_once():
     run = run_of([subscribe("0", "news")])
     assert not warned(run)
     for name in ("News", "News", "NEWS"):
