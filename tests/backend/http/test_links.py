@@ -63,7 +63,7 @@ def test_a_share_link_opens_a_run_identical_to_the_original(server: Serving) -> 
             assert {p["data"] for p in welcome["publications"] + other.all("publication")} == {"hello"}
 
 
-def test_making_a_share_link_runs_the_remaining_events_of_the_current_time_for_viewers(
+def test_viewers_see_the_digest_of_a_share_link_made_while_events_were_still_due(
     server: Serving,
 ) -> None:
     """The events at time 0 have not run yet, just as a single step may leave events of an instant."""

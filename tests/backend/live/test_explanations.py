@@ -77,7 +77,7 @@ def test_the_recovery_forecast_does_not_reveal_the_kind_of_a_hidden_fault():
     assert outlook_of(run, run).damage == ["links"]
 
 
-def test_a_protocol_without_correctness_checks_gets_no_recovery_forecast():
+def test_a_run_with_correctness_checks_turned_off_gets_no_recovery_forecast():
     run = Run(load_scenario(as_document(start("flooding", {}, 1).scenario)), judged=False)
     assert outlook_of(run, run) is None
 

@@ -49,7 +49,7 @@ def test_start_up_fast_forward_ends_even_if_the_protocol_never_converges() -> No
     assert wall < 3
 
 
-def test_start_up_fast_forward_skips_generated_traffic_while_nodes_measure_their_links() -> None:
+def test_start_up_fast_forward_continues_past_generated_traffic_during_link_measurement() -> None:
     params = {"quality_in": 0.9, "quality_out": 0.5}
     run, wall = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4},

@@ -159,7 +159,7 @@ def test_a_debugger_search_for_several_message_types_pauses_when_any_is_in_fligh
 
 @pytest.mark.slow
 @pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
-def test_stepping_back_shows_the_messages_in_flight_before_a_command_rescheduled_them(server, do):
+def test_stepping_back_shows_the_messages_in_flight_before_a_deliver_or_drop_command(server, do):
     session = server.create({"scenario": LINE, "play": False})
 
     def rows():

@@ -151,7 +151,7 @@ def test_forking_in_the_past_keeps_the_original_run_as_a_branch(server: Serving)
 
 
 @pytest.mark.parametrize("t", [8.0, 12.0, 14.0])
-def test_a_run_forked_around_the_end_of_the_warmup_gives_the_same_report_as_a_fresh_run(
+def test_a_run_forked_around_the_end_of_the_warmup_reports_only_messages_sent_after_warmup(
     server: Serving, t: float
 ) -> None:
     session = server.create({"scenario": scenario(warmup_s=12), "play": False})
