@@ -173,7 +173,7 @@ def test_cooja_motes_move_on_the_network_of_their_simulation() -> None:
     assert found.mobility.paths == {"7": ((0, 1, 0), (0.25, 1.5, 0)), "9": ((0, 2, 0),)}
 
 
-def test_a_cooja_simulation_without_a_radio_range_gets_a_suggested_range() -> None:
+def test_a_cooja_simulation_without_a_radio_range_is_marked_as_needing_a_range() -> None:
     found = read_network_file(CSC.replace("transmitting_range", "obstacles").encode())
     assert found.needs_range
 
@@ -283,7 +283,7 @@ def test_a_cooja_file_with_column_names_in_a_comment_is_still_read_as_cooja():
     assert open_file(data).mobility.jumps
 
 
-def test_the_file_extension_or_an_option_decides_if_the_time_or_node_column_comes_first():
+def test_the_file_extension_decides_whether_the_time_or_node_column_comes_first():
     data = b"0 0 10 10\n0 1 50 10\n5 0 20 10\n5 1 50 30\n"
     with pytest.raises(UnclearFormat) as caught:
         read_movements(data, "walk.txt")

@@ -185,7 +185,7 @@ def test_unit_and_origin_are_serialised_only_if_they_are_set():
         (linked("m", 1, origin={"latitude": 91, "longitude": 11}), r"origin\.latitude"),
     ],
 )
-def test_a_position_unit_or_geographic_origin_that_conflicts_with_the_topology_is_refused(topology, says):
+def test_an_invalid_or_inapplicable_position_unit_or_geographic_origin_is_refused(topology, says):
     with pytest.raises(ScenarioError, match=says):
         load_topology(topology)
 

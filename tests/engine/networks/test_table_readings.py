@@ -119,7 +119,7 @@ def test_attribute_columns_that_form_a_grid_are_not_mistaken_for_times_and_node_
 @pytest.mark.parametrize(
     "title", ["wireless_quality", "wireless_lqi", "bidirectional_lqi", "vpn_connected", "wireless_up"]
 )
-def test_the_reader_asks_whether_a_zero_in_a_link_quality_column_means_no_link(title):
+def test_the_reader_asks_whether_a_zero_in_a_link_quality_or_state_column_means_no_link(title):
     assert "a~b" in map(links, answers(f"src,dst,{title}\na,b,1\nb,c,0\n").values())
 
 
@@ -179,7 +179,7 @@ def test_the_marked_matrix_format_description_names_no_specific_value_for_no_lin
         (",a,b,c,d\na,0,1,0,1\nb,0,0,1,1\nc,1,0,0,1\nd,1,0,0,1\n", list("abcd")),
     ],
 )
-def test_nodes_whose_names_resemble_a_row_of_totals_are_not_dropped(text, nodes):
+def test_nodes_whose_names_or_values_resemble_a_row_of_totals_are_not_dropped(text, nodes):
     assert ids(opened(text)) == nodes
 
 
@@ -296,7 +296,7 @@ def test_the_reader_finds_links_in_matrices_adjacency_lists_and_non_adjacent_col
         "source,target,key,length\na,b,0,0\na,b,1,7\nb,c,0,9\n",
     ],
 )
-def test_an_edge_list_with_extra_attribute_columns_is_read_without_asking_the_user(text):
+def test_a_table_of_links_with_extra_attributes_is_read_without_asking_the_user(text):
     assert links(opened(text)) == "a~b b~c"
 
 

@@ -212,7 +212,7 @@ def test_the_error_for_an_ambiguous_table_names_the_possible_formats(text, candi
         ("Source,Destination\na,b\nb,Broadcast\n", "Broadcast"),
     ],
 )
-def test_an_id_that_may_be_a_placeholder_is_read_as_a_node_with_a_note_below_a_header(text, node):
+def test_below_a_header_an_id_that_may_be_a_placeholder_or_list_is_a_node_with_a_note(text, node):
     found = read(text)
     assert node in [node.id for node in found.topology.nodes]
     assert f"read as nodes, not as missing values or lists: {node}" in found.notes

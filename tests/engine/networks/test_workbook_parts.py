@@ -213,7 +213,7 @@ def test_a_formula_error_is_refused_only_in_the_sheet_that_is_read(other, step):
         links(with_sheets(*[other, [ENDS, ["a", "b"], ["b", "#REF!"]]][::step]))
 
 
-def test_an_excel_error_value_does_not_make_the_reader_switch_to_a_sheet_of_positions():
+def test_an_excel_error_value_in_positions_does_not_make_the_reader_use_a_later_sheet():
     sheets = ([["id", "x", "y"], ["a", 1, y], ["b", 2, 3]] for y in ("#REF!", 4))
     with pytest.raises(ScenarioError, match="row 2: the cell shows the error #REF!"):
         links(with_sheets(*sheets))
@@ -233,7 +233,7 @@ def test_a_damaged_first_sheet_is_not_replaced_by_the_second():
             links(damaged)
 
 
-def test_the_error_names_a_sheet_whose_xml_file_is_missing_from_the_workbook():
+def test_a_workbook_is_refused_if_the_xml_file_of_a_sheet_is_missing():
     path = "xl/_rels/workbook.xml.rels"
     with zipfile.ZipFile(io.BytesIO(PLAIN)) as archive:
         data = with_part(PLAIN, path, archive.read(path).replace(b"sheet1.xml", b"sheet9.xml"))
