@@ -136,7 +136,7 @@ def test_the_token_ring_has_one_token_in_its_normal_demo_and_briefly_more_in_its
 
 
 @pytest.mark.parametrize("profile", [None, BUILT_IN["psvr"].profile], ids=["none", "inherited"])
-def test_a_plugin_without_catalogue_metadata_is_listed_under_others_and_has_no_demos(profile):
+def test_a_plugin_without_its_own_catalogue_metadata_is_listed_under_others_without_demos(profile):
     mine = replace(BUILT_IN["psvr"], name="mine", title="Mine", summary="Mine works.", profile=profile)
     described = describe(mine)
     assert [described[key] for key in ("full_name", "family", "how", "assumes")] == [

@@ -118,7 +118,7 @@ def test_node_ids_that_are_lists_or_contain_spaces_are_never_split():
         run(pd.DataFrame({"src": ["Lab 1", "Lab 2"], "dst": [["Lab 2"], [None]]}))
 
 
-def test_the_columns_option_selects_which_data_frame_column_holds_neighbour_lists():
+def test_list_cells_in_a_data_frame_are_skipped_refused_or_read_depending_on_the_options():
     sites = pd.DataFrame({"id": ["Lab 1", "Lab 2"], "x": [0, 5], "y": [0, 0], "neighbours": [["Lab 2"], []]})
     assert set(run(sites, columns="id,x,y,-").graph()) == {"Lab 1", "Lab 2"}
     with pytest.raises(ringcast.ScenarioError, match="explode"):

@@ -124,7 +124,7 @@ def test_numpy_and_pandas_values_are_accepted_in_scenario_fields():
         assert (scenario["workload"]["subscribers"], scenario["workload"]["publishers"]) == (["1", "2"], 2)
 
 
-def test_a_runs_deliveries_data_frame_has_a_row_for_each_delivered_publication():
+def test_a_runs_deliveries_data_frame_has_a_row_for_each_delivery_to_a_subscriber():
     table = ringcast.run(LINE, radio={"kind": "ideal", "delay_s": 0.25}).deliveries
     assert list(table.columns) == COLUMNS.split()
     assert table.values.tolist() == [

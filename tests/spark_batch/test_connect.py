@@ -92,7 +92,9 @@ json.dump([refusal, partitions, session.slots, session.master], sys.stdout)
 """
 
 
-def test_spark_connect_applies_session_settings_refuses_static_ones_and_counts_cores(server: str) -> None:
+def test_spark_connect_applies_session_settings_refuses_static_ones_and_counts_task_slots(
+    server: str,
+) -> None:
     address = server.replace("127.0.0.1", "localhost")  # elsewhere a token needs TLS
     words = [sys.executable, "-c", SETTINGS, f"{address}/;token=s3cret"]
     result = subprocess.run(words, check=False, capture_output=True, text=True, timeout=900)

@@ -21,7 +21,7 @@ SWEEP = sweep(axes=[], compare=None, repetitions=7)
 
 @pytest.mark.parametrize("slots", [1, 2, 17, 200, 5000])
 @pytest.mark.parametrize("local", [True, False])
-def test_spark_jobs_are_sized_to_give_each_core_two_chunks_within_the_memory_limit(slots, local):
+def test_spark_jobs_are_sized_to_give_each_task_slot_two_chunks_within_the_memory_limit(slots, local):
     count, size = wave_shape(slots, 10_000, local=local)
     assert 2 * slots <= count * size <= max(4, 3 * slots)
     assert local or size >= 2

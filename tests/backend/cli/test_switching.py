@@ -71,7 +71,7 @@ def played(monkeypatch, slice_s, wall_s=0.0):
     return run.engine
 
 
-def test_engine_auto_needs_a_shorter_run_to_choose_compiled_code_once_it_is_loaded():
+def test_engine_auto_uses_compiled_code_for_shorter_runs_too_once_that_code_is_loaded():
     assert CODE.place() == "cached"
     assert CODE._replace(shares_medium=True, digest="other").place() == "missing"
     assert [chosen(events) for events in (100_000, 300_000, 100_000, 10_000)] == [

@@ -87,7 +87,7 @@ def test_the_summary_response_matches_its_schema_and_counts_the_runs(finished: t
     assert [p["values"]["topology"] for p in summary["points"]] == ["five", "four"] * 3
 
 
-def test_the_scatter_plot_endpoint_returns_a_metric_for_all_runs_or_a_limited_sample(
+def test_the_scatter_plot_endpoint_returns_a_metric_for_all_successful_runs_or_a_sample(
     finished: tuple[Serving, str],
 ) -> None:
     dots = get(finished, "/dots", metric="messages").json()

@@ -215,7 +215,9 @@ def test_the_node_that_the_parameter_root_names_becomes_the_root():
         ("mft", {}, 64, "64", "a number from 0 to 63"),
     ],
 )
-def test_a_real_node_refuses_invalid_protocol_settings(protocol, params, nodes, name, problem):
+def test_a_real_node_refuses_invalid_protocol_parameters_node_counts_and_node_names(
+    protocol, params, nodes, name, problem
+):
     spec = real_protocol(protocol)
     with pytest.raises(ScenarioError, match=problem):
         node_id(spec, name, configure(spec, params, nodes)[0].env.n)

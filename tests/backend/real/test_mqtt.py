@@ -90,7 +90,7 @@ def test_a_property_that_paho_cannot_decode_blocks_no_message(net, lab):
     ],
     ids=["network limit", "announced limit", "negative PUBACK", "closed connection"],
 )
-def test_a_message_that_the_broker_refuses_causes_a_warning_and_blocks_no_other(
+def test_a_message_that_a_bridge_or_broker_refuses_causes_a_warning_and_blocks_no_other(
     net, lab, payload, node, reason
 ):
     receiver, sender = lab.application(net.b, "reading"), lab.application(net.a)

@@ -71,7 +71,7 @@ def test_a_message_counts_as_delivered_once_all_subscribing_bridges_confirm_it()
     assert mesh.run(1.1)[0].topics.streams.is_settled(ticket)
 
 
-def test_a_stopped_broker_delays_a_messages_confirmation_only_for_a_limited_time():
+def test_a_message_counts_as_delivered_after_a_timeout_if_only_some_bridges_confirm_it():
     mesh = bridges(3)
     mesh[2].settles = False
     ticket = publish(mesh, 0, b"x")
