@@ -19,7 +19,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import PROTOCOLS
 from engine.run._books import Books
-from engine.run._percentiles import NAME_RULE, delay_percentiles, is_percentile
+from engine.run._percentiles import check_percentile, delay_percentiles
 from engine.run._window import COVERS, Window, counters, just_before, made_between
 from engine.run.metrics import Results
 from engine.run.run import Run
@@ -67,9 +67,9 @@ def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
         return [name for name in offered if not declaration(name).on_request]
     names = [names] if isinstance(names, str) else list(names)
     for k, name in enumerate(names):
-        if name not in offered and not is_percentile(str(name)):
-            if str(name).startswith("delay_s."):
-                raise ScenarioError(f"metrics[{k}]", name, NAME_RULE, "not a percentile")
+        if str(name).startswith("delay_s."):
+            check_percentile(f"metrics[{k}]", name)
+        elif name not in offered:
             problem = "not a metric that this protocol has for an interval of time"
             raise ScenarioError(f"metrics[{k}]", name, one_of(name, offered, 40), problem)
     return names

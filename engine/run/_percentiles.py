@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterable, Sequence
 from statistics import fmean
 
+from engine.core.errors import ScenarioError
+
 USUAL = ("p50", "p90", "p95", "p99")
 """The percentiles that reports list and that the web UI offers. A sweep can ask for any other percentile by name."""
 NAME_RULE = (
@@ -23,6 +25,12 @@ def percentile(ordered: Sequence[float], percent: float) -> float:
     if not rest or ordered[k] == ordered[k + 1]:
         return ordered[k]
     return ordered[k] * (1 - rest / 100) + ordered[k + 1] * (rest / 100)
+
+
+def check_percentile(path: str, name: str) -> None:
+    """Raise ScenarioError for the field at `path`, unless `name` is a percentile of the delay."""
+    if not is_percentile(name):
+        raise ScenarioError(path, name, NAME_RULE, "not a percentile")
 
 
 def is_percentile(name: str) -> bool:

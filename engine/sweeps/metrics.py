@@ -6,7 +6,7 @@ from typing import Any
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
-from engine.run._percentiles import NAME_RULE, USUAL, is_percentile
+from engine.run._percentiles import USUAL, check_percentile
 from engine.run.metrics import METRICS, Metric
 
 MOST_METRICS, LONGEST_NAME = 100, 100
@@ -68,8 +68,7 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
     names = list(ROUTE_METRICS) if routes else metrics_of(specs)
     for k, name in enumerate(metrics):
         if name.startswith("delay_s.") and not routes:
-            if not is_percentile(name):
-                raise ScenarioError(f"metrics[{k}]", name, NAME_RULE, "not a percentile")
+            check_percentile(f"metrics[{k}]", name)
         elif name not in names:
             where = "a metric of method routes" if routes else "a metric of these protocols"
             raise ScenarioError(f"metrics[{k}]", name, one_of(name, names, 40), f"not {where}")
