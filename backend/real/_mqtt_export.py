@@ -89,7 +89,7 @@ class Exporter:
             receipt = queued.receipt
             if absence_s is None:
                 queued.date(OLDEST_S if receipt.is_repeated else queued.since_s)
-            elif receipt.is_repeated and retained_s:
+            elif receipt.is_repeated and OTHER_IDS in retained_s:
                 queued.date(queued.since_s - retained_s.get(receipt.packet_id, retained_s[OTHER_IDS]))
             else:
                 queued.date(absence_s)
