@@ -46,7 +46,8 @@ def own_names(host: str) -> frozenset[str]:
 def lan_host(host: str) -> str | None:
     """Return the address at which other machines reach a server that listens at `host`, or None if they cannot."""
     if host in ALL_ADDRESSES:
-        return next((found for family in ALL_ADDRESSES[host] if (found := _route_source(family))), None)
+        # The server listens on all interfaces, so use the outgoing address of the first address family that has a route.
+        return next((address for family in ALL_ADDRESSES[host] if (address := _route_source(family))), None)
     return None if is_loopback(host) else host
 
 
@@ -54,8 +55,9 @@ def _route_source(family: socket.AddressFamily) -> str | None:
     """Return this machine's outgoing address, or None. Connecting a UDP socket finds the route and sends nothing."""
     try:
         with socket.socket(family, socket.SOCK_DGRAM) as probe:
+            # Any outside address and port will do. The operating system picks the local address that would reach them.
             probe.connect((DOCUMENTATION[family], 9))
-            found = ipaddress.ip_address(probe.getsockname()[0])
+            source = ipaddress.ip_address(probe.getsockname()[0])
     except OSError:
         return None
-    return None if found.is_loopback or found.is_link_local or found.is_unspecified else str(found)
+    return None if source.is_loopback or source.is_link_local or source.is_unspecified else str(source)

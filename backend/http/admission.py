@@ -29,13 +29,14 @@ class Admission:
         self._total = 0
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Count a connection while the application handles it, or refuse it if its address or the server is full."""
         if scope["type"] == "lifespan":
             await self.app(scope, receive, send)
             return
         address = networks_of(scope)[0]
-        too_many = self._open[address] >= self.per_address
-        if (too_many or self._total >= self.in_all) and not self._is_operator(scope):
-            await self._refuse(too_many, scope, receive, send)
+        address_is_full = self._open[address] >= self.per_address
+        if (address_is_full or self._total >= self.in_all) and not self._is_operator(scope):
+            await self._refuse(address_is_full, scope, receive, send)
             return
         self._open[address] += 1
         self._total += 1
@@ -53,12 +54,12 @@ class Admission:
 
     async def _refuse(self, of_address: bool, scope: Scope, receive: Receive, send: Send) -> None:
         """Refuse a connection, with 429 if its address has too many (`of_address`), and otherwise with 503."""
-        status, most = (429, self.per_address) if of_address else (503, self.in_all)
+        status, limit = (429, self.per_address) if of_address else (503, self.in_all)
         message = "too many connections from your address" if of_address else "the server is full"
         if scope["type"] == "websocket":
             await _close_socket(WebSocket(scope, receive, send), message)
             return
-        problem = Problem(path="connections", value="", allowed=f"at most {most:,} at once", message=message)
+        problem = Problem(path="connections", value="", allowed=f"at most {limit:,} at once", message=message)
         response = answer(status, problem, RETRY_S)
         response.headers["Connection"] = "close"
         await response(scope, receive, send)

@@ -46,18 +46,22 @@ def create_app(
 ) -> ASGIApp:
     """Create the server as an ASGI application. `host` is the address at which it listens.
 
-    `plays_for`: in a session process, the id of the main server, which counts requests and does all but host sessions.
-    `more_routes`: makes routes that only this application has.
+    `plays_for` is None in the main server. In a session process (a child process that simulates one session), it is the id
+    of the main server. Such an application leaves sweeps, cookies and rate limits to the main server.
+    `more_routes` makes routes that only this application has.
     Raises: ScenarioError when the data folder cannot be used.
     """
     settings = settings or Settings.from_env()
     store = Store(settings.data, server=plays_for)
-    here = Sessions(settings, store)
+    local_sessions = Sessions(settings, store)
     rates = Rates(settings.create_rate, settings.create_burst, settings.address_browsers)
     guesses = Rates(GUESS_RATE, GUESS_BURST, settings.address_browsers, "wrong keys")
-    state = State(settings, store, here, here, rates, guesses, Jobs(settings, store), host)
+    # The local sessions are also the session host, unless session processes take that role below.
+    state = State(
+        settings, store, local_sessions, local_sessions, rates, guesses, Jobs(settings, store), host
+    )
     if plays_for is None:
-        here.prepared.clear()
+        local_sessions.prepared.clear()
 
     @asynccontextmanager
     async def life(app: FastAPI) -> AsyncIterator[None]:
@@ -93,5 +97,6 @@ def create_app(
 
         state.session_host = players = Players(settings, store, app, host)
         forward = players.forward
+    # A request passes the guard, then (in the main server only) the cookies and the dispatcher, and then reaches its route.
     dispatched = app if plays_for else BrowserCookies(Dispatcher(app, routers, rates, forward), settings)
     return Guard(dispatched, state, policy(settings.dist / "index.html", WASM))

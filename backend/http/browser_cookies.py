@@ -42,10 +42,11 @@ class BrowserCookies:
         """The signing key. It is kept in the data folder, so that browsers keep their ids when the server restarts."""
         file, secret = self.settings.data / SECRET_FILE, secrets.token_bytes(SECRET_BYTES)
         try:
-            if file.is_file() and len(kept := file.read_bytes()) == SECRET_BYTES:
-                return kept
-            with open(file, "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as new:
-                new.write(secret)
+            if file.is_file() and len(stored_secret := file.read_bytes()) == SECRET_BYTES:
+                return stored_secret
+            # There is no valid key on disk, so store the random key, readable only by its owner.
+            with open(file, "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as key_file:
+                key_file.write(secret)
         except OSError as error:
             log.warning("browsers need new cookies after a restart: %s", error)
         return secret

@@ -49,26 +49,32 @@ def first_problem(problems: list[Any], whole: str = "body") -> Problem:
 
     `whole` is the path to report if the error concerns the whole input.
     """
+    # An unknown field that holds program code gets its own message, which says that such code is never run.
     for problem in problems:
         if problem["type"] == "extra_forbidden" and code.holds_code(problem["loc"], problem["input"]):
             path, value = str(problem["loc"][-1]), shown(problem["input"])
             return Problem(path=path, value=value, allowed=code.REMEDY, message=code.NEVER_RUN)
-    first = (
+    # `loc` is the path to the wrong value. If all paths begin alike, as for the alternatives of a union, the longest path
+    # is the most specific.
+    reported = (
         max(problems, key=lambda p: len(p["loc"]))
         if len({p["loc"][:1] for p in problems}) == 1
         else problems[0]
     )
-    place = [part for part in first["loc"] if part not in ("body", "path", "query")]
-    if first["type"] == "json_invalid":
+    # FastAPI begins the path with `body`, `path` or `query`, which is not a field name.
+    field_path = [part for part in reported["loc"] if part not in ("body", "path", "query")]
+    if reported["type"] == "json_invalid":
         return Problem(
-            path=whole, value="", allowed=f"valid JSON ({first['ctx']['error']})", message="not JSON"
+            path=whole, value="", allowed=f"valid JSON ({reported['ctx']['error']})", message="not JSON"
         )
     allowed = {"missing": "a value", "extra_forbidden": "only the fields of the API's description"}
     return Problem(
-        path=path_of(place) if place else whole,
-        value="" if first["type"] == "missing" else shown(first["input"]),
-        allowed=allowed.get(first["type"], first["msg"]),
-        message={"missing": "missing", "extra_forbidden": "unknown field"}.get(first["type"], "not allowed"),
+        path=path_of(field_path) if field_path else whole,
+        value="" if reported["type"] == "missing" else shown(reported["input"]),
+        allowed=allowed.get(reported["type"], reported["msg"]),
+        message={"missing": "missing", "extra_forbidden": "unknown field"}.get(
+            reported["type"], "not allowed"
+        ),
     )
 
 

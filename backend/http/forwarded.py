@@ -60,10 +60,12 @@ def _translate_forwarded(headers: MutableHeaders) -> None:
     No valid value contains a comma or a semicolon, so splitting ignores quotes. A visitor's unclosed quote therefore
     cannot hide what the proxy has appended.
     """
+    # The header looks like `for=192.0.2.1;host=example.org;proto=https, for=…`, with a group for each proxy.
     pairs = [pair.partition("=") for pair in re.split("[,;]", ",".join(headers.getlist("forwarded")))]
     for key in ("for", "host", "proto"):
         values = [value.strip().strip('"') for name, _, value in pairs if name.strip().lower() == key]
         if values:
+            # X-Forwarded-For lists addresses without ports or brackets, which `host_name` removes.
             headers.setdefault(
                 f"x-forwarded-{key}", ",".join(map(host_name, values) if key == "for" else values)
             )
@@ -76,14 +78,15 @@ def _public_host(headers: Headers, scheme: str) -> str:
     A default port is left out. `scheme` is empty if the proxy does not state it.
     """
     name, port = split_host(_first(headers, "x-forwarded-host") or headers.get("host", ""))
-    page = parse_origin(headers.get("origin", ""))
+    origin = parse_origin(headers.get("origin", ""))
     # 80 is also the port of a proxy behind a load balancer that terminates TLS.
-    implied = {80, 443} if scheme == "https" or (port is None and not scheme) else {80}
-    if port is None and (stated := _first(headers, "x-forwarded-port")):
-        port = split_host(f":{stated}")[1]
+    default_ports = {80, 443} if scheme == "https" or (port is None and not scheme) else {80}
+    if port is None and (forwarded_port := _first(headers, "x-forwarded-port")):
+        port = split_host(f":{forwarded_port}")[1]
     elif port is None and headers.get("sec-fetch-site", "same-origin") == "same-origin":
         # No header has the port, so a page on this host may be the server's own, whichever port it has.
-        port = page.port if page.name == name and scheme in ("", page.scheme) else None
-    is_explicit = port == page.port != DEFAULT_PORTS.get(page.scheme)  # as in https://host:80
+        port = origin.port if origin.name == name and scheme in ("", origin.scheme) else None
+    # A default port stays if the Origin has the same port and it is not the default of the Origin's scheme.
+    is_explicit = port == origin.port != DEFAULT_PORTS.get(origin.scheme)  # as in https://host:80
     host = f"[{name}]" if ":" in name else name
-    return host if port is None or (port in implied and not is_explicit) else f"{host}:{port}"
+    return host if port is None or (port in default_ports and not is_explicit) else f"{host}:{port}"

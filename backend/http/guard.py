@@ -68,6 +68,7 @@ class Guard:
         problem = self._problem(scope, headers)
         if scope["type"] == "websocket":
             if problem is not None:
+                # Consume the `websocket.connect` event, which must precede the answer.
                 await receive()
                 await answer(403, problem)(scope, receive, send)  # as the response to the handshake
                 return
@@ -82,11 +83,13 @@ class Guard:
         if problem is not None:
             await answer(421 if problem.path == "Host" else 403, problem)(scope, receive, send_with_headers)
             return
+        # This wrapper counts the bytes that the application reads, because a request need not have a Content-Length.
         body = Body(receive, self.settings.max_body)
-        length = headers.get("content-length", "")
-        if length.isdigit() and int(length) > self.settings.max_body:
-            await self._too_big(scope, send_with_headers, receive, int(length))
+        content_length = headers.get("content-length", "")
+        if content_length.isdigit() and int(content_length) > self.settings.max_body:
+            await self._too_big(scope, send_with_headers, receive, int(content_length))
             return
+        # Once the application has begun its response, it is too late to answer 413.
         started = False
 
         async def unless_too_big(message: Message) -> None:
@@ -108,17 +111,20 @@ class Guard:
         """Whether this server may answer for the host. DNS rebinding needs a name, so IP addresses are safe."""
         if host in self.hosts or host == own_address(scope):
             return True
+        # A server that other machines can reach accepts every IP address as its host.
         return not is_loopback(self.state.host) and is_address(host)
 
     def _problem(self, scope: Scope, headers: Headers) -> Problem | None:
         """Return the reason to refuse the request's Host or Origin, or None if both are acceptable."""
         host = headers.get("host", "")
+        # Check both the Host that was sent and the Host that a proxy's headers may have put in its place.
         for name in (scope.get(SENT_HOST, host), host):
             if not self._is_ours(host_name(name), scope):
                 allowed = ", ".join(sorted(self.hosts)) + "; add other names to RINGCAST_HOSTS"
                 return Problem(
                     path="Host", value=shown(name), allowed=allowed, message="this server has another name"
                 )
+        # The Origin matters only for WebSockets and for methods that can change something.
         if (scope["type"] == "websocket" or scope["method"] not in SAFE) and not same_origin(
             headers, self.settings, scope.get("scheme", "http")
         ):
@@ -137,9 +143,9 @@ class Guard:
 
     async def _too_big(self, scope: Scope, send: Send, receive: Receive, size: int) -> None:
         """Answer 413, then discard the rest of the body for up to DISCARD_S so that the client can read the answer."""
-        most = self.settings.max_body
+        max_bytes = self.settings.max_body
         problem = Problem(
-            path="body", value=f"{size:,} bytes", allowed=f"at most {most:,} bytes", message="too big"
+            path="body", value=f"{size:,} bytes", allowed=f"at most {max_bytes:,} bytes", message="too big"
         )
         await answer(413, problem)(scope, receive, send)
         try:
@@ -175,6 +181,7 @@ class Body:
         return self.size > self.most
 
     async def __call__(self) -> Message:
+        """Return the next ASGI message of the request, or a disconnect once the body has exceeded the size limit."""
         message = await self.receive()
         if message["type"] == "http.request":
             self.size += len(message.get("body", b""))

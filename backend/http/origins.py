@@ -27,9 +27,10 @@ class Origin(NamedTuple):
 
 def split_host(host: str) -> tuple[str, int | None]:
     """Split a host into its canonical name and its port, if any: `[0::1]:8000` gives `::1` and 8000."""
-    found = HOST_AND_PORT.fullmatch(host)
-    name, port = found.groups() if found else (host, "")
+    match = HOST_AND_PORT.fullmatch(host)
+    name, port = match.groups() if match else (host, "")
     name = name.lower()
+    # An IPv6 address gets its shortest spelling. Any other name raises ValueError and stays as it is.
     with suppress(ValueError):
         name = str(IPv6Address(name.removeprefix("[").removesuffix("]")))
     return name, int(port) if port else None
@@ -55,10 +56,10 @@ def same_origin(headers: Headers, settings: Settings, scheme: str = "http") -> b
     """
     if "origin" not in headers:
         return True
-    page = parse_origin(headers["origin"])
-    if page in map(parse_origin, settings.allowed_origins):
+    origin = parse_origin(headers["origin"])
+    if origin in map(parse_origin, settings.allowed_origins):
         return True
-    if page.scheme not in DEFAULT_PORTS or (scheme in ("https", "wss") and page.scheme != "https"):
+    if origin.scheme not in DEFAULT_PORTS or (scheme in ("https", "wss") and origin.scheme != "https"):
         return False
     name, port = split_host(headers.get("host", ""))
-    return (name, DEFAULT_PORTS[page.scheme] if port is None else port) == (page.name, page.port)
+    return (name, DEFAULT_PORTS[origin.scheme] if port is None else port) == (origin.name, origin.port)

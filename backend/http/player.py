@@ -33,12 +33,16 @@ ON_THE_WAY = 8
 
 
 def main(sock: socket.socket, settings: Settings, host: str, server: str) -> None:
-    """Set the memory limit and run the session process until it ends. `server` is the id of the main server."""
+    """Set the memory limit and run a session process, the child process that simulates one session, until it ends.
+
+    `sock` is the connection to the main server, `host` is the address at which that server listens, and `server` is its id.
+    """
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the fork server ignores it
     if sys.platform == "linux":  # elsewhere the server measures: see `PlayerProcess._watch`
         limit = int(settings.session_mb * 1e6)
         resource.setrlimit(resource.RLIMIT_DATA, (limit, limit))
+    # A thread pool logs the death of a worker instead of raising an error, so a log filter is used to notice it.
     logging.getLogger("concurrent.futures").addFilter(_on_lost_thread)
     threading.excepthook = _on_lost_thread
     asyncio.run(Player(settings, host, server).work(sock))
@@ -56,6 +60,7 @@ def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
     at the CPU time `cpu_before`.
     """
     try:
+        # Try to allocate the reserve as anonymous private memory, and release it at once.
         mmap.mmap(-1, RESERVE, access=mmap.ACCESS_COPY).close()
     except OSError:
         os._exit(EXIT_NO_MEMORY)
@@ -78,6 +83,8 @@ class Player:
         app = create_app(settings, host=host, plays_for=server)
         self._sessions = state_of(app).sessions
         self._server = MessageServer(app, self._reply)
+        # Flow control, by WebSocket id: the number of messages that the main server has yet to forward, and the future on
+        # which a blocked sender waits.
         self._on_the_way: Counter[int] = Counter()
         self._waiting: dict[int, asyncio.Future[None]] = {}
         self._stopping: asyncio.Future[None] | None = None
@@ -109,7 +116,11 @@ class Player:
         os._exit(0)  # do not wait for worker threads, whose long jobs nobody needs now
 
     def _handle(self, name: str, arguments: list[Any]) -> None:
-        """Carry out one message from the server, given its name and arguments."""
+        """Carry out one message from the main server, given its name and arguments.
+
+        `request` is an HTTP request. `open`, `receive` and `close` are events of a WebSocket, whose id comes first.
+        `sent` acknowledges a forwarded WebSocket message. `stop` and `park` save the session, and `ping` gets the status.
+        """
         match name:
             case "request":
                 self._server.request(*arguments)
@@ -149,6 +160,7 @@ class Player:
 
         For flow control, return a future to wait for if too many of the socket's messages are not yet forwarded.
         """
+        # The first message of a WebSocket is the welcome to a viewer, so the main server needs the changed viewer count.
         if kind == "message" and id not in self._on_the_way:  # a welcome
             self._report()
         self._pipe.send("reply", id, kind, data, int(status), headers)
@@ -156,6 +168,7 @@ class Player:
             self._forget(id)
         if kind != "message":
             return None
+        # This counts the messages that the main server has not acknowledged. `_sent` lowers it and resolves the future.
         self._on_the_way[id] += 1
         if self._on_the_way[id] < ON_THE_WAY:
             return None

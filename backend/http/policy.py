@@ -58,11 +58,15 @@ class Router:
     def route(
         self, methods: list[str] | None, path: str, where: Where, cost: Cost, **options: Any
     ) -> Callable[[F], F]:
-        """Return a decorator that adds a route, or a WebSocket route if `methods` is None. `options` are FastAPI's."""
+        """Return a decorator that adds a route, or a WebSocket route if `methods` is None. `options` are FastAPI's.
+
+        `where` is the process that handles the route, and `cost` is what a request takes from the rate limit.
+        """
         if methods is not None:
-            implied = [code for method in methods for code in METHOD_REFUSALS.get(method, ())]
-            implied += [] if cost is Cost.FREE else [429]
-            options["responses"] = refusals(*implied) | options.get("responses", {})
+            # Document in OpenAPI the errors that middleware can return for these methods, and 429 for a rate-limited route.
+            error_statuses = [code for method in methods for code in METHOD_REFUSALS.get(method, ())]
+            error_statuses += [] if cost is Cost.FREE else [429]
+            options["responses"] = refusals(*error_statuses) | options.get("responses", {})
 
         def add(endpoint: F) -> F:
             """Register the endpoint with FastAPI, and record its process and its rate limit cost."""
@@ -87,24 +91,28 @@ class Dispatcher:
         self.declared = [declared for router in routers for declared in router.declared]
 
     def _find(self, scope: Scope) -> tuple[Where, Cost, str]:
-        """Return the `Where` and `Cost` of the route that matches the request, and the `{id}` in its path."""
+        """Return the process that handles the request's route, the route's rate limit cost, and the `{id}` in its path.
+
+        A request that matches no route is handled by the server itself, and is not counted.
+        """
         for route, where, cost in self.declared:
-            match, found = route.matches(scope)
+            match, route_scope = route.matches(scope)
             if match is Match.FULL:
-                return where, cost, found["path_params"].get("id", "")
+                return where, cost, route_scope["path_params"].get("id", "")
         return Where.SERVER, Cost.FREE, ""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Apply the route's rate limit and the browser's concurrency limit, then handle the request here or forward it."""
         where, cost, id = self._find(scope)
+        # Record the client's address and browser id in a context variable, for the code that assigns session slots.
         VISITOR.set(Visitor(networks_of(scope)[0], scope.get(BROWSER)))
         try:
-            async with AsyncExitStack() as held:
+            async with AsyncExitStack() as exit_stack:
                 if cost is Cost.COUNTED:
                     self.rates.take(scope)
                     if scope.get(BROWSER) is not None:
                         receive = await _read_ahead(receive)  # a slow sender must not hold a turn
-                        await held.enter_async_context(self.turns.turn(scope))
+                        await exit_stack.enter_async_context(self.turns.turn(scope))
                 if self.forward is None or where is Where.SERVER:
                     await self.app(scope, receive, send)
                 else:

@@ -73,17 +73,20 @@ def head(card: Card, url: str) -> str:
 
 
 def picture(shared: Shared) -> bytes | None:
-    """Return a PNG of the network, or None if the network is invalid or too large to draw. For worker threads."""
+    """Return a PNG of a shared run's network, or None if it is invalid or too large to draw. Call it in a worker thread.
+
+    The nodes that subscribe or have failed at the end of the run are coloured.
+    """
     document = as_document(shared.scenario)
     try:
-        found = network_of(document).picture
+        drawing = network_of(document).picture
     except ScenarioError:  # the web UI will show the error
         return None
-    if found is None:
+    if drawing is None:
         return None
     colours = _colours(document.get("events", []), shared.end_s or 0.0)
     ids = shared.scenario.network(drawn=False).ids
-    return _draw(found, {v: colours[id] for v, id in enumerate(ids) if id in colours})
+    return _draw(drawing, {v: colours[id] for v, id in enumerate(ids) if id in colours})
 
 
 def _colours(events: Sequence[dict[str, Any]], t: float) -> dict[str, str]:
@@ -107,19 +110,22 @@ def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:
 
     image = Image.new("RGB", (SHARPER * WIDTH, SHARPER * HEIGHT), PAPER)
     canvas = ImageDraw.Draw(image)
-    places = _fit(network.x, network.y, SHARPER * WIDTH, SHARPER * HEIGHT, SHARPER * MARGIN)
+    positions = _fit(network.x, network.y, SHARPER * WIDTH, SHARPER * HEIGHT, SHARPER * MARGIN)
+    # `links` is a flat list, with two node indices for each link.
     for a, b in zip(network.links[::2], network.links[1::2], strict=True):
-        canvas.line([places[a], places[b]], LINK, 2 * SHARPER)
+        canvas.line([positions[a], positions[b]], LINK, 2 * SHARPER)
     for v, parent in enumerate(network.parent or []):
         if parent >= 0 and parent != v:
-            canvas.line([places[v], places[parent]], TREE, 2 * SHARPER)
-    radius = SHARPER * max(4.0, min(15.0, 100 / len(places) ** 0.5))
-    for v, (x, y) in enumerate(places):
-        grown = radius * (1.6 if v in colours or v in network.roots else 1.0)
-        box = [x - grown, y - grown, x + grown, y + grown]
+            canvas.line([positions[v], positions[parent]], TREE, 2 * SHARPER)
+    # Nodes shrink as their number grows. Coloured nodes and the roots of trees are larger, and roots are square.
+    radius = SHARPER * max(4.0, min(15.0, 100 / len(positions) ** 0.5))
+    for v, (x, y) in enumerate(positions):
+        node_radius = radius * (1.6 if v in colours or v in network.roots else 1.0)
+        box = [x - node_radius, y - node_radius, x + node_radius, y + node_radius]
         shape = canvas.rectangle if v in network.roots else canvas.ellipse
         shape(box, colours.get(v, PAPER), INK, 2 * SHARPER)
     out = io.BytesIO()
+    # The picture was drawn enlarged, so that scaling it down smooths the lines. A small palette keeps the file small.
     small = image.resize((WIDTH, HEIGHT), Image.Resampling.LANCZOS)
     small.quantize(COLOURS).save(out, "PNG", optimize=True)
     return out.getvalue()

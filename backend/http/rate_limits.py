@@ -71,6 +71,7 @@ class Limit:
 
     def of(self, key: str, times: int = 1) -> Bucket:
         """Return the bucket of a key. A new bucket gets `times` the usual rate and burst."""
+        # Removing and inserting the bucket moves it to the end of the dict, so the first bucket is the least recently used.
         bucket = self.buckets.pop(key, None) or Bucket(times * self.rate, times * self.burst, self.clock)
         self.buckets[key] = bucket
         if len(self.buckets) > MAX_BUCKETS:
@@ -79,6 +80,7 @@ class Limit:
 
     def of_address(self, scope: Scope) -> list[Bucket]:
         """Return the buckets of the client's address: one for IPv4, and two for an IPv6 network and its site."""
+        # Level 0 is the address or its /64 network. Level 1 is the /48 site, whose limit is SITE_NETWORKS times as high.
         return [self.of(key, SITE_NETWORKS**level) for level, key in enumerate(networks_of(scope))]
 
 
@@ -102,9 +104,12 @@ class Rates:
         self, rate: float, burst: int, browsers: int, what: str = "requests", clock: Clock = time.monotonic
     ) -> None:
         self.rate, self.burst, self.what = rate, burst, what
+        # Clients without an id cookie share one limit for each address, whereas a browser with an id has its own limit.
         self.without_id = Limit(rate, burst, clock)
         self.own = Limit(rate, burst, clock)
+        # All browsers of an address also share this ceiling.
         self.ceiling = Limit(rate * max(1.0, browsers / 60), max(burst, 3 * browsers), clock)
+        # When the ceiling is reached, each browser has a small reserve. `reserves` limits their sum for each address.
         self.reserve = Limit(rate / 40, RESERVE_BURST, clock)
         self.reserves = Limit(browsers * rate / 40, browsers * RESERVE_BURST, clock)
 
@@ -116,18 +121,20 @@ class Rates:
         """
         browser = scope.get(BROWSER)
         if browser is None:
-            choices = [self.without_id.of_address(scope)]
+            alternatives = [self.without_id.of_address(scope)]
         else:
-            own = self.own.of(browser)
-            choices = [
-                [own, *self.ceiling.of_address(scope)],
-                [own, self.reserve.of(browser), *self.reserves.of_address(scope)],
+            browser_bucket = self.own.of(browser)
+            alternatives = [
+                [browser_bucket, *self.ceiling.of_address(scope)],
+                [browser_bucket, self.reserve.of(browser), *self.reserves.of_address(scope)],
             ]
-        buckets = min(choices, key=wait_s)
+        # Each alternative is a list of buckets that must all have a token. Choose the list with the shortest wait.
+        buckets = min(alternatives, key=wait_s)
         if not (seconds := wait_s(buckets)):
             return buckets
         allowed = f"{self.rate:g} a second on average, {self.burst} at once"
         message = f"too many {self.what}"
+        # If the browser's own bucket (the first) has a token, the limit of its address is the reason.
         if browser is not None and not buckets[0].wait_s():
             allowed, message = "another attempt in a few seconds", f"{message} from your network"
         raise Refusal(429, "requests", self.burst, allowed, message, math.ceil(seconds))

@@ -14,6 +14,7 @@ def without_root_path(scope: Scope, root_path: str) -> Scope:
     if not root_path or not scope["path"].startswith(f"{root_path}/"):
         return scope
     path, raw = scope["path"].removeprefix(root_path), scope.get("raw_path") or b""
+    # `raw_path` is the percent-encoded path. If the prefix cannot be cut from it literally, encode the shorter path again.
     is_plain = raw.startswith(f"{root_path}/".encode())  # else a character of the root path is escaped
     return {**scope, "path": path, "raw_path": raw[len(root_path) :] if is_plain else quote(path).encode()}
 

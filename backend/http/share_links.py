@@ -73,7 +73,9 @@ async def open_link(text: str, most_s: float) -> tuple[Scenario, Start]:
     expected = None
     if shared.digest is not None and shared.end_s is not None:
         expected = ExpectedDigest(shared.digest, shared.end_s)
+    # The session first simulates up to `goal` at full speed. `note` tells viewers if the link was made with other code.
     start = Start(note=sharing.differences(shared), goal=shared.end_s, expected_digest=expected)
+    # A link to a particular moment starts `lead_s` seconds before that moment, and runs towards it.
     if shared.end_s is not None and shared.lead_s is not None:
         start.moment = Moment(shared.end_s, max(0.0, shared.end_s - shared.lead_s), shared.question)
         start.goal, start.play = start.moment.from_s, True

@@ -35,8 +35,10 @@ WEIGHT_ZERO = re.compile(r"\s*q\s*=\s*0(\.0*)?\s*")
 
 def accepts_gzip(request: Request) -> bool:
     """Whether the request's Accept-Encoding allows gzip (RFC 9110, section 12.5.3)."""
-    listed = ",".join(request.headers.getlist("accept-encoding")).lower().split(",")
-    weights = {coding.strip(): weight for coding, _, weight in (item.partition(";") for item in listed)}
+    codings = ",".join(request.headers.getlist("accept-encoding")).lower().split(",")
+    # Each item looks like `gzip;q=0.5`. The weight is optional, and a weight of zero forbids the coding.
+    weights = {coding.strip(): weight for coding, _, weight in (item.partition(";") for item in codings)}
+    # An entry for gzip takes precedence over the wildcard. If neither is listed, gzip is not allowed.
     weight = next((weights[name] for name in ("gzip", "x-gzip", "*") if name in weights), "q=0")
     return not WEIGHT_ZERO.fullmatch(weight)
 
@@ -71,28 +73,33 @@ class StaticFiles:
         A `root_path` is written into the file, which must then be an HTML page.
         """
         stat = path.stat()
-        file = FileResponse(path, headers=headers, media_type=MEDIA_TYPES.get(path.suffix), stat_result=stat)
+        file_response = FileResponse(
+            path, headers=headers, media_type=MEDIA_TYPES.get(path.suffix), stat_result=stat
+        )
         compressed = False
         if path.suffix in COMPRESSIBLE:
-            file.headers["vary"] = "Accept-Encoding"
+            file_response.headers["vary"] = "Accept-Encoding"
             compressed = accepts_gzip(request) and "range" not in request.headers
-        # Each representation has its own ETag.
+        # Each representation has its own ETag, so a suffix is inserted before the closing quote of the file's ETag.
         variant = f"{'-gzip' if compressed else ''}{root_path}"
-        etag = file.headers["etag"] = f'{file.headers["etag"][:-1]}{variant}"'
-        own = {name: value for name, value in file.headers.items() if name != "content-length"}
-        known = {
+        etag = file_response.headers["etag"] = f'{file_response.headers["etag"][:-1]}{variant}"'
+        response_headers = {
+            name: value for name, value in file_response.headers.items() if name != "content-length"
+        }
+        client_etags = {
             tag.strip().removeprefix("W/") for tag in request.headers.get("if-none-match", "").split(",")
         }
-        if known & {etag, "*"}:
-            return Response(status_code=304, headers=own)
+        if client_etags & {etag, "*"}:
+            return Response(status_code=304, headers=response_headers)
+        # An unchanged file is sent straight from the disk. Other variants come from the cache, without range support.
         if not variant:
-            return file
-        del own["accept-ranges"]
+            return file_response
+        del response_headers["accept-ranges"]
         if compressed:
-            own["content-encoding"] = "gzip"
+            response_headers["content-encoding"] = "gzip"
         key = (str(path).casefold(), stat.st_ino, etag)  # some file systems accept any letter case
         return in_chunks(
-            request, await self._cached(key, partial(_content, path, root_path, compressed)), own
+            request, await self._cached(key, partial(_content, path, root_path, compressed)), response_headers
         )
 
     async def _cached(self, key: Hashable, make: Callable[[], bytes]) -> bytes:

@@ -23,12 +23,14 @@ class PrioritySemaphore:
     async def place(self, rank: str) -> AsyncIterator[None]:
         """Wait for a free slot of the semaphore, and hold it during the `async with` block."""
         admitted: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        # The arrival number keeps waiters of equal rank in order. `_admit` resolves the future when a slot is free.
         heapq.heappush(self._waiting, (rank, next(self._arrivals), admitted))
         self._admit()
         try:
             await admitted
             yield
         finally:
+            # A waiter that was cancelled before its admission has no slot to give back.
             if not admitted.cancelled():
                 self._free += 1
                 self._admit()
@@ -55,7 +57,10 @@ class Turns:
     async def turn(self, scope: Scope) -> AsyncIterator[None]:
         """Wait until the browser, and then its address, has few enough requests in progress."""
         id = scope[BROWSER]
-        own = self._queues.setdefault(id, PrioritySemaphore(self.per_browser))
-        shared = self._queues.setdefault(networks_of(scope)[-1], PrioritySemaphore(self.per_address))
-        async with own.place(id), shared.place(id):
+        browser_semaphore = self._queues.setdefault(id, PrioritySemaphore(self.per_browser))
+        address_semaphore = self._queues.setdefault(
+            networks_of(scope)[-1], PrioritySemaphore(self.per_address)
+        )
+        # The browser id is the rank. Ids sort by age, so the oldest browser is admitted first.
+        async with browser_semaphore.place(id), address_semaphore.place(id):
             yield

@@ -62,25 +62,30 @@ def sample_runs(sweep: Sweep) -> list[int]:
 
 def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
     """Simulate a run for up to about `max_s`, and extrapolate its duration. Return None if it fails or stalls at time 0."""
-    start = time.perf_counter()
+    started_at = time.perf_counter()
     try:
         run = Run(load_scenario(dict(document)), trace="none", drawn=False)
-        ready = time.perf_counter()
-        end = run.scenario.duration_s
-        while not run.advance(end, EVENTS_PER_SLICE) and time.perf_counter() - start < max_s:
+        set_up_at = time.perf_counter()
+        duration_s = run.scenario.duration_s
+        # Simulate in short slices, until the run is complete or the time is used up.
+        while not run.advance(duration_s, EVENTS_PER_SLICE) and time.perf_counter() - started_at < max_s:
             pass
     except (ScenarioError, ProtocolBug, OutsideSubset):
         return None
-    share = run.now / end
-    if share <= 0.0:
+    simulated_fraction = run.now / duration_s
+    if simulated_fraction <= 0.0:
         return None
     return Sample(
-        ready - start, (time.perf_counter() - ready) / share, len(run.network.ids), run.protocol.compiled
+        set_up_at - started_at,
+        (time.perf_counter() - set_up_at) / simulated_fraction,
+        len(run.network.ids),
+        run.protocol.compiled,
     )
 
 
 def workers_of(master: str) -> int:
     """Return how many runs this Spark master simulates at a time. A cluster, of unknown size, counts as this machine."""
+    # This matches `local`, `local[4]`, `local[*]` and `local[4,2]`. The group is the thread count, which defaults to 1.
     local = re.fullmatch(r"local(?:\[(\*|\d+)[^\]]*\])?", master or "local[*]")
     if local is None or local[1] == "*":
         return cores()
@@ -96,7 +101,10 @@ def method_of(sweep: Sweep) -> tuple[str, list[str]]:
 
 
 def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> SweepEstimate:
-    """Estimate the sweep from sample runs of `max_s` in total. `warm` means that the batch process is already running."""
+    """Estimate the sweep's duration and size by simulating a few sample runs, for `max_s` seconds in total.
+
+    `master` is the URL of the Spark master. `warm` means that the batch process is running, so its start takes no time.
+    """
     method, interpreted = method_of(sweep)
     runs = sample_runs(sweep)
     samples = [play_sample(sweep.document(run), max_s / len(runs)) for run in runs]
@@ -105,9 +113,10 @@ def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> 
     if durations:
         parallel = min(workers_of(master), sweep.runs)
         seconds = sum(durations) / len(durations) * sweep.runs / parallel
+        # Add the start of the batch process and one more second, and round to two significant digits.
         seconds = float(f"{seconds + (0.0 if warm else START_S) + 1.0:.2g}")
-    failed = len(samples) - len(durations)
-    return _answer(sweep, master, seconds, _warnings(sweep, master, seconds, interpreted, failed))
+    failed_samples = len(samples) - len(durations)
+    return _answer(sweep, master, seconds, _warnings(sweep, master, seconds, interpreted, failed_samples))
 
 
 async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEstimate:
@@ -151,6 +160,7 @@ def _warnings(
 
     `interpreted` lists the protocols that cannot be compiled, and `failed` is the number of failed sample runs.
     """
+    # Turn each of the sweep's own warnings into a sentence, with a capital letter and a full stop.
     warnings = [f"{text[:1].upper()}{text[1:].removesuffix('.')}." for text in checks.warnings(sweep)]
     if failed:
         warnings.append(

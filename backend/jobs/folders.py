@@ -130,16 +130,18 @@ def _entry_of(path: Path) -> Entry | None:
     try:
         if folder.sweep_id() != document_id(path.name):
             return None
-        sweep, made = folder.sweep(), (path / "sweep.json").stat().st_mtime
+        sweep, created_at = folder.sweep(), (path / "sweep.json").stat().st_mtime
     except (OSError, ValueError, ScenarioError):
         return None
-    entry = Entry(path.name, sweep.name, "done", made, made, sweep.runs, sweep.points, sweep.runs)
+    # Begin with the entry of a finished sweep, and correct it below if the folder shows otherwise.
+    entry = Entry(path.name, sweep.name, "done", created_at, created_at, sweep.runs, sweep.points, sweep.runs)
     try:
         summary = folder.read_summary() or {}
     except (OSError, DamagedFile):
         entry.state, entry.reason, entry.done = "failed", "summary.json is damaged", 0
         return entry
     with suppress(OSError, ScenarioError):  # reading the results will report the error
+        # If another engine version left the sweep unfinished, its summary may lag behind, so it is computed from the rows.
         if is_abandoned(folder):
             summary = current_summary(folder) or {}
     entry.failed = int(summary.get("runs_failed", 0))
@@ -163,8 +165,9 @@ def megabytes(root: Path) -> tuple[float, float]:
 
 
 def read_summary(root: Path, id: str) -> bytes | None:
-    """The latest summary as JSON. None if there is none yet. Raises DamagedFile."""
+    """Return a sweep's latest summary as JSON in the current format, or None if there is none yet. Raises DamagedFile."""
     folder = Folder(root / id)
+    # If another engine version left the sweep unfinished, its summary is computed from the stored rows.
     if is_abandoned(folder):
         return _converted_summary(folder.path, None)
     try:

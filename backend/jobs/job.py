@@ -60,7 +60,8 @@ class SweepJob:
         return len(self._watchers)
 
     def update(self, progress: Progress) -> None:
-        """Take over the progress that the batch process reports."""
+        """Copy the batch process's progress report into the job: run counts, speed, time left and activity."""
+        # While the process is preparing (`doing` is set), a count of 0 must not overwrite the stored counts.
         if progress.done or progress.doing is None:  # at first it has not counted the finished runs
             self.entry.done = min(progress.done, self.entry.runs)
             self.entry.failed = progress.failed

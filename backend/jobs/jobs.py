@@ -60,6 +60,7 @@ class Jobs:
             engine = await self._in_thread(self._readers, folders.engine_of, self.root, entry.id)
             warning = await self._in_thread(self._readers, folders.format_warning_of, self.root, entry.id)
             job = self.all[entry.id] = SweepJob(entry, engine, warning)
+            # A sweep that another engine version began cannot be continued, because its runs would not be comparable.
             if job.outdated and not job.ended:
                 self.scheduler.set_state(job, "cancelled", other_engine(engine))
             elif entry.state == "running":
@@ -192,6 +193,7 @@ class Jobs:
     async def submit(self, sweep: Sweep, mb: float, owner: str) -> tuple[SweepJob, bool]:
         """Queue a sweep, unless the server has a job for it with this engine version. Return the job and whether it is new.
 
+        `mb` is the estimated size of its results in megabytes, and `owner` is the id of the visitor who submits it.
         If the sweep only has more repetitions than another sweep, it gets a copy of that sweep's finished runs. The other
         sweep stays as it is, because it may belong to another visitor, and links to it must keep working.
         Raises Refusal if the sweep would exceed a limit.
@@ -200,8 +202,8 @@ class Jobs:
         if id in self.all:
             return self.all[id], False
         self._check_counts()
-        extended = await self._extended_by(sweep)
-        await self._check_disk(mb + (extended.mb if extended else 0))
+        smaller_sweep = await self._extended_by(sweep)
+        await self._check_disk(mb + (smaller_sweep.mb if smaller_sweep else 0))
         if id in self.all:  # somebody submitted the same sweep meanwhile
             return self.all[id], False
         self._check_counts()
@@ -212,13 +214,14 @@ class Jobs:
         except (OSError, sqlite3.Error) as error:
             self.all.pop(id, None)
             raise Refusal(503, "disk", str(self.root), "room on the disk", str(error), retry_s=60) from None
-        if extended:
-            await self._in_thread(self._readers, folders._copy_rows, self.root, extended.id, id)
+        if smaller_sweep:
+            await self._in_thread(self._readers, folders._copy_rows, self.root, smaller_sweep.id, id)
         if job.deleted:  # while its folder was being made
             await self._remove(id)
             raise unknown_sweep(id)
         self._readers.submit(import_module, "backend.jobs.parquet")  # so that the first results come sooner
         job.has_folder = True
+        # Unless the job was cancelled meanwhile, set its state again, which wakes the scheduler and notifies the watchers.
         if job.entry.state == "queued":
             self.scheduler.set_state(job, "queued")
         return job, True
@@ -234,22 +237,22 @@ class Jobs:
             if not job.outdated and (job.entry.name, job.entry.points) == (sweep.name, sweep.points)
         }
         ids = sorted(similar, key=lambda id: -similar[id].done)
-        found = await self._in_thread(self._readers, folders._first_extended, self.root, ids, sweep)
-        return similar[found] if found else None
+        extended_id = await self._in_thread(self._readers, folders._first_extended, self.root, ids, sweep)
+        return similar[extended_id] if extended_id else None
 
     def _id_of(self, sweep: Sweep) -> str:
         """Return the id under which a submitted sweep is stored, which is normally the hash of its document.
 
         If results of another engine version have that id already, the current engine version is appended.
         """
-        plain = sweep_id(sweep)
+        document_hash = sweep_id(sweep)
         for id, job in self.all.items():
-            if folders.document_id(id) == plain and not job.outdated:
+            if folders.document_id(id) == document_hash and not job.outdated:
                 return id
-        free = plain
-        while free in self.all:  # this repeats if a pre-release of this engine has taken the second id
-            free = folders.id_with_engine(free)
-        return free
+        unused_id = document_hash
+        while unused_id in self.all:  # this repeats if a pre-release of this engine has taken the second id
+            unused_id = folders.id_with_engine(unused_id)
+        return unused_id
 
     async def resume(self, id: str) -> SweepJob:
         """Queue a cancelled or failed sweep again. Finished runs are kept. Raises Refusal."""
@@ -263,6 +266,7 @@ class Jobs:
             check_queue(self.settings, len(self.scheduler.queue()))
             await self._check_disk(job.expected_mb)
         if job.entry.state in ("cancelled", "failed") and not job.deleted:  # it may have changed meanwhile
+            # Forget earlier crashes of the batch process, and put the job at the end of the queue.
             job.entry.tries = 0
             job.entry.queued = time.time()
             self.scheduler.retry_start()

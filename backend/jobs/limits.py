@@ -33,6 +33,7 @@ async def load_within_limits(document: Mapping[str, Any], settings: Settings) ->
     if sweep.runs > settings.max_sweep_runs:
         allowed = f"at most {settings.max_sweep_runs:,} runs on this server: fewer values or repetitions"
         raise ScenarioError("runs", sweep.runs, allowed, "too many runs")
+    # The network size may vary between runs. Only the first and the last run are checked, as a sample.
     for run in (0, sweep.runs - 1):
         check_nodes(sweep.document(run), settings)
     return sweep

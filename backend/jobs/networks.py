@@ -24,11 +24,14 @@ def network(root: Path, id: str, number: int) -> SweepNetwork:
 
 
 def network_of(document: dict[str, Any]) -> SweepNetwork:
-    """The network at the start of a scenario. Raises ScenarioError."""
+    """Describe the network at the start of a scenario. Raises ScenarioError.
+
+    A network that is small enough also gets the data for a drawing, with the correct spanning tree if that is predictable.
+    """
     scenario = load_scenario({key: document[key] for key in FIELDS if key in document})
-    bare = scenario.network(drawn=False)
-    answer = SweepNetwork(facts=facts(bare), depth=None, picture=None)
-    if bare.n > MAX_NODES or len(bare.links) > MAX_LINKS:
+    network_without_layout = scenario.network(drawn=False)
+    answer = SweepNetwork(facts=facts(network_without_layout), depth=None, picture=None)
+    if network_without_layout.n > MAX_NODES or len(network_without_layout.links) > MAX_LINKS:
         return answer
     run = Run(scenario, trace="none")
     answer.picture = SweepPicture(
@@ -40,10 +43,10 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
     )
     # If nodes choose links by their quality or under a limit, the tree depends on the frames that they will receive.
     if "tree" in run.protocol.overlays and not (run.simulation.by_use or run.simulation.is_crowded):
-        truth = run.simulation.truth()
-        answer.depth = max(truth.dist)
-        answer.picture.parent = truth.parent
-        answer.picture.roots = sorted(set(truth.root) - {NONE})
+        correct_tree = run.simulation.truth()
+        answer.depth = max(correct_tree.dist)
+        answer.picture.parent = correct_tree.parent
+        answer.picture.roots = sorted(set(correct_tree.root) - {NONE})
     return answer
 
 

@@ -26,8 +26,13 @@ class Corrections:
     """Recomputes the worst run and the number of unhealed runs, by point and metric, for a result folder of format 1."""
 
     def __init__(self, folder: Folder) -> None:
+        """Read the folder's rows, and store (worst run, number of unhealed runs) for each point and affected metric.
+
+        A point is one parameter combination. An unhealed run never recovered from its faults.
+        """
         self._readable = _can_read_rows()
         self._found: dict[tuple[int, str], tuple[int | None, int | None]] = {}
+        # Affected are the metrics whose worst run format 1 got wrong, and those for which a missing value is the worst.
         metrics = [m for m in folder.sweep().metrics if m in WRONG_WORST or declaration(m).null_is_worst]
         if metrics and self._readable:
             rows = StoredRows(folder, None)
@@ -72,14 +77,17 @@ def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
 
 
 def current_summary(folder: Folder) -> dict[str, Any] | None:
-    """The latest summary in the current format. None if there is none yet. Raises DamagedFile."""
+    """Return the latest summary of a sweep in the current format, or None if there is none yet. Raises DamagedFile."""
+    # If another engine version left the sweep unfinished, its summary file may lag behind the stored rows.
     if is_abandoned(folder):
         return {"engine": folder.engine, **json.loads(_summary_of_rows(folder.path))}
     if (summary := folder.read_summary()) is None:
         return None
+    # Format 1 lacks the engine version and the counts of unhealed runs, and has some wrong worst runs.
     if folder.versions().format == 1:
         summary["engine"] = folder.engine
         for point in summary["points"]:
             for metric, statistics in point["metrics"].items():
                 statistics.update(corrections(folder.path).of(point["point"], metric))
+    # The defaults supply the fields about failed and warned runs that an older summary lacks.
     return asdict(Problems()) | summary

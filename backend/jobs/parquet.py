@@ -76,12 +76,13 @@ def rows(path: Source) -> Iterator[dict[str, Any]]:
 def may_have_values(path: Source, column: str) -> bool:
     """Whether a column of a chunk may have values, according to the file's metadata."""
     metadata = pq.ParquetFile(path).metadata
-    for k in range(metadata.num_row_groups):
-        group = metadata.row_group(k)
-        for c in range(group.num_columns):
-            part = group.column(c)
-            if part.path_in_schema == column:
-                statistics = part.statistics
+    for group_index in range(metadata.num_row_groups):
+        group = metadata.row_group(group_index)
+        for column_index in range(group.num_columns):
+            column_metadata = group.column(column_index)
+            if column_metadata.path_in_schema == column:
+                statistics = column_metadata.statistics
+                # The column is certainly empty in this row group only if its statistics count every row as null.
                 if (
                     statistics is None
                     or not statistics.has_null_count
@@ -111,16 +112,17 @@ def as_csv(paths: Sequence[Path], columns: dict[str, RowType], warning: str | No
     """Stream the rows of these chunks as CSV with a header. `warning` fills the column `warnings`, which old rows lack."""
     schema = _schema(columns)
     out = io.BytesIO()
+    # A writer that gets no rows writes only the header.
     with pa_csv.CSVWriter(out, schema):
         pass
     yield out.getvalue()
     for table in _row_groups(paths, schema):
-        out, shown = io.BytesIO(), _without_formulas(table)
+        out, escaped = io.BytesIO(), _without_formulas(table)
         if warning:
-            shown = shown.set_column(
+            escaped = escaped.set_column(
                 schema.names.index("warnings"), "warnings", pa.repeat(warning, len(table))
             )
-        pa_csv.write_csv(shown, out, pa_csv.WriteOptions(include_header=False))
+        pa_csv.write_csv(escaped, out, pa_csv.WriteOptions(include_header=False))
         yield out.getvalue()
 
 
@@ -159,6 +161,7 @@ def as_parquet(
     """Stream the rows of these chunks as one Parquet file, with the metadata `sweep` (the document) and `plugins`."""
     schema = _schema(columns).with_metadata({"sweep": document} | ({"plugins": plugins} if plugins else {}))
     buffer = _Buffer()
+    # Each row group is sent as soon as it is written. Closing the writer adds the file's footer, which is sent last.
     with pq.ParquetWriter(buffer, schema) as writer:
         for table in _row_groups(paths, schema):
             writer.write_table(table)

@@ -33,9 +33,10 @@ MAX_FILES = 1_500
 
 
 def finished_chunks(folder: Folder) -> tuple[Plan | None, list[int]]:
-    """The plan and the numbers of the finished chunks, in the order of their runs. Raises DamagedFile."""
+    """Return the plan (which runs each chunk file holds) and the finished chunks' sorted numbers. Raises DamagedFile."""
     done, numbers = folder.done, sorted(folder.chunks())  # in this order, because a writer may be at work
     plan = _plan(folder, begun=done or bool(numbers))
+    # An unfinished sweep may lack chunks, so the list is checked only if the sweep is done or a number is outside the plan.
     if plan is not None and (done or (numbers and numbers[-1] >= plan.chunks)):
         folder.check_chunks(plan, numbers)
     return plan, numbers
@@ -69,40 +70,46 @@ def dots(root: Path, id: str, metric: str, limit: int) -> SweepDots:
     answer = SweepDots(run=[], point=[], seed=[], value=[], of=0)
     if plan is None:
         return answer
-    sizes = {number: len(range(*plan.chunk(number))) for number in chunks}
-    answer.of = sum(sizes.values())
-    rows = _spread_out(sizes, limit)
+    # The runs are stored in chunk files. `plan.chunk` gives the range of run numbers in a chunk.
+    rows_per_chunk = {chunk_number: len(range(*plan.chunk(chunk_number))) for chunk_number in chunks}
+    answer.of = sum(rows_per_chunk.values())
+    # This maps each chunk's number to the indices of the rows to read from it.
+    chosen_rows = _spread_out(rows_per_chunk, limit)
     for run in _notable_runs(folder, metric, limit):
-        number = plan.chunk_of(run)
-        if number in sizes and (number in rows or len(rows) < MAX_FILES):
-            rows[number].add(run - plan.chunk(number)[0])
-    for number in sorted(rows):
-        _add_dots(answer, folder, plan, number, metric, sorted(rows[number]))
+        chunk_number = plan.chunk_of(run)
+        # Add the run if its chunk is finished, unless that would open more than MAX_FILES files.
+        if chunk_number in rows_per_chunk and (chunk_number in chosen_rows or len(chosen_rows) < MAX_FILES):
+            chosen_rows[chunk_number].add(run - plan.chunk(chunk_number)[0])
+    for chunk_number in sorted(chosen_rows):
+        _add_dots(answer, folder, plan, chunk_number, metric, sorted(chosen_rows[chunk_number]))
     return answer
 
 
 def _spread_out(sizes: dict[int, int], limit: int) -> dict[int, set[int]]:
     """Choose up to `limit` evenly spaced rows, and return their indices by chunk. `sizes` has each chunk's row count."""
     rows: dict[int, set[int]] = defaultdict(set)
-    max_files, numbers = MAX_FILES // 2, list(sizes)  # the other half is for medians and worst runs
-    if len(numbers) > max_files:
-        chosen = (numbers[k * len(numbers) // max_files] for k in range(max_files))
+    max_files, chunk_numbers = MAX_FILES // 2, list(sizes)  # the other half is for medians and worst runs
+    # With too many chunk files, sample only from an evenly spaced subset of them.
+    if len(chunk_numbers) > max_files:
+        chosen = (chunk_numbers[k * len(chunk_numbers) // max_files] for k in range(max_files))
         sizes = {number: sizes[number] for number in chosen}
     total = sum(sizes.values())
     count = min(limit, total)
+    # Number the rows consecutively across the chunks, and convert each chosen position to an index within its chunk.
     positions = iter(k * total // count for k in range(count))
-    position, start = next(positions, None), 0
+    position, chunk_start = next(positions, None), 0
     for number, size in sizes.items():
-        while position is not None and position < start + size:
-            rows[number].add(position - start)
+        while position is not None and position < chunk_start + size:
+            rows[number].add(position - chunk_start)
             position = next(positions, None)
-        start += size
+        chunk_start += size
     return rows
 
 
 def _notable_runs(folder: Folder, metric: str, limit: int) -> list[int]:
     """Return the median and the worst run of each point, or of evenly spaced points if they would exceed `limit`."""
     points = (current_summary(folder) or {}).get("points", [])
+    # Each point (parameter combination) contributes two runs.
     if 2 * len(points) > limit:
         points = [points[2 * k * len(points) // limit] for k in range(limit // 2)]
     runs = []
@@ -136,14 +143,20 @@ def run(root: Path, id: str, number: int) -> SweepRun:
 
     sweep, folder = folders.sweep_with_run(root, id, number), Folder(root / id)
     done = folder.done
-    unfinished = Refusal(404, "run", number, "another attempt later", "this run has not been simulated yet")
+    not_simulated_error = Refusal(
+        404, "run", number, "another attempt later", "this run has not been simulated yet"
+    )
     if (plan := _plan(folder, begun=done)) is None:
-        raise unfinished
+        raise not_simulated_error
+    # The plan tells which chunk file holds the run. A missing file is damage only if the sweep is done.
     chunk = plan.chunk_of(number)
     try:
         source = parquet.chunk(folder, plan, chunk)
     except FileNotFoundError:
-        raise (DamagedFile(str(folder), chunk_name(chunk), "it is missing") if done else unfinished) from None
+        raise (
+            DamagedFile(str(folder), chunk_name(chunk), "it is missing") if done else not_simulated_error
+        ) from None
+    # Read the run's single row, whose index is its distance from the first run of the chunk.
     columns = parquet.read(source, list(row_columns(sweep)), [number - plan.chunk(chunk)[0]])
     row = {name: column[0] for name, column in columns.items()}
     # The web UI opens this document, in which the name of a plug-in could now mean a built-in protocol.
@@ -155,6 +168,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         point=row["point"],
         seed=row["seed"],
         values={path: row[path] for path in sweep.types},
+        # The caveats, such as the number of unfinished publications, are included only if they are not zero.
         metrics={name: row[name] for name in (*sweep.metrics, *filter(row.get, CAVEATS))},
         method=row["method"] or sweep.method,
         engine=row["engine"],
@@ -216,11 +230,14 @@ def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any
     """Yield the CSV header, and a line for each row of statistics."""
     names = ("point", *axes, "metric", *STATISTICS)
     folder_format, engine = folder.versions()
+    # Results that cannot be compared with current results get an extra column that says why.
     warning = {"warnings": text} if (text := folder.format_warning()) else {}
     yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *warning])
     for row in rows:
+        # Format 1 lacks the counts of unhealed runs and has some wrong worst runs, so these are computed again.
         if folder_format == 1:
             row.update(corrections(folder.path).of(row["point"], row["metric"]))
+        # `q` lists the percentiles 0 to 100, or is None if the point has too few values.
         percentiles = [None if row["q"] is None else row["q"][k] for k in PERCENTILES]
         yield csv_line(
             [
@@ -245,13 +262,14 @@ def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
     points = (
         all_points(folder) if summary.get("truncated") and is_abandoned(folder) else summary.get("points", [])
     )
-    if summary.get("truncated") and folder.done and (names := folder.summary_parts()):
+    if summary.get("truncated") and folder.done and (part_files := folder.summary_parts()):
         from backend.jobs import parquet
 
-        for name in names:
+        # Opening a file checks it for damage, before the lazy iteration begins.
+        for name in part_files:
             with parquet.opened(folder, name, folder.read_summary_file(name)):
                 pass
-        return (row for name in names for row in parquet.rows(folder.path / name))
+        return (row for name in part_files for row in parquet.rows(folder.path / name))
     return (
         {"point": point["point"], **point["values"], "metric": metric, **statistics}
         for point in points

@@ -31,14 +31,15 @@ class StoredRows:
         self._unjudged = UNJUDGED_IN_FORMAT_1 if folder.versions().format == 1 else ()
 
     def by_point(self, metrics: Sequence[str]) -> Iterator[tuple[int, Columns]]:
-        """Yield each point that has rows, in order, with the columns of its rows. Raises DamagedFile."""
+        """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
         from backend.jobs import parquet
 
         names = ["point", "run", "error", "warnings", *metrics]
         chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
         rows = (row for chunk in chunks for row in zip(*parquet.read(chunk, names).values(), strict=True))
-        for point, of_point in groupby(rows, itemgetter(0)):
-            yield point, dict(zip(names, zip(*of_point, strict=True), strict=True))
+        # The rows are stored in order of their point, which is their first field. Each group is transposed into columns.
+        for point, point_rows in groupby(rows, itemgetter(0)):
+            yield point, dict(zip(names, zip(*point_rows, strict=True), strict=True))
 
     @cached_property
     def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:
@@ -56,12 +57,20 @@ class StoredRows:
 
         `columns` holds the rows of one `point` (parameter combination). The count is None if the protocol is unknown.
         """
-        sign, judged = -1 if declaration(metric).better == "more" else 1, self._is_judged(point, metric)
+        # Multiplying a value by `sign` gives its badness, for which higher is always worse.
+        sign, missing_means_unhealed = (
+            -1 if declaration(metric).better == "more" else 1,
+            self._is_judged(point, metric),
+        )
         rows = list(zip(columns["run"], columns["error"], columns[metric], strict=True))
         # Rank by (badness, -run): a run that never healed is the worst, and the lowest run number wins a tie.
-        unhealed = [(inf, -run) for run, error, x in rows if judged and x is None and error is None]
-        ranked = unhealed or [(sign * x, -run) for run, _, x in rows if x is not None]
-        return -max(ranked)[1] if ranked else None, None if judged is None else len(unhealed)
+        unhealed = [
+            (inf, -run)
+            for run, error, value in rows
+            if missing_means_unhealed and value is None and error is None
+        ]
+        ranked = unhealed or [(sign * value, -run) for run, _, value in rows if value is not None]
+        return -max(ranked)[1] if ranked else None, None if missing_means_unhealed is None else len(unhealed)
 
     def _is_judged(self, point: int, metric: str) -> bool | None:
         """Return whether a missing value of the metric means that a run at this point never recovered from its faults.
@@ -90,17 +99,22 @@ class StoredRows:
         return {"point": point, "values": self._sweep.shown(point), "metrics": metrics}
 
     def summary(self) -> dict[str, Any]:
-        """What summary.json would hold for all stored rows, without the versions."""
-        sweep, done, problems, points = self._sweep, 0, Problems(), []
+        """Return what summary.json would hold for all stored rows, without the versions.
+
+        That is the counts of finished, failed and warned runs, the statistics of the first MAX_POINTS points (parameter
+        combinations), and the paired differences between the points that the sweep compares.
+        """
+        sweep, runs_done, problems, points = self._sweep, 0, Problems(), []
+        # This holds each run's value by point, metric and repetition, so that runs with the same seed can be paired.
         by_seed: dict[int, dict[str, array[float]]] = {}
         for point, columns in self.by_point(sweep.metrics):
-            done, problems = done + len(columns["run"]), problems + Problems.of_rows(columns)
+            runs_done, problems = runs_done + len(columns["run"]), problems + Problems.of_rows(columns)
             if point < MAX_POINTS:
                 points.append(self._point(point, columns))
                 if sweep.compared is not None:
                     by_seed[point] = {name: self._by_seed(columns, name) for name in sweep.metrics}
         return {
-            "runs_done": done,
+            "runs_done": runs_done,
             **asdict(problems),
             "points": points,
             "differences": list(self._differences(by_seed)),
@@ -117,12 +131,14 @@ class StoredRows:
 
     def _differences(self, by_seed: "dict[int, dict[str, array[float]]]") -> Iterator[dict[str, Any]]:
         """Yield the mean paired difference for each metric and each two points that differ only on the compared axis."""
+        # The compared axis has `size` values, and the numbers of two neighbouring points on it differ by `stride`.
         stride, size = self._sweep.compared or (1, 1)
         for a in by_seed:
             # The points that differ from point a only by a later value on the compared axis.
             later = range(a + stride, min(a + (size - a // stride % size) * stride, MAX_POINTS), stride)
             for b in filter(by_seed.__contains__, later):
                 for metric in self._sweep.metrics:
+                    # Runs with the same seed form a pair. A pair with a missing value (NaN) is left out.
                     pairs = zip(by_seed[a][metric], by_seed[b][metric], strict=False)
                     if differences := [y - x for x, y in pairs if not isnan(y - x)]:
                         mean = _mean(differences)
@@ -150,6 +166,7 @@ def _spread(runs: Sequence[int], column: Sequence[float | None]) -> dict[str, An
     return _mean(values) | {
         "min": values[0],
         "max": values[-1],
+        # `q` lists the percentiles 0 to 100, with six significant digits.
         "q": [float(f"{percentile(values, k):.6g}") for k in range(101)] if has_quantiles else None,
         "median_run": min(by_run, key=lambda run: (abs(by_run[run] - median), run)),
     }

@@ -148,6 +148,7 @@ class Scheduler:
         if isinstance(message, worker_process.Progress):
             job.update(message)
         else:
+            # The only remaining kind of message says that the job's summary file was rewritten.
             job.entry.summary_version += 1
         job.unsaved = True
         job.notify()
@@ -162,6 +163,7 @@ class Scheduler:
         elif job.cancelling:
             self._set_cancelled(job)
         else:
+            # Nobody cancelled this job, so it can continue later.
             self.set_state(job, "queued")  # the whole process stops
 
     def _set_cancelled(self, job: SweepJob) -> None:
@@ -173,17 +175,18 @@ class Scheduler:
 
     def _on_exit(self) -> None:
         """Handle the exit of the batch process: queue its jobs again, or mark them as cancelled or failed."""
-        expected, last_line = self.worker.stopping or self.closing, self.worker.last_log_line()
+        was_asked_to_stop, last_line = self.worker.stopping or self.closing, self.worker.last_log_line()
         for job in self.in_state("running"):
             if job.cancelling:
                 self._set_cancelled(job)
-            elif expected or self._killed_by_us:
+            elif was_asked_to_stop or self._killed_by_us:
                 self.set_state(job, "queued")
             else:
                 self._retry_job(job, last_line)
+        # Reset the state that belonged to this process, including any wish to keep it ready for an upcoming sweep.
         self._wanted_until, self._killed_by_us = 0.0, False
         self._loaded.clear()
-        if not expected:
+        if not was_asked_to_stop:
             self._check_start(last_line)
         self.wake.set()
 
@@ -217,6 +220,7 @@ class Scheduler:
     def turn(self, now: float) -> None:
         """Do one scheduling step: start or stop the batch process as needed, send it queued jobs, and check its health."""
         if not self.worker.exists:
+            # Start it for queued jobs, or in advance for a sweep that was just estimated, unless a start has just failed.
             if self.in_state("queued") or (self._retry_at <= now < self._wanted_until):
                 self.blocked = not self.worker.start()
         elif self.worker.ready:
@@ -224,9 +228,11 @@ class Scheduler:
             self._start_jobs()
             self._check_process(self.in_state("running"), now)
         elif self.worker.waiting and not self.in_state("queued") and now >= self._wanted_until:
+            # The process is still waiting for admission to the cluster, but nobody needs it any more.
             self.worker.ask_to_stop()
             self.worker.kill()  # it does not read its input yet
         elif now - max(self.worker.started_at, self.worker.message_at) > START_TIMEOUT_S:
+            # The process is starting or stopping, and has been silent for too long.
             log.error("the batch process does not %s: killed", "stop" if self.worker.stopping else "start")
             self.worker.kill()
 
@@ -235,17 +241,19 @@ class Scheduler:
         sweep, self._sweep_to_load = self._sweep_to_load, None
         if sweep is None:
             return
-        code = f"{sweep.method} {[spec.name for spec in sweep.protocols]}"
-        if code not in self._loaded:
-            self._loaded.add(code)
+        code_key = f"{sweep.method} {[spec.name for spec in sweep.protocols]}"
+        if code_key not in self._loaded:
+            self._loaded.add(code_key)
             self.worker.send(do="warm", sweep=sweep.plain)
 
     def _start_jobs(self) -> None:
         """Send queued jobs to the batch process in order, up to the limit. A job that has seen a crash runs alone."""
         running = self.in_state("running")
         for job in self.queue():
+            # A job that was just submitted cannot start until its result folder has been made.
             if not job.has_folder:
                 continue
+            # `tries` counts how often the batch process died while it ran the job.
             alone = job.entry.tries > 0 or any(other.entry.tries for other in running)
             if len(running) >= (1 if alone else self.settings.sweeps_at_once):
                 return  # later jobs do not overtake
@@ -258,6 +266,7 @@ class Scheduler:
         """Stop the batch process if it has been idle for too long, kill it if it hangs, and watch the free disk space."""
         active_at = max([self.worker.message_at, *(job.started_at for job in running)])
         if not running:
+            # The second term is the time of the last `prepare` call, which also counts as activity.
             idle_since = max(active_at, self._wanted_until - self.settings.sweeps_idle_s)
             if now - idle_since > self.settings.sweeps_idle_s:
                 self.worker.ask_to_stop()

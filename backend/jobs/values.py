@@ -32,23 +32,26 @@ async def try_values(document: Mapping[str, Any], path: str, settings: Settings)
 
 def _try_values(document: Mapping[str, Any], path: str, settings: Settings) -> list[str | None]:
     """Do the blocking work of `try_values`. Values that are not reached within TIME_S get None."""
-    end = time.perf_counter() + TIME_S
+    deadline = time.perf_counter() + TIME_S
     sweep = load_sweep(document, checked=True)
-    at = next((k for k, axis in enumerate(sweep.axes) if any(c.path == path for c in axis.columns)), None)
-    if at is None:
+    axis_index = next(
+        (k for k, axis in enumerate(sweep.axes) if any(c.path == path for c in axis.columns)), None
+    )
+    if axis_index is None:
         raise ScenarioError("path", path, "the path of an axis", "no such axis")
     return [
-        _problem(sweep, at, j, settings) if time.perf_counter() < end else None
-        for j in range(sweep.axes[at].size)
+        _problem(sweep, axis_index, value_index, settings) if time.perf_counter() < deadline else None
+        for value_index in range(sweep.axes[axis_index].size)
     ]
 
 
 def _problem(sweep: Sweep, at: int, j: int, settings: Settings) -> str | None:
     """Return why value `j` of axis `at` is invalid, or None. It is tried with the other axes' first and last values."""
-    for others in dict.fromkeys((0, sweep.points - 1)):
-        digits = list(sweep.digits(others))
-        digits[at] = j
-        document = sweep.document(sweep.point_of(digits) * sweep.repetitions)
+    for corner_point in dict.fromkeys((0, sweep.points - 1)):
+        # Take the first or last parameter combination, replace its value on this axis, and build its first run.
+        value_indices = list(sweep.digits(corner_point))
+        value_indices[at] = j
+        document = sweep.document(sweep.point_of(value_indices) * sweep.repetitions)
         try:
             check_nodes(document, settings)
             checked(load_scenario(document), drawn=False)
@@ -61,5 +64,8 @@ def _in_words(error: ScenarioError) -> str:
     """Shorten an error to a phrase such as `unknown node: 7`."""
     if not error.problem:
         return f"{error.path} must be {error.allowed}"
-    named = isinstance(error.value, str) and len(error.value) <= 20 and error.value not in error.problem
-    return f"{error.problem}: {error.value}" if named else error.problem
+    # Append the wrong value only if it is a short text that the message does not contain already.
+    append_value = (
+        isinstance(error.value, str) and len(error.value) <= 20 and error.value not in error.problem
+    )
+    return f"{error.problem}: {error.value}" if append_value else error.problem

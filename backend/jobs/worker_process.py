@@ -151,10 +151,14 @@ class WorkerProcess:
         return None
 
     async def _run(self, lock: int) -> None:
-        """Start the process, read its messages until it exits, and then call `on_exit`."""
+        """Start the process, read its messages until it exits, and then call `on_exit`.
+
+        `lock` is the file descriptor that holds the folder's lock. The process inherits it.
+        """
         try:
             self._process = process = await self._spawn(lock)
             os.close(lock)
+            # The child holds the lock from here on. -1 tells the `finally` block that the server's copy is closed.
             lock = -1
             if self.stopping:  # requested while it was being started
                 self.ask_to_stop()
@@ -175,17 +179,17 @@ class WorkerProcess:
 
     async def _spawn(self, lock: int) -> asyncio.subprocess.Process:
         """Start the process with a new log file. It inherits the file descriptor `lock`."""
-        path = os.pathsep.join(p for p in (str(ROOT), os.environ.get("PYTHONPATH")) if p)
+        python_path = os.pathsep.join(p for p in (str(ROOT), os.environ.get("PYTHONPATH")) if p)
         if self.log.exists():
             self.log.replace(self.log.with_suffix(".log.old"))
-        with self.log.open("wb") as errors:
+        with self.log.open("wb") as log_file:
             return await asyncio.create_subprocess_exec(
                 *self.command,
                 stdin=asyncio.subprocess.PIPE,
                 stdout=asyncio.subprocess.PIPE,
-                stderr=errors,
+                stderr=log_file,
                 cwd=self.folder,
-                env={**os.environ, "PYTHONPATH": path},
+                env={**os.environ, "PYTHONPATH": python_path},
                 limit=MAX_LINE,
                 pass_fds=(lock,),
                 start_new_session=True,
@@ -219,6 +223,7 @@ class WorkerProcess:
         if task is None:
             return
         self.ask_to_stop()
+        # The second result of `asyncio.wait` is the set of tasks that are still running after the timeout.
         while (await asyncio.wait([task], timeout=STOP_TIMEOUT_S))[1]:
             self.kill()
 

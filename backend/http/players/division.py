@@ -44,6 +44,7 @@ class Players(SessionHost[PlayerProcess]):
         self._all: set[PlayerProcess] = set()
         self._free: list[PlayerProcess] = []  # they have no session
         self._shared: PlayerProcess | None = None
+        # By session id: the time and the reason of each recent failure of its process.
         self._faults: dict[str, list[tuple[float, str]]] = {}
 
     def viewers_by_session(self) -> dict[str, int]:
@@ -58,8 +59,10 @@ class Players(SessionHost[PlayerProcess]):
         if not await asyncio.to_thread(self.store.has_session, id):
             raise unknown(id)
         if len(faults := self._faults.get(id, [])) >= MOST_FAULTS:
+            # The message gives the reason of the latest failure.
             message = f"{faults[-1][1]}, {len(faults)} times"
             raise Refusal(503, "session", id, "another run, or its scenario with a change", message)
+        # Reserve one of the server's limited session slots.
         async with self._place():
             return self._admit(id, await self._take_process())
 
@@ -105,9 +108,9 @@ class Players(SessionHost[PlayerProcess]):
 
         Only the first process caches the default example. This host, not the process, decides when to unload a session.
         """
-        prepares = self.settings.compile_ahead and not self._all
-        changes = {"processes": False, "compile_ahead": prepares, "park_s": float("inf")}
-        process = PlayerProcess(self.settings.model_copy(update=changes), self.clock)
+        caches_example = self.settings.compile_ahead and not self._all
+        setting_overrides = {"processes": False, "compile_ahead": caches_example, "park_s": float("inf")}
+        process = PlayerProcess(self.settings.model_copy(update=setting_overrides), self.clock)
         await process.start(self.host, self.store.server)
         self._all.add(process)
         process.task.add_done_callback(lambda _: self._forget(process))
@@ -115,11 +118,12 @@ class Players(SessionHost[PlayerProcess]):
 
     async def _take_process(self) -> PlayerProcess:
         """Return a process without a session: a free process, or else the spare process, which is then replaced."""
+        # A process that is missing from `_all` has exited while it was waiting, and cannot be used.
         while self._free:
             if (process := self._free.pop()) in self._all:
                 return process
-        taken, self._next = self._next, asyncio.create_task(self._start())
-        process = await taken
+        spare, self._next = self._next, asyncio.create_task(self._start())
+        process = await spare
         return process if process in self._all else await self._start()
 
     def _forget(self, process: PlayerProcess) -> None:
@@ -133,10 +137,15 @@ class Players(SessionHost[PlayerProcess]):
     # --- requests
 
     async def forward(self, where: Where, id: str, scope: Scope, receive: Receive, send: Send) -> None:
-        """Forward a request or WebSocket to the process that its route declares. Raises Refusal."""
+        """Forward a request or WebSocket to the process that its route declares (`where`). Raises Refusal.
+
+        `id` is the session id in the path, or empty. If the process ends before it answers, the response is 503 for a
+        session, which can be loaded again, and otherwise 422, because the submitted scenario is the likely cause.
+        """
         if scope["type"] == "websocket":
             await self._socket(id, scope, receive, send)
             return
+        # A response is an ASGI application. Unless a process answers, the server's own application handles the request.
         request, response = Request(scope, receive), self.app
         try:
             if where is Where.NEW_SESSION:
@@ -158,6 +167,7 @@ class Players(SessionHost[PlayerProcess]):
 
         Return None if the session stays on disk or is unknown. The route then runs here, and reports any error.
         """
+        # An id with a dot names one of the compared runs of a session.
         if where is Where.SESSION_OR_DISK and "." not in id:  # compared runs are not stored on disk
             return self.live.get(id)
         try:
@@ -177,11 +187,13 @@ class Players(SessionHost[PlayerProcess]):
         """
         await request.body()  # the process may end while a slow sender is sending
         async with self._lock("shared"):
+            # Replace the shared process if there is none, if it has exited, or if it is being killed.
             if self._shared is None or self._shared not in self._all or self._shared.fault:
                 self._shared = await self._take_process()
             process = self._shared
         try:
             return await process.request(request)
+        # This request is known to be the cause, so repeating it would not help.
         except TookTooLong:
             raise
         except Ended:
@@ -190,10 +202,10 @@ class Players(SessionHost[PlayerProcess]):
 
     async def _ask_alone(self, request: Request) -> Response:
         """Return the response of a process that handles only this request. One such request runs at a time."""
-        turn = self._lock("alone")
+        lock = self._lock("alone")
         try:
             async with asyncio.timeout(self.settings.answer_s):
-                await turn.acquire()
+                await lock.acquire()
         except TimeoutError:
             message = "the server is busy with the large requests of other visitors"
             raise Refusal(503, "server", None, "another attempt in a few seconds", message, RETRY_S) from None
@@ -201,22 +213,23 @@ class Players(SessionHost[PlayerProcess]):
             self._check_open()
             process = await self._take_process()
             response = await process.request(request)
+            # The process has survived the request, so it can be used again.
             self._free.append(process)
             return response
         finally:
-            turn.release()
+            lock.release()
 
     async def _create(self, request: Request) -> Response:
         """Reserve a session slot and forward a request for a new session to a free process, which then hosts it."""
         await request.body()  # a slow sender must not hold a session slot
         async with self._place():
             process = await self._take_process()
-            made = await process.request(request)
-            if made.status_code == 201:
-                self._admit(json.loads(bytes(made.body))["id"], process)
+            response = await process.request(request)
+            if response.status_code == 201:
+                self._admit(json.loads(bytes(response.body))["id"], process)
             else:
                 self._free.append(process)
-        return made
+        return response
 
     async def _socket(self, id: str, scope: Scope, receive: Receive, send: Send) -> None:
         """Connect a WebSocket to its session's process. Accept it first, as loading the session may take a while."""
@@ -226,6 +239,7 @@ class Players(SessionHost[PlayerProcess]):
             process = await self.visit(id)
         except Refusal as refusal:
             code = Close.FULL if refusal.retry_s else Close.ENDED
+            # Wait for the client's hello before refusing, in the same order as the WebSocket route does.
             with suppress(TimeoutError):
                 await asyncio.wait_for(receive(), self.settings.hello_s)
             await say_bye(send, str(refusal), Close.UNKNOWN_SESSION if refusal.status == 404 else code)

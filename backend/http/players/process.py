@@ -61,13 +61,14 @@ class PlayerProcess:
 
     async def start(self, host: str, server: str) -> None:
         """Start the process for the server with the address `host` and the id `server`. Raises OSError."""
-        here, there = socket.socketpair()
-        watched, self._lifeline = multiprocessing.Pipe(duplex=False)
-        with there, watched:
+        server_end, child_end = socket.socketpair()
+        # The child watches this second pipe, which closes when the server dies, so that it never outlives the server.
+        child_lifeline, self._lifeline = multiprocessing.Pipe(duplex=False)
+        with child_end, child_lifeline:
             self._process = await asyncio.to_thread(
-                start_player, there, self.settings, host, server, lifeline=watched
+                start_player, child_end, self.settings, host, server, lifeline=child_lifeline
             )
-        self._pipe = await Pipe.on(here)
+        self._pipe = await Pipe.on(server_end)
         self.pid, self._heard_at = self._process.pid, self.clock()
         self.task = asyncio.create_task(self._follow(), name=f"player {self.pid}")
         self._watcher = asyncio.create_task(self._watch())
@@ -87,6 +88,7 @@ class PlayerProcess:
                 self._take(*arguments)
             else:
                 self._note_state(*arguments)
+        # The pipe has closed, so the process is exiting. Its exit code tells whether it has failed.
         self._watcher.cancel()
         await asyncio.to_thread(self._process.join)
         if self._process.exitcode == EXIT_NO_MEMORY:
@@ -101,6 +103,7 @@ class PlayerProcess:
         for future in reversed(self._requests.values()):
             if not future.done():
                 future.set_exception(Ended(self.fault or ON_DISK))
+        # Each relay loop (`connect`) passes this reason and close code on to its viewer.
         for queue in self.sockets.values():
             queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
 
@@ -114,16 +117,21 @@ class PlayerProcess:
 
     async def _watch(self) -> None:
         """Ping the process, and kill it if it stops answering or, except on Linux, exceeds its memory limit."""
-        most_bytes = self.settings.session_mb * 1e6
+        max_bytes = self.settings.session_mb * 1e6
         while True:
             self._pipe.send("ping")
             await asyncio.sleep(PING_S)
-            limit = self.settings.step_s if self._started else self.settings.answer_s
-            if self.clock() - self._heard_at > limit + PING_S:
-                self.end(f"one step of this run took more than {limit:g} s, so the server has ended it")
+            # Until its first message the process is still starting, and a different time limit applies.
+            silence_limit_s = self.settings.step_s if self._started else self.settings.answer_s
+            if self.clock() - self._heard_at > silence_limit_s + PING_S:
+                self.end(
+                    f"one step of this run took more than {silence_limit_s:g} s, so the server has ended it"
+                )
+            # On Linux the process sets a memory limit on itself. Elsewhere its resident memory is measured here.
             with suppress(psutil.Error):  # it has ended
-                if sys.platform != "linux" and psutil.Process(self.pid).memory_info().rss > most_bytes:
+                if sys.platform != "linux" and psutil.Process(self.pid).memory_info().rss > max_bytes:
                     self.end(self._too_large)
+            # On Windows the pipe does not close by itself if the process dies while starting.
             if sys.platform == "win32" and not self._started and not self._process.is_alive():
                 self._pipe.abort()  # the other end stays open in the server until the process has fetched it
 
@@ -136,6 +144,7 @@ class PlayerProcess:
 
     async def park(self) -> bool:
         """Have the process save its session and exit. Return False, and let it continue, if the write fails."""
+        # A process that has ended already has nothing left to save.
         with suppress(Ended):
             if (await self._ask("park")).status_code != 200:
                 return False
@@ -146,8 +155,8 @@ class PlayerProcess:
         """Have the process save its sessions and exit, and kill it if that takes too long."""
         self._stopping = True
         self._pipe.send("stop")
-        _, late = await asyncio.wait([self.task], timeout=self.settings.stop_s + PATIENCE_S)
-        if late:
+        _, unfinished = await asyncio.wait([self.task], timeout=self.settings.stop_s + PATIENCE_S)
+        if unfinished:
             self.end("the server could not wait for it any longer")
             await self.task
 
@@ -166,6 +175,7 @@ class PlayerProcess:
             raise Ended(self.fault or ON_DISK)
         id = next(self._ids)
         answer: asyncio.Future[Response] = asyncio.get_running_loop().create_future()
+        # `_take` resolves this future when the reply with the same id arrives.
         self._requests[id] = answer
         self._pipe.send(name, id, *arguments)
         try:
@@ -186,15 +196,19 @@ class PlayerProcess:
         id = next(self._ids)
         queue: Messages = asyncio.Queue()
         self.sockets[id] = queue
+        # If the process has exited already, the loop below only tells the viewer why.
         if self.task.done():
             queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
         self._pipe.send("open", id, _address(scope))
         listener = asyncio.create_task(self._listen(id, receive, queue))
         try:
             while True:
+                # `message` and `close` come from the process. `ended` means that the process has exited, and `gone` that
+                # the viewer has disconnected.
                 kind, data, code = await queue.get()
                 if kind == "message":
                     await send({"type": "websocket.send", "text" if isinstance(data, str) else "bytes": data})
+                    # Acknowledge the message, because the process pauses when too many are unacknowledged.
                     self._pipe.send("sent", id)
                 elif kind == "ended":
                     await say_bye(send, str(data), code)

@@ -81,6 +81,7 @@ async def network(
     range_m: Annotated[float | None, Query(gt=0, le=MAX_COORDINATE)] = None,
 ) -> networks.BuiltinNetwork:
     """One built-in network, with all its nodes and links."""
+    # Only networks with their default radio range are cached. A cached answer is not counted against the rate limit.
     if range_m is None and name in server.networks:
         return server.networks[name]
     server.rates.take(request.scope)
@@ -126,7 +127,8 @@ async def read_network(
     """Read a network file, in any format of GET /api/formats."""
     data = await request.body()
     limits = server.settings
-    names = [name or "-" for name in columns.split(",")] if columns else []
+    # An empty entry means the same as `-`: the column is ignored.
+    column_roles = [name or "-" for name in columns.split(",")] if columns else []
     return await asyncio.to_thread(
         networks.read,
         data,
@@ -134,7 +136,7 @@ async def read_network(
         limits.max_nodes,
         limits.max_body,
         format,
-        names,
+        column_roles,
         sheet=sheet,
         header=header,
         channel=channel,
@@ -178,6 +180,7 @@ async def editable(server: Server, name: Name) -> Code:
     if name in TEMPLATES:
         return Code(**TEMPLATES[name]()._asdict())
     spec = known_protocol(name)
+    # Only plug-ins have an origin. The source of built-in protocols is always public.
     if spec.origin is not None and not server.settings.show_plugins:
         allowed = "a built-in protocol, the template, or a server with RINGCAST_SHOW_PLUGINS=1"
         raise Refusal(403, "protocol", name, allowed, "this server does not show the code of its plug-ins")
@@ -208,14 +211,15 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     Parameters that name a node are not checked, because only a scenario defines the nodes.
     """
     spec = known_protocol(name)
-    nodes = [
+    # There is no network here, so every node that a parameter names is taken to exist.
+    node_ids = [
         value
         for p in spec.all_params()
         if p.kind == "node" and isinstance(value := body.params.get(p.name), str)
     ]
-    found = warnings(spec, parameters(spec, body.params, nodes))
-    known = [p.name for p in spec.all_params()]
-    return [Caution(text=text, params=named(text, known)) for text in found]
+    warning_texts = warnings(spec, parameters(spec, body.params, node_ids))
+    parameter_names = [p.name for p in spec.all_params()]
+    return [Caution(text=text, params=named(text, parameter_names)) for text in warning_texts]
 
 
 @router.post("/radio", Where.SERVER, Cost.FREE, responses=refusals(413))

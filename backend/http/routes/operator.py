@@ -35,16 +35,16 @@ router = Router(prefix="/api/work", tags=["operator"], dependencies=[Depends(_ch
 @router.get("", Where.SERVER, Cost.FREE, responses=refusals(403))
 async def all_work(server: Server) -> list[Work]:
     """List the sessions and sweeps. Sessions are read from disk, because a session that hangs would not answer."""
-    found = []
+    work_items = []
     for id, viewers in server.session_host.viewers_by_session().items():
         if (saved := await asyncio.to_thread(server.store.load, id, False)) is not None:
             protocol, nodes = saved.scenario["protocol"]["name"], saved.extra["nodes"]
             about = f"{protocol} on {nodes:,} nodes, {viewers} watching"
-            found.append(Work(id=id, kind="session", about=about, name=saved.scenario["name"]))
+            work_items.append(Work(id=id, kind="session", about=about, name=saved.scenario["name"]))
     for entry in (job.entry for job in server.jobs.all.values() if not job.ended):
         about = f"{entry.state}, {entry.done:,} of {entry.runs:,} runs"
-        found.append(Work(id=entry.id, kind="sweep", about=about, name=entry.name))
-    return found
+        work_items.append(Work(id=entry.id, kind="sweep", about=about, name=entry.name))
+    return work_items
 
 
 @router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404))

@@ -72,8 +72,8 @@ def _index(request: Request, settings: Settings, tags: str = "") -> Response:
     content = text.replace("</head>", f"{tags}</head>", 1).encode()
     headers = {"Cache-Control": "no-cache", "Vary": "Accept-Encoding"}
     # The page has only a few kilobytes, which differ from link to link, so it is not cached.
-    if accepts_gzip(request) and len(packed := compress(content)) < len(content):
-        return HTMLResponse(packed, headers=headers | {"Content-Encoding": "gzip"})
+    if accepts_gzip(request) and len(compressed := compress(content)) < len(content):
+        return HTMLResponse(compressed, headers=headers | {"Content-Encoding": "gzip"})
     return HTMLResponse(content, headers=headers)
 
 
@@ -177,10 +177,12 @@ def _page_file(server: State) -> FilePath:
 async def own_page(server: Server, request: Request, path: str) -> Response:
     """Serve the standalone HTML file unpacked into a folder. Its runs are simulated in the visitor's browser."""
     folder = server.settings.data / "page"
+    # Unpack the file on the first request, and again after it has been rebuilt.
     async with server.writes_page:
         if not server.page_policies or _is_newer(server.settings.page_file, folder / "index.html"):
             server.page_policies = await asyncio.to_thread(_publish, _page_file(server), folder)
     path = path or "index.html"
+    # `page_policies` has an entry for each HTML page. Only these pages get the server's root path written into them.
     root_path = server.settings.root_path if path in server.page_policies else ""
     response = await _file(server, request, folder, path, "python", root_path)
     response.headers["Content-Security-Policy"] = server.page_policies.get(
@@ -227,8 +229,9 @@ async def documentation(server: Server, request: Request, path: str) -> Response
         path += "index.html"
     response = await _file(server, request, folder, path, "assets/javascripts")
     if path.endswith(".html"):
-        scripts = await asyncio.to_thread(policy, folder / path)
-        response.headers["Content-Security-Policy"] = f"{scripts}; frame-src 'self'"
+        # Each page needs its own content security policy, with the hashes of its inline scripts.
+        page_policy = await asyncio.to_thread(policy, folder / path)
+        response.headers["Content-Security-Policy"] = f"{page_policy}; frame-src 'self'"
     return response
 
 
@@ -252,6 +255,7 @@ async def _file(
     try:
         # Resolving a path outside could make Windows ask another host.
         target = FilePath(normpath(folder / path))
+        # The file must lie in the folder both before and after symbolic links are resolved.
         exists = (
             target.is_relative_to(folder) and target.resolve().is_relative_to(folder) and target.is_file()
         )

@@ -33,13 +33,15 @@ Id = Annotated[str, Path(max_length=64, description="the session's id")]
 @router.post("", Where.NEW_SESSION, Cost.COUNTED, status_code=201, responses=refusals(413, 503))
 async def create(server: Server, body: NewSession) -> Created:
     """Make a session from a scenario, a share link or an example."""
-    prepared = body.example if body.from_s is None else None
+    # An example that begins at its default time may be restored from a cached state instead of being simulated again.
+    cached_example = body.example if body.from_s is None else None
     if body.link is not None:
         scenario, start = await share_links.open_link(body.link, server.settings.max_virtual_s)
     else:
         document = body.scenario if body.example is None else examples.scenario(body.example)
         scenario = await asyncio.to_thread(load_scenario, document or {})
-        start_s = body.from_s if prepared is None else examples.from_s(prepared)
+        start_s = body.from_s if cached_example is None else examples.from_s(cached_example)
+        # `goal` is the virtual time up to which the session first simulates at full speed.
         start = Start(goal=from_s(start_s, server.settings.max_virtual_s), play=True)
         if body.digest is not None:
             start.expected_digest = ExpectedDigest(body.digest, scenario.duration_s)
@@ -47,9 +49,9 @@ async def create(server: Server, body: NewSession) -> Created:
         start.play = body.play
     start.hurry = body.hurry
     if len(scenario.events) > server.settings.max_events:
-        most = f"at most {server.settings.max_events:,} events on this server"
-        raise ScenarioError("events", len(scenario.events), most, "too many events")
-    session = await server.sessions.create(scenario, start, prepared)
+        allowed = f"at most {server.settings.max_events:,} events on this server"
+        raise ScenarioError("events", len(scenario.events), allowed, "too many events")
+    session = await server.sessions.create(scenario, start, cached_example)
     return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)
 
 
@@ -65,6 +67,7 @@ def from_s(start_s: float | None, most_s: float) -> float | None:
 async def info(server: Server, id: Id) -> SessionInfo:
     """The public information about a session. This does not load a parked session from disk."""
     session = await server.sessions.look(id)
+    # A session in memory is a `Track`. Otherwise it is the record of a session that is parked (stored on disk).
     if isinstance(session, Track):
         run, playback = session.run, session.shared.playback
         return SessionInfo(
@@ -120,8 +123,8 @@ async def comparison(server: Server, id: Id) -> ComparisonFigures:
 
     def count(tracks: list[Track]) -> dict[str, object]:
         """Return the metrics of each track by its id."""
-        found = compared_figures([track.run for track in tracks])
-        return {track.id: own for track, own in zip(tracks, found, strict=True)}
+        metrics_by_run = compared_figures([track.run for track in tracks])
+        return {track.id: metrics for track, metrics in zip(tracks, metrics_by_run, strict=True)}
 
     return ComparisonFigures.model_validate({"runs": await server.sessions.on_all(id, count)})
 
@@ -186,7 +189,9 @@ async def origin(
     ] = None,
 ) -> Origin:
     """Which node or command set a value that a node shows, and what caused that."""
+    # The value to explain is either a labelled fact of a layer, or the routing entry with this key.
     shown = (layer, fact) if entry is None else entry
+    # The session only prepares the search. It is carried out separately, in `answers.find`.
     search = await server.sessions.on(
         id, lambda session: who_set(session, node_id or node, shown, channel, t)
     )

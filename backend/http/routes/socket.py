@@ -45,12 +45,14 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
         hello = await _hello(websocket, server.settings)
         try:
             session = await server.sessions.visit(id[:100])
+            # A track is one of the runs that a session simulates side by side. The id selects it.
             track = await session.call(lambda: session.track(id))
         except Refusal as refusal:
             code = Close.UNKNOWN_SESSION if refusal.status == 404 else Close.FULL
             raise Closing(str(refusal), code) from None
         except ScenarioError as error:
             raise Closing(f"the session cannot be restored: {error}", Close.UNKNOWN_SESSION) from None
+        # The session's token makes a viewer its owner. Without a token the viewer can only watch.
         if hello.token is not None and not secrets.compare_digest(
             hello.token.encode(), session.token.encode()
         ):
@@ -62,6 +64,7 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
         viewer = Viewer(websocket, "watcher" if hello.token is None else "owner", server.settings.stuck_s)
         await _serve(websocket, viewer, session, track)
     except Closing as closing:
+        # Tell the client why the connection ends, unless it has disconnected already.
         with contextlib.suppress(RuntimeError, WebSocketDisconnect):
             bye = messages.Bye(message=closing.message, code=closing.code)
             await websocket.send_text(bye.model_dump_json())
@@ -78,10 +81,11 @@ async def _hello(websocket: WebSocket, settings: Settings) -> Hello:
             text = await _text(websocket, settings)
     except TimeoutError:
         raise Closing(f"no hello within {settings.hello_s:g} s; {allowed}", Close.NO_HELLO) from None
+    # Check the version before validating, because the hello of another version may have other fields.
     version = _field(text, "v")
     if _field(text, "type") == "hello" and version not in (None, messages.VERSION):
-        page = shown(version, 20)
-        problem = f"this server uses protocol version {messages.VERSION}, but the web UI uses {page}; reload the page"
+        ui_version = shown(version, 20)
+        problem = f"this server uses protocol version {messages.VERSION}, but the web UI uses {ui_version}; reload the page"
         raise Closing(problem, Close.VERSION)
     with contextlib.suppress(ValidationError):
         message = messages.parse_client.validate_json(text)
@@ -114,26 +118,30 @@ async def _text(websocket: WebSocket, settings: Settings) -> str:
 
 async def _serve(websocket: WebSocket, viewer: Viewer, session: Session, track: Track) -> None:
     """Add a viewer to the session, and relay messages both ways until it disconnects, is dismissed, or the session ends."""
+    # `session.post` queues a function for the session's own task. When a slow viewer has emptied its send queue,
+    # the session brings that viewer up to date.
     viewer.drained = lambda: session.post(lambda: track.broadcast.catch_up(viewer))
     session.playback.enter(track.id)
     session.post(lambda: session.join(viewer, track))
-    pump = asyncio.create_task(viewer.pump())
-    listen = asyncio.create_task(_listen(websocket, viewer, session, track))
+    sending = asyncio.create_task(viewer.pump())
+    receiving = asyncio.create_task(_listen(websocket, viewer, session, track))
     try:
-        await asyncio.wait({pump, listen, session.task}, return_when=asyncio.FIRST_COMPLETED)
-        error = listen.exception() if listen.done() else None
+        await asyncio.wait({sending, receiving, session.task}, return_when=asyncio.FIRST_COMPLETED)
+        error = receiving.exception() if receiving.done() else None
+        # `dismiss` queues a farewell message, and the sending task ends when it has sent that and closed the socket.
         if isinstance(error, Closing):
             viewer.dismiss(error.message, error.code)
-            await pump
+            await sending
+        # A disconnect is a normal end, and so is the RuntimeError that Starlette raises for a closed socket.
         elif error is not None and not isinstance(error, WebSocketDisconnect | RuntimeError):
             raise error
-        elif session.task.done() and not pump.done():
+        elif session.task.done() and not sending.done():
             viewer.dismiss("the session was saved to disk; open it again to continue", Close.GOING_AWAY)
-            await pump
+            await sending
     finally:
-        for task in (pump, listen):
+        for task in (sending, receiving):
             task.cancel()
-        await asyncio.gather(pump, listen, return_exceptions=True)
+        await asyncio.gather(sending, receiving, return_exceptions=True)
         viewer.gone = True
         session.post(lambda: session.leave(viewer, track))
 
@@ -145,22 +153,24 @@ async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track:
     """
     settings = session.settings
     bucket = Bucket(settings.command_rate, settings.command_burst)
-    refused = 0
+    refused_in_a_row = 0
     while True:
         message = _parse(await _text(websocket, settings))
+        # A ping is answered here, even over the rate limit, and never reaches the session.
         if isinstance(message, messages.Ping):
             viewer.send(messages.Pong(ref=message.ref))
+        # `_parse` returns an ErrorMessage for invalid input. A valid message over the rate limit becomes an error too.
         if not isinstance(message, ErrorMessage) and not bucket.take():
             allowed = f"{settings.command_rate:g} a second on average, {settings.command_burst} at once"
             message = _error(getattr(message, "ref", None), "messages", "", allowed, "too many messages")
         if isinstance(message, ErrorMessage):
-            refused += 1
-            if refused >= MAX_REFUSED:
+            refused_in_a_row += 1
+            if refused_in_a_row >= MAX_REFUSED:
                 problem = f"{MAX_REFUSED} messages in a row could not be used: {message.message}"
                 raise Closing(problem, Close.GARBAGE)
             viewer.send(message)
             continue
-        refused = 0
+        refused_in_a_row = 0
         if not isinstance(message, messages.Ping):
             control.post(session, track, viewer, message)
 
@@ -171,14 +181,17 @@ def _parse(text: str) -> messages.ClientMessage | ErrorMessage:
         message = messages.parse_client.validate_json(text)
     except ValidationError as error:
         problems = error.errors(include_url=False, include_context=True)
+        # Pydantic reports these errors if the field `type` is unknown or missing.
         if problems[0]["type"] in ("union_tag_invalid", "union_tag_not_found"):
             kind = _field(text, "type")
             return _error(None, "type", "" if kind is None else shown(kind), TYPES, "unknown message")
-        found = first_problem([{**p, "loc": p["loc"][1:]} for p in problems], "message")
+        # Each error's path begins with the message type, which is no field name.
+        problem = first_problem([{**p, "loc": p["loc"][1:]} for p in problems], "message")
         ref = _field(text, "ref")  # so that the sender knows which message was refused
+        # Return the reference only if it is a non-negative integer that JavaScript can represent exactly.
         if not (type(ref) is int and 0 <= ref < 2**53):
             ref = None
-        return ErrorMessage(ref=ref, **found.model_dump())
+        return ErrorMessage(ref=ref, **problem.model_dump())
     if isinstance(message, Hello):
         return _error(None, "type", '"hello"', "once", "hello was sent before")
     return message

@@ -27,7 +27,9 @@ async def source(server: Server, name: Name) -> ProtocolSource:
     layers = [(layer.title, _files_of(layer, files)) for layer in reversed(spec.layers)]
     return ProtocolSource(
         files=[
-            SourceFile(file=file, text=text, layers=[title for title, own in layers if file in own])
+            SourceFile(
+                file=file, text=text, layers=[title for title, layer_files in layers if file in layer_files]
+            )
             for file, text in files.texts.items()
         ],
         note=_note(spec, show_plugins),
@@ -37,14 +39,16 @@ async def source(server: Server, name: Name) -> ProtocolSource:
 
 def _start(spec: ProtocolSpec, files: Files) -> CodePlace | None:
     """Return the source line of the first publication handler, preferably in the protocol's own file, or None."""
-    kinds = [k for k, message in enumerate(spec.messages) if message.shape == "publication"]
-    places = [place for k in kinds if (place := files.place_of_rule(spec.handler(k)))]
-    first = min(places, key=lambda place: list(files.texts).index(place.file), default=None)
+    publication_kinds = [k for k, message in enumerate(spec.messages) if message.shape == "publication"]
+    handler_places = [place for k in publication_kinds if (place := files.place_of_rule(spec.handler(k)))]
+    # `files.texts` lists the protocol's own file first, and then the files of its layers.
+    first = min(handler_places, key=lambda place: list(files.texts).index(place.file), default=None)
     return None if first is None else CodePlace(**first._asdict())
 
 
 def _files_of(layer: Layer, files: Files) -> set[str]:
     """Return the names of the shown files in which the layer's rules are defined."""
+    # A layer's rules are its periodic timers, its message handlers, and its handlers for messages that were returned.
     places = map(files.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
     return {place.file for place in places if place is not None}
 
@@ -68,6 +72,7 @@ def _note(spec: ProtocolSpec, show_plugins: bool) -> str:
 async def step(server: Server, id: Id) -> StepTrace:
     """The rules that ran in the latest step of a paused run: their lines, messages and changed variables."""
     question = await server.sessions.on(id, step_question)
+    # If the trace is known already, it is returned at once. Otherwise `question.find` replays the step to record it.
     if isinstance(question.answer, dict):
         return StepTrace.model_validate(question.answer)
     return StepTrace.model_validate(await server.sessions.answers.find(question.find))
@@ -85,8 +90,8 @@ async def messages_in_flight(
 ) -> InFlight:
     """The messages in flight in a paused run, in order of arrival, 50 at a time."""
     names = set(message or ())
-    found = await server.sessions.on(id, lambda track: in_flight.page(track, names, node, held, offset))
-    return InFlight.model_validate(found)
+    page = await server.sessions.on(id, lambda track: in_flight.page(track, names, node, held, offset))
+    return InFlight.model_validate(page)
 
 
 # Free, because each session is tested only once.

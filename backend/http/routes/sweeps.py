@@ -52,6 +52,7 @@ FREE_CHUNKS = 32
 @router.get("/availability", Where.SERVER, Cost.FREE)
 async def availability(server: Server) -> SweepAvailability:
     """Whether this server runs sweeps, and whether they need a key."""
+    # `advice` says what the server lacks to run Spark, and `trouble` why Spark last failed. Either may be None.
     advice, trouble = spark_advice(), server.jobs.scheduler.trouble
     refusal = advice and f"This server cannot run sweeps: it {advice}"
     if server.settings.max_sweeps == 0:
@@ -64,11 +65,11 @@ async def availability(server: Server) -> SweepAvailability:
 async def estimate(server: Server, document: SweepDocument, may_sweep: MaySweep) -> SweepEstimate:
     """Validate a sweep and estimate its cost. This also starts Spark, unless the request lacks the server's key."""
     sweep = await load_within_limits(document, server.settings)
-    scheduler, state = server.jobs.scheduler, await availability(server)
-    if state.refusal is None and may_sweep:
+    scheduler, sweep_availability = server.jobs.scheduler, await availability(server)
+    if sweep_availability.refusal is None and may_sweep:
         scheduler.prepare(sweep)
     answer = await estimates.estimate_in_thread(sweep, server.settings.master, scheduler.worker.ready)
-    if warning := state.refusal or state.warning:
+    if warning := sweep_availability.refusal or sweep_availability.warning:
         answer.warnings.insert(0, warning)
     return answer
 
@@ -301,6 +302,7 @@ async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor =
             for task in (receiving, sending):
                 task.cancel()
             await asyncio.gather(receiving, sending, return_exceptions=True)
+    # The viewer has disconnected. Starlette raises RuntimeError for a socket that is closed already.
     except (WebSocketDisconnect, RuntimeError):
         pass
 
@@ -313,7 +315,7 @@ async def _wait_for_disconnect(websocket: WebSocket) -> None:
 
 async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, visitor: str | None) -> None:
     """Send the job's description whenever it changes. Close the socket when the sweep or the server ends."""
-    sent = None
+    last_sent = None
     with job.watch() as changed:
         while True:
             await changed.wait()
@@ -322,10 +324,10 @@ async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, vis
                 await websocket.close(Close.UNKNOWN_SESSION, "the sweep was deleted")
                 return
             text = server.jobs.describe(job, visitor).model_dump_json()
-            if text != sent:
+            if text != last_sent:
                 async with asyncio.timeout(server.settings.stuck_s):
                     await websocket.send_text(text)
-                sent = text
+                last_sent = text
             if job.ended:
                 await websocket.close(1000, "the sweep has ended")
                 return
@@ -334,4 +336,5 @@ async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, vis
                     Close.RESTARTING, "the server is stopping; the sweep continues when the server restarts"
                 )
                 return
+            # The pause merges rapid changes into one message.
             await asyncio.sleep(MESSAGE_INTERVAL_S)
