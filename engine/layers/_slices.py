@@ -26,6 +26,7 @@ def end_of_run(row: list[int], begin: int, end: int) -> int:
         guess = bisect_right(row, value, k, end)  # correct if the row is sorted
         if row[k:guess].count(value) == guess - k:
             return guess
+        # The row is not sorted. Another value lies before `guess`, so this scan ends within the range.
         while row[k] == value:
             k += 1
     return k

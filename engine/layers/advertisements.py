@@ -87,15 +87,18 @@ def spread_advertisement(st: Any, net: Net, v: int, back: int, who: int) -> None
 
 
 def take_advertisement(st: Any, net: Net, v: int, j: int, m: Adv) -> int:
-    """Store and forward an advertisement, and return those of its keys that are new behind slot j, as bits.
+    """Store and forward a publisher's advertisement, which is a bit set of the attribute hashes (keys) of its events.
 
-    Within half a lease an entry only grows, so that no ADV goes round a cycle while the tree is being repaired.
+    Return the keys that v did not yet know to be published behind slot j, as bits. Within half a lease an entry only
+    grows, so that no ADV goes round a cycle while the tree is being repaired.
     """
     table, now = st.filters, net.now()
     old: int = table.advertised[v][m.who]
     is_recent = abs(now - table.advertised_s[v][m.who]) <= st.par.lease_s / 2
+    # A recent entry already has all the keys of this message.
     if is_recent and m.keys | old == old:
         return 0
+    # If the publisher was behind another link before, all its keys are new behind this link.
     new = (m.keys | old) - old if table.advertised_behind[v][m.who] == j else m.keys
     table.advertised[v][m.who] = m.keys | old if is_recent else m.keys
     table.advertised_behind[v][m.who], table.advertised_s[v][m.who] = j, now
@@ -112,6 +115,7 @@ def age_advertisements(st: Any, v: int, now: float) -> None:
         age = now - st.filters.advertised_s[v][who]
         if age < 0.0 or (who != v and age > st.par.forget_s):
             st.filters.advertised[v][who], st.filters.advertised_s[v][who] = 0, 0.0
+    # After one lease, the subscriptions for the advertised keys have had time to arrive.
     if now - st.filters.advertised_s[v][v] > st.par.lease_s:
         st.filters.established[v][0] = st.filters.advertised[v][v]
 
@@ -125,6 +129,7 @@ def count_wrong_advertisements(st: Any, truth: Truth, wrong: Any) -> None:
     table = st.filters
     for node in range(st.env.n):
         for who in range(st.env.n if truth.alive[node] else 0):
+            # These are bit sets: the stored `keys` must include `least`, and must be a subset of `most`.
             keys, least, most = table.advertised[node][who], 0, 0
             if truth.part[who] == truth.part[node]:
                 least, most = table.established[who][0], table.advertised[who][who]

@@ -117,8 +117,10 @@ def clean(st: AodvState, net: Net, v: int) -> None:
     Such entries are timestamps too far in the future, and events or route discoveries that would wait forever.
     """
     a, now = st.aodv, net.now()
+    # No valid expiry time or timer lies beyond this time.
     horizon = now + delete_s(st)
     if a.reboot_s[v] > now:
+        # This time is long past, but differs from NEVER, which would start another wait after a reboot.
         a.reboot_s[v] = NEVER / 2
     for j in range(len(a.failed_s[v])):
         if a.failed_s[v][j] > now:
@@ -132,6 +134,7 @@ def clean(st: AodvState, net: Net, v: int) -> None:
     for w in where_not(a.next[v], NONE):
         if a.until[v][w] <= now:
             a.next[v][w] = NONE
+    # A search radius above 0 means that a route discovery for node w is running.
     for w in where_not(a.radius[v], 0):
         if not now <= a.due_s[v][w] <= horizon:
             abandon_search(st, v, w)
@@ -155,6 +158,7 @@ def on_send(st: AodvState, net: Net, v: int, j: int, m: Send) -> None:
 
 def pass_on(st: AodvState, net: Net, v: int, m: Data) -> None:
     """Send an event to the next hop. Without a route, store the event and start a route discovery (§6.3, §6.12)."""
+    # w is the destination, and j is the slot of the next hop.
     a, w, j = st.aodv, m.target, st.aodv.next[v][m.target]
     if j != NONE and is_silent(st, net, v, j):
         break_link(st, net, v, j)
@@ -163,9 +167,11 @@ def pass_on(st: AodvState, net: Net, v: int, m: Data) -> None:
             abandon_search(st, v, w)  # a memory fault may have left events in the store
         keep(a, v, m.channel, m.publication, w)
         a.waiting[v][w] = 1
+        # A search radius of 0 means that no route discovery for w is running.
         if a.radius[v][w] == 0:
             start_search(st, net, v, w)
         return
+    # The next hop of an idle route need not send hellos, so its silence counts only from this event on.
     if not is_within(net, a.sent_s[v][j], ACTIVE_ROUTE_S):
         a.heard[v][j] = net.now()  # so far it had no reason to send hellos
     a.sent_s[v][j], a.active_s[v] = net.now(), net.now()
@@ -188,7 +194,11 @@ def on_data(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
 
 
 def relay(st: AodvState, net: Net, v: int, m: Data) -> None:
-    """Forward the event of another node. Without a route, broadcast a RERR, once for each search (§6.11 (ii))."""
+    """Forward the event of another node towards its target, unless its hop limit (`ttl`) is used up.
+
+    If v has no route and is not yet searching for one, it broadcasts a route error (RERR; RFC 3561 §6.11 (ii)). A node
+    in the waiting period after a reboot always does so, and restarts that period.
+    """
     a, w, rebooting = st.aodv, m.target, is_rebooting(st, net, v)
     a.used_s[v][w] = net.now()
     remember(st, net, v, w)
@@ -202,6 +212,7 @@ def relay(st: AodvState, net: Net, v: int, m: Data) -> None:
     if m.ttl > 1:
         pass_on(st, net, v, Data(w, m.channel, m.publication, m.ttl - 1, m.origin))
     elif m.ttl == 1 and st.par.diameter < st.env.n - 1:  # otherwise it went round in a loop
+        # Count the drop as an overflow of the parameter `diameter`.
         a.cut_short[v] += 1
 
 
@@ -259,7 +270,9 @@ def facts(st: AodvState, v: int, name: Callable[[int], str]) -> list[tuple[str, 
 def table(st: AodvState, v: int, channel: int, now: float) -> dict[str, Any]:
     """Return the inspector's table of node v's routes, with the number of events that wait for each route."""
     a = st.aodv
+    # This counts the stored events by their destination.
     owed = Counter(a.owed[v])
+    # Each row is (destination, next hop, cells).
     rows: list[tuple[int, int, tuple[Any, ...]]] = []
     for w in range(st.env.n):
         j, waiting = a.next[v][w], owed[w]

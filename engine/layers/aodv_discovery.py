@@ -69,21 +69,28 @@ def on_search(st: AodvState, net: Net, v: int, j: int, m: Search) -> None:
     a, w, now = st.aodv, m.target, net.now()
     if not is_due(st, net, v, w, m.radius):
         return
+    # The rate limit counts requests in windows of one second. `second` is the start of the current window.
     if not 0.0 <= now - a.second[v] < 1.0:
         a.second[v], a.requests[v] = now, 0
     if a.requests[v] >= RREQ_RATELIMIT or is_rebooting(st, net, v):
         a.due_s[v][w] = now + BUSY_S
         net.after(v, BUSY_S, m)
         return
+    # Each request takes the next sequence number of v (`own`) and the next request id (`request`).
     a.requests[v], a.own[v], a.request[v] = a.requests[v] + 1, raised(a.own[v]), raised(a.request[v])
     net.broadcast(v, Rreq(v, a.own[v], a.request[v], w, known_number(st, net, v, w), 0, m.radius))
+    # The wait for a reply doubles with each network-wide retry (binary exponential backoff).
     patience = ring_traversal_s(st, m.radius) * (1 << a.retries[v][w])
     a.broadcast_s[v], a.due_s[v][w] = now, now + patience
     net.after(v, patience, Wait(w, m.radius))
 
 
 def ring_traversal_s(st: AodvState, radius: int) -> float:
-    """Return RING_TRAVERSAL_TIME (§10). The time of a hop follows from the network's traversal time and diameter."""
+    """Return how many seconds a node waits for the reply to a route request that travels `radius` hops.
+
+    This is RING_TRAVERSAL_TIME of RFC 3561 §10, whose TIMEOUT_BUFFER adds 2 hops. The time of a hop follows from the
+    network's traversal time and diameter, and the result never exceeds that traversal time.
+    """
     hop_factor = max(1.0, stretch(st) * NET_DIAMETER / max(NET_DIAMETER, st.par.diameter))
     return float(min(hop_factor * traversal_s(radius + 2), stretch(st) * traversal_s(NET_DIAMETER)))
 
@@ -113,11 +120,13 @@ def is_new_request(st: AodvState, net: Net, v: int, origin: int, request: int) -
     Bit k of `window` stands for the k-th request before the latest request of that origin.
     """
     a, latest = st.aodv, st.aodv.seen[v][origin]
+    # If the origin's last request is too old to matter, the window starts afresh. A newer request slides it forward.
     if not is_within(net, a.seen_s[v][origin], PATH_DISCOVERY_S * stretch(st)):
         a.seen[v][origin], a.window[v][origin] = request, 0
     elif is_newer(request, latest):
         shift = min((request - latest) & LARGEST, WINDOW)
         a.seen[v][origin], a.window[v][origin] = request, (a.window[v][origin] << shift) & LARGEST
+    # The mask handles request ids that roll over. A request that is older than the window counts as seen.
     k = (a.seen[v][origin] - request) & LARGEST
     if k >= WINDOW or a.window[v][origin] >> k & 1:
         return False
@@ -127,8 +136,12 @@ def is_new_request(st: AodvState, net: Net, v: int, origin: int, request: int) -
 
 
 def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
-    """Store the reverse route, and then answer or forward the request (§6.5, §6.6)."""
+    """Handle a route request (RREQ): store the route back to its origin, then answer or forward it (RFC 3561 §6.5, §6.6).
+
+    Node v answers if it is the target, or if it has a route to the target that is at least as new as the request demands.
+    """
     a, w = st.aodv, m.target
+    # Ignore requests from blacklisted neighbours, corrupted requests, and v's own requests.
     if not admit(st, net, v, j) or NONE in (m.origin, w) or m.origin == v:
         return
     if not is_new_request(st, net, v, m.origin, m.request):
@@ -136,6 +149,7 @@ def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
     hops = min(m.hops + 1, st.env.n)
     lifetime_s = stretch(st) * max(PATH_DISCOVERY_S - traversal_s(hops), ACTIVE_ROUTE_S)
     learn(st, net, v, j, m.origin, m.own, hops, lifetime_s)
+    # The target raises its own sequence number to the requested number, so that its reply is accepted.
     if w == v and is_newer(m.number, a.own[v]):
         a.own[v] = m.number
     if is_rebooting(st, net, v) or not has_route(st, net, v, m.origin):
@@ -150,6 +164,7 @@ def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
         a.broadcast_s[v], a.answered[v][w] = net.now(), NONE
         net.broadcast(v, Rreq(m.origin, m.own, m.request, w, number, hops, m.ttl - 1))
     elif st.par.diameter == hops < st.env.n - 1:
+        # The hop limit `diameter` has stopped a network-wide request, which counts as an overflow.
         a.cut_short[v] += 1
 
 
@@ -180,9 +195,11 @@ def on_rrep(st: AodvState, net: Net, v: int, j: int, m: Rrep) -> None:
     is_better = learn(st, net, v, j, w, m.number, m.hops + 1, m.lifetime_ms / 1000.0)
     if NONE in (m.origin, w) or m.origin == v or is_rebooting(st, net, v):
         return
+    # `answered` is the last origin to which v has sent this route.
     if (is_better or a.answered[v][w] != m.origin) and can_offer(st, net, v, w, m.origin):
         offer(st, net, v, w, m.origin)
     elif not has_route(st, net, v, m.origin) and is_late(st, net, v, m.origin):
+        # The reply is dropped because the route back has expired. The count shows that `timeout_factor` is too small.
         a.late_replies[v] += 1
 
 

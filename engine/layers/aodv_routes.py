@@ -50,6 +50,7 @@ def is_rebooting(st: AodvState, net: Net, v: int) -> bool:
     The first call after v has lost its memory starts that period. The very first power-on has no waiting period.
     """
     a = st.aodv
+    # Erased memory holds NEVER, whereas `has_run` survives a reboot. NEVER / 2 is a time long past that differs from it.
     if a.reboot_s[v] == NEVER:
         a.reboot_s[v] = net.now() if a.has_run[v] == 1 else NEVER / 2
         a.has_run[v] = 1
@@ -73,6 +74,7 @@ def known_number(st: AodvState, net: Net, v: int, w: int) -> int:
     """Return the oldest sequence number that v accepts for a route to w, or NONE if it accepts any."""
     if has_route(st, net, v, w):
         return st.aodv.number[v][w]
+    # An invalid route counts as one number higher, which prevents loops, until it is forgotten after the delete period.
     return raised(st.aodv.number[v][w]) if net.now() < st.aodv.until[v][w] + delete_s(st) else NONE
 
 
@@ -93,7 +95,9 @@ def learn(
     hops: int,
     lifetime_s: float = ACTIVE_ROUTE_S,
 ) -> bool:
-    """Offer v a route to w through slot j. Store it if it is newer, or as new and shorter, and return whether it was.
+    """Offer v a route to node w through slot j, with w's sequence number `number`. Return whether v has stored it.
+
+    Node v stores the route if it has no active route, or if this route is newer, or as new and shorter.
 
     See §6.2 and §6.7. A route of one hop comes from w itself, so it is never stale (§6.9).
     """
@@ -105,11 +109,13 @@ def learn(
         return False
     is_better = not is_active or number != known or hops < a.hops[v][w]
     if is_better:
+        # The remaining lifetime of a route through another neighbour does not carry over.
         if a.next[v][w] != j:
             a.until[v][w] = net.now()
         a.next[v][w], a.hops[v][w], a.number[v][w] = j, min(hops, st.env.n), number
     if a.next[v][w] == j:
         a.until[v][w] = max(a.until[v][w], net.now() + lifetime_s)
+    # A running route discovery for w ends here, and the events that waited for it are sent.
     if a.radius[v][w] > 0:
         a.radius[v][w] = 0
         send_waiting(st, net, v, w)
@@ -135,6 +141,7 @@ def send_waiting(st: AodvState, net: Net, v: int, w: int) -> None:
     if k == NONE:
         a.waiting[v][w] = 0
     else:
+        # In the store, `owed` is each event's destination (NONE frees the entry), and `kept` is its publication number.
         owed, kept = a.owed[v], a.kept[v]
         owed[k] = NONE
         # A memory fault can fill the store with one event. Injected events all have the number 0, and are not copies.
@@ -157,7 +164,11 @@ def is_silent(st: AodvState, net: Net, v: int, j: int) -> bool:
 
 
 def admit(st: AodvState, net: Net, v: int, j: int) -> bool:
-    """Return whether v accepts a broadcast from slot j (§6.8). A blacklisted neighbour gets an ECHO instead (§6.10)."""
+    """Note that slot j was heard, and return whether v accepts its broadcast, which it does unless j is blacklisted.
+
+    A neighbour is blacklisted for a while after it has failed to acknowledge a message (RFC 3561 §6.8). It is then sent
+    an ECHO request, at most every ECHO_S seconds, to test whether the link works both ways again (§6.10).
+    """
     a = st.aodv
     a.heard[v][j] = net.now()
     if not is_within(net, a.failed_s[v][j], SEARCH_S * stretch(st)):

@@ -31,6 +31,8 @@ def update(st: Any, truth: Any) -> bool:
     wants, inside, outside, once, twice = right.wants, right.inside, right.outside, right.once, right.twice
     if not basis_changed(st.pubsub.wants, truth):
         return False
+    # All values are bit sets of channels. `once[v]` collects the channels that are wanted in at least one direction from
+    # v, and `twice[v]` the channels that are wanted in at least two. Node v and the tree above it count as one direction.
     for v in range(len(wants)):
         inside[v], outside[v], once[v], twice[v] = wants[v], 0, 0, 0
     for i in range(len(order) - 1, -1, -1):  # from the leaves up
@@ -44,6 +46,7 @@ def update(st: Any, truth: Any) -> bool:
         v = order[i]
         if v != NONE:
             if parent[v] != NONE:
+                # A channel is wanted outside v's subtree if the parent sees it in a direction other than v's.
                 outside[v] = twice[parent[v]] | once[parent[v]] & ~inside[v]
             rest = wants[v] | outside[v]
             twice[v] |= once[v] & rest

@@ -61,6 +61,7 @@ def is_sorted(table: Any, v: int) -> bool:
     """Whether broker v's (subscriber, filter) pairs are in ascending order. Only memory corruption can disorder them."""
     who, k, end = table.who[v], 0, end_of_records(table, v)
     while k < end:
+        # The entries from `first` up to k belong to one subscriber.
         first, k = k, end_of_run(who, k, end)
         if (k < end and who[k] < who[first]) or not is_ascending(table.filters[v], first, k):
             return False
@@ -76,6 +77,7 @@ def own_in_order(table: Any, v: int, s: int) -> int:
     who, filters, own, before = table.who[v], table.filters[v], table.own[s], NONE
     first = place_of(table, v, s, 0)
     count = min(int(table.owned[s]), end_of_records(table, v) - first)
+    # This fast path compares whole slices, for the usual case that all `count` entries match.
     is_run = count > 1 and who[first] == s and end_of_run(who, first, first + count) == first + count
     if is_run and same_entries(filters, first, own, 0, count) and is_ascending(own, 0, count):
         return count

@@ -144,6 +144,7 @@ def next_match(st: RoutesState, v: int, begin: int, event: int) -> int:
 def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> bool:
     """Send an event once to each next hop of its subscribers, except slot j. Return whether all of them have a route."""
     routes, reaches_all = st.routes, True
+    # k runs over the subscription records that match the event. s is a record's subscriber, and y the slot towards it.
     k = next_match(st, v, 0, m.channel)
     while k != NONE:
         s = matched_subscriber(st, v, k, m.channel)
@@ -153,6 +154,7 @@ def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> bool:
             y = routes.next[v][s]
             if not is_open(st, v, s):
                 reaches_all = False
+            # `told` is the last publication sent to each slot, so subscribers behind the same slot share one copy.
             elif y != j and routes.told[v][y] != m.publication:
                 routes.told[v][y] = m.publication
                 net.unicast(v, y, m)
@@ -170,6 +172,7 @@ def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
         if routes.owned[s] > 0 and truth.alive[s]:
             count_misses(st, truth, s, wrong)
     for x in range(st.env.n):
+        # The records are sorted by subscriber, so each iteration below handles one subscriber and skips its other records.
         who, k, end = routes.who[x], 0, end_of_records(routes, x)
         while k < end:
             s, k = who[k], end_of_run(who, k, end)
@@ -199,8 +202,10 @@ def count_misses(st: RoutesState, truth: Any, s: int, wrong: Any) -> None:
     n, leader, spare, home = st.env.n, truth.overlay.leader, truth.spare, broker_of(st, truth, s)
     for x in range(n):
         spare[x] = next_hop(st, truth, x, s)
+    # `knows` caches whether the table of the broker `asked` has exactly the filters of s.
     asked, knows = NONE, False
     for x in range(n):
+        # `home` is the broker of s. Clients, and brokers outside the tree of `home`, are checked only for connectivity.
         if home == NONE or st.overlay.brokers[x] == 0 or leader[x] != leader[home]:
             wrong[x] += is_cut_off(st, truth, x, s, home)
         elif x != s:
@@ -291,6 +296,7 @@ def subscriber_table(st: RoutesState, v: int, *more: tuple[str, str, Callable[[i
     for s, filters in known_filters(st, v).items():
         j = st.routes.next[v][s]
         w = NONE if j == NONE else st.overlay.peer[v][j]
+        # Each row is (subscriber, next hop, cells).
         rows.append((s, w, (s, tuple(filters), w, *(cell(s) for _, _, cell in more))))
     columns = (("subscriber", "node"), ("channels", "filters"), ("next hop", "node"))
     return {

@@ -125,17 +125,23 @@ def on_heartbeat(st: OverlayState, net: Net, v: int, j: int, m: Heartbeat) -> No
     o.its_leader[v][j], o.distance[v][j] = m.leader, m.hops
     parent = o.parent[v]
     keeps = parent != NONE and is_recent(st, net, o.heard[v][parent])
+    # A client keeps its broker as long as it hears that broker, and forwards nothing.
     if not is_broker(st, v):
         if not keeps:
             follow(st, net, v, j)
         if o.parent[v] == j:
             o.leader[v], o.hops[v] = m.leader, min(m.hops + 1, st.env.n)
         return
+    # `known` is the smallest leader that v knows, which may be v itself. Ignore a heartbeat that names no leader, v or a
+    # larger leader, and a heartbeat from a child of v.
     known = o.leader[v] if 0 <= o.leader[v] < v else v
     if m.leader == NONE or m.leader == v or m.leader > known or m.parent == v:
         return
+    # Each round is forwarded only once.
     if m.leader == o.leader[v] and m.round <= o.round[v]:
         return
+    # The parent stays if it is still heard, has this leader, is not v's child, and is at most one hop farther from the
+    # leader than the sender. Without the last bound, parents might form a cycle.
     keeps = keeps and o.its_leader[v][parent] == m.leader and o.child[v][parent] == 0
     if not keeps or o.distance[v][parent] > m.hops + 1:
         follow(st, net, v, j)
@@ -189,6 +195,7 @@ def judge(st: OverlayState, truth: Any, wrong: Any) -> None:
 
     A client is wrong if it has no broker although a broker is in range.
     """
+    # `above[x]` becomes x's parent if the link to it works, or else x, so that `end_of` finds the top of x's tree.
     o, leader, peer, above = st.overlay, truth.overlay.leader, truth.peer, truth.spare
     for x in range(st.env.n):
         j = o.parent[x]

@@ -135,8 +135,10 @@ def next_peer(st: ChordState, v: int, goal: int) -> int:
     before `goal`, or else its successor.
     """
     c, here, before = st.chord, id_of(v), id_of(st.chord.predecessor[v])
+    # Node v is responsible for the ids after its predecessor's id, up to its own id.
     if ahead(before, goal) <= ahead(before, here):
         return v
+    # `left` is the remaining distance. Finger k lies at least 2^k ahead, so it can help only if 2^k is less than that.
     left = ahead(here, goal)
     for k in range(BITS - 1, 0, -1):
         if 1 << k < left and ahead(here, id_of(c.finger[v][k])) < left:
@@ -165,6 +167,7 @@ def stabilise(st: ChordState, net: RoutedNet, v: int) -> None:
     """Every period: notify the successor. If it is silent, first replace it in all fingers with the next other finger."""
     c, now, finger = st.chord, net.now(), st.chord.finger[v]
     if is_silent(st, c.heard_after[v], now):
+        # Finger 0 is the successor. Going from the farthest finger down, `follower` is the last other peer seen, or v.
         silent, follower = finger[0], v
         for k in range(BITS - 1, -1, -1):
             if finger[k] == silent:
@@ -172,6 +175,7 @@ def stabilise(st: ChordState, net: RoutedNet, v: int) -> None:
             else:
                 follower = finger[k]
         c.heard_after[v] = now
+    # A peer that is its own successor is alone on the circle.
     if finger[0] == v:
         c.predecessor[v] = v
     else:
@@ -236,6 +240,7 @@ def set_fingers(st: ChordState, net: RoutedNet, v: int, k: int, w: int) -> None:
     """
     here = id_of(v)
     while k < BITS:
+        # If the target of finger k lies beyond w, it must be looked up, unless v itself is responsible for it.
         if ahead(here, id_of(w)) < 1 << k:
             w = next_peer(st, v, (here + (1 << k)) % SIZE)
             if w != v:
@@ -303,6 +308,7 @@ def update(st: ChordState, truth: Any) -> bool:
     for i in range(2 * st.env.n):  # twice around: the last peer of a partition precedes its first peer
         a = right.order[i % st.env.n]
         if works(st, truth, a):
+            # `last` holds, for each partition, the peer that this walk around the circle has passed most recently.
             right.before[a], right.last[right.part[a]] = right.last[right.part[a]], a
     return True
 

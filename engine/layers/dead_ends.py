@@ -53,6 +53,7 @@ def silent_broker(st: RoutesState, net: Net, v: int) -> int:
     A broker that is cut off from its leader sends no heartbeat until it becomes a leader. Its clients drop it meanwhile.
     """
     heard, found = st.overlay.heard[v], NONE
+    # A broker counts only if it was heard after this time. The loop raises the time to find the most recent broker.
     latest = net.now() - st.par.silence_s - 2.0 * st.par.heartbeat_s
     for j in range(len(heard)):
         if heard[j] > latest:
@@ -74,6 +75,7 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     routes = st.routes
     routes.highest[v] = max(routes.highest[v], m.publication)
     route(st, net, v, j, m)
+    # First case: v's next hop to a matching subscriber is a dead end.
     k = next_match(st, v, 0, m.channel) if _may_have_dead_end(st, v) else NONE
     while k != NONE:
         s = matched_subscriber(st, v, k, m.channel)
@@ -82,6 +84,7 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
             keep(routes, v, m.channel, m.publication, s)
     if j == NONE:
         return
+    # Second case: the sender routes to s through v, but v knows no filter of s that would take the event further.
     for s in where(routes.dead_end[v], j):
         # Only the sender knows the latest filters of s. If the event does not match them, s will ignore it.
         if routes.next[v][s] != j and not is_matched(st, v, s, m.channel):
@@ -115,6 +118,7 @@ def on_lost_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     If routes have turned away from slot j since the event was sent, it is kept for every matching subscriber.
     """
     pub_back(st, net, v, j, m)
+    # `turned_after` is the highest publication that v had routed when a route last changed from slot j to another slot.
     if is_broker(st, v) and m.publication <= st.routes.turned_after[v][j]:
         for k in range(end_of_records(st.routes, v)):
             s = matched_subscriber(st, v, k, m.channel)

@@ -57,6 +57,7 @@ def is_new(st: Any, net: Net, table: Any, v: int, publication: int) -> bool:
     for k in range(len(served)):
         if served[k] == publication and net.now() - served_at[k] > st.par.remember_s:
             served[k] = NONE
+    # `is_first` overwrites the oldest entry, so its number is saved first for the overflow statistics.
     oldest = (table.newest[v] + 1) % len(served)
     replaced = served[oldest]
     if not is_first(table, v, publication):

@@ -34,6 +34,7 @@ def renews_early(st: Any, v: int) -> bool:
     A change starts a countdown of `early_renewals` calls that return True. Call this once per clean period, and only if
     `early_renewals` is above 0.
     """
+    # Both are rows of one entry: the checksum of the ring positions at the last call, and the countdown.
     known, left = st.pubsub.ring_checksum[v], st.pubsub.renewals_left[v]
     checksum = st.ring.length[v]
     for k in own(st, v):

@@ -50,9 +50,11 @@ def keep(table: Any, v: int, channel: int, publication: int, s: int) -> None:
 def make_room(table: Any, v: int, k: int) -> bool:
     """Free entry k of the store by shifting events towards the next free entry. Return False if no entry is free."""
     kept, topic, owed = table.kept[v], table.topic[v], table.owed[v]
+    # The store is a ring buffer, in which an entry is free if it is owed to no subscriber (NONE).
     size, distance = len(owed), 0
     while distance < size and owed[(k + distance) % size] != NONE:
         distance += 1
+    # If no entry is free, `distance % size` is 0, and nothing moves.
     for i in range(k + distance % size, k, -1):
         to, at = i % size, (i - 1) % size
         kept[to], topic[to], owed[to] = kept[at], topic[at], owed[at]
@@ -62,6 +64,7 @@ def make_room(table: Any, v: int, k: int) -> bool:
 def oldest_for(table: Any, v: int, s: int) -> int:
     """Return the index of the oldest event that v keeps for subscriber s, or NONE."""
     owed = table.owed[v]
+    # In the ring buffer, the oldest entries follow the latest entry. The second loop wraps around to the start.
     for k in where(owed, s, (table.latest[v] + 1) % len(owed)):
         return k
     for k in where(owed, s):

@@ -35,6 +35,7 @@ def remember(st: Any, net: Net, v: int, publication: int) -> tuple[int, bool]:
     index is NONE.
     """
     seen, seen_at, free = st.pubsub.seen[v], st.pubsub.seen_at[v], NONE
+    # Only entries from before this time may be overwritten. The loop lowers the time to find the oldest such entry.
     oldest = net.now() - PROTECTED * st.par.remember_s
     for k in range(st.par.memory):
         if seen[k] == publication:
@@ -43,6 +44,7 @@ def remember(st: Any, net: Net, v: int, publication: int) -> tuple[int, bool]:
         if stamp < oldest:
             free, oldest = k, stamp
     if free != NONE:
+        # This updates the overflow statistics. The last argument says whether the overwritten entry had not yet expired.
         note_replaced(st.pubsub, v, seen[free], publication, net.now() - oldest < st.par.remember_s)
         seen[free], seen_at[free], st.pubsub.flooded[v][free] = publication, net.now(), 0
     elif st.par.memory > 0 and seen_at[0] <= net.now():  # only a memory fault writes a future time

@@ -62,10 +62,12 @@ def copy_own(table: Any, v: int) -> None:
     Each insertion shifts the rest of the table, so entries that are already correct are kept. If the table may be corrupt
     or would overflow, or if it has several entries too many, all of v's entries are removed and inserted again.
     """
+    # The table has `count` entries for v from index `first` on. The first `correct` of them need no change.
     first, count, correct = place_of(table, v, v, 0), len(places_of(table, v, v)), 0
     added = table.owned[v] - count
     if added >= -1 and table.held[v] + added <= len(table.who[v]) and is_sorted(table, v):
         correct = own_in_order(table, v, v)
+        # Remove the filters that v has unsubscribed from. Going backwards keeps the remaining indices valid.
         for k in range(first + count - 1, first + correct - 1, -1):
             if find_own(table, v, table.filters[v][k]) == NONE:
                 remove_places(table, v, k, 1)

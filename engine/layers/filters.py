@@ -168,6 +168,7 @@ def count_unknown(st: FiltersState, truth: Truth, node: int, who: int, covering:
 
 def count_stale(st: FiltersState, truth: Truth, wrong: Any) -> None:
     """Add to `wrong` each node's records of filters that no node behind the recorded link subscribes to."""
+    # The scratch row `truth.spare` gets the list of all subscribers, in which `is_right` searches.
     table, subscribers, count = st.filters, truth.spare, 0
     for who in range(st.env.n):
         if table.owned[who] > 0:
@@ -181,6 +182,8 @@ def count_stale(st: FiltersState, truth: Truth, wrong: Any) -> None:
 
 def slot_towards(truth: Truth, node: int, goal: int) -> int:
     """Return the slot of `node` whose tree link leads towards `goal`, which is another node in the same partition."""
+    # Climb from `goal` towards the root. If the climb meets `node`, the link leads down to the child `below`. If it
+    # reaches the root instead, the link leads up to the parent of `node`.
     parent, below = truth.parent, goal
     while parent[below] != NONE and parent[below] != node:
         below = parent[below]

@@ -39,6 +39,8 @@ def offer(hood: Hood, v: int, j: int) -> tuple[int, int, int]:
     """Return the label (group, branch, depth) that v would have with the parent at slot j, or as a root if j is NONE."""
     if j == NONE:
         return v, 0, 0
+    # A PRESSED parent has no room for another link. Each of its subtrees gets a branch number of its own, so that one
+    # subtree can join another and free a link.
     apart = v + 1 if hood.heard_status[v][j] == PRESSED else 0
     return hood.heard_group[v][j], hood.heard_branch[v][j] + apart, hood.heard_depth[v][j] + 1
 
@@ -76,7 +78,9 @@ def follow_parent(hood: Hood, v: int, n: int) -> None:
     if hood.group[v] == NONE:  # it takes part for the first time
         j, offered, hood.status[v] = NONE, (v, 0, 0), OPEN
     elif hood.status[v] <= READY:
+        # Node v is already frozen. Any status above READY, here FULL, thaws it; `standing` computes the real status later.
         hood.status[v] = READY if is_parent_frozen else FULL
+        # It stays FROZEN while any child is not yet READY.
         for k in range(hood.degree[v]):
             theirs = (hood.heard_group[v][k], hood.heard_branch[v][k], hood.heard_depth[v][k])
             if (
@@ -104,6 +108,7 @@ def may_join(hood: Hood, v: int, j: int, n: int) -> bool:
         return False
     if j == hood.via[v] or hood.child[v][j] == 1 or hood.heard_depth[v][j] >= n:
         return False
+    # OPEN means that the neighbour has room for any child, and RESERVED only for a child from another group.
     if group == hood.group[v]:
         return bool(status == OPEN and hood.heard_branch[v][j] < hood.branch[v])
     return bool(group < hood.group[v] and (status >= RESERVED or hood.up[v][j] == 1))
@@ -115,6 +120,8 @@ def standing(hood: Hood, v: int, most: int) -> tuple[int, bool]:
     Below the limit of `most` tree links, the status is OPEN, or RESERVED if a neighbour of a larger group may want to join.
     At the limit it is FULL, or PRESSED if such a neighbour has waited long. FROZEN and READY stay as they are.
     """
+    # `in_tree` counts the tree links, `has_outsider` says that a neighbour is in a larger group, and `differs` is the
+    # second result.
     in_tree, has_outsider, differs = 0, False, False
     for j in range(hood.degree[v]):
         group = hood.heard_group[v][j]
@@ -146,6 +153,8 @@ def is_settled(hood: Hood, v: int, n: int, most: int) -> bool:
             return False
     status, differs = standing(hood, v, most)
     j = valid_parent(hood, v, n)
+    # The parent is valid, and neither v nor its parent is waiting to change its label (FROZEN or READY).
     is_firm = status > READY and j == hood.via[v] and (j == NONE or hood.heard_status[v][j] > READY)
     has_label = offer(hood, v, j) == (hood.group[v], hood.branch[v], hood.depth[v])
+    # The wait counter rests at LONG_PATIENCE while an unused link leads to another group or branch, and otherwise at 0.
     return is_firm and has_label and status == hood.status[v] and hood.waited[v] == LONG_PATIENCE * differs

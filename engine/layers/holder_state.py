@@ -91,6 +91,7 @@ def note_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int)
     """
     z = st.zones
     k = NONE if w == NONE else find_contact(st, v, w)
+    # If w has no entry yet, take the first entry that holds neither a peer nor vacant zones.
     for i in range(len(z.contact[v]) if k == NONE else 0):
         if z.contact[v][i] == NONE and not is_vacant(st, v, i):
             k = i
@@ -124,9 +125,11 @@ def gap_at(st: ZonesState, v: int, a: Area, d: int) -> int:
     The result is NONE if known zones line the whole edge, or if the edge lies on the border of the area.
     """
     z, before = st.zones, NONE
+    # The directions are LEFT, RIGHT, UP and DOWN (0 to 3), so d < UP is a vertical edge, and an odd d faces SIDE.
     at, end = (a.top, a.bottom) if d < UP else (a.left, a.right)
     if a[d] == (SIDE if d & 1 else 0):
         return NONE
+    # Advance `at` past each adjacent zone, of v or of a contact, until a whole pass makes no progress.
     while before < at < end:
         before, at = at, covered_until(z.held[v], a, d, at)
         for k in range(len(z.contact[v])):
@@ -138,8 +141,10 @@ def gap_at(st: ZonesState, v: int, a: Area, d: int) -> int:
 def flaws(st: ZonesState, v: int) -> int:
     """Count the edges of v's zones that border on a gap, and the neighbours whose zones overlap v's zones."""
     z, found = st.zones, 0
+    # Each i stands for edge i & 3 of zone i >> 2.
     for i in range(4 * count(z.held[v])):
         found += gap_at(st, v, zone_at(z.held[v], i >> 2), i & 3) != NONE
+    # Contacts at v's own position (mates) share its zones, so their overlap is no flaw.
     for k in range(len(z.contact[v])):
         found += stays(st, v, k) and not is_mate(st, v, k) and do_overlap(z.held[v], z.contact_held[v][k])
     return found
@@ -163,6 +168,7 @@ def tidy(st: ZonesState, net: RoutedNet, v: int) -> None:
         for k in range(len(z.contact[v])):
             if z.contact[v][k] != NONE and not is_mate(st, v, k):
                 weight = size(z.contact_held[v][k]) + (0 if stays(st, v, k) else SIDE * SIDE)
+                # The key packs (area, id) into one number, so `best % SIDE` below is the id.
                 key = weight * SIDE + z.contact[v][k]
                 if key > previous and (best == NONE or key < best):
                     best = key
@@ -176,6 +182,7 @@ def send_row(st: ZonesState, net: RoutedNet, v: int, w: int, purpose: int, row: 
 
     `purpose` is TELLS, ASKS, GRANTS or GIVES.
     """
+    # The message carries one flat list: four edge coordinates for each zone, and then the heirs.
     z, edges, numbers = st.zones, 4 * count(row), st.zones.spare[v]
     for i in range(edges):
         numbers[i] = row[FIRST_ZONE + i]
@@ -207,6 +214,7 @@ def announce(st: ZonesState, net: RoutedNet, v: int) -> None:
             if not are_near(mine, z.contact_held[v][k]):
                 z.contact[v][k] = NONE
                 clear(z.contact_held[v][k])
+    # If v is leaving, the layer above learns which neighbour (the first heir) takes over its zones.
     bequeaths = mine[LEAVES] == 1 and count(mine) > 0 and heirs(mine) > 0
     net.after(v, 0.0, Changed(mine[FIRST_HEIR] if bequeaths else NONE))
 

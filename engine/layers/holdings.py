@@ -26,6 +26,7 @@ ROW = str(FIRST_ZONE + 4 * MOST_ZONES)  # the axis of a row
 
 def count(row: Ints) -> int:
     """Return the number of zones in a row."""
+    # A count beyond the capacity can only come from corrupted memory.
     return row[COUNT] if row[COUNT] <= MOST_ZONES else 0
 
 
@@ -77,6 +78,7 @@ def subtract(row: list[int], b: Area) -> bool:
     for i in range(count(row) - 1, -1, -1):
         a = zone_at(row, i)
         o = overlap(a, b)
+        # The zone is replaced by up to four pieces: left of, right of, above and below the intersection `o`.
         if overlaps(a, b) and (o == a or count(row) + 3 <= MOST_ZONES):
             remove(row, i)
             append(row, Area(a.left, o.left, a.top, a.bottom))
@@ -101,6 +103,7 @@ def merge_pair(row: list[int]) -> bool:
         for k in range(i):
             a, b = zone_at(row, i), zone_at(row, k)
             for d in range(4):
+                # The zones share a whole edge: edge d of a is the opposite edge, d ^ 1, of b.
                 if fits(a, b, d) and fits(b, a, d ^ 1):
                     remove(row, i)
                     remove(row, k)
@@ -154,6 +157,7 @@ def do_overlap(row: Ints, other: Ints) -> bool:
 
 def outer_edge(row: Ints, d: int) -> int:
     """Return the coordinate of the outermost edge of a row's zones in direction d: LEFT, RIGHT, UP or DOWN (0 to 3)."""
+    # The odd directions, RIGHT and DOWN, point towards larger coordinates.
     edge = 0 if d & 1 else SIDE
     for i in range(count(row)):
         at = row[FIRST_ZONE + 4 * i + d]
@@ -177,6 +181,7 @@ def covered_until(row: Ints, a: Area, d: int, at: int) -> int:
 
     Return the coordinate at which that zone ends along the edge, or `at` if there is no such zone.
     """
+    # `b[begin]` and `b[begin + 1]` are the ends of b along the edge: top and bottom if it is vertical, else left and right.
     begin = UP if d < UP else 0
     for i in range(count(row)):
         b = zone_at(row, i)
@@ -187,6 +192,7 @@ def covered_until(row: Ints, a: Area, d: int, at: int) -> int:
 
 def detached(row: Ints, first: int) -> int:
     """Return the zones that no chain of adjacent zones connects to the zone `first`, as bits."""
+    # Bit i of `left` is set while zone i has not been reached. Each pass clears the zones that touch a reached zone.
     left, before = ((1 << count(row)) - 1) & ~(1 << max(first, 0)), 0
     while left != before:
         before = left

@@ -13,9 +13,11 @@ SIDES = 4
 
 def beside(st: Any, v: int, zone: int, k: int) -> int:
     """Return the zone to the left of, right of, above or below a zone, for k = 0 to 3, or NONE if there is none."""
+    # There is one zone for each router, numbered row by row.
     routers, columns = st.broker.routers[v], st.broker.columns[v]
     if zone >= routers:
         return NONE
+    # A network that is not a lattice counts as a single row.
     if columns == 0:
         columns = routers
     if k < 2:
@@ -33,6 +35,7 @@ def next_slot(st: Any, v: int, goal: int) -> int:
     columns, routers = st.broker.columns[v], st.broker.routers[v]
     if columns == 0 or v >= routers or not 0 <= goal < routers:
         return NONE
+    # These are the offsets to the goal in columns and in rows. `near` is the router one step closer.
     ahead, across = goal % columns - v % columns, goal // columns - v // columns
     near = v + (ahead > 0) - (ahead < 0) if ahead != 0 else v + columns * ((across > 0) - (across < 0))
     for j in slots(st, v):

@@ -54,6 +54,7 @@ def _redundancy(name: str, title: str) -> Param:
 def check(par: Mapping[str, Any]) -> list[str]:
     """Return warnings about parameters that do not work together."""
     found = []
+    # A node forwards a message for `data_expirations` Trickle intervals, which double up to `data_doublings` times.
     doublings = (min(k, par["data_doublings"]) for k in range(par["data_expirations"]))
     forwarding_s = par["data_imin_s"] * sum(1 << k for k in doublings)
     if par["seed_lifetime_s"] < forwarding_s:

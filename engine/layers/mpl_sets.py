@@ -97,6 +97,7 @@ def make_room(st: MplState, v: int, publication: int, now: float) -> int:
     the oldest message (9.3), and count an overflow if it was still being forwarded.
     """
     s = st.mpl
+    # Each iteration returns or deletes one message. An entry is free if it has no publisher (`seed`).
     while True:
         free, oldest = NONE, NONE
         for k in where(s.seed[v], NONE):
@@ -113,6 +114,7 @@ def make_room(st: MplState, v: int, publication: int, now: float) -> int:
             return free
         if s.forwarding[v][k] != NONE and is_real(s.publication[v][oldest], publication):
             s.buffer_overflows[v] += 1
+        # Raising the lowest accepted sequence number keeps v from taking the deleted message for a new message.
         s.min_sequence[v][seed] = max(s.min_sequence[v][seed], s.sequence[v][k] + 1)
         clear_entry(st, v, k)
 
@@ -155,6 +157,7 @@ def summarise(st: MplState, v: int, now: float) -> int:
             s.summary[v][size], s.summary[v][size + 1] = seed, first
             s.summary[v][size + 2] = bitmap(st, v, seed, first)
             size += 3
+            # Messages beyond the range of this bitmap get another triple.
             k = lowest_entry(st, v, seed, first + BITS)
             first = NONE if k == NONE else s.sequence[v][k]
     return size
@@ -165,6 +168,7 @@ def offers_news(st: MplState, v: int, seed: int, first: int, bits: int) -> bool:
 
     Bit i of `bits` is set if the neighbour has the sequence number `first` + i. v refuses numbers below its MinSequence.
     """
+    # The lowest `too_old` bits stand for sequence numbers that v refuses, and are shifted out.
     too_old = min(max(st.mpl.min_sequence[v][seed] - first, 0), BITS)
     return (bits & ~bitmap(st, v, seed, first) & ((1 << BITS) - 1)) >> too_old != 0
 

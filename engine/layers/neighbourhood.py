@@ -123,10 +123,12 @@ def weigh(st: HoodState, v: int, now: float) -> None:
     hood, since = st.hood, now - LATE * st.par.hello_s
     last, quality, trusted = hood.last[v], hood.quality[v], hood.trusted[v]
     for j in slots(st, v):
+        # The quality moves 1/STEP of the way towards WHOLE if a hello came in this period, or else towards 0, rounded up.
         if last[j] >= since:
             quality[j] += (WHOLE - quality[j] + STEP - 1) // STEP
         else:
             quality[j] -= (quality[j] + STEP - 1) // STEP
+        # Between the two thresholds, the trust stays as it is (hysteresis).
         if quality[j] >= st.par.quality_in * WHOLE:
             trusted[j] = 1
         elif quality[j] < st.par.quality_out * WHOLE:
@@ -139,7 +141,11 @@ def trusts(st: HoodState, v: int, j: int) -> bool:
 
 
 def hello(st: HoodState, net: Net, v: int) -> None:
-    """Every period: drop silent neighbours, choose among the candidates, send a hello."""
+    """Every period: drop silent neighbours, decide which links v wants and uses, and broadcast a hello.
+
+    The hello lists each neighbour that v hears and trusts as 2·node, plus 1 if v wants the link. A link is used when both
+    ends want it. A node at its limit of links also announces the highest `rank` among them, which bars higher ranks.
+    """
     hood, now, most, size, used = st.hood, net.now(), st.par.max_neighbours, 0, 0
     peer, last, theirs, bar = hood.peer[v], hood.last[v], hood.theirs[v], hood.bar[v]
     want, in_use, said = hood.want[v], hood.up[v], hood.said[v]
@@ -148,6 +154,7 @@ def hello(st: HoodState, net: Net, v: int) -> None:
     trusted = hood.trusted[v]
     if weighed:
         weigh(st, v, now)
+    # Where nodes have more candidates than the limit allows, `link_choice` chooses the links and writes the hello.
     if st.env.crowded == 1 and survey(hood, v, most, oldest, now):
         size = choose(hood, v, st.env.n, most, oldest)
         net.broadcast(v, Hello(GROUPED, size, hood.outgoing[v]))
@@ -161,6 +168,7 @@ def hello(st: HoodState, net: Net, v: int) -> None:
         elif weighed and trusted[j] == 0:
             want[j], in_use[j] = 0, 0
         else:
+            # `choice` is 1 if neighbour w hears v, and 2 if it also wants the link. `full` is the rank that w announced.
             w, choice, full = peer[j], theirs[j], bar[j]
             wants, uses = 0, 0
             if choice > 0 and (full <= NONE or rank(st, v, w) <= full):  # it hears v, and has room
@@ -175,10 +183,10 @@ def hello(st: HoodState, net: Net, v: int) -> None:
 
 
 def survey(hood: Hood, v: int, most: int, oldest: float, now: float) -> bool:
-    """Mark v's candidates, and return whether v needs a group: it has too many candidates, or one of them has a group.
+    """Mark v's candidates for links, and return whether v must take part in the choice of links by groups (`groups`).
 
-    If v needs a group, this function also drops silent neighbours. A candidate without a group has room for all its own
-    candidates.
+    A candidate is a trusted neighbour that hears v and was heard since the time `oldest`. Node v takes part if it has more
+    than `most` candidates, or if a candidate takes part. In that case, this function also drops silent neighbours.
     """
     last, theirs, bar, trusted = hood.last[v], hood.theirs[v], hood.bar[v], hood.trusted[v]
     candidate, count, hears_group = hood.candidate[v], 0, False
@@ -195,9 +203,11 @@ def survey(hood: Hood, v: int, most: int, oldest: float, now: float) -> bool:
         last[j] = min(last[j], now)
         if last[j] < oldest:
             last[j], theirs[j], bar[j] = NEVER, 0, NONE
+        # A neighbour whose hello names no group has room for all its own candidates.
         if bar[j] != GROUPED:
             hood.heard_group[v][j], hood.heard_status[v][j] = NONE, FROZEN
             hood.child[v][j], hood.free[v][j] = 0, 1
+        # `theirs` is 2 if the neighbour wants the link.
         if candidate[j] == 0 or theirs[j] != 2:
             hood.up[v][j] = 0
     return True
@@ -215,6 +225,8 @@ def worst(st: HoodState, v: int) -> int:
 def on_hello(st: HoodState, net: Net, v: int, j: int, m: Hello) -> None:
     """Record that the sender is alive, and whether it hears v and wants the link."""
     hood, heard = st.hood, m.heard
+    # The hello lists each node as 2·node, plus 1 if the sender wants the link; a GROUPED hello appends further fields.
+    # `theirs` becomes 0 if v is not listed, 1 if it is listed, and 2 if the sender also wants the link.
     size = m.size if m.bar != GROUPED else note_group(hood, v, j, heard, m.size)
     place = hood.place[v][j]
     if place < size and heard[place] >> 1 == v:  # the sender lists v at the same index as last time
@@ -244,6 +256,7 @@ def wrong(st: HoodState, truth: Truth, v: int) -> int:
         hood = st.hood
         count += not is_settled(hood, v, st.env.n, st.par.max_neighbours)
         for j in slots(st, v):
+            # LEFT_OUT marks a working link that the limit on a node's links excludes.
             if truth.works[v][j] == LEFT_OUT and truth.part[truth.peer[v][j]] != truth.part[v]:
                 group = hood.heard_group[v][j]
                 count += hood.candidate[v][j] == 0 or hood.group[v] == NONE or group in (NONE, hood.group[v])

@@ -34,11 +34,13 @@ def update(st: Any, truth: Any) -> bool:
     if not basis_changed(st.pubsub.wants, truth):
         return False
     for top in range(st.env.n):
+        # Each partition has its own ring, which is found through the root `top` of its tree.
         if truth.root[top] == top and truth.length[top] > 0:
             begin, length, following = truth.ring[top], truth.length[top], truth.spare
             for c in range(st.env.channels):
                 find_next(truth.owner, begin, length, truth.pubsub.wants, c, following)
                 for p in range(length):
+                    # Ring position p is the `visit`-th position of the node `owner`.
                     truth.pubsub.ns[truth.owner[begin + p]][c][truth.visit[begin + p]] = following[p]
     return True
 

@@ -52,12 +52,17 @@ def towards(st: RingState, v: int, goal: int) -> int:
 
 
 def closest(st: RingState, v: int, p: int, goal: int, length: int) -> tuple[int, int]:
-    """Return the slot and position of the neighbour farthest along (p, goal], or NONE, NONE (PSVR's getPosClosestTo)."""
+    """Find the longest jump along the ring from position p that does not pass position `goal` (PSVR's getPosClosestTo).
+
+    Return the slot of that neighbour of v and its ring position, or (NONE, NONE). `length` is the length of the ring.
+    """
     ring = st.ring
     slot, farthest, best, limit = NONE, NONE, 0, (goal - p) % length
     for j in slots(st, v):
         if up(st, v, j):
+            # If only links outside the tree are shortcuts, a tree link may lead only to the very next position.
             only_next = st.par.shortcuts == NON_TREE and is_tree(st, v, j)
+            # These are the neighbour's ring positions, and d is how far each lies ahead of p.
             near = ring.near[v][j]
             for i in range(min(ring.near_size[v][j], len(near))):
                 d = (near[i] - p) % length

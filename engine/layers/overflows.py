@@ -36,6 +36,7 @@ def note_replaced(table: Any, v: int, old: int, new: int, is_live: bool) -> None
     `is_live` says that `old` had not expired. `memory_horizon` is the highest number that was overwritten that early. A
     publication at or below it counts as an overflow, because v cannot tell whether it is a duplicate.
     """
+    # Numbers that are BEHIND or more below the horizon are not compared with it, because a fault may have written it.
     horizon, is_lost = table.memory_horizon[v], is_live and is_real(old, new)
     if new > 0 and (0 <= horizon - new < BEHIND or (is_lost and old > new)):
         table.memory_overflows[v] += 1
@@ -45,5 +46,6 @@ def note_replaced(table: Any, v: int, old: int, new: int, is_live: bool) -> None
 
 def note_collision(table: Any, v: int, old: int, new: int, size: int) -> None:
     """Count an overflow if publication `new` overwrites a later publication `old`, in a memory indexed modulo `size`."""
+    # A stored number that is implausibly far ahead, or does not belong at this index, stems from a memory fault.
     if 0 < new < old < new + AHEAD * size and (old - new) % size == 0:
         table.memory_overflows[v] += 1

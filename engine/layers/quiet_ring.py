@@ -55,13 +55,16 @@ def number_in_turn(st: QuietState, net: Net, v: int) -> None:
     sends, is_new = True, False
     if st.par.repeat > 0:
         is_due = is_time_to_send(st, v, complete)
+        # `quiet` counts the periods since the last change.
         quiet = ring.quiet[v][0]
         is_new = quiet == 0
         sends = is_due and (is_new or quiet == AGAIN or quiet >= st.par.repeat)
     ring.size[v] = 0
     if complete and ring.length[v] > 0 and (at_root or st.tree.parent[v] != NONE):
+        # The children are sent their first positions only after a change.
         place(st, net, v, at_root, is_new)
     elif at_root and nodes == 1:
+        # A node that is alone has the single position 0.
         ring.pos[v][0], ring.size[v] = 0, 1
     if sends:
         counted = nodes if complete else 0
@@ -80,6 +83,7 @@ def on_numbers(st: QuietState, net: Net, v: int, j: int, m: Numbers) -> None:
     if m.nodes > 0 and is_child(st, v, j):
         below, length = ring.below[v], ring.length[v]
         if below[j] == m.nodes and length > 0 and ring.size[v] > 0:  # otherwise v is about to renumber anyway
+            # The child's positions follow those of the earlier children, whose subtrees take two positions for each node.
             first = ring.first[v] + 1
             for i in range(j):
                 first += 2 * below[i]

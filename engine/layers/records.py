@@ -117,6 +117,7 @@ def end_of_records(table: Any, v: int) -> int:
 def find_record(table: Any, v: int, who: int, f: int) -> int:
     """Return the index of v's record of subscriber `who` and filter f, or NONE."""
     end = end_of_records(table, v)
+    # Only the subscriber's first record is taken from this loop. From there on, the inner loop searches by filter.
     for k in where(table.who[v], who, 0, end):
         if table.filter[v][k] == f:
             return k

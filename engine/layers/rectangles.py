@@ -22,6 +22,7 @@ def shared(a: int, b: int, c: int, d: int) -> int:
 
 def is_behind(a: Area, b: Area, d: int) -> bool:
     """Whether b borders on edge d (LEFT, RIGHT, UP or DOWN) of a. Touching at a corner is not enough."""
+    # d ^ 1 is the opposite edge. If d < UP, the edge is vertical, so the rectangles must overlap along y.
     if b[d ^ 1] != a[d]:
         return False
     return (
@@ -49,6 +50,7 @@ def overlaps(a: Area, b: Area) -> bool:
 
 def fits(a: Area, b: Area, d: int) -> bool:
     """Whether b borders on the whole length of edge d of a."""
+    # Indices `begin` and `begin + 1` are the ends of the edge: top and bottom if it is vertical, else left and right.
     begin = UP if d < UP else LEFT
     return is_behind(a, b, d) and b[begin] <= a[begin] and a[begin + 1] <= b[begin + 1]
 
@@ -73,6 +75,7 @@ def line(a: int, b: int) -> int:
 
     That is the larger coordinate with all bits cleared that are below the highest bit in which the two differ.
     """
+    # The shifts copy the highest differing bit into all lower bits.
     differing = a ^ b
     differing |= differing >> 1
     differing |= differing >> 2

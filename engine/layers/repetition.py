@@ -44,9 +44,11 @@ def is_due(quiet: Column[int], i: int, longest: int) -> bool:
     """
     longest = max(1, longest)
     periods = quiet[i] + 1
+    # The counter wraps around, so that it stays within its declared range.
     if periods > 2 * longest:
         periods = longest + 1
     quiet[i] = periods
     if periods < longest:
+        # This is true for 0 and for powers of two.
         return periods & (periods - 1) == 0
     return periods % longest == 0

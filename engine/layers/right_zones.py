@@ -71,6 +71,7 @@ def update(st: ZonesState, truth: Any) -> bool:
         part = part_of(st, truth, v)
         changed = changed or right.x[v] != x or right.y[v] != y or right.part[v] != part
         right.x[v], right.y[v], right.part[v] = x, y, part
+        # With `zones = joined`, the zones depend on the order of joining, so the actual zones serve as the reference.
         if st.par.zones == JOINED and st.zones.is_peer[v] == 1:
             if takes_over(st):
                 key = checksum(st.zones.held[v])
@@ -85,6 +86,7 @@ def update(st: ZonesState, truth: Any) -> bool:
     for v in range(n):
         right.key[v] = z_order(right.x[v], right.y[v]) if st.par.zones == PLACES else 0
     sort_nodes(right.order, right.key, n)
+    # With `zones = places`, a peer's zone follows from the peers before and after it in Z-order.
     for i in range(n):
         v = right.order[i]
         zone = zone_of(st, v) if st.par.zones == JOINED else zone_by_places(right, i, n)
@@ -117,6 +119,7 @@ def count_neighbours(st: ZonesState, truth: Any) -> None:
         v = right.order[i]
         for k in range(i + 1, n if right.part[v] != NONE else 0):
             w = right.order[k]
+            # The peers are sorted by their left edges, so no later peer can touch v either.
             if right.left[w] > right.right[v]:
                 break
             if right.part[w] == right.part[v] and are_near(held[v], held[w]):
@@ -149,6 +152,7 @@ def zone_by_places(right: Any, i: int, n: int) -> Area:
             w = right.order[k]
             if right.part[w] == right.part[v]:
                 zone = cut(zone, right.x[v], right.y[v], right.x[w], right.y[w])
+            # Stop when both sides that this direction can cut have moved in from the border of the area.
             if min(zone.left, zone.top) > 0 if step < 0 else max(zone.right, zone.bottom) < SIDE:
                 break
             k += step
@@ -168,6 +172,7 @@ def count_contacts(truth: Any, n: int) -> None:
         v = right.order[i]
         for k in range(i + 1, n if right.part[v] != NONE else 0):
             w = right.order[k]
+            # The peers are sorted by their left edges, so no later peer can touch v either.
             if right.left[w] > right.right[v]:
                 break
             if right.top[w] <= right.bottom[v] and right.top[v] <= right.bottom[w] and is_needed(truth, v, w):

@@ -108,12 +108,14 @@ def on_calm(st: RepairState, net: Net, v: int, j: int, m: Calm) -> None:
 
 def on_renew(st: RepairState, net: Net, v: int, j: int, m: Renew) -> None:
     """Forward a RENEW once, and make v subscribe again after a random delay, so that the floods of SUBs do not collide."""
+    # Stop if v has just handled a RENEW, or if it has recently suspected wrong routes and will start its own RENEW.
     if is_recent(st, net, st.repair.renewed[v]) or is_recent(st, net, st.repair.doubted[v]):
         return
     st.repair.renewed[v] = net.now()
     net.after(v, net.uniform(v) * st.par.silence_s, Resubscribe(v))
     if is_broker(st, v) and m.h < st.env.n:
         tell_brokers(st, net, v, j, Renew(m.h + 1))
+        # The POLL passes the request on to this broker's clients.
         net.broadcast(v, Poll(v))
 
 

@@ -99,12 +99,18 @@ def seniority(st: TreeState, root: int) -> int:
 
 
 def beacon(st: TreeState, net: Net, v: int) -> None:
-    """Every period: choose the parent, send a beacon."""
+    """Every period: choose v's parent in the breadth-first tree, and broadcast v's root, distance and parent.
+
+    The parent is the neighbour with the best root (see `seniority`) and, among such neighbours, the smallest distance.
+    If no neighbour has a better root than v itself, v is a root.
+    """
     tree, hood = st.tree, st.hood
     heard_root, heard, child, in_use = tree.heard_root[v], tree.heard[v], tree.child[v], hood.up[v]
     root, dist, parent, deepest = v, 0, NONE, st.par.max_depth
+    # With sticky parents, the current parent wins a tie. Otherwise the first slot wins.
     present = tree.parent[v] if st.par.parent == STICKY else NONE
     for j in slots(st, v):
+        # `heard` is the neighbour's distance. Skipping children and limiting the depth make nodes forget a failed root.
         if in_use[j] == 1 and child[j] == 0 and heard[j] < deepest:
             other = heard_root[j]
             if other == root:
@@ -127,6 +133,7 @@ def is_time_to_send(st: TreeState, v: int) -> bool:
 
 
 def on_beacon(st: TreeState, net: Net, v: int, j: int, m: Beacon) -> None:
+    """Store the sender's root and distance, and whether it has chosen v as its parent."""
     tree = st.tree
     tree.heard_root[v][j] = m.root
     tree.heard[v][j] = m.dist

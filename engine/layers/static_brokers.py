@@ -99,6 +99,7 @@ def report(st: RoutesState, net: Net, v: int) -> None:
 def report_one(st: RoutesState, net: Net, v: int) -> bool:
     """Report one change of v's own subscriptions to its broker or to the other brokers. Return whether there was one."""
     routes, parent = st.routes, st.overlay.parent[v]
+    # Do nothing if all is reported, if the tree may still be settling, or if v is a client without a broker.
     if (
         routes.reported[v] != 0
         or is_recent(st, net, routes.since[v])
@@ -107,6 +108,7 @@ def report_one(st: RoutesState, net: Net, v: int) -> bool:
         return False
     f = first_unreported(routes, v)
     m = Sub(f, 0 if find_own(routes, v, f) == NONE else 1, v)
+    # MOST means that no change is left. Otherwise v records the change in its own table, which fails if that is full.
     if f == MOST or not set_filter(routes, v, v, f, m.on):
         routes.reported[v] = 1
         return False
@@ -119,6 +121,8 @@ def report_one(st: RoutesState, net: Net, v: int) -> bool:
 
 def first_unreported(routes: Any, v: int) -> int:
     """Return the smallest filter whose subscription or unsubscription v has not reported, or MOST if there is none."""
+    # The entries that v's table has for v itself are the filters that it has reported. The first `reported` of them equal
+    # its subscriptions. The first loop finds subscriptions without an entry, and the second entries without a subscription.
     first, reported = MOST, own_in_order(routes, v, v) if is_sorted(routes, v) else 0
     for k in range(reported, routes.owned[v]):
         if not has_filter(routes, v, v, routes.own[v][k]):
@@ -139,6 +143,7 @@ def share_one(st: RoutesState, net: Net, v: int) -> bool:
         if in_tree(st, v, j) and shared[j] != MOST:
             for k in range(shared[j], end_of_records(routes, v)):
                 s = routes.who[v][k]
+                # The neighbour needs no record of a subscriber that lies behind it.
                 if s != NONE and routes.next[v][s] != j:
                     shared[j] = k + 1
                     net.unicast(v, j, Sub(routes.filters[v][k], 1, s))
@@ -160,6 +165,7 @@ def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
     if s in (v, NONE) or not is_broker(st, v):
         return
     if j == NONE:
+        # The repeat carries the current state of the subscription, which may have changed since the SUB was lost.
         repeat(st, net, v, Sub(m.channel, 1 if has_filter(st.routes, v, s, m.channel) else 0, s))
     elif set_filter(st.routes, v, s, m.channel, m.on):
         st.routes.next[v][s] = j
@@ -182,12 +188,14 @@ def reserve_repeat(st: RoutesState, net: Net, v: int, s: int, subject: int) -> b
     soon as a broker loses more than one of them on average.
     """
     repeats, due, now = st.routes.repeats[v], st.routes.repeat_s[v], net.now()
+    # Count the pending repeats of this message, and find an entry that is free because its repeat is not pending.
     key, waiting, free = s << SUBJECT_BITS | subject, 0, NONE
     for k in range(len(repeats)):
         if not now < due[k] <= now + st.par.heartbeat_s:
             free = k
         elif repeats[k] == key:
             waiting += 1
+    # Without a free entry the repeat cannot be recorded, so it is allowed only if no other repeat of it is pending.
     if waiting >= (MOST_REPEATS if free != NONE else 1):
         return False
     if free != NONE:

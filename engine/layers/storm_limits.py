@@ -160,9 +160,11 @@ def was_forwarded(table: Any, v: int, publication: int) -> bool:
     """
     handled = table.handled[v]
     size = len(handled)
+    # Entry 0 also counts the injected messages (number 0) in its remainder, which is removed before the comparison.
     entry = handled[publication % size]
     note_collision(table, v, entry - entry % size if publication % size == 0 else entry, publication, size)
     repeated = is_repeated(handled, publication)
+    # Injected messages cannot be told apart, so this one is over their limit rather than a known copy.
     if repeated and publication == 0:
         table.memory_overflows[v] += 1
     return repeated

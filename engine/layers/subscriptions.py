@@ -82,8 +82,10 @@ def sharing_requests(spec: ProtocolSpec) -> ProtocolSpec:
         (Unsubscribe, Unsubscribed, pass_unsubscribe_on),
     ):
         rules: list[object] = [x.on for x in layers]  # the declaration has not been checked yet
+        # `having` indexes the layers with a rule for this request, and `own` those whose rule is this module's.
         having = [k for k, on in enumerate(rules) if isinstance(on, Mapping) and request in on]
         own = [k for k in having if layers[k].on[request] is HANDLERS[request]]
+        # Rewire only if exactly two layers handle the request, and only the lower layer uses this module's rule.
         if len(having) == 2 and own == having[:1]:
             lower, upper = (layers[k] for k in having)
             local = Message(passed, passed.__name__.lower(), "local", passed.__doc__ or "")

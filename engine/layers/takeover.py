@@ -103,14 +103,17 @@ def watch(st: ZonesState, net: RoutedNet, v: int) -> None:
     for k in range(len(z.contact[v])):
         w = z.contact[v][k]
         knows_any = knows_any or w != NONE or is_vacant(st, v, k)
+        # Drop a contact that is silent, or that only a memory fault can have written. Its zones become vacant.
         if w != NONE and (w == v or not now - st.par.silent_s <= z.heard[v][k] <= now):
             vacate(st, v, k)
             z.broken[v][0] = 0
+    # If v knows nobody, lies outside its zones or has an invalid overlay, it starts its own overlay with the whole area.
     if not knows_any or zone_with(mine, x, y) == NONE or not 0 <= z.overlay[v] < st.env.n - 1:
         enter(st, v, v, Area(0, SIDE, 0, SIDE))
     for k in range(len(z.contact[v])):
         if is_vacant(st, v, k):
             row = z.contact_held[v][k]
+            # This is the time since the contact timed out, measured in turns. After the last turn, its zones are forgotten.
             turn = (now - z.heard[v][k] - st.par.silent_s) / (TURN * st.par.hello_s)
             if z.heard[v][k] > now or turn > MOST_HEIRS + 1:
                 clear(row)
@@ -118,9 +121,11 @@ def watch(st: ZonesState, net: RoutedNet, v: int) -> None:
                 take(st, net, v, row)
     shed(st, net, v)
     announce(st, net, v)
+    # `broken` counts the consecutive periods with a gap or an overlap.
     z.broken[v][0] = min(z.broken[v][0] + 1, SIDE) if flaws(st, v) > 0 else 0
     if z.broken[v][0] * st.par.hello_s > TURNS * st.par.silent_s:
         dissolve(st, net, v)
+    # For each edge d of each zone, send a JOIN to the point just beyond its first gap, to find the peer there.
     for i in range(4 * count(mine) if z.broken[v][0] > 0 else 0):
         a, d = zone_at(mine, i >> 2), i & 3
         at, beyond = gap_at(st, v, a, d), a[d] - 1 + (d & 1)
@@ -161,6 +166,7 @@ def shed(st: ZonesState, net: RoutedNet, v: int) -> None:
     """
     z, mine = st.zones, st.zones.held[v]
     x, y = place_of(st, v)
+    # `apart` is a bit set of the disconnected zones. They move to a contact entry without a peer, at index `free`.
     apart = detached(mine, zone_with(mine, x, y))
     free = note_contact(st, net, v, NONE, x, y) if apart != 0 and coordinator(st, v) == v else NONE
     if free == NONE:
@@ -171,6 +177,7 @@ def shed(st: ZonesState, net: RoutedNet, v: int) -> None:
             append(row, zone_at(mine, i))
     for k in range(len(z.contact[v])):
         if stays(st, v, k) and not is_mate(st, v, k) and are_near(row, z.contact_held[v][k]):
+            # The key orders the neighbours by area, and then by id.
             key = size(z.contact_held[v][k]) * SIDE + z.contact[v][k]
             if heir == NONE or key < least:
                 heir, least = z.contact[v][k], key
@@ -221,6 +228,7 @@ def answer_join(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
     The overlay with the smaller name admits the peers of the other overlay. Lone peers rank after all overlays.
     """
     z, first = st.zones, coordinator(st, v)
+    # `mine` and `theirs` are the ranks of the two overlays. A lone peer's JOIN names the overlay n - 1.
     mine = st.env.n + v if is_lone(st, v) else z.overlay[v]
     theirs = st.env.n + m.peer if m.overlay == st.env.n - 1 else m.overlay
     if m.overlay == NONE:  # it asks who is behind a gap
@@ -233,6 +241,7 @@ def answer_join(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
         route(st, net, v, m)
     elif theirs == mine:
         send_row(st, net, v, m.peer, ASKS, z.held[v])
+    # Of the peers that share v's position, only the smallest may split their zones.
     elif first != v:
         net.send(v, Join(first, v, m.peer, m.x, m.y, m.zones, m.overlay))
     elif not is_leaving(st, net, v):
@@ -248,6 +257,7 @@ def route(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
             apart = distance(z.contact_held[v][k], m.x, m.y)
             if (best == NONE or apart < least) and (w != m.peer or apart == 0):
                 best, least = w, apart
+    # `m.zones` counts the hops, so that a JOIN cannot circle forever.
     if best != NONE and best != m.peer and m.zones < st.env.n:
         net.send(v, Join(best, v, m.peer, m.x, m.y, m.zones + 1, m.overlay))
 
@@ -259,6 +269,7 @@ def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
     """
     mine = st.zones.held[v]
     x, y = place_of(st, v)
+    # Forget what the newcomer held before. k is its contact entry, and i indexes v's zone that contains its position.
     vacate(st, v, find_contact(st, v, m.peer))
     k, i = note_contact(st, net, v, m.peer, m.x, m.y), zone_with(mine, m.x, m.y)
     if k == NONE:
@@ -288,7 +299,11 @@ def on_leave(st: ZonesState, net: RoutedNet, v: int, j: int, m: Leave) -> None:
 
 
 def on_hold(st: ZonesState, net: RoutedNet, v: int, j: int, m: Hold) -> None:
-    """Handle a HOLD: accept granted or given zones, drop a contact that is outside v's overlay, or record its zones."""
+    """Handle a HOLD, in which a peer lists zones: its own, or zones that it grants or gives to v.
+
+    Node v accepts granted or given zones, drops a contact that is outside its overlay or holds nothing, and otherwise
+    records the sender's zones.
+    """
     z = st.zones
     if not takes_over(st) or z.is_peer[v] == 0 or m.sender == v or m.sender == NONE:
         return
@@ -297,6 +312,7 @@ def on_hold(st: ZonesState, net: RoutedNet, v: int, j: int, m: Hold) -> None:
     x, y = place_of(st, v)
     is_outside = count(mine) == 0 or is_lone(st, v)
     if m.purpose == GRANTS:
+        # A grant admits v to the sender's overlay. It is accepted if v has no overlay, or one with a larger name.
         is_better = is_outside or m.overlay < z.overlay[v]
         if is_better and zone_with(theirs, x, y) != NONE and not is_leaving(st, net, v):
             enter(st, v, m.overlay, zone_at(theirs, 0))
@@ -324,9 +340,12 @@ def hear(st: ZonesState, net: RoutedNet, v: int, m: Hold) -> None:
     x, y = place_of(st, v)
     is_here, has_changed = m.x == x and m.y == y, False
     if m.leaves == 0:
+        # Zones that the sender holds are no longer vacant.
         for k in range(len(z.contact[v])):
             if is_vacant(st, v, k):
                 subtract_all(z.contact_held[v][k], theirs)
+        # A leaving v gives up what the sender holds. Peers at the same position (`is_here`) copy the zones of the
+        # smallest of them, the coordinator. Other overlaps are settled by the coordinator.
         if is_leaving(st, net, v):
             has_changed = subtract_all(mine, theirs)
         elif is_here:
@@ -341,6 +360,7 @@ def hear(st: ZonesState, net: RoutedNet, v: int, m: Hold) -> None:
         return
     known = z.contact_held[v][k]
     is_news = copy_zones(known, theirs) or known[LEAVES] != m.leaves or has_changed
+    # Copy the rest of the row: the sender's heirs (the neighbours that would take over), and whether it is leaving.
     for i in range(HEIRS, FIRST_ZONE):
         known[i] = theirs[i]
     if is_news:
@@ -349,8 +369,10 @@ def hear(st: ZonesState, net: RoutedNet, v: int, m: Hold) -> None:
         z.contact[v][k] = NONE
         clear(known)
         return
+    # Answer a new contact, a request, and a leaving peer at v's position if v itself stays.
     if is_new or m.purpose == ASKS or (is_here and m.leaves > mine[LEAVES]):
         send_row(st, net, v, m.sender, TELLS, mine)
+    # After a change, or with a gap or an overlap, v may lack contacts, so it greets the sender's neighbours.
     if has_changed or ((is_news or z.broken[v][0] > 0) and flaws(st, v) > 0):
         for i in range(heirs(theirs)):
             meet(st, net, v, theirs[FIRST_HEIR + i])
@@ -380,6 +402,7 @@ def give_way(st: ZonesState, v: int, their_x: int, their_y: int) -> bool:
     """
     mine, before, theirs, gives = st.zones.held[v], st.zones.spare[v], st.zones.received[v], False
     x, y = place_of(st, v)
+    # The loop reads a copy of v's zones, because it cuts pieces out of the original.
     copy_zones(before, mine)
     for i in range(count(before)):
         for k in range(count(theirs)):

@@ -83,6 +83,7 @@ def end_interval(
         timer[STEP] = 0
         return
     timer[EXPIRED] += 1
+    # This is the length of the interval that has ended. STEP is 1 in the shortest interval, and 0 if the timer is stopped.
     length_s = imin_s * (1 << min(timer[STEP] - 1, MOST_DOUBLINGS))
     if length_s < imax_s:
         timer[STEP] = min(timer[STEP], MOST_DOUBLINGS) + 1

@@ -61,6 +61,7 @@ def structure(
     """
     n, slots = len(peers), [{w: j for j, w in enumerate(row)} for row in peers]
     back = [[slots[w][v] for w in row] for v, row in enumerate(peers)]
+    # Fields have one entry for each node, except those that the next lines replace. `work_out` fills in the values.
     made: dict[str, Any] = {name: [0] * n for name in Truth._fields}
     made |= {name: [0] * (2 * n + 1) for name in ("owner", "visit", "spare")}
     made |= {"peer": peers, "back": back, "works": works, "alive": alive}
@@ -93,6 +94,7 @@ def completed(
     ends use, then links that join partitions, and then all others whose ends have room.
     """
     found = [list(map(int, row)) for row in works]
+    # Collect the links that work both ways as (node, its slot, neighbour, the neighbour's slot), all LEFT_OUT at first.
     links = []
     for v, row in enumerate(peers):
         for j, w in enumerate(row):
@@ -103,6 +105,7 @@ def completed(
                 if works[w][i]:
                     links.append((v, j, w, i))
                     found[v][j] = found[w][i] = LEFT_OUT
+    # `room` is how many more links each node may use, and `above` is the union-find forest of the links kept so far.
     room, above = [most] * len(peers), list(range(len(peers)))
 
     def top(v: int) -> int:
@@ -113,6 +116,7 @@ def completed(
         return v
 
     in_use = ((v, j, w, i) for v, j, w, i in links if used[v][j] and used[w][i])
+    # The generator is lazy, so it sees the partitions as the loop below merges them.
     joining = ((v, j, w, i) for v, j, w, i in links if top(v) != top(w))
     for v, j, w, i in chain(in_use, joining, links):
         if found[v][j] == LEFT_OUT and room[v] and room[w]:
@@ -136,11 +140,13 @@ def work_out(truth: Truth, root: int, most: int) -> None:
 
     `root` is the configured root, or NONE. `most` is the number of links that a node may use.
     """
+    # `found` counts the nodes that are already in a tree.
     order, found = truth.order, 0
     choose_links(truth, most)
     for v in range(len(order)):
         order[v], truth.part[v], truth.root[v], truth.dist[v] = NONE, NONE, NONE, 0
         truth.parent[v], truth.slot[v], truth.below[v], truth.length[v], truth.size[v] = NONE, NONE, 1, 0, 0
+    # The configured root grows its tree first. Each remaining partition gets its smallest node as the root.
     if root != NONE and truth.alive[root]:
         found = grow(truth, root, found)
     for v in range(len(order)):
@@ -155,6 +161,7 @@ def choose_links(truth: Truth, most: int) -> None:
     If a node has more than `most` links, and `completed` has not chosen among them, links are chosen greedily in the
     order of (smaller node, larger node).
     """
+    # `left[v]` is how many more links v may use, and `back[j]` is the neighbour's slot for the same link.
     alive, left, too_many = truth.alive, truth.spare, False
     for v in range(len(alive)):
         peer, back, works, up, used = truth.peer[v], truth.back[v], truth.works[v], truth.up[v], 0
@@ -184,6 +191,7 @@ def grow(truth: Truth, top: int, begin: int) -> int:
     """
     order, root, dist = truth.order, truth.root, truth.dist
     order[begin], root[top] = top, top
+    # The entries of `order` from i up to `end` are the queue of the breadth-first search.
     i, end = begin, begin + 1
     while i < end:
         v = order[i]
@@ -224,8 +232,11 @@ def walk(truth: Truth, begin: int, end: int) -> None:
     first, ring = truth.spare, 2 * begin  # fewer than two positions a node: rings never overlap
     for i in range(begin, end):
         below[order[i]] = 1
+    # Add up the subtree sizes (`below`), from the leaves to the root.
     for i in range(end - 1, begin, -1):
         below[parent[order[i]]] += below[order[i]]
+    # From the root down, give each node a position before each child's subtree, and one after the last. `first` is a
+    # node's first position. `owner` and `visit` map a position back to its node, and to its index k at that node.
     first[order[begin]] = 0
     for i in range(begin, end):
         v = order[i]
@@ -246,6 +257,7 @@ def walk_again(truth: Truth) -> None:
     """Recompute the ring positions of all trees, after parents have changed."""
     for top in range(len(truth.root)):
         if truth.root[top] == top:
+            # A ring starts at twice the index at which its tree starts in `truth.order`.
             begin = truth.ring[top] // 2
             walk(truth, begin, begin + truth.below[top])
 

@@ -167,12 +167,14 @@ def rep_back(st: RoutesState, net: Net, v: int, j: int, m: Rep) -> None:
 
 def replay(st: RoutesState, net: Net, v: int, s: int, most: int) -> None:
     """Send the oldest `most` events that v keeps for subscriber s, and schedule the rest for after a pause."""
+    # y is the slot of the next hop towards s.
     routes, y = st.routes, st.routes.next[v][s]
     routes.waits[v][s] = 0
     for _ in range(most):
         k = oldest_for(routes, v, s)
         if k == NONE or s == v or not is_open(st, v, s):
             return
+        # This frees the entry. If the event is not acknowledged, `rep_back` may store it again.
         routes.owed[v][k] = NONE
         net.unicast(v, y, Rep(routes.topic[v][k], routes.kept[v][k], s))
     if oldest_for(routes, v, s) != NONE:
@@ -192,6 +194,7 @@ def retry(st: RoutesState, net: Net, v: int) -> None:
         return
     for k in where_not(st.routes.owed[v], NONE):
         st.routes.waits[v][st.routes.owed[v][k]] = 1
+    # This starts at node 0, and marks the pass as a retry, which sends only one event to each subscriber.
     net.after(v, 0.0, Resend(0, 1))
 
 

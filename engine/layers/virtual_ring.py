@@ -93,6 +93,7 @@ def count_subtree(st: RingState, v: int, at_root: bool) -> tuple[int, bool]:
     """Return the size of v's subtree, and whether all children have reported. The root also sets the ring's length."""
     ring, below, parent = st.ring, st.ring.below[v], st.tree.parent[v]
     child, in_use = st.tree.child[v], st.hood.up[v]
+    # `below[j]` is the subtree size that the child at slot j has reported, or 0 if it has not reported.
     nodes, complete = 1, True
     for j in slots(st, v):
         if child[j] == 0 or in_use[j] == 0 or j == parent:  # not is_child, without the call
@@ -103,6 +104,7 @@ def count_subtree(st: RingState, v: int, at_root: bool) -> tuple[int, bool]:
             nodes += below[j]
     nodes = min(nodes, st.env.n)
     if at_root:
+        # The ring crosses each of the tree's links twice.
         ring.first[v], ring.length[v] = 0, 2 * (nodes - 1)
     return nodes, complete
 
@@ -117,10 +119,12 @@ def number(st: RingState, net: Net, v: int) -> None:
     sends = st.par.repeat == 0 or is_time_to_send(st, v, complete)
     if sends and complete and not at_root and parent != NONE:
         net.unicast(v, parent, Ucm(nodes))
+    # Node v has no positions until all its children have reported and it knows the length of the ring.
     ring.size[v] = 0
     if complete and ring.length[v] > 0 and (at_root or parent != NONE):
         place(st, net, v, at_root, sends)
     elif at_root and nodes == 1:
+        # A node that is alone has the single position 0.
         ring.pos[v][0], ring.size[v] = 0, 1
     if sends:
         net.broadcast(v, Positions(ring.size[v], ring.pos[v]))
@@ -158,6 +162,7 @@ def on_dcm(st: RingState, net: Net, v: int, j: int, m: Dcm) -> None:
 
 
 def on_positions(st: RingState, net: Net, v: int, j: int, m: Positions) -> None:
+    """Store the ring positions of the neighbour at slot j, as many as the row has room for."""
     near, size = st.ring.near[v][j], m.size
     if size > len(near):
         size = len(near)
@@ -175,6 +180,7 @@ def wrong(st: RingState, truth: Truth, v: int) -> int:
     """Count v's incorrect ring variables, including what it has heard from the neighbours that it should use."""
     ring, peer, in_use = st.ring, truth.peer[v], truth.up[v]
     own_pos, right, below = ring.pos[v], truth.pos[v], ring.below[v]
+    # `near[j]` holds the ring positions that v has heard from slot j, and `below[j]` that child's subtree size.
     near, near_size = ring.near[v], ring.near_size[v]
     count = (ring.length[v] != truth.length[v]) + (ring.size[v] != truth.size[v])
     if truth.length[v] > 0:

@@ -90,6 +90,7 @@ def give_back(st: ZonesState, v: int, theirs: Area) -> Area:
     mine = zone_of(st, v)
     for d in range(4 if overlaps(mine, theirs) else 0):
         lost = lost_zone(st, v, d)
+        # This is v's zone as it was before it stretched over the lost zone behind edge d; d ^ 1 is the opposite edge.
         before = with_edge(mine, d, lost[d ^ 1])
         if mine[d] == lost[d] and overlaps(before, mine) and not overlaps(before, theirs):
             return before
@@ -97,7 +98,7 @@ def give_back(st: ZonesState, v: int, theirs: Area) -> Area:
 
 
 def is_broken(st: ZonesState, v: int) -> bool:
-    """Whether v knows of a gap at its zone, or of a zone that overlaps it."""
+    """Whether v knows of a gap at its zone or of a zone that overlaps it, or belongs to no overlay."""
     for d in range(4):
         if gap(st, v, d) != NONE:
             return True
@@ -113,6 +114,7 @@ def has_left(st: ZonesState, v: int) -> bool:
     z = st.zones
     x, y = place_of(st, v)
     for k in range(len(z.contact[v])):
+        # `identity_x` and `identity_y` are v's position in the previous period.
         was_mate = z.contact_x[v][k] == z.identity_x[v] and z.contact_y[v][k] == z.identity_y[v]
         if z.contact[v][k] != NONE and was_mate and not is_mate(st, v, k):
             return True
@@ -129,6 +131,7 @@ def repair(st: ZonesState, net: RoutedNet, v: int) -> None:
         # The first peer must not take the name of the overlay with it.
         enter(st, v, st.env.n - 1 if z.overlay[v] == v else v, Area(0, SIDE, 0, SIDE))
     merge(st, v, net.now())
+    # `broken` counts the consecutive periods with a gap or an overlap.
     z.broken[v][0] = min(z.broken[v][0] + 1, SIDE) if is_broken(st, v) else 0
     if z.broken[v][0] * st.par.hello_s > TURNS * st.par.silent_s:
         dissolve(st, net, v)

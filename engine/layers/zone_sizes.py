@@ -14,10 +14,14 @@ LARGEST_GATHERING = 200  # of peers that join or move; each entry costs every pe
 
 
 def tiling(places: Sequence[Place], area: Area) -> dict[Place, Area]:
-    """Return the zone of each of these distinct positions, as with `zones = places`."""
+    """Divide `area` into one rectangular zone for each of these distinct positions, by halving it recursively.
+
+    These are the zones that the peers reach with `zones = places`.
+    """
     if len(places) <= 1:
         return dict.fromkeys(places, area)
     xs, ys = zip(*places, strict=True)
+    # The first cut that separates any two positions also separates the corners of their bounding box.
     first, last = (min(xs), min(ys)), (max(xs), max(ys))
     low, high = cut(area, *first, *last), cut(area, *last, *first)
     below = {(x, y) for x, y in places if x < low.right and y < low.bottom}
@@ -28,6 +32,7 @@ def most_contacts(places: Sequence[Place]) -> int:
     """Return the largest number of contacts that any peer at these positions has once the zones are stable."""
     peers = Counter(places)
     zones = tiling(list(peers), Area(0, SIDE, 0, SIDE))
+    # Index the zones by (direction, coordinate) of each edge. A neighbour has the opposite edge, d ^ 1, at that coordinate.
     by_edge = defaultdict[tuple[int, int], list[Place]](list)
     for place, zone in zones.items():
         for d in range(4):
@@ -37,6 +42,7 @@ def most_contacts(places: Sequence[Place]) -> int:
         """Count the peers whose zones border on edge d of a zone."""
         return sum(peers[p] for p in by_edge[d ^ 1, zone[d]] if is_behind(zone, zones[p], d))
 
+    # A peer's contacts are the other peers at its position, and the peers behind its four edges.
     return max(peers[place] - 1 + sum(behind(zone, d) for d in range(4)) for place, zone in zones.items())
 
 

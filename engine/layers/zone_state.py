@@ -105,6 +105,7 @@ def needs_handover(dx: int, dy: int, side: int, threshold: float) -> bool:
 def place_of(st: ZonesState, v: int) -> tuple[int, int]:
     """Return a peer's position, which is that of its router. A client keeps its old position while its router is near."""
     z = st.zones
+    # The identity is the position that the peer took last. `z.x` and `z.y` are the current position of its router, `home`.
     x, y = z.identity_x[v], z.identity_y[v]
     if z.home[v] == v or x == NONE or needs_handover(z.x[v] - x, z.y[v] - y, SIDE, st.par.handover):
         x, y = z.x[v], z.y[v]
@@ -193,9 +194,11 @@ def gap(st: ZonesState, v: int, d: int) -> int:
     The result is NONE if known zones line the whole edge, or if the edge lies on the border of the area.
     """
     mine = zone_of(st, v)
+    # The directions are LEFT, RIGHT, UP and DOWN (0 to 3), so an odd d faces SIDE, and d < UP is a vertical edge.
     if mine[d] == (SIDE if d & 1 else 0):
         return NONE
     at, end = (mine.top, mine.bottom) if d < UP else (mine.left, mine.right)
+    # Advance `at` past each adjacent zone, until a whole pass over the contacts makes no progress.
     goes_on = True
     while goes_on and at < end:
         goes_on = False

@@ -135,6 +135,7 @@ def greet(st: ZonesState, net: RoutedNet, v: int) -> None:
             return
         repair(st, net, v)
     z.identity_x[v], z.identity_y[v] = x, y
+    # With `zones = places`, the zone is computed afresh: each live contact cuts a part off the whole area.
     mine = zone_of(st, v) if st.par.zones == JOINED else Area(0, SIDE, 0, SIDE)
     for k in range(len(z.contact[v])):
         if not now - st.par.silent_s <= z.heard[v][k] <= now or z.contact[v][k] == v:
@@ -175,6 +176,7 @@ def search(st: ZonesState, net: RoutedNet, v: int) -> None:
     d = edge_with_gap(st, v) if st.par.zones == PLACES else NONE
     z.alone[v] = counted(z.alone[v], is_alone(st, v) or d != NONE)
     if z.alone[v] == SEARCHES:
+        # Routers have the lowest indices. A router asks all nodes, and a client asks only the clients.
         for w in range(0 if z.home[v] == v else z.routers[v], st.env.n):
             if can_ask(net, v, w):
                 if is_alone(st, v):
@@ -193,6 +195,7 @@ def edge_with_gap(st: ZonesState, v: int) -> int:
 
 def join_for_gap(st: ZonesState, v: int, w: int, d: int) -> Join:
     """Return a JOIN for node w that asks for the owner of the first gap behind edge d of v's zone."""
+    # `at` runs along the edge, and `beyond` lies just outside it. Right and bottom edges (odd d) are exclusive.
     at, beyond = gap(st, v, d), zone_of(st, v)[d] - 1 + (d & 1)
     x, y = (beyond, at) if d < UP else (at, beyond)
     return Join(w, v, v, x, y, 0, NONE)
@@ -238,6 +241,7 @@ def pass_on(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
             apart = distance_to(zone_of_contact(st, v, k), m.x, m.y)
             if (best == NONE or apart < least) and (w != m.peer or apart == 0):
                 best, least = w, apart
+    # A JOIN for the peer's own position names its overlay, whereas a JOIN for a gap does not.
     is_own_place = st.par.zones == JOINED and m.overlay != NONE
     if is_own_place and (best == NONE or least >= distance_to(zone_of(st, v), m.x, m.y)):
         tell(st, net, v, m.peer, 1, listed(st, v))
@@ -310,7 +314,10 @@ def on_zone(st: ZonesState, net: RoutedNet, v: int, j: int, m: Zone) -> None:
         return
     x, y = place_of(st, v)
     k, mine = find_contact(st, v, m.sender), before
+    # `is_other` means that the sender belongs to another overlay.
     is_new, is_other = k == NONE, st.par.zones == JOINED and m.overlay != z.overlay[v]
+    # If zones follow from positions, the sender's position cuts v's zone. Otherwise, peers at the same position agree on
+    # their shared zone, and v returns to any other peer what it has wrongly merged of that peer's zone.
     if st.par.zones == PLACES:
         mine = cut(before, x, y, m.x, m.y)
     elif m.x == x and m.y == y and not is_other:
@@ -355,9 +362,11 @@ def judge(st: ZonesState, truth: Any, v: int) -> int:
     for d in range(4):
         wrong += gap(st, v, d) != NONE if st.par.zones == JOINED else mine[d] != right[d]
     wrong += distance_to(right, truth.zones.x[v], truth.zones.y[v]) > 0
+    # All required contacts count as missing at first. The loop subtracts each required contact that v has.
     wrong += int(truth.zones.needed[v] + truth.zones.clashes[v])
     for k in range(len(st.zones.contact[v])):
         w = st.zones.contact[v][k]
+        # The second test counts a contact only once if corrupted memory lists it twice.
         if 0 <= w < st.env.n and find_contact(st, v, w) == k:
             wrong += -1 if is_needed(truth, v, w) else 1  # one less is missing, or it is one too many
     return wrong
@@ -366,11 +375,13 @@ def judge(st: ZonesState, truth: Any, v: int) -> int:
 def judge_holdings(st: ZonesState, truth: Any, v: int) -> int:
     """Count v's errors as `judge` does, for CAN's takeover. Zones that are not connected to v's position count too."""
     z, right = st.zones, truth.zones
+    # `own` indexes the zone that contains v's position, and `flaws` counts gaps and overlaps.
     own = zone_with(z.held[v], right.x[v], right.y[v])
     wrong = flaws(st, v) + (own == NONE) + (detached(z.held[v], own) != 0) + int(right.clashes[v])
     missing = int(right.needed[v])
     for k in range(len(z.contact[v])):
         w = z.contact[v][k]
+        # The second test counts a contact only once if corrupted memory lists it twice.
         if 0 <= w < st.env.n and find_contact(st, v, w) == k:
             is_reachable = w != v and right.part[v] != NONE and right.part[w] == right.part[v]
             is_right = is_reachable and are_near(z.held[v], z.contact_held[v][k])
