@@ -47,6 +47,7 @@ def add_to_total(totals: dict[str, float], part: str, name: object, amount: obje
         amount, Real
     ):  # a snapshot cannot hold NumPy's numbers
         amount = int(amount) if isinstance(amount, Integral) else float(amount)
+    # The comparison is also false for NaN.
     if not (isinstance(amount, int | float) and abs(amount) < 1e300):
         raise ProtocolBug(f"{amount!r:.60} cannot be added to {name}", remedy="Give a finite number")
     totals[key] += amount
@@ -62,6 +63,7 @@ def totals_in_state(spec: ProtocolSpec, st: Any, nodes: Iterable[int]) -> dict[s
             if isinstance(field.kind, Count):
                 totals[f"count.{field.name}"] = _sum([column[v] for v in nodes])
             elif isinstance(field.kind, Mean):
+                # A node's row of a `Mean` holds the sum of the observed values, and then their number.
                 totals[f"sum.{field.name}"] = _sum([column[v][0] for v in nodes])
                 totals[f"observations.{field.name}"] = _sum([column[v][1] for v in nodes])
     return totals
@@ -86,15 +88,21 @@ def totals_between(later: Mapping[str, float], earlier: Mapping[str, float]) -> 
     added = {key: total - earlier.get(key, 0) for key, total in later.items()}
     for key, before in earlier.items():
         part, _, name = key.partition(".")
+        # An integer count is exact while a float could hold it without rounding, which is below 2**53.
         is_exact = part != "sum" and isinstance(added[key], int) and abs(before) < 2**53
+        # `value` is the metric for this interval: the mean for a sum of observations, and otherwise the added amount.
         value = added[key] / (added[f"observations.{name}"] or 1) if part == "sum" else added[key]
+        # `ulp` is the gap between the earlier total and the next float, so smaller additions may have been lost.
         if not is_exact and ulp(before) > 1e-6 * max(abs(value), 1):
             added[key] = nan
     return added
 
 
 def unknown_metrics(totals: Mapping[str, float]) -> list[str]:
-    """Return the columns of the metrics that have no value because their total is not finite."""
+    """Return the column names, such as `mean.queue`, of the metrics whose running total is infinite or NaN.
+
+    The keys of `totals` are `count.NAME`, `sum.NAME` and `observations.NAME`. A mean without observations is not listed.
+    """
     keys = [key.partition(".") for key, total in totals.items() if not isfinite(total)]
     return [
         f"count.{name}" if part == "count" else f"mean.{name}"

@@ -18,8 +18,10 @@ def draw(kind: Kind, stream: Stream, env: Env, width: NDArray[np.int64]) -> Any:
         return np.array([kind.draw(stream, env, int(w)) for w in width])
     words = stream_words(stream, len(width))
     if isinstance(kind, Seconds):
+        # The upper 53 bits of each word give a uniform fraction in [0, 1).
         return kind.latest * ((words >> np.uint64(11)).astype(np.float64) * UNIT)
     if isinstance(kind, Slot):
+        # A slot pointer ranges from NONE (-1) to the node's last slot.
         return below(words, width + 1) - 1
     return kind.lo + below(words, np.int64(kind.top(env) - kind.lo + 1))
 
@@ -34,6 +36,7 @@ def stream_words(stream: Stream, count: int) -> Any:
 
 def below(words: Any, n: Any) -> Any:
     """Map random 64-bit words to 0 … n-1 as `Stream.below` does: return the upper half of the 128-bit product word · n."""
+    # numpy has no 128-bit integers, so this is a long multiplication with the 32-bit halves of both factors.
     n, half, low = np.asarray(n).astype(np.uint64), np.uint64(32), np.uint64(0xFFFFFFFF)
     carry = ((words & low) * (n & low)) >> half
     middle = (words >> half) * (n & low) + carry

@@ -68,8 +68,10 @@ class _Echoes:
         """
         if sim.now // ECHO_S != self._window:
             self._window = int(sim.now // ECHO_S)
+            # Keep only the message being handled, so that a reaction to it still counts as an echo in this window.
             self._sent = {sim.cause: self._sent.get(sim.cause, (object, 0))}
             self._counts.clear()
+        # `sim.seq` is the sequence number that m gets, and `sim.cause` is that of the event being handled.
         self._sent[sim.seq] = subject = type(m), m.publication
         if self._sent.get(sim.cause) != subject:
             return 0
@@ -103,10 +105,10 @@ class CheckedPort(Port):
         self.end_storms_in_editor()
 
     def end_storms_in_editor(self) -> None:
-        """Enable the early detection of message storms, which raises MessageStorm, if the protocol runs in the editor.
+        """Enable the early detection of message storms where it is needed, by creating the counter `repeats`.
 
-        The same holds for a protocol in ordinary Python with a real radio or an unfair scheduler. Their frames are not in
-        `frames_in_flight`, whose length ends a storm elsewhere.
+        It is needed in the web UI's editor. It is also needed for a protocol in ordinary Python with a real radio or an
+        unfair scheduler, because their frames are not in `frames_in_flight`, whose length reveals a storm elsewhere.
         """
         if self._is_in_editor() or (
             self._is_made_by_ringcast and getattr(self._sim, "radio", None) is not None
@@ -128,6 +130,7 @@ class CheckedPort(Port):
             raise ProtocolBug(
                 f"messages multiply: {len(sim.frames_in_flight):,} are in flight", remedy=self._remedies.storm
             )
+        # `repeats` exists only if the early detection of message storms is enabled.
         if self.repeats is not None:
             if self._is_in_editor():
                 self._count_repeat(self.repeats, v, j, m)
@@ -152,6 +155,7 @@ class CheckedPort(Port):
         content = without_hops(m) if sim.packed[kind] else content
         same, generous = (v, j, kind, content), 5 * MOST_REPEATS + 4 * sim.n
         number = getattr(m, "publication", 0)
+        # Each pair is (key of a counter, its limit). A publication is counted both by content and by its number alone.
         limits = (
             ((same, MOST_REPEATS), ((v, j, kind, number), generous)) if number > 0 else ((same, generous),)
         )
@@ -182,6 +186,7 @@ class CheckedPort(Port):
         if not self._is_made_by_ringcast:
             self._check_message(v, m)
         sim = self._sim
+        # Two runaway cases are detected: too many timers set at one instant, and too many events waiting in the queue.
         most = MAX_IN_FLIGHT * (sim.n + 100)
         self._timers += 1
         self._latest, self._at_once = sim.now, self._at_once + 1 if sim.now == self._latest else 1
@@ -206,9 +211,12 @@ class CheckedPort(Port):
         kind = self._sim.kinds.get(type(m))
         if kind is None:
             raise _no_message(m)
+        # If the last field is a list, its entries are checked too.
         numbers = (*m[:-1], *m[-1]) if self._sim.listed[kind] else m
         for x in (v, *numbers):
             if type(x) is not int or not -LARGEST <= x <= LARGEST:
+                # The quick test has failed, so run the full check, which accepts other integer types and names the bad
+                # field. The name of the last field is repeated, so that each entry of a list has a name.
                 names = [*m._fields[:-1], *[m._fields[-1]] * len(numbers)] if m._fields else []
                 for name, value in (("v", v), *zip(names, numbers, strict=False)):
                     self._check_numbers(type(m).__name__, {name: value})

@@ -16,11 +16,13 @@ def save(sim: Simulator) -> dict[str, Any]:
     The lists are shared with the simulator, so copy or write them before the run continues.
     """
 
+    # Saving renumbers the radio's frames. `numbers` maps the index of each frame to its saved index.
     radio, numbers = (None, {}) if sim.radio is None else sim.radio.saved()
 
     def event(e: Any) -> list[Any]:
         """Return a pending event as plain data."""
         t, seq, v, slot, kind, m = e
+        # In an event for the next step of a radio frame, `kind` holds the frame's index, which must be renumbered.
         is_due = slot == FRAME_DUE and m is None  # a message to a client may have the same slot
         return [t, seq, v, slot, numbers[kind] if is_due else kind, m and storage.listed(m)]
 
@@ -67,6 +69,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
         return (t, seq, v, slot, kind, m)
 
     sim.alive[:] = saved["alive"]
+    # Older checkpoints lack some keys, which get defaults here.
     sim.crash_seq[:] = saved.get("crash_seq") or [0 if alive else saved["seq"] for alive in sim.alive]
     sim.works[:] = saved["works"]
     sim.loss[:] = saved["loss"]

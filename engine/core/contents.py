@@ -59,6 +59,7 @@ def hops_in(m: Any) -> dict[int, int]:
     if not isinstance(m, Packed):
         return {}
     packed: Any = m
+    # The first `payloads` words are the publication numbers, and the last `payloads` words are their hop counts.
     hops = packed.words[len(packed.words) - packed.payloads :]
     return dict(zip(packed.words, hops, strict=False))
 
@@ -97,6 +98,7 @@ def given_as(value: Any) -> Given | None:
 
 def is_node_object(value: Any) -> bool:
     """Return whether the value is an instance of a protocol's class, which is the object that represents one node."""
+    # `_ringcast_id` is defined by the base class of all such classes.
     return any("_ringcast_id" in vars(base) for base in type(value).__mro__)
 
 

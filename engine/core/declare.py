@@ -128,11 +128,15 @@ class Kind:
         return self.needs == CROWDED and not env.crowded
 
     def is_needed(self, env: Env, par: Any) -> bool:
-        """Whether the condition in `needs` holds, so that a field with axes is allocated."""
+        """Return whether this run needs a field of this kind. A field with axes is allocated only then.
+
+        `needs` is empty (always needed), CROWDED (needed if `env.crowded` is set), or the name of a parameter in `par`
+        (needed unless that parameter is 0).
+        """
         return bool(env.crowded if self.needs == CROWDED else not self.needs or getattr(par, self.needs))
 
     def top(self, env: Env) -> int:
-        """The largest value of the domain."""
+        """Return the largest value that an entry may have. A text in `hi` names a bound that depends on the network."""
         return env.bound(self.hi) if isinstance(self.hi, str) else self.hi
 
     def draw(self, stream: Stream, env: Env, width: int) -> int | float:
@@ -140,7 +144,7 @@ class Kind:
         return self.lo + stream.below(self.top(env) - self.lo + 1)
 
     def initial(self, env: Env, v: int) -> int | float:
-        """The value at power-on of node v."""
+        """Return the value at power-on of node v. `start` is a number, "self" for v, or the name of an `Env.bound`."""
         if self.start == "self":
             return v
         return env.bound(self.start) if isinstance(self.start, str) else self.start
@@ -180,6 +184,7 @@ class Slot(Kind):
     name: str = "slot"
 
     def draw(self, stream: Stream, env: Env, width: int) -> int:
+        """Draw a random pointer: NONE (-1), or one of the node's `width` neighbour slots."""
         return stream.below(width + 1) - 1
 
 
@@ -193,6 +198,7 @@ class Seconds(Kind):
     latest: float = 1000.0
 
     def draw(self, stream: Stream, env: Env, width: int) -> float:
+        """Draw a random time from 0 up to `latest` seconds."""
         return self.latest * stream.uniform()
 
 
@@ -207,6 +213,7 @@ class Stopwatch(Seconds):
 
 def written_by_fault(kind: Kind, value: float | None, now: float) -> float | None:
     """Return the value that a memory fault with this `value` writes into a field of this kind; None means random values."""
+    # A stopwatch stores its start time, which cannot lie in the future. Without a value, the fault restarts it.
     if isinstance(kind, Stopwatch):
         return float(now if value is None else min(value, now))
     return value
@@ -328,6 +335,7 @@ class Param(NamedTuple):
         """The parameter's type: "choice", "int", "float", or "node" (a single node, or a selection of nodes)."""
         if self.choices:
             return "choice"
+        # An empty default marks a parameter that names one node, and ALL_NODES marks a pattern that selects nodes.
         return "node" if self.default in ("", ALL_NODES) else type(self.default).__name__
 
     @property
@@ -435,6 +443,7 @@ def _message_of(declared: type) -> Message:
 def _summary_of(declared: type) -> str:
     """Return the first paragraph of a class's docstring, or "" if `NamedTuple` has generated the docstring."""
     text = " ".join((declared.__doc__ or "").partition("\n\n")[0].split())
+    # A generated docstring is the signature, such as "Beacon(dist, root)".
     return "" if text.startswith(f"{getattr(declared, '__name__', '')}(") else text
 
 
@@ -504,6 +513,7 @@ class Layer:
     objects: NodeObjects | None = None
 
     def __post_init__(self) -> None:
+        """Fill in an empty `key` and `title` from the name, and an empty `summary` from the docstring of the state."""
         key, title = self.name.replace("-", "_"), self.name.capitalize()
         _fill(self, key=key, title=title, summary=_summary_of(self.state))
 
@@ -546,6 +556,7 @@ class ProtocolSpec:
     promised_with: Mapping[str, Any] = field(default_factory=dict, compare=False)
 
     def __post_init__(self) -> None:
+        """Check the types of `layers` and `profile`, and derive an empty `title`, `summary` or `requests`."""
         layers: Any = self.layers
         if not (isinstance(layers, tuple | list) and all(isinstance(layer, Layer) for layer in layers)):
             remedy = "Write layers=(LOWER, UPPER), with a comma even after a single item"
@@ -562,7 +573,11 @@ class ProtocolSpec:
 
     @cached_property
     def state(self) -> Any:
-        """The type of the complete state: `env`, `par`, with filters `content`, and each layer's under its key."""
+        """The named tuple type of the `st` that rules get.
+
+        Its fields are `env` (the run's constants), `par` (the parameters), `content` (only for a content-based protocol),
+        and the state of each layer under that layer's key.
+        """
         given = ["env", "par"] + ["content"] * self.by_content
         return namedtuple("State", [*given, *(layer.key for layer in self.layers)])
 
@@ -570,11 +585,13 @@ class ProtocolSpec:
     def messages(self) -> tuple[Message, ...]:
         """All messages, in this order: top layer, other layers from the bottom up, requests, optional messages."""
         described = {m.type for x in self.layers for m in x.messages} | {m.type for m in self.requests}
+        # Each layer contributes the messages that it describes, and a default description of the others that it handles.
         *others, top = (
             (*layer.messages, *(_message_of(m) for m in layer.on if m not in described))
             for layer in self.layers
         )
         declared = (*top, *(m for own in others for m in own), *self.requests)
+        # The sort is stable, so it only moves routing messages and optional messages to the end.
         return tuple(sorted(declared, key=lambda m: (m.optional, m.routing)))
 
     @cached_property
@@ -584,9 +601,10 @@ class ProtocolSpec:
 
     @cached_property
     def order_groups(self) -> list[int]:
-        """For each message kind, the index of the layer that handles it. It is used to classify reorderings.
+        """For each message kind, the number of its group. A reordering of two messages is classified by their groups.
 
-        All layers with publications or subscriptions form one group, NONE.
+        The group is the index of the layer that handles the message. All layers that handle publications or subscriptions
+        form a single group, NONE.
         """
         traffic = {m.type for m in self.messages if m.shape in ("publication", "subscription")}
         groups = {m: k if traffic.isdisjoint(x.on) else NONE for k, x in enumerate(self.layers) for m in x.on}
@@ -595,6 +613,7 @@ class ProtocolSpec:
     @cached_property
     def returned(self) -> list[int]:
         """For each message kind, the kind under which an unacknowledged message returns to its sender, or NONE."""
+        # `message_types` lists the classes with a rule in `Layer.back` a second time, after all ordinary kinds.
         first = len(self.messages)
         kinds = {message: first + k for k, message in enumerate(self.message_types[first:])}
         return [kinds.get(m.type, NONE) for m in self.messages]
@@ -608,14 +627,17 @@ class ProtocolSpec:
         return found
 
     def handler(self, kind: int) -> Handler:
-        """The rule for a kind of message."""
+        """Return the function that handles the message kind with this index in `message_types`.
+
+        The kinds beyond `messages` are unacknowledged messages that return to their sender, and use `Layer.back`.
+        """
         came_back = kind >= len(self.messages)
         rules = (layer.back if came_back else layer.on for layer in self.layers)
         return next(on[self.message_types[kind]] for on in rules if self.message_types[kind] in on)
 
     @cached_property
     def overlays(self) -> dict[str, dict[str, str]]:
-        """The fields that are drawn, as `key.field`."""
+        """The state fields that the web UI draws, such as {"tree": {"parent": "LAYER_KEY.FIELD"}}, from all layers."""
         return {
             name: {part: f"{layer.key}.{field}" for part, field in parts.items()}
             for layer in self.layers
@@ -670,7 +692,7 @@ class ProtocolSpec:
 
     @property
     def judged(self) -> tuple[Layer, ...]:
-        """The layers that bring a judge, bottom up."""
+        """The layers that have a judge, which compares their variables with the correct values, from the bottom up."""
         return tuple(layer for layer in self.layers if layer.judge is not None)
 
     def name_of(self, role: Role) -> str:
@@ -696,6 +718,7 @@ class Field(NamedTuple):
     def is_sparse(self) -> bool:
         """Whether the compiled engine stores only the entries that differ from the field's initial value."""
         kind = self.kind
+        # Sparse storage needs a single axis whose length is the same at all nodes, and one start value for all nodes.
         is_regular = len(self.axes) == 1 and self.axes[0] not in ("slot", "pos") and not kind.needs
         has_one_start = kind.start == NONE if isinstance(kind, Slot) else kind.start != "self"
         return kind.sparse and is_regular and has_one_start
@@ -703,9 +726,14 @@ class Field(NamedTuple):
 
 @cache
 def fields(declared: type) -> tuple[Field, ...]:
-    """The annotated fields of a state or message type, in order."""
+    """Return the name, axes and kind of each field of a state or message type, in order.
+
+    A field is annotated as `Annotated[type, axis, …, kind]`, where axes and kind are optional. Raises ProtocolBug for an
+    invalid type or default.
+    """
     found, defaults = [], getattr(declared, "_field_defaults", {})
     for name, hint in get_type_hints(declared, include_extras=True).items():
+        # `holds` is the Python type. `axes` gets the rest of the annotation, which may still end with the kind.
         holds, *axes = get_args(hint) if get_origin(hint) is Annotated else (hint,)
         has_kind = bool(axes) and isinstance(axes[-1], Kind)
         kind = axes.pop() if has_kind else _kind_of(declared, name, holds)
@@ -713,6 +741,7 @@ def fields(declared: type) -> tuple[Field, ...]:
             kind = _starting_at(defaults[name], f"{declared.__name__}.{name}", holds, kind, has_kind)
         if isinstance(kind, _OwnMetric):
             axes, kind = _as_metric(f"{declared.__name__}.{name}", holds, axes, kind)
+        # The type `Sparse` puts a marker before the axes. Move it into the kind.
         if axes[:1] == [_SPARSE]:
             axes, kind = axes[1:], replace(kind, sparse=True)
         found.append(Field(name, tuple(axes), kind))
@@ -720,17 +749,24 @@ def fields(declared: type) -> tuple[Field, ...]:
 
 
 def _as_metric(name: str, holds: Any, axes: list[Any], kind: Kind) -> tuple[list[Any], Kind]:
-    """Return the axes and the kind with which a metric's field is stored. Raises ProtocolBug for a wrong annotation."""
+    """Return the axes and the kind with which the field `name` of a `Count` or `Mean` metric is stored.
+
+    `holds` is the field's Python type. Raises ProtocolBug if that type is wrong, or the field has axes or a start value.
+    """
     is_mean = isinstance(kind, Mean)
     if axes or kind.start or holds not in ((Table[float],) if is_mean else (Column[int], Column[float])):
         example = 'Table[float], Mean("its title")' if is_mean else 'Column[int], Count("its title")'
         remedy = f"Write Annotated[{example}], without axes or a default"
         raise ProtocolBug(f"{name} cannot hold a {type(kind).__name__}", remedy=remedy)
+    # A mean has two entries per node: the sum of the observed values, and their number.
     return ["2"] if is_mean else [], replace(kind, start=0 if holds == Column[int] else 0.0)
 
 
 def _kind_of(declared: type, name: str, holds: Any) -> Kind:
-    """Return the default kind for a field whose annotation has no kind. Raises ProtocolBug for an unsupported type."""
+    """Return the default kind for the field `name` of the class `declared`, whose annotation has only the type `holds`.
+
+    An int gets the range from NONE to LARGEST, and a float is a time. Raises ProtocolBug for any other type.
+    """
     if holds is int and name in ("channel", "publication", "to"):  # the engine reads these of a message
         return {"channel": Int(name, 0, "channel"), "publication": Int(name, 0, 0), "to": NodeId(name)}[name]
     holds = _entry_type(holds)
@@ -747,18 +783,23 @@ def _entry_type(holds: Any) -> Any:
 
 
 def _starting_at(default: Any, name: str, holds: Any, kind: Kind, has_kind: bool) -> Kind:
-    """Return the field's kind with `default` as its value at power-on. Raises ProtocolBug if the default is invalid."""
+    """Return the field's kind with `default` as its value at power-on. Raises ProtocolBug if the default is invalid.
+
+    `holds` is the field's Python type, and `has_kind` says whether its annotation gives `kind` explicitly.
+    """
 
     def refusal(problem: str, remedy: str) -> ProtocolBug:
         return ProtocolBug(f"{name} has the default {default!r:.40}, {problem}", remedy=remedy)
 
     entries = _entries(default)
+    # A default that only repeats the kind's start changes nothing. Any other default must be a single repeated number.
     if all(isinstance(x, Real | str) and x == kind.start for x in entries):
         return kind
     if not all(isinstance(x, Real) and x == entries[0] for x in entries):
         remedy = "Give the number with which every entry starts, such as 0 or NONE, or remove the default"
         raise refusal("which is not a single number", remedy)
     value = entries[0]
+    # If `start` differs from the standard start of its kind, the author has set it, and it conflicts with the default.
     if kind.start != {"hops": "n", "node": NONE, "slot": NONE}.get(kind.name, 0):
         raise refusal(f"but its kind has start={kind.start!r}", "Remove either the default or `start`")
     is_float = isinstance(kind, Seconds) or isinstance(kind.start, float) or _entry_type(holds) is float
@@ -779,11 +820,16 @@ def _entries(default: Any) -> list[Any]:
 
 
 def _possible_starts(kind: Kind, has_kind: bool) -> tuple[float, float]:
-    """The least and the greatest value that fits a kind even in the smallest network."""
+    """Return the lowest and the highest value at power-on that is valid for this kind, even in a network of one node.
+
+    `has_kind` says whether the field's annotation gives the kind explicitly.
+    """
     if isinstance(kind, Seconds):
+        # A stopwatch stores its start time, which cannot lie after the start of the run.
         return -inf, 0 if isinstance(kind, Stopwatch) else inf
     if not has_kind or (isinstance(kind, Input) and kind.hi == Input.hi):  # the author has given no domain
         return -(1 << 63), (1 << 63) - 1
+    # A node may have no neighbours, so NONE is the only slot pointer that is always valid.
     return (NONE, NONE) if isinstance(kind, Slot) else (kind.lo, kind.top(Env(1, NONE, 1)))
 
 

@@ -50,6 +50,7 @@ class Moved:
         if self.modules:
             deprecated(module.__name__, ", ".join(self.modules))
         found: dict[str, Any] = {}
+        # If several modules define a name, the first module wins. Modules that they merely import are not copied.
         for target in reversed(self.modules):
             found |= {name: x for name, x in vars(import_module(target)).items() if not name.startswith("_")}
         found = {name: x for name, x in found.items() if not isinstance(x, ModuleType)}
@@ -57,7 +58,7 @@ class Moved:
         vars(module).update({name: _with_keywords(x, self.keywords) for name, x in found.items()})
 
         def moved_again(name: str) -> Any:
-            """Look up a name that has moved again, so that the new module itself only forwards it."""
+            """Look up a missing name through each target module's own `__getattr__`, which forwards names that left it."""
             for target in () if name.startswith("_") else self.modules:
                 if forward := vars(import_module(target)).get("__getattr__"):
                     with suppress(AttributeError):
@@ -82,6 +83,7 @@ class MovedModules:
     def find_spec(self, name: str, path: object = None, target: object = None) -> ModuleSpec | None:
         """Return the import spec of a moved module or of its old package; None for any other module."""
         is_package = any(old.startswith(f"{name}.") for old in self.moved)
+        # A subpackage that contained moved modules gets an empty stand-in. A top-level package never does.
         if name not in self.moved and not (is_package and "." in name):
             return None
         loader: Any = self.moved.get(name, Moved())
@@ -101,6 +103,7 @@ def _with_keywords(function: Any, keywords: Mapping[str, str]) -> Any:
     def forward(*args: Any, **given: Any) -> Any:
         return function(*args, **{keywords.get(name, name): value for name, value in given.items()})
 
+    # Make `inspect.signature` report the old argument names for the wrapper.
     parameters = [p.replace(name=old_names.get(p.name, p.name)) for p in now.parameters.values()]
     vars(forward)["__signature__"] = now.replace(parameters=parameters)
     return forward
@@ -125,7 +128,9 @@ def renamed_argument(old: str, new: str) -> Callable[[T], T]:
 
 def takes_old_arguments(declare: T) -> T:
     """Decorate a declaring class or function, such as `Layer`, so that it also accepts the arguments of version 1.0.0."""
+    # `own` is the number of leading arguments that are passed on unconverted: 1 for a class, and 0 for a function.
     name, own = declare.__name__, int(isinstance(declare, type))  # `self` or `cls` comes first
+    # A named tuple takes its arguments in `__new__`, and other classes in `__init__`.
     method = "__new__" if hasattr(declare, "_fields") else "__init__"
     current = getattr(declare, method) if own else declare
 
@@ -140,6 +145,7 @@ def takes_old_arguments(declare: T) -> T:
         )
         return current(*args[:own], **convert(*args[own:], **given))
 
+    # A class is patched in place, whereas a function is replaced by the wrapper.
     if own:
         setattr(declare, method, either)
     return declare if own else cast(T, either)

@@ -41,6 +41,7 @@ class EventQueue:
 
     def push(self, event: Event) -> None:
         """Add an event: to the heap `near` if its time bucket is already due, and otherwise to that bucket in `far`."""
+        # `event[0]` is the event's time, and `inverse` is the number of buckets per second.
         position = event[0] * self.inverse
         bucket = int(position) if position < LATEST else LATEST
         if bucket <= self.at:
@@ -48,6 +49,7 @@ class EventQueue:
         elif self.near:
             self.far[bucket].append(event)
         else:
+            # The queue is empty, so this event's bucket becomes the current bucket.
             self.at = bucket
             self.near.append(event)
 
@@ -61,6 +63,7 @@ class EventQueue:
     def refill(self) -> None:
         """Move the earliest time bucket of `far` into the heap `near`. Call this only when the heap is empty."""
         if self.far:
+            # `at` is the number of the current bucket. Trying the following bucket first avoids a search for the minimum.
             self.at += 1
             if self.at not in self.far:
                 self.at = min(self.far)

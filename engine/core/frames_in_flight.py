@@ -87,6 +87,7 @@ class FramesInFlight:
     def _take_signals(self, gain: Sequence[Sequence[tuple[int, float]]]) -> None:
         """Build the tables of links and signal powers. `gain[v]` lists (receiver, mW) for the frames of node v."""
         sim = self.sim
+        # Each added node gets an empty send queue: first frame, last frame, number of frames.
         while len(self.queue) < sim.n:
             self.queue.append([NONE, NONE, 0])
         self._signal_of: list[
@@ -97,15 +98,19 @@ class FramesInFlight:
         self.signal_mw: list[float] = []
         self.link: list[tuple[int, int]] = []
         self.mean_mw: list[float] = []
+        # Links are numbered node by node, so slot j of node v is link `offset[v] + j`.
         self.offset = offset = [0, *accumulate(map(len, sim.peers))]
         for v, peers in enumerate(sim.peers):
             levels = dict(gain[v]) if v < len(gain) else {}
+            # Each link is stored as (neighbour, index of the link in the opposite direction).
             self.link += [(w, offset[w] + slot) for w, slot in zip(peers, sim.reverse_slots[v], strict=True)]
             self.mean_mw += [levels.get(w, 0.0) for w in peers]
             self._signal_of.append(dict(zip(levels, count(len(self.signal_mw)), strict=False)))
+            # A signal is a (sender, receiver) pair with a power. Signals also reach nodes that are not neighbours.
             self.signal_to += levels
             self.signal_mw += levels.values()
             self.signals_at.append(len(self.signal_to))
+        # `medium.update_link` fills these three caches for each fading interval.
         self.link_mw = [0.0] * len(self.link)
         self.link_hazard = [0.0] * len(self.link)
         self.link_period = [NONE] * len(self.link)
@@ -116,6 +121,7 @@ class FramesInFlight:
         """Set new mean powers per link and per pair after nodes have moved. An unfair scheduler ignores them."""
         if self.mac[ORDER] == FIFO:
             self.mean_mw, self.signal_mw = mean_mw, signal_mw
+            # Invalidate everything that was computed from the old powers.
             self.link_period = [NONE] * len(mean_mw)
             self.probabilities = [(NONE, {})] * self.sim.n
             transmissions.clear_lists(self)
@@ -151,6 +157,7 @@ class FramesInFlight:
 
         `pair` encodes two nodes as one number, and `period` numbers the coherence intervals.
         """
+        # Hash the pair, and then the period. The top 8 bits of the 64-bit hash are the index.
         key = mix((self.fade_base + pair * GOLD) & MASK)
         return mix((key + (period + 1) * GOLD) & MASK) >> 56
 
@@ -161,18 +168,21 @@ class FramesInFlight:
         sim.seq += 1
 
     def count_transmission(self, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
-        """Add a transmission by v to its byte count, and to the busy time of v and its receivers.
+        """Add a transmission by node v to its byte count, and mark the radios of v and its receivers as busy.
 
-        The loop has the effect of `occupy`, but is faster for an idle radio.
+        The transmission lasts from `begin` to `end`. For an ACK, `begin` may be later than `now`. The loop has the effect
+        of `meter.occupy`, but is faster for an idle radio.
         """
         sim = self.sim
         radio_s, early = sim.radio_s, begin > now
         until, pause_begin, pause_end = radio_s[BUSY_UNTIL], radio_s[PAUSE_BEGIN], radio_s[PAUSE_END]
+        # The message kind selects the row of `traffic`: control overhead or publications.
         sim.traffic[sim.sizes[kind][0]][v] += bits // BYTE
         for w in (v, *sim.receiver_nodes[v]):
             if until[w] > begin:
                 occupy(radio_s, w, now, begin, end)
             elif early:
+                # The radio stays idle until `begin`. Remember that gap, because another frame may still use it.
                 pause_begin[w], pause_end[w], until[w] = until[w], begin, end
             else:
                 until[w] = end
@@ -184,7 +194,10 @@ class FramesInFlight:
         self.free.append(x)
 
     def report_loss(self, x: int) -> None:
-        """Record that none of its receivers got frame x."""
+        """Record a drop of frame x for each addressee: all neighbours in reach if its slot is NONE, or else one neighbour.
+
+        A lost unicast message is also returned to its sender, if the protocol has a rule for that.
+        """
         frame, sim = self.frames[x], self.sim
         v, j, reason = frame[M_NODE], frame[M_SLOT], frame[M_REASON]
         if sim.observing:
@@ -203,9 +216,11 @@ class FramesInFlight:
             self.sim.frames_in_flight.append(event)
             return
         t = self.sim.now
+        # FIFO means a shared medium with a MAC protocol. Any other order means an unfair scheduler.
         if self.mac[ORDER] == FIFO:
             self.rules.enqueue(self, self._frame(seq, v, j, kind, m), t)
             return
+        # The slot NONE is a broadcast, which gets one frame for each neighbour in reach.
         for slot in self.sim.in_reach[v] if j == NONE else (j,):
             x = self._frame(seq, v, slot, kind, m)
             self.frames[x][M_STATE] = DELAYED
@@ -230,6 +245,7 @@ class FramesInFlight:
             self.messages.append(None)
         x = self.free.pop()
         bits = BYTE * self.sim.frame_bytes(kind, m)
+        # The columns are those of `engine.core.medium`, from M_NODE to M_NEXT. The zeros are its counters and flags.
         self.frames[x] = [v, j, kind, bits, seq, UNUSED, 0, 0, 0, 0, NONE, NONE]
         self.messages[x] = m
         return x
@@ -241,11 +257,13 @@ class FramesInFlight:
         """
         if transmissions.lacks_room(self):
             self._set(transmissions.enlarged(self))
+        # `rules` is the module with the MAC protocol. Its step returns 0 unless the frame's transmission has ended.
         rules = self.rules
         if not rules.continue_frame(self, x, t):
             if self.frames[x][M_STATE] == ON_AIR:
                 self._record_airborne(x, t, t + rules.bits_on_air(self, x) * self.radio[medium.BIT_S])
             return 0
+        # The transmission has ended. Find the receivers, let the MAC finish the frame, and call the handlers.
         sim, frame = self.sim, self.frames[x]
         v, j, kind, seq, m = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ], self.messages[x]
         sim.cause = seq
@@ -273,6 +291,7 @@ class FramesInFlight:
         delayed, again = frame[M_STATE] == DELAYED, frame[M_RECEIVED] == 1
         # `awaited`: the sender waits for an ACK. `again`: the receiver already has an earlier copy.
         awaited = not delayed and j != NONE and self.mac[medium.ACKS] == 1
+        # `gate` has each node's flags for the neighbours that it listens to, or is None if this message is not filtered.
         gate, heard, offset, back = sim.gates[kind], 0, self.offset[v], sim.reverse_slots[v]
         reached: list[tuple[int, int]] = []
         if sim.observing and not awaited:
@@ -284,6 +303,7 @@ class FramesInFlight:
                 reason = frame_loss(self, x, w, offset + slot, t)
             if awaited:
                 heard = int(reason == NONE)
+                # A repeated copy is not delivered twice. A lost copy is not yet a drop, because the sender may retry.
                 if again or not heard:
                     frame[M_REASON] = reason
                     break
@@ -308,6 +328,7 @@ class FramesInFlight:
         sim, gate, chance, period = self.sim, self.sim.gates[kind], self.chance, medium.fading_period(self, t)
         words = sim.digest.words if sim.observing else []
         known, by_size = self.probabilities[v]
+        # The reception probabilities of v's links are cached by frame size, and are valid for the fading interval `known`.
         if known != period:
             known, by_size = self.probabilities[v] = period, {}
         if (probabilities := by_size.get(bits)) is None:
@@ -319,6 +340,7 @@ class FramesInFlight:
         for receiver, probability in zip(sim.receivers[v], probabilities, strict=True):
             w, i = receiver
             if probability == ALWAYS or (probability != NEVER and chance(v) < probability):
+                # The frame has arrived, but node w accepts it only if its gate flag for the sender's slot i is set.
                 if gate is None or gate[w][i]:
                     reached.append(receiver)
                     words.append(w)
@@ -335,6 +357,7 @@ class FramesInFlight:
         """
         if self.link_period[e] != period:
             medium.update_link(self, v, self.link[e][0], e, period)
+        # The hazard is -ln(probability that no bit is wrong), so the hazards of the bits add up.
         hazard = self.link_hazard[e] * bits
         if self.link_mw[e] < self.radio[medium.SENSITIVITY] or hazard >= MAX_HAZARD:
             return NEVER
@@ -372,6 +395,7 @@ class FramesInFlight:
         self.free = []
         self._take_air(saved)
         kinds = [m.type for m in self.sim.spec.messages]
+        # Rebuild each message from its saved fields. A list field was a tuple before it was saved.
         self.messages = [
             kinds[frame[M_KIND]](*(tuple(x) if isinstance(x, list) else x for x in m))
             for frame, m in zip(self.frames, saved["messages"], strict=True)
@@ -404,12 +428,14 @@ def plain(
     rows = []
     for x in used:
         row = frames[x][:FRAME_WIDTH]
+        # M_NEXT points to the next frame in the queue. A cancelled frame has left its queue, so its pointer is stale.
         row[M_NEXT] = number[row[M_NEXT]] if row[M_STATE] != CANCELLED else NONE
         rows.append(row)
     kept = {
         "frames": rows,
         "start_s": [start_s[x] if frames[x][M_STATE] == ON_AIR else 0.0 for x in used],
         "messages": [messages[x] for x in used],
+        # Each node's queue is (first frame, last frame, number of frames).
         "queue": [[number[a], number[b], count] if count else [NONE, NONE, 0] for a, b, count in queue],
         **air,
         "link_period": link_period,

@@ -37,6 +37,7 @@ class HeldCopies:
         entry = copy.seq, copy.due
         insort(self.copies, copy)
         insort(self._entries_like(copy), entry)
+        # Index the copy twice for `note_arrival`: for overtaking by any message (None), and by a message of its own layer.
         for group in (None, self._spec.order_groups[copy.kind]):
             heappush(self._not_overtaken.setdefault((copy.sender, copy.receiver, group), []), entry)
 
@@ -61,6 +62,7 @@ class HeldCopies:
         """
         for group, mark in ((None, ACROSS_LAYERS), (self._spec.order_groups[kind], WITHIN_LAYER)):
             waiting = self._not_overtaken.get((v, w, group))
+            # `waiting` is a heap of (sequence number, due time), so this pops all copies that were sent before the frame.
             while waiting and waiting[0][0] < seq:
                 for k in self._places(v, w, heappop(waiting)):
                     self.copies[k] = self.copies[k]._replace(overtaken=max(mark, self.copies[k].overtaken))
@@ -72,6 +74,7 @@ class HeldCopies:
     def _places(self, v: int, w: int, entry: _Entry) -> range:
         """Return the indices in `copies` that match an entry for the hop from v to w; empty if the copy is gone."""
         seq, due = entry
+        # `copies` is sorted by (due, seq, sender, receiver), so the matching copies are adjacent.
         return range(
             bisect_left(self.copies, (due, seq, v, w)), bisect_left(self.copies, (due, seq, v, w + 1))
         )

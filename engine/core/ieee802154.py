@@ -166,9 +166,11 @@ def sleep(net: Any, x: int, t: float) -> None:
     if net.mac[ACKS] == 0:
         net.call_at(x, radio[CCA_END])
         return
+    # `received` is the earliest time at which a reception can end: that of the current frame, or of an empty frame.
     received = radio[IDLE_AT] if radio[IDLE_AT] >= t else t + net.mac[OVERHEAD_BITS] * net.radio[BIT_S]
     if radio[SINCE] > t - SAME_MOMENT_S:  # a stronger and shorter frame may still replace it
         received = t
+    # `answered` is when the node would have switched to sending, sent the ACK, and switched back.
     answered = received + 2.0 * net.radio[TURNAROUND_S] + net.radio[ACK_S]
     net.call_at(x, min(radio[CCA_END], answered))
 
@@ -193,6 +195,7 @@ def continue_frame(net: Any, x: int, t: float) -> int:
         retry(net, x, t)
     elif state == CANCELLED:
         net.free_frame(x)
+    # Only the state ON_AIR remains, so a transmission of the frame or of a fragment has just ended.
     elif is_last_fragment(net, x):
         return ENDED
     else:
@@ -231,8 +234,10 @@ def channel_busy(net: Any, v: int, t: float) -> bool:
     """
     radio, start = net.transceiver[v], t - CCA * net.radio[BIT_S]
     end = t - SAME_MOMENT_S
+    # The radio is occupied from SINCE until IDLE_AT by the frame that it has locked on to.
     if radio[SINCE] <= end < radio[IDLE_AT]:
         return True
+    # `net.nearby` gets the transmissions of other nodes, the latest first, so the loop can stop at the first old one.
     count = find_nearby(net, v, v, start)
     for k in range(count):
         begin = net.tx_time[net.nearby[k]][BEGIN]
@@ -244,8 +249,12 @@ def channel_busy(net: Any, v: int, t: float) -> bool:
 
 
 def turn_around(net: Any, x: int, v: int, t: float, sending_s: float) -> None:
-    """Switch v's radio from receiving to sending, for frame x or its ACK. It needs the same time to switch back."""
+    """Switch node v's radio from receiving to sending, and schedule the transmission of frame x or its ACK.
+
+    The transmission lasts `sending_s` seconds. Switching back takes as long as switching to sending.
+    """
     radio, begin = net.transceiver[v], t + net.radio[TURNAROUND_S]
+    # Sending aborts the frame that the node is receiving, and its own channel assessment.
     radio[FOLLOWED], radio[POWER], radio[CCA_END] = float(NONE), 0.0, float(NONE)
     radio[IDLE_AT] = begin + sending_s + net.radio[TURNAROUND_S]
     radio[READY_AT] = max(radio[READY_AT], radio[IDLE_AT])
@@ -256,8 +265,10 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
     """Start v's transmission of frame x or its ACK. Idle receivers lock on to it if its signal is strong enough."""
     transmit(net, x, v, bits, t, t, end)
     net.call_at(x, end)
+    # `alone` means that no other node is sending, so that interference need not be computed.
     period, alone = fading_period(net, t), not others_send(net, v, t, t)
     weakest = FOLLOW_RATIO * net.radio[NOISE]
+    # `find_listeners` fills `net.reached` with the indices of v's signals. `mw` is the faded power at receiver w.
     for k in range(find_listeners(net, v, t, weakest)):
         w = net.signal_to[net.reached[k]]
         mw = net.signal_mw[net.reached[k]] * fading(net, v, w, period)
@@ -270,6 +281,7 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
         elif alone:
             follows = True
         else:
+            # The signal must exceed FOLLOW_RATIO times the sum of noise and interference.
             others = nearby_power(net, w, find_nearby(net, w, v, t), t - SAME_MOMENT_S, t)
             follows = mw > weakest + FOLLOW_RATIO * others
         if follows and net.alive[w]:
@@ -283,9 +295,11 @@ def find_listeners(net: Any, v: int, t: float, weakest: float) -> int:
     """
     reached, signal_mw, count, left = net.reached, net.signal_mw, 0, 0
     least = weakest if net.radio[COHERENCE_S] == 0.0 else -1.0  # fading may strengthen any signal
+    # First pass: keep the strong signals. Each signal is written, but `count` advances only if the signal is kept.
     for signal in range(net.signals_at[v], net.signals_at[v + 1]):
         reached[count] = signal
         count += signal_mw[signal] > least  # without a branch, which the processor could not predict
+    # Second pass, in place: keep the receivers that are idle, or that locked on to another frame at this very moment.
     for k in range(count):
         radio = net.transceiver[net.signal_to[reached[k]]]
         reached[left] = reached[k]
@@ -294,7 +308,11 @@ def find_listeners(net: Any, v: int, t: float, weakest: float) -> int:
 
 
 def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
-    """Complete frame x, or wait for its ACK if it is a unicast. `heard` is 1 if the receiver got the frame, else 0."""
+    """Handle the end of frame x's transmission over link e: complete the frame, or start the ACK exchange of a unicast.
+
+    `heard` is 1 if the receiver got the frame, which then turns around to send the ACK. Otherwise it is 0, and the sender
+    waits for its timeout.
+    """
     frame = net.frames[x]
     if frame[M_SLOT] == NONE or net.mac[ACKS] == 0:
         complete(net, x, t)
@@ -332,6 +350,7 @@ def send_ack(net: Any, x: int, t: float) -> None:
     """Let the receiver of frame x transmit its ACK, without CCA. A receiver that has failed sends nothing."""
     w = int(net.transceiver[net.frames[x][M_NODE]][ANSWERER])
     net.frames[x][M_STATE] = ACK_ON_AIR
+    # POWER is NONE if the receiver has failed since it got the frame.
     if net.transceiver[w][POWER] != NONE:
         send(net, x, w, net.mac[ACK_BITS], t, t + net.radio[ACK_S])
     else:
@@ -342,12 +361,15 @@ def check_ack(net: Any, x: int, t: float) -> None:
     """Handle the end of frame x's ACK: complete the frame if the ACK arrived, and otherwise wait for the timeout."""
     frame = net.frames[x]
     v = frame[M_NODE]
+    # e is the link over which the frame was sent, and w is the node that owes the ACK.
     e, w = net.offset[v] + frame[M_SLOT], int(net.transceiver[v][ANSWERER])
     if net.link[e][L_NODE] != w:  # it has moved away
         reason = net.link_loss(e, v)
+    # POWER is NONE if w has failed since it got the frame.
     elif net.transceiver[w][POWER] == NONE:
         reason = DEAD_NODE
     else:
+        # The ACK must survive both the faults of the reverse link, and noise and interference.
         reason = net.link_loss(net.link[e][L_BACK], w)
         if reason == NONE:
             reason = reception_loss(net, w, v, net.link[e][L_BACK], t, net.mac[ACK_BITS])
@@ -389,9 +411,12 @@ def reception_loss(net: Any, v: int, w: int, e: int, end: float, bits: int) -> i
     signal, hazard = net.link_mw[e], net.link_hazard[e] * bits
     if signal <= FOLLOW_RATIO * net.radio[NOISE]:
         return FADING
+    # If w did not stay locked on to this frame, it is lost for certain, and `draw_loss` only classifies the loss.
     if radio[FOLLOWED] != v or radio[IDLE_AT] != end:
         reason = draw_loss(net, v, e, bits, MAX_HAZARD)
+        # POWER is NONE if w missed the frame because it had failed.
         return DEAD_NODE if reason == COLLISION and radio[POWER] == NONE else reason
+    # `hazard`, -ln(probability of no bit error), is recomputed if other transmissions overlapped the frame.
     count = find_nearby(net, w, v, radio[SINCE])
     if count > 0:
         hazard = hazard_among_others(net, w, count, signal, radio[SINCE], end)
@@ -405,6 +430,7 @@ def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: floa
     As in ns-3, a stretch of time ends only where another frame begins, and has the interference of its last moment.
     """
     t, total = begin, 0.0
+    # Visit the interferers that began during the frame, the earliest first. The final k = -1 covers the rest of the frame.
     for k in range(find_later(net, count, begin + SAME_MOMENT_S) - 1, -2, -1):
         until = end if k < 0 else net.tx_time[net.nearby[k]][BEGIN]
         if until > t + SAME_MOMENT_S:
@@ -429,9 +455,11 @@ def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
     fragment = int(net.transceiver[v][FRAGMENT])
     if fragment > 0:
         signal = net.signal_index(v, w)
+        # `reassembly` has the number of fragments that w has received, or ~reason (negative) once it has missed one.
         received = 0 if signal == NONE else net.reassembly[signal]
         if received < 0:
             return ~received
+        # Fragments are counted only without ACKs, because with ACKs the sender continues only after each has arrived.
         if received != fragment and (frame[M_SLOT] == NONE or net.mac[ACKS] == 0):
             return FADING  # it was out of reach
     return reception_loss(net, v, w, e, t, bits_on_air(net, x))
@@ -445,8 +473,11 @@ def end_fragment(net: Any, x: int, t: float) -> None:
     """
     frame = net.frames[x]
     v, j = frame[M_NODE], frame[M_SLOT]
+    # The addressed links are all links of v for a broadcast (j is NONE), and otherwise only the link in slot j.
     first, last = net.offset[v] + max(0, j), net.offset[v + 1] if j == NONE else net.offset[v] + j + 1
+    # `awaited` means that the sender waits for an ACK.
     awaited, heard = j != NONE and net.mac[ACKS] == 1, 0
+    # The first fragment of a message resets the counts of all receivers.
     if net.transceiver[v][FRAGMENT] == 0.0:
         for signal in range(net.signals_at[v], net.signals_at[v + 1]):
             net.reassembly[signal] = 0
@@ -473,7 +504,9 @@ def switch_off(net: Any, w: int) -> None:
     radio = net.transceiver[w]
     if radio[FOLLOWED] != NONE:
         radio[IDLE_AT] = 0.0
+    # A POWER of NONE marks the radio as failed.
     radio[FOLLOWED], radio[POWER] = float(NONE), float(NONE)
+    # Mark w's reassembly as failed for each neighbour that is partway through a fragmented message.
     for e in range(net.offset[w], net.offset[w + 1]):
         v = net.link[e][L_NODE]
         if net.transceiver[v][FRAGMENT] > 0.0:
@@ -500,7 +533,11 @@ def plain(net: Any) -> dict[str, Any]:
 def tables(
     saved: dict[str, Any], signals_at: Sequence[int], signal_to: Sequence[int]
 ) -> dict[str, list[Any]]:
-    """Rebuild the tables of `net` from the result of `plain`, which may have fewer nodes or other signals."""
+    """Rebuild the tables `transceiver` and `reassembly` of `net` from `saved`, the result of `plain`.
+
+    The network may have changed since. Node v's signals have the indices from `signals_at[v]` to before
+    `signals_at[v + 1]`, and `signal_to` has the receiver of each. Added nodes get a transceiver in its state at power-on.
+    """
     radios, reassembly = saved.get("transceiver", []), [0] * len(signal_to)
     for v, w, entry in saved.get("reassembly", []):
         for signal in range(signals_at[v], signals_at[v + 1]):

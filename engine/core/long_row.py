@@ -29,6 +29,7 @@ class LongRows(list["LongRow"]):
 
     def add(self, j: int, size: int, start: Any) -> None:
         """Insert a row of `size` entries with the value `start` before row j. The row gets the next unused row number."""
+        # `first` is a row's number, shifted left by PLACE bits. Existing rows keep their numbers, and thus their entries.
         self.insert(
             j, LongRow(self, 1 + max((row.first >> PLACE for row in self), default=NONE), size, start)
         )
@@ -55,6 +56,7 @@ class LongRows(list["LongRow"]):
         self.stored.clear()
         self.read.clear()
         self.changes += 1
+        # No value is drawn here. Each row notes its offset in the random stream, from which a read computes the value.
         self.drawn, before = (stream.key, low, count), stream.drawn
         for row in self:
             row.before = before
@@ -75,6 +77,7 @@ class LongRows(list["LongRow"]):
         """The rows that `as_plain` saved."""
         _, drawn, rows, places, values = saved
         made = cls((), NONE)
+        # `rows` is a flat list with four numbers for each row.
         for first, size, start, before in zip(*(rows[k::4] for k in range(4)), strict=True):
             row = LongRow(made, first >> PLACE, size, start)
             row.before = before
@@ -101,6 +104,7 @@ class LongRow:
 
     def __getitem__(self, i: int) -> Any:
         """Return entry i: the value written to it, else a random value if the row is corrupted, else `start`."""
+        # `place` is the entry's key in the dictionaries `stored` (written values) and `read` (cached random values).
         rows, place = self.rows, self.first + i
         found = rows.stored.get(place)
         if found is None:
@@ -111,6 +115,7 @@ class LongRow:
             raise IndexError(i)
         if self.before == NONE:
             return self.start
+        # Compute the value that `Stream.below` would have drawn for this entry during the corruption, and cache it.
         key, low, count = rows.drawn
         found = rows.read[place] = low + (mix((key + (self.before + i + 1) * GOLD) & MASK) * count >> 64)
         return found
@@ -123,6 +128,7 @@ class LongRow:
 
     def lengthen(self, size: int, start: Any) -> None:
         """Append the value `start` until the row has `size` entries."""
+        # The added entries must be stored only if an unwritten entry would not read as `start` anyway.
         if self.before != NONE or start != self.start:
             self.rows.stored.update((self.first + i, start) for i in range(self.size, size))
         self.size = max(self.size, size)

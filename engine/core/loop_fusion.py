@@ -68,15 +68,18 @@ def _fused(handler: Callable[..., None]) -> Fused:
     if [_content(c) for c in again] != [_content(code)]:
         raise _Unfit
     st, net, v, j, m = code.co_varnames[:5]
+    # Count the assignments to each local. A handler must not assign to a parameter, or use the syntax in UNFIT.
     stored = Counter(x.id for x in ast.walk(rule) if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store))
     if stored.keys() & {st, net, v, j, m} or any(isinstance(x, UNFIT) for x in ast.walk(rule)):
         raise _Unfit
+    # This raises _Unfit if a local could carry a value from one receiver to the next.
     _assigned(rule.body, frozenset(), frozenset(stored), inner=False)
 
     # Wrap the body in a loop over the receivers, and move the expressions that are equal for all before the loop.
     constants = _Constants(st, net, m, {name for name, times in stored.items() if times == 1})
     loop = ast.parse(f"for {v}, {j} in 0: 0").body[0]
     assert isinstance(loop, ast.For)
+    # This parameter name has spaces, so it cannot clash with a name in the handler.
     loop.iter = ast.Name("receivers of the frame", ast.Load())
     loop.body = [constants.visit(statement) for statement in rule.body]
     assignments = [
@@ -103,8 +106,8 @@ def _content(code: CodeType) -> tuple[Any, ...]:
 def _assigned(body: Sequence[ast.stmt], known: Names, local: Names, *, inner: bool) -> Names:
     """Return which `local` variables are certainly assigned after `body`, if those in `known` were assigned before.
 
-    If `body` never reaches its end, return all locals. Raises _Unfit if it reads any other local, has a `return` within a
-    loop, or has a kind of statement that is not listed here.
+    `inner` means that `body` is inside a loop. If `body` never reaches its end, return all locals. Raises _Unfit if it
+    reads a local that may be unassigned, has a `return` within a loop, or has a kind of statement that is not listed here.
     """
     for statement in body:
         match statement:
@@ -113,6 +116,7 @@ def _assigned(body: Sequence[ast.stmt], known: Names, local: Names, *, inner: bo
                 known = _assigned(then, known, local, inner=inner) & _assigned(
                     otherwise, known, local, inner=inner
                 )
+            # A loop may run zero times, so its body is checked, but its assignments are not added to `known`.
             case ast.For(target, source, then, otherwise):
                 _read(source, known, local)
                 _assigned(then, known | _read(target, known, local), local, inner=True)
@@ -162,6 +166,7 @@ class _Constants(ast.NodeTransformer):
             case ast.Attribute(ast.Name(self.st | self.m as name), field, ast.Load()):
                 return f"{name}.{field}"
             case ast.Attribute(value, field, ast.Load()):
+                # A field of a layer, such as `st.tree.heard`, is constant too. Deeper attributes are not.
                 layer = self.constant(value)
                 inside = layer is not None and layer.startswith(f"{self.st}.") and layer.count(".") == 1
                 return f"{layer}.{field}" if inside else None
@@ -189,6 +194,7 @@ class _Constants(ast.NodeTransformer):
                 pairs = [(left, right)]
             case _:
                 pairs = []
+        # `rest` gets the (target, value) pairs that stay. Only a name that is assigned exactly once can be an alias.
         rest = []
         for left, right in pairs:
             text = self.constant(right)

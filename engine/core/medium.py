@@ -121,6 +121,7 @@ class Medium(NamedTuple):
 def join_queue(net: Any, x: int) -> bool:
     """Append frame x to its node's queue, or drop it if the queue is full. Return whether it is now first in the queue."""
     frame = net.frames[x]
+    # A queue is a linked list: it has its first and last frame, and each frame points to the next with M_NEXT.
     queue = net.queue[frame[M_NODE]]
     frame[M_NEXT] = NONE
     if queue[Q_COUNT] >= net.mac[QUEUE_SIZE]:
@@ -205,6 +206,7 @@ def try_to_send(net: Any, x: int, t: float) -> None:
             frame[M_REASON] = BUSY
             give_up(net, x, t)
         else:
+            # The random backoff grows linearly with the number of times that the channel was busy.
             net.call_at(x, t + net.radio[BACKOFF_S] * frame[M_BACKOFFS] * net.chance(v))
     else:
         end = t + frame[M_BITS] * net.radio[BIT_S]
@@ -220,6 +222,7 @@ def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
     `heard` is 1 if the receiver got the frame, and then the ACK is transmitted; otherwise it is 0.
     """
     frame = net.frames[x]
+    # A frame that an unfair scheduler has delayed is in no queue.
     if frame[M_STATE] == DELAYED:
         net.free_frame(x)
     elif frame[M_SLOT] == NONE or net.mac[ACKS] == 0:
@@ -238,6 +241,7 @@ def check_ack(net: Any, x: int, t: float) -> None:
     """Handle the end of the wait for frame x's ACK: complete the frame if the ACK arrived, else retry or give up."""
     frame = net.frames[x]
     v = frame[M_NODE]
+    # The receiver has sent an ACK only if it heard the frame, and the ACK may itself be lost on the reverse link.
     if frame[M_HEARD] == 1:
         e = net.offset[v] + frame[M_SLOT]
         w, back = net.link[e][L_NODE], net.link[e][L_BACK]
@@ -272,6 +276,7 @@ def bits_on_air(net: Any, x: int) -> int:
 
 def channel_busy(net: Any, v: int, t: float) -> bool:
     """Whether node v sends, or receives more power than its carrier sense tolerates."""
+    # `net.nearby` gets the ongoing transmissions that v sends or hears.
     count = find_nearby(net, v, NONE, t)
     for k in range(count):
         if net.tx_node[net.nearby[k]] == v:
@@ -287,11 +292,13 @@ def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
 
 def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, bits: int) -> int:
     """Return why w, at the other end of link e, missed v's transmission from `begin` to `end`; NONE if it arrived."""
+    # The link's power and bit error rate are cached for one fading interval.
     period = fading_period(net, end)
     if net.link_period[e] != period:
         update_link(net, v, w, e, period)
     if not others_send(net, v, begin, end):
         return draw_loss(net, v, e, bits, net.link_hazard[e] * bits)
+    # `net.nearby` gets the other transmissions that w sends or hears. A node that sends cannot receive.
     count = find_nearby(net, w, v, begin)
     for k in range(count):
         if net.tx_node[net.nearby[k]] == w and net.tx_time[net.nearby[k]][BEGIN] < end:
@@ -318,6 +325,7 @@ def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:
 
     The power of the link must be up to date (see `update_link`).
     """
+    # `quiet_hazard` is the hazard that the frame would have without interference.
     quiet_hazard = net.link_hazard[e] * bits
     if net.link_mw[e] < net.radio[SENSITIVITY] or quiet_hazard >= MAX_HAZARD:
         return FADING
@@ -334,6 +342,7 @@ def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:
 def nearby_power(net: Any, w: int, count: int, begun: float, t: float) -> float:
     """Return the total power at w at time t of the first `count` transmissions in `net.nearby` that began by `begun`."""
     total, nearby, nearby_mw, tx_time = 0.0, net.nearby, net.nearby_mw, net.tx_time
+    # Without fading, the mean powers are summed. Multiplying by the condition avoids an unpredictable branch.
     if net.radio[COHERENCE_S] == 0.0:
         for k in range(count - 1, -1, -1):
             times = tx_time[nearby[k]]
@@ -355,6 +364,7 @@ def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: floa
     """
     t, total = begin, 0.0
     while t < end:
+        # The interval lasts `until` the next interferer begins or ends. `noise` includes the power of those on the air.
         until, noise, period = end, net.radio[NOISE], fading_period(net, t)
         for k in range(count - 1, -1, -1):
             times = net.tx_time[net.nearby[k]]
@@ -387,6 +397,7 @@ def fading(net: Any, v: int, w: int, period: int) -> float:
     """Return the factor by which fading scales the power between nodes v and w during the interval `period`."""
     if net.radio[COHERENCE_S] == 0.0:
         return 1.0
+    # The two nodes are packed into one number, the smaller first, so both directions fade alike.
     return net.fades[net.fade_index(min(v, w) << PAIR_BITS | max(v, w), period)]
 
 
@@ -418,10 +429,13 @@ def scheduler_delay_s(net: Any, v: int, e: int, t: float) -> float:
         window = (longest - shortest) / 2.0
         if window == 0.0:
             return shortest
+        # The delay is twice the time left in the current window, which reverses the order of the frames within it.
         return shortest + 2.0 * ((int(t / window) + 1) * window - t)
     if order == SLOW_LINKS:
         w = net.link[e][L_NODE]
+        # One bit of a hash of the two nodes decides whether their link is slow.
         return longest if net.fade_index(min(v, w) << PAIR_BITS | max(v, w), 0) & 1 else shortest
+    # STALE: there is no fading, so `link_period` is reused as a flag that alternates between 1 and 0 with each frame.
     net.link_period[e] = 1 - max(0, net.link_period[e])
     return longest if net.link_period[e] == 1 else shortest
 

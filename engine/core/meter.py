@@ -40,6 +40,7 @@ class Meter(NamedTuple):
     def starting(cls, t: float, alive: list[bool]) -> "Meter":
         """A meter that counts from time t on."""
         radio_s = [[0.0] * len(alive) for _ in range(RADIO_ROWS)]
+        # SWITCHED sums the off times minus the on times, so a live node counts as switched on at time t.
         radio_s[SWITCHED] = [0.0 - t * on for on in alive]
         return cls([[0] * len(alive) for _ in range(TRAFFIC_ROWS)], radio_s)
 
@@ -68,6 +69,7 @@ def frame_sizes(
     overhead, field, payload = part_sizes(medium)
     sizes = []
     for m in spec.messages:
+        # Each integer field takes `field` bytes, and only a message that carries a publication has a payload.
         carries = m.shape == "publication"
         content = 0 if issubclass(m.type, Packed) else field * len(int_fields(m.type)) + payload * carries
         if m.routing:
@@ -83,6 +85,7 @@ def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
     """
     if v != w:
         net.traffic[row][v] += size
+        # Marking the bytes as settled keeps `settle` from adding them to v's radio neighbours.
         net.traffic[SETTLED][v] += size
         if net.alive[w]:
             net.traffic[HEARD][w] += size
@@ -98,6 +101,7 @@ def occupy(radio_s: Any, w: int, now: float, begin: float, end: float) -> None:
     if until > begin:
         overlap = min(until, end) - begin
         if radio_s[PAUSE_END][w] > begin:
+            # `silent` is the part of this frame that falls into the idle gap.
             silent = min(end, radio_s[PAUSE_END][w]) - max(begin, radio_s[PAUSE_BEGIN][w])
             if silent > 0.0:
                 overlap -= silent

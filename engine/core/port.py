@@ -38,6 +38,7 @@ class Port:
             raise self._bug(f"{name} is sent to slot {j} of a node with {len(sim.peers[v])} neighbours")
         sim.counts[kind] += 1
         sim.sent_by[v] += 1
+        # `row` selects the byte counter (control overhead or publications). Each entry of a list field adds `entry` bytes.
         row, size, entry = sim.sizes[kind]
         if sim.listed[kind]:
             if sim.packed[kind]:
@@ -47,11 +48,13 @@ class Port:
                 size += entry * m.size
         if j < -1:
             count_access(sim, v, access_slot(j), row, size)
+        # A shared medium counts the bytes later, when the frame goes on the air.
         elif not sim.shares_medium:
             sim.traffic[row][v] += size
         seq = sim.seq
         sim.seq = seq + 1
         if sim.observing:
+            # The digest gets the time in nanoseconds, the sender, the slot, the kind, and all numbers in the message.
             words = sim.digest.words
             words += (int(sim.now * 1e9), v, j, kind)
             if sim.listed[kind]:
@@ -76,6 +79,7 @@ class Port:
         """Send a message one hop further towards `m.to`. The engine calls this at each node of the route."""
         sim = self._sim
         kind, j = sim.kinds[type(m)], sim.underlay.next_slot(v, m.to)
+        # -1 means that there is no route. Lower slots are links between a client and its router.
         if j == -1:
             sim.record_drop(sim.now, sim.seq, v, kind, m.to, DEAD_LINK)
             return
@@ -96,6 +100,7 @@ class Port:
         """Send to the node itself, `delay` seconds from now."""
         sim = self._sim
         kind = sim.kinds[type(m)]
+        # The negated comparison also rejects NaN.
         if not delay >= 0.0:
             raise self._bug(f"{sim.spec.messages[kind].name} is sent to the past")
         if sim.listed[kind]:
@@ -157,6 +162,7 @@ class Port:
 
     def note_hops(self, v: int, publication: int, hops: int) -> None:
         """Record the hop count of the copy of a publication that node v is about to deliver."""
+        # A count from UNTRACED on means that the route of this copy is unknown.
         if self._sim.observing and hops < UNTRACED:
             self._sim.delivered_hops.setdefault((v, publication), hops)
 

@@ -37,6 +37,7 @@ def log(x: float) -> float:
     r = z * (2.0 / 9.0 + z * (2.0 / 11.0 + z * (2.0 / 13.0 + r)))
     r = z * (2.0 / 3.0 + z * (2.0 / 5.0 + z * (2.0 / 7.0 + r)))
     half = 0.5 * f * f
+    # Return k·ln 2 + log(1 + f). The small terms are summed first, to limit rounding errors.
     return k * LN2_HIGH - ((half - (s * (half + r) + k * LN2_LOW)) - f)
 
 
@@ -46,6 +47,7 @@ def exp(x: float) -> float:
         return INFINITY
     if x < -745.1332191019412:
         return 0.0
+    # Split x into k·ln 2 + r with a small r, so that e^x = 2^k·e^r. ln 2 has a high and a low part for precision.
     k = int(x / LN2_HIGH + (0.5 if x >= 0.0 else -0.5))
     high, low = x - k * LN2_HIGH, k * LN2_LOW
     r = high - low

@@ -105,13 +105,16 @@ class Streams:
             return rows[v].pop()
         import numpy as np
 
+        # `begin` is the first node of v's block. The batch size `count` grows with the numbers that v has used.
         begin = v - v % NODES_PER_BATCH
         count = min(max(FIRST_BATCH, computed[v]), LARGEST_BATCH)
         few = [w for w in range(begin, min(begin + NODES_PER_BATCH, len(rows))) if len(rows[w]) < count // 2]
+        # Build a matrix of draw indices with a row per node. Rows are in reverse order, because numbers are popped.
         keys = np.array([self._keys[w] for w in few], np.uint64)[:, None]
         last_first = np.arange(1, count + 1, dtype=np.uint64)[::-1]
         numbers = np.array([computed[w] for w in few], np.uint64)[:, None] + last_first
         for w, row in zip(few, _uniforms(keys, numbers), strict=True):
+            # The node's unused numbers go to the end, so they are popped first.
             row += rows[w]
             rows[w] = row
             computed[w] += count

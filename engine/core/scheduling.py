@@ -35,6 +35,7 @@ def nth_in_flight(sim: Simulator, v: int, w: int, name: str, nth: int) -> Messag
 
     `nth` counts from 1. Only the delayed copies that can be the nth are fetched, because there may be very many.
     """
+    # `carried` has the matching messages that are in flight normally, and `sim.held` has those that commands have delayed.
     carried = [copy for copy in _not_delayed(sim, v, w) if sim.spec.messages[copy.kind].name == name]
     skipped = max(0, nth - 1 - len(carried))  # so many delayed copies come before the nth in any case
     rest = sorted([*sim.held.oldest(v, w, name, slice(skipped, nth)), *carried], key=lambda copy: copy.seq)
@@ -44,6 +45,7 @@ def nth_in_flight(sim: Simulator, v: int, w: int, name: str, nth: int) -> Messag
 def all_copies(sim: Simulator) -> Iterator[MessageCopy]:
     """The messages that are in flight or delayed on any hop, in no particular order."""
     yield from sim.delayed
+    # Each frame is (arrival time, sequence number, sender, slot, kind, message), and yields one copy per receiver.
     for k, (t, seq, v, j, kind, m) in enumerate([*sim.frames_in_flight, *_under_scheduler(sim).values()]):
         pending = (
             sim.pending_receivers if k == 0 else None
@@ -55,6 +57,7 @@ def all_copies(sim: Simulator) -> Iterator[MessageCopy]:
 def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:
     """Let a copy from `in_flight` arrive at time `due`, which is not in the past. Infinity drops it."""
     _withdraw(sim, copy)
+    # `was` is the original arrival time, v the sender, and w the receiver.
     was, seq, v, w, kind, m, *_ = copy
     if sim.traced[kind]:
         sim.trace.append((RESCHEDULE, sim.now, seq, sim.now if due == inf else due, v, w, kind, m, was))
@@ -77,9 +80,12 @@ def release(sim: Simulator) -> int:
     ):  # mobile nodes have been apart for so long that the slot is gone
         sim.events += 1
         sim.record_drop(sim.now, seq, v, kind, w, DEAD_LINK)
+        # A lost unicast returns to its sender, under the last slot, which stands for a neighbour that has gone.
+        # A copy that was split from a broadcast does not return.
         if seq not in sim.split:
             sim.return_message(v, len(sim.peers[v]) - 1, kind, m)
         return IN_ORDER
+    # The copy is out of order if it overtakes older frames on its hop, or was itself overtaken while it was delayed.
     overtakes = [disorder(sim.spec, kind, other.kind) for other in _not_delayed(sim, v, w) if other.seq < seq]
     slot = access_slot(w) if is_access else sim.peers[v].index(w)
     sim.frames_in_flight.appendleft((sim.now, seq, v, slot, kind, m))
@@ -88,6 +94,7 @@ def release(sim: Simulator) -> int:
 
 def set_timer(sim: Simulator, v: int, timer: int, due: float) -> None:
     """Move the next firing of a periodic timer of node v to time `due`, behind the events that are already due then."""
+    # An event is (time, sequence number, node, slot, kind, message). A periodic timer has the pseudo-slot TIMER.
     others = [event for event in sim.event_queue if event[2:5] != (v, TIMER, timer)]
     sim.event_queue.replace([*others, (due, sim.seq, v, TIMER, timer, None)])
     sim.seq += 1
@@ -116,6 +123,7 @@ def _under_scheduler(sim: Simulator) -> dict[int, Event]:
     """Return the frames that an unfair scheduler is delaying, as events, keyed by their index in `sim.radio.frames`."""
     found: dict[int, Event] = {}
     if sim.radio is not None:
+        # In an event with the pseudo-slot FRAME_DUE, the field for the message kind holds the index x of a radio frame.
         for t, _, _, slot, x, _ in sim.event_queue:
             if slot == FRAME_DUE and (frame := sim.radio.frames[x])[M_STATE] == DELAYED:
                 header = frame[M_SEQ], frame[M_NODE], frame[M_SLOT], frame[M_KIND]
@@ -129,6 +137,7 @@ def _withdraw(sim: Simulator, copy: MessageCopy) -> None:
 
     def carries(frame: Event) -> bool:
         """Whether this frame contains the copy."""
+        # A frame is (time, sequence number, sender, slot, kind, message).
         return frame[1] == copy.seq and w in _receivers(sim, v, frame[3])
 
     if sim.held.remove(copy):
@@ -136,6 +145,7 @@ def _withdraw(sim: Simulator, copy: MessageCopy) -> None:
     if (place := next((k for k, frame in enumerate(frames) if carries(frame)), None)) is not None:
         t, seq, _, j, kind, m = frames[place]
         del frames[place]
+        # Replace a broadcast by a unicast frame for each other receiver. `sim.split` records such broadcasts.
         if j == NONE:
             if len(sim.split) > 2 * (len(frames) + len(sim.delayed)):  # most of them have arrived
                 sim.split &= {waiting[1] for waiting in (*frames, *sim.delayed)}
@@ -144,6 +154,7 @@ def _withdraw(sim: Simulator, copy: MessageCopy) -> None:
                 if sim.peers[v][slot] != w:
                     frames.insert(place, (t, seq, v, slot, kind, m))
     else:
+        # The copy must be a radio frame that an unfair scheduler is delaying. Cancel its event, and free the frame.
         assert sim.radio is not None
         x = next(x for x, frame in _under_scheduler(sim).items() if carries(frame))
         sim.event_queue.replace([event for event in sim.event_queue if event[3:5] != (FRAME_DUE, x)])

@@ -22,6 +22,7 @@ class where:  # noqa: N801 (it is used as `range` is)
         self.row, self.value, self.begin, self.end = row, value, max(0, begin), max(0, end)
 
     def __iter__(self) -> Iterator[int]:
+        """Yield each matching index. `list.index` does the search, and raises ValueError when no match is left."""
         find, value, i = self.row.index, self.value, self.begin - 1
         while True:
             try:
@@ -37,5 +38,6 @@ class where_not(where):  # noqa: N801
     __slots__ = ()
 
     def __iter__(self) -> Iterator[int]:
+        """Return a lazy iterator over the indices whose entry differs from `value`. It uses itertools for speed."""
         row = islice(self.row, self.begin, self.end)
         return compress(count(self.begin), map(ne, row, repeat(self.value)))

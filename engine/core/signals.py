@@ -41,6 +41,7 @@ def steps_up_to(farthest_m2: float) -> Any:
 
 def node_keys(signals: Signals, x: Any, y: Any) -> tuple[Any, Any]:
     """Return each node's grid cell, and the random key for its shadowing towards nodes in cells with higher numbers."""
+    # The column and the row of the grid are each cut to CELL_BITS bits, and packed into one cell number.
     column, row = (
         np.floor(axis / signals.cell_m).astype(np.int64) & ((1 << CELL_BITS) - 1) for axis in (x, y)
     )
@@ -61,6 +62,7 @@ class Pairs(NamedTuple):
         a, b = np.triu_indices(n, 1)
         number = np.zeros((n, n), np.int64)
         number[a, b] = number[b, a] = np.arange(len(a))
+        # Dropping the diagonal flattens the matrix, row by row, into the ordered pairs of different nodes.
         return cls(a, b, number[~np.eye(n, dtype=bool)])
 
 
@@ -80,7 +82,9 @@ def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
     cell, key = node_keys(signals, positions[0], positions[1])
     first = cell[a] <= cell[b]
     word = mix(np.where(first, key[a], key[b]) + (np.where(first, cell[b], cell[a]) + 1) * np.uint64(GOLD))
+    # Interpolate the power between two table entries, and apply the shadowing. Distant or weak signals count as 0.
     low = signals.power_mw[step]
     mw = (low + (signals.power_mw[step + 1] - low) * share) * signals.shadowing[word >> (64 - SHADOWING_BITS)]
     mw = np.where((squared <= signals.farthest_m2) & (mw >= signals.weakest_mw), mw, 0.0)
+    # Each unordered pair was computed once. `number` expands the results to both directions.
     return mw[number], (mw >= signals.least_mw)[number]

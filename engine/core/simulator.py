@@ -83,16 +83,19 @@ class Simulator(SimulatorState):
         self.crash_seq = [
             0
         ] * self.n  # per node: `seq` at its latest crash, which discards its earlier events
+        # `guard` wraps each column of the state. Tests pass a list type that checks which node writes to it.
         self.guarded = guard is not list
         self.acting_node = NONE  # the node whose handler runs, for guards
         self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]
         self.handlers, self.gates = self._dispatch()
+        # A fused handler serves all receivers of a broadcast in one call (see engine.core.loop_fusion).
         self.fused: dict[Any, Fused | None] = {h: None if self.guarded else fuse(h) for h in self.handlers}
         # The receivers that the first frame in flight has yet to reach, while `step` serves them one by one.
         self.pending_receivers: list[tuple[int, int]] | None = None
         self.radio = None if medium is None else FramesInFlight(self, medium, self.hand_over)
         if self.radio is not None:
             self.transmit = self.radio.send
+        # Only a plug-in has an origin, and only its calls of `net` are checked.
         self.net = Port(self) if spec.origin is None else CheckedPort(self)
         for v in nodes:
             self._start_timers(v)
@@ -108,6 +111,7 @@ class Simulator(SimulatorState):
         for layer in self.spec.layers:
             for message, handler in layer.on.items():
                 rule, kind = self._guarded_rule(handler), self.kinds[message]
+                # A message for a distant node is handled only at its destination, and forwarded elsewhere.
                 handlers[kind] = _or_forward(rule) if self.spec.messages[kind].is_far else rule
                 gates[self.kinds[message]] = gate
             if layer.gate:
@@ -136,6 +140,7 @@ class Simulator(SimulatorState):
         ratios = [[1.0 - share for share in row] for row in self.loss]
         if self.radio is None or self._medium is None or self._medium.qualities is None:
             return ratios
+        # On a real radio, the configured loss combines with the quality that follows from the link's mean power.
         links = [(v, j) for v, near in enumerate(self.in_reach) for j in near]
         powers = [self.radio.mean_mw[self.radio.offset[v] + j] for v, j in links]
         for (v, j), quality in zip(links, self._medium.qualities(powers), strict=True):
@@ -262,9 +267,11 @@ class Simulator(SimulatorState):
 
     def _handle_local(self, v: int, j: int, kind: int, m: Any) -> None:
         """Handle a message of v to itself, or one that a fault injected at slot j."""
+        # `cause` is this event's sequence number. Events from before the node's latest crash are discarded.
         if not self.alive[v] or self.cause < self.crash_seq[v]:
             return
         gate = self.gates[kind]
+        # An injected message is filtered if its slot does not exist, or if the node's gate flag for that slot is not set.
         if j >= 0 and (j >= len(self.peers[v]) or (gate is not None and not gate[v][j])):
             self.dropped[FILTERED] += 1
             return
@@ -296,6 +303,7 @@ class Simulator(SimulatorState):
         reached: list[tuple[int, int]] = []
         if observing:
             self.digest.words.append(seq)
+        # A slot below NONE is the link between a client and its router, which loses a frame only if the receiver is down.
         if j < NONE:
             w = access_slot(j)
             if self.alive[w]:
@@ -306,9 +314,11 @@ class Simulator(SimulatorState):
                 return [(w, NONE)]
             self.record_drop(t, seq, v, kind, w, DEAD_NODE)
             return []
+        # The slot NONE is a broadcast. Below, w is the receiver, and i is its slot for the sender v.
         for slot in self.in_reach[v] if j == NONE else (j,):
             w, i = self.peers[v][slot], self.reverse_slots[v][slot]
             reason = self.loss_reason(v, slot)
+            # Only a true unicast is retried and returned to its sender. `split` has the broadcasts that were split up.
             if reason != NONE and j != NONE and seq not in self.split:
                 reason = self._retry(v, j, kind, m, reason)
             if reason == NONE and gate is not None and not gate[w][i]:
@@ -327,6 +337,7 @@ class Simulator(SimulatorState):
 
     def _retry(self, v: int, j: int, kind: int, m: Any, reason: int) -> int:
         """Send a lost frame to slot j again until it arrives; returns why the last try was lost, or NONE."""
+        # Each retry adds the frame's bytes to the sender's counter in this row of `traffic`.
         row, size = self.sizes[kind][0], self.frame_bytes(kind, m)
         for _ in range(self.tries - 1):
             if self.alive[v]:
@@ -354,6 +365,7 @@ class Simulator(SimulatorState):
                 handler(self.st, self.net, w, i, m)
 
     def next_time(self) -> float | None:
+        """Return the time of the earliest queued event or frame in flight, or None if there is neither."""
         return min(
             (queue[0][0] for queue in (self.event_queue.near, self.frames_in_flight) if queue), default=None
         )
@@ -364,6 +376,7 @@ class Simulator(SimulatorState):
 
     def step(self) -> bool:
         """Simulate one event: a timer, a local message, or one receiver of a frame. Return False if none is left."""
+        # Unless a frame is partly delivered or is the earliest event, `run` handles one entry of the event queue.
         if self.pending_receivers is None and not (
             self.frames_in_flight
             and (not self.event_queue.near or self.frames_in_flight[0] < self.event_queue.near[0])
@@ -378,6 +391,7 @@ class Simulator(SimulatorState):
         self.cause = seq
         if self.pending_receivers is None:
             self.pending_receivers = self._receivers_of(t, seq, v, j, kind, m)
+            # Each addressee that misses the frame counts as an event too, as it does in `run`.
             addressed = 1 if j != NONE else len(self.in_reach[v])
             self.events += addressed - len(self.pending_receivers)
             if self.traced[kind]:
@@ -478,6 +492,7 @@ class Simulator(SimulatorState):
         inserted: defaultdict[int, list[int]] = defaultdict(list)
         changed = {v, *losses}
         for w, loss in losses.items():
+            # `ends` gets v's slot for w, and then w's slot for v.
             ends = []
             for a, b in ((v, w), (w, v)):
                 j = bisect_left(self.peers[a], b)
@@ -498,6 +513,7 @@ class Simulator(SimulatorState):
             self.reverse_slots[v][ends[0]], self.reverse_slots[w][ends[1]] = ends[1], ends[0]
             self.lossy = self.lossy or loss > 0.0
         storage.make_room_for_positions(self.spec, self.st, inserted, self.peers, self.reverse_slots)
+        # Some fields are allocated only once a node has more neighbours than the protocol may use.
         degree = max(len(self.peers[a]) for a in changed)
         if not self.st.env.crowded and storage.crowded(self.spec, self.st.par, degree):
             storage.make_crowded(self.spec, self.st, self.peers)
@@ -530,6 +546,7 @@ class Simulator(SimulatorState):
 
     def set_reach(self, reach: Reach) -> None:
         """Update links and signal powers after nodes have moved."""
+        # The arrays in `reach` are flat, with one entry per slot, so each node takes the next slice.
         end = 0
         for v, peers in enumerate(self.peers):
             begin, end = end, end + len(peers)
@@ -541,6 +558,7 @@ class Simulator(SimulatorState):
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
         """Assign slots to new neighbours, and redirect the frames for the old neighbours to the last slot."""
+        # `left` gets the (node, slot) pairs that lose a neighbour. A free slot holds the node itself.
         left = set()
         for v, j, w, back in changes:
             if self.peers[v][j] != v:
@@ -560,6 +578,7 @@ class Simulator(SimulatorState):
     def _move_slots(self, moved: Callable[[Event], Event]) -> None:
         """Give pending events their new slots."""
         self._rewrite_frames(moved)
+        # `event[3]` is the slot. Timers and local messages have negative pseudo-slots, so the queue often needs no change.
         if any(event[3] >= 0 for event in self.event_queue):
             self.event_queue.replace(list(map(moved, self.event_queue)))
 
@@ -576,6 +595,7 @@ class Simulator(SimulatorState):
         """Corrupt the memory of these nodes, and call the method `corrupt` of a protocol's class if it has one."""
         storage.corrupt(self.spec, self.st, stream, nodes, self.peers, now=self.now, **which)
         objects, top = self.spec.objects, self.spec.layers[-1].name
+        # The class is the top layer, so its method is called only if the fault hits that layer or all layers.
         if objects is not None and objects.at_corruption is not None and which.get("layer") in (None, top):
             for v in nodes:
                 self.inject(v, objects.at_corruption)
@@ -591,12 +611,14 @@ class Simulator(SimulatorState):
                 return m.corrupted(stream, self.st.env)
             env, declared = self.st.env, fields(self.spec.messages[kind].type)
             made: dict[str, Any] = {f.name: f.kind.draw(stream, env, len(self.peers[v])) for f in declared}
+            # The last field is a list. Draw each of its entries, and make the field `size` match its length.
             if self.listed[kind]:
                 entry = next(f for f in declared if f.name == m._fields[-1])
                 made[entry.name] = tuple(entry.kind.draw(stream, env, 0) for _ in m[-1])
                 made["size"] = len(m[-1])
             return type(m)(**made)
 
+        # A frame is (time, sequence number, sender, slot, kind, message). Radio frames and delayed copies follow.
         self._rewrite_frames(lambda e: (*e[:5], changed(e[2], e[4], e[5])))
         if self.radio is not None:
             self.radio.rewrite(changed)

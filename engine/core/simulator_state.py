@@ -86,7 +86,11 @@ class SimulatorState:
             self.update_receivers(v)
 
     def update_receivers(self, v: int) -> None:
-        """Determine who receives v's frames."""
+        """Recompute which neighbours in reach get node v's frames (`receivers`), and which do not (`unreachable`).
+
+        Both list (neighbour, its slot for v). A neighbour gets the frames if it is alive and the link to it works.
+        """
+        # Cached routes may be outdated, and the bytes sent so far must be credited to the receivers before these change.
         self.underlay.forget()
         settle(self.traffic, v, self.receiver_nodes[v])
         peers, back, works, alive = self.peers[v], self.reverse_slots[v], self.works[v], self.alive
@@ -111,7 +115,10 @@ class SimulatorState:
         return Meter([row[:] for row in self.traffic], [row[:] for row in self.radio_s])
 
     def frame_bytes(self, kind: int, m: Any) -> int:
-        """The size of the frame with this message."""
+        """Return the size in bytes of the frame with message m: the fixed size of its kind, plus its variable part.
+
+        That part is the fields and payloads of a `Packed` message, or the entries of a list in the last field.
+        """
         _, size, entry = self.sizes[kind]
         if self.packed[kind]:
             return int(size + entry * m.fields + self.payload_bytes * m.payloads)
@@ -127,6 +134,7 @@ class SimulatorState:
         """Count and trace that w does not receive a frame of v."""
         self.dropped[reason] += 1
         if self.observing:
+            # `~reason` is negative, which distinguishes a drop from the node numbers of receptions in the digest.
             self.digest.words += (w, ~reason)
         if self.traced[kind]:
             self.trace.append((DROP, t, seq, w, v, kind, reason))
@@ -153,4 +161,5 @@ class SimulatorState:
         if self.on_record is not None:
             self.on_record(entry)
         self.trace.append(entry)
+        # The digest hashes integers, so times are converted to nanoseconds.
         self.digest.words += [int(x * 1e9) if isinstance(x, float) else x for x in entry]

@@ -60,6 +60,7 @@ def entries(spec: ProtocolSpec, degrees: Sequence[int], env: Env, par: Any, know
 
     With `known`, a sparse row over all nodes counts as `known` entries plus one for each neighbour.
     """
+    # Nodes of equal degree d have equally many entries, so each degree is computed once.
     nodes = Counter(degrees)
     total = 0
     for _, field in columns(spec):
@@ -85,9 +86,11 @@ def make(field: Field, v: int, peers: Peers, env: Env, par: Any) -> Any:
         return start
     if len(sizes) == 1:
         return [start] * sizes[0]
+    # `LongRows` can reproduce only the default random draw, so a kind with its own `draw` keeps plain lists.
     dense = field.axes[1] == "near" and sizes[0] >= LONG and max(sizes[1]) >= LONG
     if dense and type(field.kind).draw is Kind.draw:
         return LongRows(sizes[1], start)
+    # The second axis has either one length per row, or the same length for all rows.
     inner = sizes[1] if isinstance(sizes[1], list) else [sizes[1]] * sizes[0]
     return [[start] * k for k in inner]
 
@@ -153,6 +156,7 @@ def create(
     for v in range(0 if given else env.n):  # node by node: what a handler touches lies together in memory
         for column, (_, field) in zip(lists, declared, strict=True):
             column.append(make(field, v, peers, env, par))
+    # Group the columns by layer. `_record` then turns each named tuple into an object whose fields are faster to read.
     parts: dict[str, dict[str, list[Any]]] = {layer.key: {} for layer in spec.layers}
     for column, (key, field) in zip(lists, declared, strict=True):
         parts[key][field.name] = given[f"{key}.{field.name}"] if given else wrap(column)
@@ -181,6 +185,7 @@ def reset_slot(spec: ProtocolSpec, st: Any, v: int, j: int) -> None:
         column, start = getattr(getattr(st, key), field.name), field.kind.initial(st.env, v)
         if isinstance(field.kind, Slot):
             column[v] = _without(column[v], j, start)
+        # The field has an entry or a row per neighbour, unless this run does not need it and it is empty.
         if field.axes[:1] == ("slot",) and column[v]:
             if isinstance(column[v], LongRows):
                 column[v].reset(j, start)
@@ -215,6 +220,7 @@ def insert_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> No
         if field.axes and field.axes != ("slot", "near"):
             _widen(column[v], field, v, peers, st, j)
         elif field.axes:
+            # This table has a row per neighbour, with an entry for each slot of that neighbour.
             start, size = field.kind.initial(st.env, v), max(1, len(peers[peers[v][j]]))
             if isinstance(column[v], LongRows):
                 column[v].add(j, size, start)
@@ -229,6 +235,7 @@ def remove_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> No
         column = getattr(getattr(st, key), field.name)
         if isinstance(field.kind, Slot):
             column[v] = _shifted(column[v], j + 1, -1)
+        # Shrink each axis whose length depends on the degree. The first axis is the node's list, the second its rows.
         for depth, axis in enumerate(field.axes):
             for row in column[v] if depth else [column[v]]:
                 if axis == "slot":
@@ -259,6 +266,7 @@ def _widen(row: list[Any], field: Field, v: int, peers: Peers, st: Any, j: int) 
 
     New entries get the initial value. They are inserted at index j on the axis of neighbour slots, and else appended.
     """
+    # `size` is the required length of the first axis. `inner` has the length of the second axis, or is empty.
     start, (size, *inner) = field.kind.initial(st.env, v), widths(field, v, peers, st.env, st.par)
     fresh = [[start] * inner[0] if inner else start for _ in range(size - len(row))]
     _insert(row, fresh, field.axes[0], j)
@@ -298,6 +306,7 @@ def corrupt(  # noqa: C901
     """
     names, given = {part.key: part.name for part in spec.layers}, value
     for key, field in sorted(columns(spec), key=lambda column: column[1].kind.needs == CROWDED):
+        # Inputs are set from outside the protocol, so faults never change them.
         if isinstance(field.kind, Input) or (layer is not None and names[key] != layer):
             continue
         if field.kind.is_dormant(st.env) or (field_name is not None and field.name != field_name):
@@ -332,6 +341,7 @@ def corrupt(  # noqa: C901
 
         low, count = field.kind.lo, field.kind.top(st.env) - field.kind.lo + 1
         for v in nodes:
+            # A sparsely stored table computes its random values itself, when they are read.
             if isinstance(column[v], LongRows):
                 if rows:
                     settle()  # numbers are drawn in order
@@ -401,6 +411,7 @@ def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]], net: Any = 
     for path in saved.keys() & _with_long_rows(spec):
         key, name = path.split(".")
         column = getattr(getattr(st, key), name)
+        # Saved `LongRows` begin with None, which distinguishes them from an ordinary list of rows.
         column[:] = [LongRows.from_plain(rows) if rows[:1] == [None] else rows for rows in column]
     if (objects := spec.objects) is not None:
         column = getattr(st, spec.layers[-1].key).node

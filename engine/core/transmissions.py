@@ -32,13 +32,16 @@ def add_transmission(net: Any, v: int, now: float, begin: float, end: float) -> 
 
     A transmission is dropped once it ended before `tx_since`, the earliest start of any transmission still going on.
     """
+    # The size of the ring buffer is a power of two, so `number & mask` is the index of a transmission in it.
     counters, times, mask = net.tx_counters, net.tx_time, len(net.tx_node) - 1
     i = counters[NEXT] & mask
     net.tx_node[i] = v
     times[i][BEGIN], times[i][END], times[i][ADDED] = begin, end, now
     counters[NEXT] += 1
+    # Advance ONGOING past the transmissions that have ended.
     while times[counters[ONGOING] & mask][END] < now:
         counters[ONGOING] += 1
+    # Find the earliest start among those still on the air. A transmission added after `since` cannot begin before it.
     since, number = now, counters[ONGOING]
     while times[number & mask][ADDED] < since:
         if times[number & mask][END] >= now:
@@ -57,6 +60,7 @@ def lacks_room(net: Any) -> bool:
 
 def others_send(net: Any, v: int, begin: float, end: float) -> bool:
     """Whether any node but v, however far away, sends between these times."""
+    # Scan the ring buffer of transmissions from the newest to the oldest. Its size is a power of two.
     mask = len(net.tx_node) - 1
     for number in range(net.tx_counters[NEXT] - 1, net.tx_counters[FIRST] - 1, -1):
         times = net.tx_time[number & mask]
@@ -77,11 +81,13 @@ def find_nearby(net: Any, w: int, but: int, t: float) -> int:
     """
     counters, mask = net.tx_counters, len(net.tx_node) - 1
     first, count = counters[FIRST], 0
+    # A few transmissions are scanned directly. Otherwise, bring the per-node lists in `heard` up to date, and use them.
     if counters[NEXT] - first <= FEW:
         return search_all(net, w, but, t, 0)
     if counters[INDEXED] < counters[NEXT]:
         fill_lists(net)
     heard, nearby, nearby_mw, nodes, times = net.heard, net.nearby, net.nearby_mw, net.tx_node, net.tx_time
+    # w's list is a ring buffer of `room` entries, to which `top` entries have been added in all.
     room, top, since = counters[ROOM], net.heard_count[w], net.tx_since[0]
     # Walk w's list from the newest entry. Each entry is a pair (number of the transmission, mean power).
     for k in range(top - 1, max(0, top - room) - 1, -1):
@@ -91,6 +97,7 @@ def find_nearby(net: Any, w: int, but: int, t: float) -> int:
             return count
         i = number & mask
         end = times[i][END]
+        # Each entry is written, but is kept only if `count` advances. This avoids an unpredictable branch.
         nearby[count], nearby_mw[count] = i, heard[at + 1]
         count += (nodes[i] != but) & (end > t) & (end >= since)
     if top <= room:
@@ -103,6 +110,7 @@ def find_nearby(net: Any, w: int, but: int, t: float) -> int:
 def search_all(net: Any, w: int, but: int, t: float, unheard: int) -> int:
     """Do the work of `find_nearby` by scanning all transmissions. If `unheard` is 1, include those that w does not hear."""
     mask, count = len(net.tx_node) - 1, 0
+    # Scan the ring buffer from the newest transmission to the oldest, and keep those that reach w or that w sends.
     for number in range(net.tx_counters[NEXT] - 1, net.tx_counters[FIRST] - 1, -1):
         i = number & mask
         v = net.tx_node[i]
@@ -125,6 +133,7 @@ def fill_lists(net: Any) -> None:
         for signal in range(own, net.signals_at[v + 1]):
             w, mw = (v, 0.0) if signal == own else (signal_to[signal], signal_mw[signal])
             if mw > 0.0 or signal == own:
+                # w's list is a ring buffer of `room` pairs (number of the transmission, mean power) in the flat `heard`.
                 top = heard_count[w]
                 at = 2 * (w * room + (top & (room - 1)))
                 heard[at], heard[at + 1], heard_count[w] = as_float, mw, top + 1
@@ -142,6 +151,7 @@ def clear_lists(net: Any) -> None:
 
 def plain(net: Any) -> dict[str, Any]:
     """The sender, begin and end of each transmission, in order, as plain data."""
+    # Take the ring buffer's indices from the oldest on, and keep the transmissions that can still interfere.
     places = (number % len(net.tx_node) for number in range(net.tx_counters[FIRST], net.tx_counters[NEXT]))
     kept = [i for i in places if net.tx_time[i][END] >= net.tx_since[0]]
     return {
@@ -153,15 +163,18 @@ def plain(net: Any) -> dict[str, Any]:
 def tables(saved: dict[str, Any], signals_at: Sequence[int], room: int = LEAST_ROOM) -> dict[str, Any]:
     """Rebuild the tables of `net` from the result of `plain`, with room for at least twice as many transmissions."""
     nodes, n = saved.get("tx_node", []), len(signals_at) - 1
+    # The size of the ring buffer must be a power of two, because indices are computed with a bit mask.
     size = 2 << (len(nodes) + 8).bit_length()
     free = size - len(nodes)
     return {
+        # The counters are FIRST, ONGOING, INDEXED, NEXT, ROOM (the entries in each node's list) and CROWDED.
         "tx_counters": [0, 0, 0, len(nodes), room, 0],
         "tx_since": [0.0],
         "tx_node": [*nodes, *[0] * free],
         "tx_time": [[begin, end, 0.0] for begin, end in [*saved.get("tx_time", []), *[(0.0, 0.0)] * free]],
         "heard": array("d", [0.0]) * (2 * n * room),
         "heard_count": [0] * n,
+        # Searches write their results into the remaining lists. `reached` has room for the signals of any one node.
         "nearby": [0] * size,
         "nearby_mw": [0.0] * size,
         "reached": [0] * (1 + max((int(b - a) for a, b in pairwise(signals_at)), default=0)),
@@ -170,4 +183,5 @@ def tables(saved: dict[str, Any], signals_at: Sequence[int], room: int = LEAST_R
 
 def enlarged(net: Any) -> dict[str, Any]:
     """Return larger copies of the transmission tables of `net`. Call it when `lacks_room` is true."""
+    # CROWDED is 1 if a node's list has been too short, so the shift then doubles the room in the lists.
     return tables(plain(net), net.signals_at, int(net.tx_counters[ROOM] << net.tx_counters[CROWDED]))

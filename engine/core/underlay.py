@@ -118,10 +118,12 @@ class Underlay:
         home = self.home
         if not 0 <= w < len(self._peers):
             return NONE
+        # `home` is each node's router. A router reaches its own clients directly, and a client sends only to its router.
         if v == w or home[w] == v:
             return access_slot(w)
         if home[v] != v:
             return access_slot(home[v])
+        # With delivery ratios, the metric is ETX. Otherwise, take the first neighbour that is one hop closer to w's router.
         if self.ratios is not None:
             return self._cheapest_to(home[w]).slot[v]
         hops = self._hops_to(home[w], v)
@@ -133,6 +135,7 @@ class Underlay:
 
     def _hops_to(self, goal: int, v: int) -> list[int]:
         """Return each router's hop count to `goal`. The search stops at v, so farther routers may still have NONE."""
+        # The breadth-first search from each goal is cached with its queue `ahead`, so a later call can resume it.
         if (search := self._searches.get(goal)) is None:
             self._links = self._links or [self._usable(x) for x in range(len(self._peers))]
             search = self._searches[goal] = _Search([NONE] * len(self._peers), deque())
@@ -158,9 +161,11 @@ class Underlay:
             return routes
         self._costs = self._costs or self._link_costs()
         hops, slot = (array("i", [NONE]) * len(self._peers) for _ in range(2))
+        # `least` has the lowest known cost of each router, and `waiting` is a heap of (cost, router).
         least, waiting = {goal: 0}, [(0, goal)] if self._alive[goal] else []
         while waiting:
             total, x = heappop(waiting)
+            # Skip a heap entry that a cheaper route has superseded.
             if total > least[x]:
                 continue
             hops[x] = 0 if x == goal else hops[self._peers[x][slot[x]]] + 1
@@ -169,6 +174,7 @@ class Underlay:
                     least[peer], slot[peer] = total + cost, j
                     heappush(waiting, (total + cost, peer))
                 elif total + cost == least[peer]:
+                    # Of equally cheap routes, the route through the lowest slot wins.
                     slot[peer] = min(slot[peer], j)
         routes = self._routes[goal] = _Routes(hops, slot)
         return routes

@@ -23,6 +23,7 @@ def text_of(value: Any, room: int = MOST_LETTERS, depth: int = 0) -> str:
         """Join as many (prefix, value) entries as fit between the brackets, and say how many are left out."""
         shown, free = list[str](), room
         for prefix, entry in entries if depth < DEEPEST else ():
+            # When the room is used up, stop, unless only one entry remains.
             if free <= 0 and count - len(shown) > 1:
                 break
             shown.append(prefix + text_of(entry, free - len(prefix), depth + 1))
@@ -35,6 +36,7 @@ def text_of(value: Any, room: int = MOST_LETTERS, depth: int = 0) -> str:
     if isinstance(value, dict):
         keyed = ((f"{text_of(key, room, depth + 1)}: ", x) for key, x in value.items())
         return listed("{", keyed, len(value), "}")
+    # An empty collection is left to `repr`, which writes `set()` for an empty set. A deque always looks like a list.
     if isinstance(value, COLLECTIONS) and (value or isinstance(value, deque)):
         left, right = "{}" if isinstance(value, set | frozenset) else "[]"
         if isinstance(value, tuple):
@@ -58,6 +60,7 @@ def attributes_of(value: Any) -> Mapping[str, Any] | None:
 def _has_own_repr(kind: type) -> bool:
     """Whether the class's author has written a `__repr__`, as opposed to a default or generated method."""
     shown: object = kind.__repr__
+    # A dataclass's generated method has `__wrapped__`, and a named tuple's method comes from the module `collections`.
     is_generated = hasattr(shown, "__wrapped__") or getattr(shown, "__module__", "") == "collections"
     return shown is not object.__repr__ and not is_generated and not issubclass(kind, tuple)
 
@@ -74,9 +77,11 @@ def _single(value: Any, room: int) -> str:
         text = repr(round(value, 9) if type(value) is float and abs(value) > 1e-3 else value)
     except Exception as error:  # the protocol's own `__repr__`
         return f"<{type(value).__name__}, whose repr raises {type(error).__name__}>"
+    # Python's default `repr` contains a memory address, which differs from run to run.
     if text.startswith("<") and " at 0x" in text:
         return f"<{type(value).__name__}>"
     text = text if len(text) <= room else f"{text[:room]}… {len(text) - room:,} more letters"
+    # Replace unpaired surrogates, which UTF-8 cannot encode.
     return text.encode(errors="replace").decode()
 
 

@@ -22,8 +22,10 @@ def holds_code(place: Loc, value: object) -> bool:
     A field `code` always does. `source`, `plugin`, `script` and `python` do too, but in a network, event, workload or
     mobility model only if the value has several lines or ends in ".py", because `source` may name a node there.
     """
-    *above, name = place
+    *parent_keys, name = place
     if name not in ("source", "plugin", "script", "python"):
         return name == "code"
-    is_text = isinstance(value, str) and ("\n" in value or value.endswith(".py"))
-    return is_text or not {"topology", "events", "event", "workload", "mobility"}.intersection(above)
+    looks_like_code = isinstance(value, str) and ("\n" in value or value.endswith(".py"))
+    return looks_like_code or not {"topology", "events", "event", "workload", "mobility"}.intersection(
+        parent_keys
+    )

@@ -31,6 +31,7 @@ class _Values:
         return f"text, a number, or a list of up to {MAX_VALUES} of them"
 
     def check(self, value: object) -> object:
+        """Return a valid text or number, or a flat list of them as a tuple. Raises a validation error for anything else."""
         if not isinstance(value, list | tuple):
             return (_TEXT if isinstance(value, str) else _NUMBER).check(value)
         if not 1 <= len(value) <= MAX_VALUES:
@@ -86,12 +87,13 @@ def values(given: Any) -> tuple[Any, ...]:
 def matches(wanted: Mapping[str, Any], event: Mapping[str, Any]) -> bool:
     """Whether a filter matches an event."""
     return all(
-        name in event and any(_fits(x, value) for value in values(event[name])) for name, x in wanted.items()
+        name in event and any(_fits(condition, value) for value in values(event[name]))
+        for name, condition in wanted.items()
     )
 
 
 def _fits(wanted: Any, value: Any) -> bool:
-    """Return whether one value of an event satisfies a filter's range, topic filter or number."""
+    """Return whether an event's value meets a filter's condition: a range (low, high), a topic filter or a number."""
     if isinstance(wanted, tuple):
         return not isinstance(value, str) and wanted[0] <= value <= wanted[1]
     if not isinstance(wanted, str) or not isinstance(value, str):
@@ -101,15 +103,18 @@ def _fits(wanted: Any, value: Any) -> bool:
 
 def covers(wide: Mapping[str, Any], narrow: Mapping[str, Any]) -> bool:
     """Whether the first filter matches whatever the second one matches."""
-    return all(name in narrow and _includes(x, narrow[name]) for name, x in wide.items())
+    return all(name in narrow and _includes(condition, narrow[name]) for name, condition in wide.items())
 
 
 def _includes(wide: Any, narrow: Any) -> bool:
     """Return whether the first condition on an attribute accepts every value that the second accepts."""
     if isinstance(wide, str) or isinstance(narrow, str):
         return isinstance(wide, str) and isinstance(narrow, str) and topic_filters.covers(wide, narrow)
-    (low, high), (lowest, highest) = (x if isinstance(x, tuple) else (x, x) for x in (wide, narrow))
-    return bool(low <= lowest and highest <= high)
+    # A single number is treated as a range that contains only that number.
+    (wide_low, wide_high), (narrow_low, narrow_high) = (
+        x if isinstance(x, tuple) else (x, x) for x in (wide, narrow)
+    )
+    return bool(wide_low <= narrow_low and narrow_high <= wide_high)
 
 
 def key(name: str, value: Any) -> int:
@@ -129,12 +134,12 @@ def wildcard_key(name: str) -> int:
 
 def filter_key(name: str, wanted: Any) -> int:
     """Return the hash under which a filter's condition on one attribute is stored."""
-    is_open = isinstance(wanted, str) and topic_filters.begins_with_wildcard(wanted)
-    return wildcard_key(name) if is_open else key(name, wanted)
+    begins_with_wildcard = isinstance(wanted, str) and topic_filters.begins_with_wildcard(wanted)
+    return wildcard_key(name) if begins_with_wildcard else key(name, wanted)
 
 
 def in_words(content: Mapping[str, Any]) -> str:
-    """Format a content as readable text. A channel is shown as its name alone."""
+    """Format a filter or an event as text, such as "room 3, temp 20 – 30". A channel is shown as its name alone."""
     if content.keys() == {"channel"}:
         return str(content["channel"])
     return ", ".join(

@@ -43,6 +43,7 @@ def is_printable(text: str) -> bool:
     Unlike `str.isprintable`, it takes every kind of space, joiners, soft hyphens, and emoji that are newer than this
     Python. It refuses the controls that reorder the text around them.
     """
+    # The Unicode categories are control characters, surrogates, and line and paragraph separators.
     return text.isprintable() or not any(
         unicodedata.category(c) in ("Cc", "Cs", "Zl", "Zp") or c in _DIRECTION_CONTROLS or c in "\ufffe\uffff"
         for c in text
@@ -98,6 +99,7 @@ class Number(FieldType):
         """Refuse text, Booleans, NaN and numbers out of range."""
         if isinstance(value, bool) or not isinstance(value, int | float):
             raise invalid("not a number", self.allowed())
+        # Only floats are tested, because `isfinite` raises OverflowError for a huge integer.
         if not math.isfinite(value) if isinstance(value, float) else False:
             raise invalid("not a finite number", self.allowed())
         if value < self.low or value > self.high or (self.open_low and value == self.low):

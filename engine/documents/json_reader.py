@@ -58,15 +58,17 @@ def parse_json(
     try:
         tree = json.loads(text, object_pairs_hook=_object)
     except json.JSONDecodeError as e:
+        # A Python file gets a more helpful error than the JSON syntax error.
         refuse_python(text, what)
         line = text.split("\n")[e.lineno - 1]
-        around = line[max(0, e.colno - 16) : e.colno + 15].strip()
+        excerpt = line[max(0, e.colno - 16) : e.colno + 15].strip()
         raise ScenarioError(
-            f"{what}, line {e.lineno}, column {e.colno}", around, f"valid JSON ({e.msg})", "not JSON"
+            f"{what}, line {e.lineno}, column {e.colno}", excerpt, f"valid JSON ({e.msg})", "not JSON"
         ) from None
     except RecursionError:
         raise _too_deep(what) from None
     except ValueError:
+        # Python refuses to convert an integer with thousands of digits.
         raise _too_long(what) from None
     check_tree(tree, what, finite=finite)
     return tree
@@ -89,22 +91,25 @@ def _too_deep(path: str) -> ScenarioError:
 
 
 def check_tree(tree: object, what: str = "scenario", *, finite: bool = True) -> None:
-    """Raise ScenarioError unless `tree` is valid JSON data, with finite numbers and at most MAX_DEPTH levels of nesting."""
+    """Raise ScenarioError unless `tree` is valid JSON data with at most MAX_DEPTH levels of nesting.
+
+    `what` names the document in errors. NaN and infinity are accepted only if `finite` is False.
+    """
     # Entries are (value, location). A path is built only for an error.
     stack: list[tuple[object, _Location | None]] = [(tree, None)]
     while stack:
-        value, place = stack.pop()
+        value, location = stack.pop()
         if not isinstance(value, dict | list | tuple):
             if finite or not isinstance(value, float):
-                _check_scalar(value, place, what)
+                _check_scalar(value, location, what)
             continue
         if isinstance(value, dict):
-            _check_keys(value, place, what)
-        if place is not None and place.depth >= MAX_DEPTH:
-            raise _too_deep(_path(place, what))
-        for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
-            if not _is_surely_valid(inner):
-                stack.append((inner, _Location(key, place)))
+            _check_keys(value, location, what)
+        if location is not None and location.depth >= MAX_DEPTH:
+            raise _too_deep(_path(location, what))
+        for key, child in value.items() if isinstance(value, dict) else enumerate(value):
+            if not _is_surely_valid(child):
+                stack.append((child, _Location(key, location)))
 
 
 def _check_scalar(value: object, place: _Location | None, what: str) -> None:

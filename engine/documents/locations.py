@@ -18,19 +18,24 @@ FILE_ADDRESS = re.compile(r"file:(?://(?:localhost)?)?(/(?!/).*)", re.IGNORECASE
 
 def without_secrets(address: str) -> str:
     """Return a URL for an error message, without its user name, password and query, even if the URL is malformed."""
+    # `scheme` is everything up to the first colon and its slashes, or "" if there is no colon.
     scheme, rest = re.findall(r"(?s)^([^:]*:[/\\]*|)(.*)", address)[0]
-    before, at, rest = rest.rpartition("@")
-    if "?" in before:  # the @ may be part of an option
+    credentials, at_sign, rest = rest.rpartition("@")
+    if "?" in credentials:  # the @ may be part of an option
         return f"{scheme}…"
-    rest, mark, _ = rest.partition("?")
-    return f"{scheme}{'…@' if at else ''}{rest}{'?…' if mark else ''}"
+    rest, question_mark, _ = rest.partition("?")
+    return f"{scheme}{'…@' if at_sign else ''}{rest}{'?…' if question_mark else ''}"
 
 
 def local_name(given: str | os.PathLike[str], option: str, allowed: str = LOCAL) -> str:
-    """Return a local path unchanged, or the path in a file:// URL. Raises ScenarioError for any other URL."""
+    """Return a local path unchanged, or the path in a file:// URL. Raises ScenarioError for any other URL or invalid name.
+
+    In the error, `option` names the option or field that gave the path, and `allowed` describes the valid values.
+    """
     name, windows = os.fspath(given), sys.platform == "win32"
     if match := FILE_ADDRESS.fullmatch(name.strip()):
         name = unquote(match[1])
+        # file:///C:/x gives the path /C:/x, whose leading slash must be removed.
         name = name[1:] if DRIVE.match(name, 1) else name
     if ADDRESS.match(name):
         raise ScenarioError(option, without_secrets(name), allowed, "this URL cannot be used")

@@ -44,22 +44,26 @@ def decoded(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> tuple
 
 def _decode(data: bytes, what: str) -> tuple[str, str]:
     """Detect the encoding, and return the decoded text and a note about any guess. Raises ScenarioError."""
-    marked = next((name for mark, name in _MARKS if data.startswith(mark)), None)
-    if marked is None and (wide := _wide_encoding(data)) is not None:
-        text = data.decode(wide, "replace")
+    bom_encoding = next((name for mark, name in _MARKS if data.startswith(mark)), None)
+    # Without a byte order mark, accept UTF-16 or UTF-32 only if it decodes without errors or control characters.
+    if bom_encoding is None and (wide_encoding := _wide_encoding(data)) is not None:
+        text = data.decode(wide_encoding, "replace")
         if "\ufffd" not in text and not _has_controls(text):
-            return text, f"read as {wide[:6]}"
+            return text, f"read as {wide_encoding[:6]}"
     try:
-        return data.decode(marked or "UTF-8"), ""
+        return data.decode(bom_encoding or "UTF-8"), ""
     except UnicodeDecodeError as e:
-        place, found = f"{what}, byte {e.start}", f"0x{data[e.start]:02x}"
-    if marked is not None:
-        raise ScenarioError(place, found, _SAVE, f"begins as {marked} but does not continue in that encoding")
+        place, bad_byte = f"{what}, byte {e.start}", f"0x{data[e.start]:02x}"
+    if bom_encoding is not None:
+        raise ScenarioError(
+            place, bad_byte, _SAVE, f"begins as {bom_encoding} but does not continue in that encoding"
+        )
+    # The data is not UTF-8. Fall back to Windows-1252, unless it looks like binary data or like damaged UTF-8.
     text = data.decode("cp1252", "replace")
     if _has_controls(text):
-        raise ScenarioError(place, found, _SAVE, "binary data")
+        raise ScenarioError(place, bad_byte, _SAVE, "binary data")
     if "\ufffd" in text or _is_mostly_utf8(data):
-        raise ScenarioError(place, found, _SAVE, "not UTF-8")
+        raise ScenarioError(place, bad_byte, _SAVE, "not UTF-8")
     return text, "read as Windows-1252; if letters look wrong, save the file as UTF-8"
 
 
@@ -69,21 +73,24 @@ def _has_controls(text: str) -> bool:
 
 def _wide_encoding(data: bytes) -> str | None:
     """Detect UTF-16 or UTF-32 from the offsets of the zero bytes, which digits, spaces and line ends always produce."""
-    start = data[:_SAMPLE]
-    if b"\0" not in start:
+    sample = data[:_SAMPLE]
+    if b"\0" not in sample:
         return None
     if len(data) % 4 == 0:
-        for name, highest in (("UTF-32-LE", 3), ("UTF-32-BE", 0)):
-            if not any(start[highest::4]) and max(start[2 if highest else 1 :: 4]) <= 0x10:
+        # Code points end at 0x10FFFF, so in UTF-32 the top byte of each four is 0, and the byte next to it is at most 0x10.
+        for name, top_byte in (("UTF-32-LE", 3), ("UTF-32-BE", 0)):
+            if not any(sample[top_byte::4]) and max(sample[2 if top_byte else 1 :: 4]) <= 0x10:
                 return name
-    even, odd = start[0::2].count(0), start[1::2].count(0)
-    if max(even, odd) < max(2, len(start) / 10, 2 * min(even, odd)):
+    even_zeros, odd_zeros = sample[0::2].count(0), sample[1::2].count(0)
+    # UTF-16 needs at least two zero bytes at one parity, a tenth of the sample, and twice as many as at the other parity.
+    if max(even_zeros, odd_zeros) < max(2, len(sample) / 10, 2 * min(even_zeros, odd_zeros)):
         return None
-    return "UTF-16-LE" if odd > even else "UTF-16-BE"
+    return "UTF-16-LE" if odd_zeros > even_zeros else "UTF-16-BE"
 
 
 def _is_mostly_utf8(data: bytes) -> bool:
     """Whether it is UTF-8 with a few broken bytes. Windows-1252 would garble the letters that are right."""
-    valid = data.decode("utf-8", "ignore")
-    letters = len(valid) - len(valid.encode("ascii", "ignore"))
-    return letters >= len(data) - len(valid.encode())
+    valid_text = data.decode("utf-8", "ignore")
+    non_ascii_characters = len(valid_text) - len(valid_text.encode("ascii", "ignore"))
+    # The right-hand side is the number of bytes that are not valid UTF-8.
+    return non_ascii_characters >= len(data) - len(valid_text.encode())

@@ -30,20 +30,23 @@ def is_valid_filter(wanted: str) -> bool:
 
 
 def matches(wanted: str, topic: str) -> bool:
-    """Whether a filter matches a topic name."""
+    """Return whether the MQTT filter `wanted` matches a topic name. `+` matches one level, and a final `#` the rest."""
     if topic.startswith("$") and begins_with_wildcard(wanted):  # [MQTT-4.7.2-1]
         return False
-    levels, found = wanted.split("/"), topic.split("/")
-    if levels[-1] == "#":
-        levels, found = levels[:-1], found[: len(levels) - 1]
-    return len(levels) == len(found) and all(a in ("+", b) for a, b in zip(levels, found, strict=True))
+    filter_levels, topic_levels = wanted.split("/"), topic.split("/")
+    if filter_levels[-1] == "#":
+        filter_levels, topic_levels = filter_levels[:-1], topic_levels[: len(filter_levels) - 1]
+    return len(filter_levels) == len(topic_levels) and all(
+        pattern in ("+", level) for pattern, level in zip(filter_levels, topic_levels, strict=True)
+    )
 
 
 def covers(wide: str, narrow: str) -> bool:
-    """Whether the first filter matches whatever the second one matches."""
+    """Return whether the MQTT topic filter `wide` matches every topic that the filter `narrow` matches."""
     wide, narrow = (
         "+/#" if wanted == "#" else wanted for wanted in (wide, narrow)
     )  # Every topic has a level.
+    # `narrow` is matched as if it were a topic name. Only a final `#` can cover its final `#`.
     if narrow.endswith("/#"):
         return wide.endswith("/#") and matches(wide, narrow[:-2])
     return matches(wide, narrow)

@@ -37,57 +37,61 @@ def explain(
     error: ValidationError, document: Any, annotation: Any, at: tuple[str | int, ...] = ()
 ) -> ScenarioError:
     """Return the most helpful of pydantic's errors as a ScenarioError. `at` is the path of `document` in its parent."""
-    found = [_ranked(e, document, annotation, at) for e in error.errors(include_url=False)]
+    ranked_errors = [_ranked(e, document, annotation, at) for e in error.errors(include_url=False)]
     # A misspelt field is reported both as missing and as unknown. Only the second error suggests the right name.
-    return min(found, key=lambda f: f[0])[1]
+    return min(ranked_errors, key=lambda f: f[0])[1]
 
 
 def _ranked(
     e: ErrorDetails, document: Any, annotation: Any, at: tuple[str | int, ...]
 ) -> tuple[int, ScenarioError]:
     """Convert one pydantic error, and return it with its rank. The error with the lowest rank is reported."""
-    loc, value, spec = _resolve(e["loc"], document, annotation)
+    loc, value, declaration = _resolve(e["loc"], document, annotation)
     ctx = e.get("ctx", {})
-    kind = e["type"]
+    error_type = e["type"]
     path = path_of((*at, *loc))
-    if kind == "refused":
+    if error_type == "refused":
         # A whole object is no help as "found": the problem says what is wrong with it.
         return 1, ScenarioError(path, value, str(ctx["allowed"]), str(ctx["problem"]))
-    if kind == "extra_forbidden" and code.holds_code((*at, *loc), value):
+    # An unknown field ranks first if it looks like embedded code, and second if it looks like a misspelt known field.
+    if error_type == "extra_forbidden" and code.holds_code((*at, *loc), value):
         return -1, ScenarioError(path, value, code.REMEDY, code.NEVER_RUN)
-    if kind == "extra_forbidden":
-        fields = _field_names(spec)
+    if error_type == "extra_forbidden":
+        fields = _field_names(declaration)
         guess = nearest(loc[-1], fields)
         hint = f"did you mean {guess!r}? Fields: " if guess else "the fields "
         return (0 if guess else 1), ScenarioError(path, value, hint + listed(fields, 20), "unknown field")
-    if kind == "missing":
-        return 1, ScenarioError(path, NOTHING, allowed_by(spec), "missing")
-    if kind in ("union_tag_invalid", "union_tag_not_found"):
-        return 1, _wrong_tag(path, value, spec)
-    if kind == "literal_error":
+    if error_type == "missing":
+        return 1, ScenarioError(path, NOTHING, allowed_by(declaration), "missing")
+    if error_type in ("union_tag_invalid", "union_tag_not_found"):
+        return 1, _wrong_tag(path, value, declaration)
+    if error_type == "literal_error":
         return 1, ScenarioError(path, value, str(ctx["expected"]).replace("'", '"'), "not a known value")
-    if kind in ("too_long", "too_short"):
+    if error_type in ("too_long", "too_short"):
         low, high = ctx.get("min_length"), ctx.get("max_length")
         allowed = f"at most {high:,} entries" if high is not None else f"{low:,} or more entries"
         return 1, ScenarioError(
-            path, f"{ctx['actual_length'] or 0:,} entries", allowed, kind.replace("_", " ")
+            path, f"{ctx['actual_length'] or 0:,} entries", allowed, error_type.replace("_", " ")
         )
-    return 1, ScenarioError(path, value, allowed_by(spec), _wrong_shape(value))
+    return 1, ScenarioError(path, value, allowed_by(declaration), _wrong_shape(value))
 
 
 def _wrong_tag(path: str, value: Any, spec: Any) -> ScenarioError:
-    """Return the error for an object whose `kind` or `do` is missing or unknown."""
+    """Return the error for an object at `path` whose discriminator field, `kind` or `do`, is missing or unknown.
+
+    `spec` is the union of pydantic models from which that field selects.
+    """
     models = [m for m in _members(spec) if _is_model(m)]
     tag = next(t for t in TAGS if t in models[0].model_fields)
-    known = [_tag_of(m, tag) for m in models]
+    known_tags = [_tag_of(m, tag) for m in models]
     if not isinstance(value, dict):
         return ScenarioError(path, value, f"an object with {tag!r} and its fields", _wrong_shape(value))
-    where = path_of((tag,)) if path == "scenario" else f"{path}.{tag}"
+    tag_path = path_of((tag,)) if path == "scenario" else f"{path}.{tag}"
     if tag not in value:
-        return ScenarioError(where, NOTHING, "one of: " + listed(known, 20), "missing")
-    guess = nearest(value[tag], known)
+        return ScenarioError(tag_path, NOTHING, "one of: " + listed(known_tags, 20), "missing")
+    guess = nearest(value[tag], known_tags)
     hint = f"{guess!r}? " if guess else ""
-    return ScenarioError(where, value[tag], hint + "one of: " + listed(known, 20), f"unknown {tag}")
+    return ScenarioError(tag_path, value[tag], hint + "one of: " + listed(known_tags, 20), f"unknown {tag}")
 
 
 def _wrong_shape(value: Any) -> str:
@@ -105,6 +109,7 @@ def _wrong_shape(value: Any) -> str:
 
 def allowed_by(spec: Any) -> str:
     """Describe the values that a field or type annotation allows, for error messages."""
+    # The project's own field types describe themselves with a method `allowed`.
     if isinstance(spec, FieldInfo):
         for marker in spec.metadata:
             if hasattr(marker, "allowed"):
@@ -115,10 +120,12 @@ def allowed_by(spec: Any) -> str:
         return next((str(m.allowed()) for m in markers if hasattr(m, "allowed")), "") or allowed_by(inner)
     if get_origin(spec) is Literal:
         return " or ".join(f'"{v}"' if isinstance(v, str) else str(v) for v in get_args(spec))
+    # What remains is a union or a single type. In a union of models, `tags` are the values of `kind` or `do`.
     members = [m for m in _members(spec) if m is not type(None)]
     tags = [_tag_of(m, t) for t in TAGS for m in members if _is_model(m) and t in m.model_fields]
     if len(members) > 1 and tags:
         return f"an object of the kind {listed(tags, 20)}"
+    # An optional or wrapped type is described by the type inside it.
     if len(members) == 1 and members[0] is not spec:
         return allowed_by(members[0])
     if members and all(_is_model(m) for m in members):
@@ -135,29 +142,31 @@ def _resolve(loc: Loc, document: Any, annotation: Any) -> tuple[tuple[str | int,
 
     For a missing field the value is None; for an unknown one the declaration is that of the object around it.
     """
-    place: list[str | int] = []
+    path: list[str | int] = []
     value, spec = document, annotation
     for part in loc:
         models = [m for m in _members(spec) if _is_model(m)]
+        # For a union, pydantic puts the tag of the selected model into `loc`. It narrows the type, but is not a key.
         if isinstance(value, dict) and len(models) > 1:
-            chosen = [m for m in models if part in [_tag_of(m, t) for t in TAGS]]
-            if chosen:
-                spec = chosen[0]
+            tagged_models = [m for m in models if part in [_tag_of(m, t) for t in TAGS]]
+            if tagged_models:
+                spec = tagged_models[0]
                 continue
+        # Descend into the value and its declaration together: by a model's field, a dictionary's key, or a list's index.
         if isinstance(value, dict) and models:
-            place.append(part)
+            path.append(part)
             field = next((f for n, f in models[0].model_fields.items() if part in (n, f.alias)), None)
             spec = field if field is not None else spec
             value = value.get(part)
         elif isinstance(value, dict) and isinstance(part, str) and part in value:
-            place.append(part)
+            path.append(part)
             value, spec = value[part], _args(spec, -1)
         elif isinstance(value, list | tuple) and isinstance(part, int) and part < len(value):
-            place.append(part)
+            path.append(part)
             value, spec = value[part], _args(spec, part)
         else:
             break
-    return tuple(place), value, spec
+    return tuple(path), value, spec
 
 
 def _args(spec: Any, index: int) -> Any:
@@ -166,6 +175,7 @@ def _args(spec: Any, index: int) -> Any:
     for member in _members(spec):
         args = get_args(member)
         if get_origin(member) in (tuple, dict) and args:
+            # In `tuple[X, ...]`, every entry has the type X.
             return args[0] if args[-1] is Ellipsis else args[min(index, len(args) - 1)]
     return spec
 

@@ -9,6 +9,7 @@ Loc = Sequence[str | int]
 def path_of(loc: Loc) -> str:
     """Format `("events", 2, "link")` as `events[2].link`. The empty path is `scenario`."""
     out = ""
+    # A long path keeps only its last eight parts. Long or unprintable keys are escaped and cut.
     if len(loc) > 8:
         loc, out = loc[-8:], "…"
     for part in loc:
@@ -24,10 +25,11 @@ def nearest(name: object, known: Iterable[str], cutoff: float = 0.6) -> str | No
     """Return the known name that is most similar to `name`, or None if no name is similar."""
     if not isinstance(name, str) or len(name) > 200:
         return None
-    pool = list(known)
-    folded = {k.casefold(): k for k in reversed(pool)}
-    close = get_close_matches(name.casefold(), folded, n=1, cutoff=cutoff)
-    return folded[close[0]] if close else None
+    known_names = list(known)
+    # Case is ignored. Of names that differ only in case, the first wins.
+    by_folded_name = {k.casefold(): k for k in reversed(known_names)}
+    close_matches = get_close_matches(name.casefold(), by_folded_name, n=1, cutoff=cutoff)
+    return by_folded_name[close_matches[0]] if close_matches else None
 
 
 def listed(names: Sequence[str], limit: int = 8) -> str:
