@@ -45,6 +45,7 @@ def books_of(run: RunState, most_events: int | None = None) -> Books:
     """
     if most_events is not None:
         return Books(run, most_events)
+    # The accounting is expensive, so it is cached until a command, an engine event or the clock changes the run.
     moment = len(run.applied), run.events, run.now
     if run not in _latest or _latest[run][0] != moment:
         _latest[run] = moment, Books(run)
@@ -68,41 +69,54 @@ class Books:
     """
 
     def __init__(self, run: RunState, most_events: int | None = None) -> None:
+        """Simulate a copy of `run` for at most about `most_events` events, and keep what the counts and warnings need."""
         self._end_s, self._warmup_s = run.now, run.scenario.warmup_s
         # Note what is in transit now, and then simulate a copy of the run to learn the outcome.
         self._unfinished = {
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
-        later, self._stopped, self._held = _continued(run, most_events)
+        continued, self._stopped, self._held = _continued(run, most_events)
+        # Once the workload has ended, a shared medium is less busy, which favours the deliveries after the end.
         workload = run.scenario.workload
         has_ended = workload is not None and (workload.end_s or run.scenario.duration_s) <= run.now
         self._load_ends = has_ended and run.scenario.radio.shares_medium
+        # Count the requests that failed nodes have ignored since the warm-up.
         ignored_earlier = (run._warmup_reading or {}).get("ignored_requests", 0)
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
-        self.publications = later.publications[: len(run.publications)]
+        # Publications that were first made during the continuation are left out.
+        self.publications = continued.publications[: len(run.publications)]
         self.measured = made_between(self.publications, self._warmup_s)
         self._unknown = unknown_metrics(after_warmup(run).counters) if run.protocol.own_metrics else []
         if run.protocol.objects is not None:  # a copy in an attribute shows only when it is delivered
             late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
             self._unfinished.update(p.number for p in late)
-        self._pending = {p.number: found for p in self.publications if (found := pending(later, p))}
-        self._is_idle = bool(self._pending) and buffers_are_idle(later.simulation)
+        self._pending = {
+            p.number: pending_states for p in self.publications if (pending_states := pending(continued, p))
+        }
+        self._is_idle = bool(self._pending) and buffers_are_idle(continued.simulation)
         # Overflows of tables that happened only in the continuation get a warning of their own.
-        known = run._overflow_warnings()
+        earlier_overflows = run._overflow_warnings()
         self._later_overflows = [
-            text for kind, text in later._overflow_warnings().items() if kind not in known
+            text for kind, text in continued._overflow_warnings().items() if kind not in earlier_overflows
         ]
         self.untraced = why_untraced(run.protocol, self.publications)
 
     def counts(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
-        """Count the publication-subscriber pairs by delivery state, for these publications or by default for `measured`."""
+        """Count the publication-subscriber pairs by delivery state, for these publications or by default for `measured`.
+
+        The top-level counts cover the subscribers that were reachable at the time of publication, and `out_of_reach`
+        covers the others. `unfinished` counts the publications that were in transit at the end of the run, and `after_end`
+        the expected deliveries that took place later.
+        """
         chosen = self._chosen(publications)
         expected, out_of_reach, after_end = Counter[DeliveryState](), Counter[DeliveryState](), 0
         for p in chosen:
-            waiting = self._pending.get(p.number, {})
-            for states, subscribers in ((expected, p.expected), (out_of_reach, p.out_of_reach)):
-                states[DeliveryState.ARRIVED] += len(subscribers & p.delivered.keys())
-                states.update(waiting.get(v, DeliveryState.MISSED) for v in subscribers - p.delivered.keys())
+            pending_states = self._pending.get(p.number, {})
+            for state_counts, subscribers in ((expected, p.expected), (out_of_reach, p.out_of_reach)):
+                state_counts[DeliveryState.ARRIVED] += len(subscribers & p.delivered.keys())
+                state_counts.update(
+                    pending_states.get(v, DeliveryState.MISSED) for v in subscribers - p.delivered.keys()
+                )
             after_end += sum(t > self._end_s and v in p.expected for v, (t, _) in p.delivered.items())
         return {
             "publications": len(chosen),
@@ -125,32 +139,32 @@ class Books:
 
     def warnings(self) -> list[str]:
         """Return warnings about circumstances that could make the delivery counts misleading."""
-        counts, found = self.counts(), [self.untraced] if self.untraced else []
-        found += self._warmup_warnings()
-        found += map(unknown_warning, self._unknown)
-        found += [
+        counts, messages = self.counts(), [self.untraced] if self.untraced else []
+        messages += self._warmup_warnings()
+        messages += map(unknown_warning, self._unknown)
+        messages += [
             f"While the simulation was continued after its end, {text}." for text in self._later_overflows
         ]
         expected, left_out = counts["expected"], counts["out_of_reach"]
         if left_out["pairs"] > expected:
-            found.append(
+            messages.append(
                 f"The delivery ratio covers only {expected:,} of {expected + left_out['pairs']:,} pairs of a publication "
                 "and a subscriber, because the other subscribers had failed or were in another partition at the time. "
                 f"Of those {left_out['pairs']:,} pairs, {left_out['delivered']:,} were delivered."
             )
         if self._ignored > counts["publications"] > 0:
-            found.append(
+            messages.append(
                 f"Failed nodes ignored {self._ignored:,} commands to publish, subscribe, unsubscribe or leave. "
                 f"The delivery ratio covers only the {plural(counts['publications'], 'publication')} of working nodes."
             )
         if self._stopped:
-            found.append(
+            messages.append(
                 f"Publications were still travelling at the end of the run, and {self._stopped}. "
                 "Their deliveries, duplicates and transmissions are counted up to that point. "
                 f"Expected deliveries on their way: {counts['on_its_way']:,}."
             )
-        found += [self._held] if self._held else []
-        if kept := counts["kept"] + left_out["kept"]:
+        messages += [self._held] if self._held else []
+        if stored := counts["kept"] + left_out["kept"]:
             outlook = (
                 "All timers have expired, so a longer run alone does not deliver them. A new publication restarts "
                 "the timers, but nodes that receive it first delete the messages that are older than keep_s. "
@@ -158,14 +172,14 @@ class Books:
                 if self._is_idle
                 else "The delivery ratios, delays and hops may be higher in a longer run."
             )
-            found.append(f"The results count {plural(kept, 'stored event')} as not delivered. {outlook}")
+            messages.append(f"The results count {plural(stored, 'stored event')} as not delivered. {outlook}")
         if self._load_ends and counts["after_end"] > LARGE_SHARE * counts["delivered"]:
-            found.append(
+            messages.append(
                 f"{counts['after_end']:,} of {counts['delivered']:,} deliveries to reachable subscribers took place after "
                 "the end of the run, when the workload no longer loaded the medium. "
                 "For a lasting load, set workload.end_s later than duration_s."
             )
-        return found
+        return messages
 
     def _warmup_warnings(self) -> list[str]:
         """Return a warning if the warm-up has left no time or no publication to measure."""
@@ -206,17 +220,19 @@ def _any_travels(run: RunState, count: int) -> bool:
 def _may_change(run: RunState, count: int) -> bool:
     """Return whether any of the first `count` publications may still be forwarded or delivered soon.
 
-    A store that is being emptied pauses between its bursts. A plug-in may hold copies where Ringcast does not see them.
+    That is so if a copy is in transit, if a plug-in may hold a copy unseen, or if nodes are delivering stored copies.
     """
     if _any_travels(run, count):
         return True
     published, spec = run.publications[:count], run.protocol
+    # Ringcast may not see a plug-in's copies, so it waits for a while after each publication's last activity.
     if published and not is_built_in(spec):
         patience_s = HIDDEN_S + run.sizes.demand.latest_copy_s
         if any(run.now < p.last + patience_s for p in published):
             return True
     if not any(copies.kept for number, copies in run.copies.items() if 1 <= number <= count):
         return False
+    # Some copies are stored. A store that is being emptied pauses between bursts, so a recent delivery suggests more.
     since = run.now - spec.promised.deliver_s - run.round_s
     return any(t > since for p in published for t, _ in p.arrivals())
 
@@ -227,31 +243,32 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
     Return the continued run (the run itself if nothing was left to simulate), the reason why it stopped if publications
     are still in transit, and a warning if timers may still send some of them.
     """
-    later, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
-    last_s = run.now + MOST_S + run.protocol.promised.deliver_s
-    last_event = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))
+    continued, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
+    time_limit_s = run.now + MOST_S + run.protocol.promised.deliver_s
+    event_limit = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))
+    # This reason applies if the loop never starts. The steps double in length, and the first step copies the run.
     reason = "a run of real processes cannot be continued"
     try:
         while not run.simulation.is_real and (
-            _may_change(later, count) or held.waiting(later, later.publications[:count])
+            _may_change(continued, count) or held.waiting(continued, continued.publications[:count])
         ):
-            if later.now >= last_s or later.events >= last_event:
-                reason = f"its continuation reached the limit after {later.now - run.now:g} s"
+            if continued.now >= time_limit_s or continued.events >= event_limit:
+                reason = f"its continuation reached the limit after {continued.now - run.now:g} s"
                 break
-            later = run._copy() if later is run else later
-            later.advance(later.now + step_s, last_event - later.events)
+            continued = run._copy() if continued is run else continued
+            continued.advance(continued.now + step_s, event_limit - continued.events)
             step_s = min(2 * step_s, LONGEST_STEP_S)
     except (ScenarioError, ProtocolBug) as error:
         reason = f"its continuation failed ({error})"
-    if _any_travels(later, count):
-        return later, reason, ""
-    if waiting := held.waiting(later, later.publications[:count]):
+    if _any_travels(continued, count):
+        return continued, reason, ""
+    if waiting := held.waiting(continued, continued.publications[:count]):
         return (
-            later,
+            continued,
             "",
             (
                 f"Nodes still held {plural(waiting, 'undelivered publication')} and had pending timers "
                 f"at the end of the run, and {reason}. They count as missed, but may arrive in a longer run."
             ),
         )
-    return later, "", ""
+    return continued, "", ""

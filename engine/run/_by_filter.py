@@ -37,10 +37,16 @@ class ByFilter:
     """
 
     def __init__(self, layer: Layer, judge: Callable[..., None]) -> None:
-        read = names_read(judge) - {"own", "filter"}
-        others = [f.name for f in fields(layer.state) if f.axes == ("records",) and f.name in read]
+        """Set up copies of two tables: a node's own subscriptions, and the subscription records that it holds.
+
+        Of the records, only the filter and the fields that the function `judge` reads are copied.
+        """
+        names_judged = names_read(judge) - {"own", "filter"}
+        record_fields = [
+            f.name for f in fields(layer.state) if f.axes == ("records",) and f.name in names_judged
+        ]
         self._key = layer.key
-        self._tables = _Table("owned", ["own"]), _Table("held", ["filter", *others])
+        self._tables = _Table("owned", ["own"]), _Table("held", ["filter", *record_fields])
         self.fields = {(layer.key, name) for table in self._tables for name in (table.size, *table.names)}
         self._narrower: dict[int, list[int]] = defaultdict(list)  # by filter: the filters that it covers
         self._filters = 0
@@ -53,16 +59,25 @@ class ByFilter:
     def difference(
         self, st: Any, nodes: Collection[int], judge: Callable[[Any], list[int]]
     ) -> list[int] | None:
-        """Store the current tables of these nodes, and return the change in each node's count of wrong variables.
+        """Store the current subscription tables of these nodes, and return the change in each node's wrong variables.
 
-        Return None if so many filters have changed that it is faster to judge everything.
+        `judge` counts the wrong variables by node in a state. It is called before and after the update, on a state with
+        only the affected filters. Return None if so many filters are affected that it is faster to judge everything.
         """
         changes = [table.changes(getattr(st, self._key), nodes) for table in self._tables]
-        changed = {entry[0] for found in changes for _, *entries in found for entry in entries if entry}
-        filters = self._with_related(changed, st.content.covered_by)
+        # A change is (position, old entry, new entry), and the first value of an entry is its filter.
+        changed_filters = {
+            entry[0]
+            for table_changes in changes
+            for _, *entries in table_changes
+            for entry in entries
+            if entry
+        }
+        filters = self._with_related(changed_filters, st.content.covered_by)
+        # Judging twice pays only if the affected filters are fewer than a third of the subscribed filters.
         before = judge(self._only(st, filters)) if 3 * len(filters) < len(self._tables[0].by_filter) else None
-        for table, found in zip(self._tables, changes, strict=True):
-            table.apply(found)
+        for table, table_changes in zip(self._tables, changes, strict=True):
+            table.apply(table_changes)
         if before is None:
             return None
         return [new - old for new, old in zip(judge(self._only(st, filters)), before, strict=True)]
@@ -72,6 +87,7 @@ class ByFilter:
 
         Filters are numbers, and `covered_by[f]` lists the filters that match every event that filter f matches.
         """
+        # Rebuild the inverse of `covered_by` whenever filters have been added.
         if self._filters != len(covered_by):
             self._filters = len(covered_by)
             self._narrower.clear()
@@ -96,20 +112,24 @@ class _Table:
         self._rows: dict[int, list[list[Any]]] = defaultdict(lambda: [[] for _ in names])
 
     def changes(self, layer: Any, nodes: Collection[int]) -> list[Change]:
-        """Return the entries of these nodes that have changed since the last call. Pass the result to `apply`."""
-        found: list[Change] = []
+        """Return the table entries of these nodes that have changed since the last call. Pass the result to `apply`.
+
+        `layer` is the layer's state. A change is ((node, index), old entry, new entry), with None for an absent entry.
+        """
+        changed_entries: list[Change] = []
         sizes, columns = getattr(layer, self.size), [getattr(layer, name) for name in self.names]
         for v in nodes:
             old, new = self._rows[v], [column[v][: max(0, sizes[v])] for column in columns]
             if old != new:
                 self._rows[v] = new
                 indices = {k for rows in zip(old, new, strict=True) for k in _differences(*rows)}
-                found += [((v, k), _entry(old, k), _entry(new, k)) for k in indices]
-        return found
+                changed_entries += [((v, k), _entry(old, k), _entry(new, k)) for k in indices]
+        return changed_entries
 
     def apply(self, changes: Iterable[Change]) -> None:
         """Update the index `by_filter` with these changes."""
         for place, old, new in changes:
+            # The first value of an entry is its filter. A missing entry is None.
             if old:
                 del self.by_filter[old[0]][place]
             if new:
@@ -118,6 +138,7 @@ class _Table:
     def only(self, filters: set[int], n: int) -> dict[str, list[Any]]:
         """Return the table's fields for `n` nodes, reduced to the entries of these filters in their original order."""
         sizes, columns = [0] * n, [[list[Any]() for _ in range(n)] for _ in self.names]
+        # The entries are keyed by (node, index), so sorting restores their order in the table.
         for (v, _), entry in sorted(x for f in filters for x in self.by_filter.get(f, {}).items()):
             sizes[v] += 1
             for column, value in zip(columns, entry, strict=True):

@@ -18,14 +18,21 @@ class HeldPublications:
         self._last_s = self._until_s = -1.0
 
     def waiting(self, run: RunState, publications: Sequence[Publication]) -> int:
-        """Return how many of these publications are undelivered, held by a node, and may still be sent by a timer."""
+        """Return how many of these publications are undelivered, held by a node, and may still be sent by a timer.
+
+        The answer is 0 unless the protocol is written in ordinary Python (`objects`) and its nodes are simulated.
+        """
         simulation, objects = run.simulation, run.protocol.objects
         if objects is None or simulation.is_real or not (missing := [p for p in publications if p.missing()]):
             return 0
-        st, nodes = simulation.state(), [v for v, is_alive in enumerate(simulation.sim.alive) if is_alive]
-        numbers = {number for v in nodes for number in objects.publications(st, v)}
-        held = [p for p in missing if p.number in numbers]
-        if (last_s := max((p.last for p in held), default=-1.0)) > self._last_s:
-            due = (t for t, v, _ in due_timers(simulation) if simulation.sim.alive[v])
-            self._last_s, self._until_s = last_s, max(due, default=-1.0)
+        st, live_nodes = (
+            simulation.state(),
+            [v for v, is_alive in enumerate(simulation.sim.alive) if is_alive],
+        )
+        held_numbers = {number for v in live_nodes for number in objects.publications(st, v)}
+        held = [p for p in missing if p.number in held_numbers]
+        # After each further transmission or delivery, wait until all timers that are pending at that point have fired.
+        if (last_activity_s := max((p.last for p in held), default=-1.0)) > self._last_s:
+            timer_times = (t for t, v, _ in due_timers(simulation) if simulation.sim.alive[v])
+            self._last_s, self._until_s = last_activity_s, max(timer_times, default=-1.0)
         return len(held) if run.now <= self._until_s else 0

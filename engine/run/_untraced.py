@@ -14,12 +14,19 @@ _UNKNOWN = "Hops, transmissions of publications and bytes for publications are n
 
 
 def unclear_messages(spec: ProtocolSpec) -> list[str]:
-    """Return the undescribed message types that may carry a publication, if the protocol has several such carriers."""
+    """Return the names of the message types for which it is unclear whether they carry a publication or only name it.
+
+    If several types have the shape and the field `publication`, these are the types that no layer lists in `messages`.
+    """
     described = {m.type for layer in spec.layers for m in layer.messages}
-    naming = [
+    with_publication_field = [
         m.type for m in spec.messages if m.shape == "publication" and "publication" in m.type.__annotations__
     ]
-    return [kind.__name__ for kind in naming if kind not in described] if len(naming) > 1 else []
+    return (
+        [kind.__name__ for kind in with_publication_field if kind not in described]
+        if len(with_publication_field) > 1
+        else []
+    )
 
 
 def _sends_only_unseen(spec: ProtocolSpec) -> bool:
@@ -47,6 +54,7 @@ def why_untraced(spec: ProtocolSpec, publications: Sequence[Publication]) -> str
             "the layer's `messages` with Message(type, name, shape, description). The shape is "
             '"publication" for a message that carries the payload, and "structure" for an announcement or a request.'
         )
+    # These message types carry publications, but have no field that says which publication.
     unnumbered = [
         m for m in spec.messages if m.shape == "publication" and "publication" not in m.type.__annotations__
     ]

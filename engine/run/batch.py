@@ -121,6 +121,7 @@ def play_one(
         planned_s = runs * scenario.duration_s
         with _setup_lock:
             run = Run(scenario, trace="none", engine=engine, drawn=False, judged=judged, planned_s=planned_s)
+        # Without `pause` there is no budget of events, so the first call reaches the end.
         while not run.advance(run.scenario.duration_s, None if pause is None else SLICE):
             assert pause is not None
             pause(run)
@@ -140,6 +141,7 @@ def varied(base: Mapping[str, Any], parameters: Mapping[str, Any]) -> dict[str, 
         parent: Any = document
         for name in parents:
             child = _child(parent, name, path, value)
+            # Copy each container on the path, so that `base` stays unchanged. A plain value has no fields to set.
             copied = (
                 dict(child)
                 if isinstance(child, Mapping)
@@ -149,6 +151,7 @@ def varied(base: Mapping[str, Any], parameters: Mapping[str, Any]) -> dict[str, 
             )
             # Store the copy in its parent, and then descend into the copy.
             parent[int(name) if isinstance(parent, list) else name] = parent = copied
+        # This call only checks that the last name of the path can be set.
         _child(parent, last, path, value)
         parent[int(last) if isinstance(parent, list) else last] = value
     return document
@@ -167,16 +170,18 @@ def _child(parent: Any, name: str, path: str, value: object) -> Any:
 def results(run: Run, metrics: Collection[str] = ()) -> Row:
     """Return the results of a run as a row with the columns of `run_batch`. For `metrics`, see `play_one`."""
     measured = Results(run)
+    # The search for the worst moment prefers the publications after the warm-up.
     after_warmup_first = sorted(measured.deliveries.all, key=lambda p: p.t < run.scenario.warmup_s)
     worst_s, worst_why = worst_moment(run, after_warmup_first)
-    asked = {name.split(".")[0] for name in metrics}
-    wanted = [m for m in METRICS if m.name in asked or not m.on_request]
-    of_tables = (*run._overflow_warnings().values(), *run.sizes.warnings())
-    warnings = [f"{text}." for text in (*of_tables, *run._of_clients())] + books_of(run).warnings()
+    # A column such as `memory.structure` belongs to the metric before the dot. Slow metrics are computed only on request.
+    requested_names = {name.split(".")[0] for name in metrics}
+    computed_metrics = [m for m in METRICS if m.name in requested_names or not m.on_request]
+    table_warnings = (*run._overflow_warnings().values(), *run.sizes.warnings())
+    warnings = [f"{text}." for text in (*table_warnings, *run._of_clients())] + books_of(run).warnings()
     return {
         "method": run.engine,
         "digest": run.digest,
-        **{name: value for metric in wanted for name, value in metric.columns(measured)},
+        **{name: value for metric in computed_metrics for name, value in metric.columns(measured)},
         **delay_percentiles(measured.delays_s, metrics),
         "worst_s": worst_s,
         "worst_why": worst_why,
@@ -198,8 +203,10 @@ def worst_moment(run: Run, publications: Sequence[Publication]) -> tuple[float, 
     if not run.layers:
         return None, None
     recoveries = list(run.recoveries.all)
+    # A recovery that never finished lasts until the next fault, or until the end of the run.
     ends = [later.t for later in recoveries[1:]] + [run.now]
-    took = [(end if r.end is None else r.end) - r.t for r, end in zip(recoveries, ends, strict=True)]
+    durations_s = [(end if r.end is None else r.end) - r.t for r, end in zip(recoveries, ends, strict=True)]
     after_faults = range(1, len(recoveries)) or range(1)  # the first of all is power-on
-    k = max(after_faults, key=lambda k: (took[k], -k))
+    # Choose the longest recovery, and the earliest among equally long recoveries.
+    k = max(after_faults, key=lambda k: (durations_s[k], -k))
     return recoveries[k].t, "largest repair" if recoveries[k].t > 0.0 else "power-on"

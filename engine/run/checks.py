@@ -37,24 +37,30 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[st
 def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dict[str, Any]:
     """Return the validated values of all protocol parameters, before automatic link selection.
 
-    If only `quality_out` is given, it is checked against the `quality_in` that link selection will choose.
+    A node accepts a link at the quality `quality_in`, and drops it below `quality_out`. If only `quality_out` is given, it
+    is checked against the `quality_in` that link selection will choose.
     """
-    given, begin, end = (
+    given, quality_in, quality_out = (
         scenario.protocol.params,
         spec.name_of(Role.QUALITY_IN),
         spec.name_of(Role.QUALITY_OUT),
     )
-    if begin in given or not given.get(end):
+    if quality_in in given or not given.get(quality_out):
         return parameters(spec, given, network.ids)
-    others = parameters(spec, {name: x for name, x in given.items() if name != end}, network.ids)
-    mobile = len(scenario.mobility.ways(network, scenario.seed).legs)
-    selected = selected_params(scenario, spec, network, others, mobile)
-    if begin not in selected:
+    without_quality_out = parameters(
+        spec, {name: x for name, x in given.items() if name != quality_out}, network.ids
+    )
+    mobile_nodes = len(scenario.mobility.ways(network, scenario.seed).legs)
+    selected = selected_params(scenario, spec, network, without_quality_out, mobile_nodes)
+    if quality_in not in selected:
         return parameters(spec, given, network.ids)
     try:
-        return parameters(spec, {**given, begin: selected[begin]}, network.ids) | {begin: others[begin]}
+        # Validate with the selected threshold, but return its default, because the selection is applied later.
+        return parameters(spec, {**given, quality_in: selected[quality_in]}, network.ids) | {
+            quality_in: without_quality_out[quality_in]
+        }
     except ScenarioError as error:
-        allowed = f"{error.allowed} (automatic link selection chooses {begin}, unless you set it too)"
+        allowed = f"{error.allowed} (automatic link selection chooses {quality_in}, unless you set it too)"
         raise ScenarioError(error.path, error.value, allowed, error.problem) from None
 
 
@@ -79,20 +85,21 @@ def check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
 
 def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
     """Raise ScenarioError if the workload and the events use more than `room` different channels."""
-    setting = spec.name_of(Role.CHANNELS)
-    if spec.by_content and setting not in scenario.protocol.params:
+    limit_parameter = spec.name_of(Role.CHANNELS)
+    # A content-based protocol has no limit on channels unless the scenario sets it.
+    if spec.by_content and limit_parameter not in scenario.protocol.params:
         return
-    more = f", or a larger protocol.params.{setting}" if setting else ""
+    hint = f", or a larger protocol.params.{limit_parameter}" if limit_parameter else ""
     names = [] if scenario.workload is None else scenario.workload.names
     if len(names) > room:
-        allowed = f"at most {room}{more}"
+        allowed = f"at most {room}{hint}"
         raise ScenarioError("workload.channels", len(names), allowed, "too many channels")
     for k, event in enumerate(scenario.events):
         name = getattr(event, "channel" if spec.by_content else "channel_name", None)
         if name is not None and name not in names:
             names.append(name)
             if len(names) > room:
-                allowed = f"at most {room} channels{more}"
+                allowed = f"at most {room} channels{hint}"
                 raise ScenarioError(f"events[{k}].channel", name, allowed, "too many channels")
 
 

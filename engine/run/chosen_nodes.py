@@ -21,22 +21,25 @@ class ChosenNodes:
     def __init__(
         self, name: str, choice: Any, scenario: Scenario, network: Network, ids: Sequence[str]
     ) -> None:
+        """Select among the initial nodes. `choice` is the value of parameter `name`: ids, a count, a share or a pattern."""
         self._choice, self._ids, self._first_joined = choice, ids, network.n
         clients = set(network.clients())
         routers = [node for node in network.ids if node not in clients]
         self._routers = len(routers)
         joining = {e.id for e in scenario.events if isinstance(e, AddNode) and self._names(e.id)}
-        among: Sequence[str] = routers
+        candidates: Sequence[str] = routers
         if isinstance(choice, tuple):
+            # Listed nodes that join later are not in the network yet, so `__contains__` selects them.
             choice = tuple(node for node in choice if node not in joining)
         elif isinstance(choice, int) and choice > len(routers):
-            among = network.ids
+            candidates = network.ids
         elif isinstance(choice, str) and not any(map(self._names, routers)):
-            among = network.ids
+            candidates = network.ids
+            # The pattern matches no router. If it matches only nodes that join later, nothing is selected at the start.
             if joining and not any(map(self._names, clients)):
                 choice = ()
         stream = Stream(scenario.seed, name)
-        self._at_start = frozenset(choose(choice, network, stream, f"protocol.params.{name}", among))
+        self._at_start = frozenset(choose(choice, network, stream, f"protocol.params.{name}", candidates))
 
     def _names(self, node: str) -> bool:
         """Return whether the choice is a pattern or a list that matches this node id."""

@@ -41,6 +41,7 @@ class CompiledSimulation(Simulation):
             tuple[str, str], list[Any] | None
         ] = {}  # cached as lists until the state changes
         self._power_on()
+        # The judges, which count the wrong variables of each layer, run in compiled code if they can be compiled too.
         self._counts_compiled = bool(self.legitimacy.layers) and self.sim.sample_layers(
             self.legitimacy.layers, sample_s
         )
@@ -67,6 +68,7 @@ class CompiledSimulation(Simulation):
     def run(self, until: float, budget: int | None = None) -> bool:
         """Simulate until time `until`, sampling in the compiled loop if possible. Return False if the budget ran out."""
         self._overlays.clear()
+        # Samples clear this flag at the nodes that they find correct; `taken` then unmarks these nodes as corrupted.
         self.sim.net.never_right[:] = 1
         return self.sim.run(until, budget, sample_until=until if self._samples_in_run else -inf)
 
@@ -84,15 +86,18 @@ class CompiledSimulation(Simulation):
         return inf if self._samples_in_run else due
 
     def taken(self) -> list[tuple[float, tuple[int, ...], list[int]]]:
-        """Return the samples that the compiled loop has taken since the last call."""
+        """Return the compiled loop's samples since the last call, as (time, wrong variables by layer, messages sent).
+
+        Also update which layers are wrong at each node, and unmark the corrupted nodes that have been correct since.
+        """
         if not self._samples_in_run:
             return []
-        found = self.sim.take_samples()
-        if found:
+        samples = self.sim.take_samples()
+        if samples:
             net = self.sim.net
             self.legitimacy.bits = net.bits.tolist()
             self.corrupted = {v for v in self.corrupted if net.never_right[v]}
-        return found
+        return samples
 
     def judged(self) -> tuple[int, ...]:
         """Count the wrong variables of each layer now, with compiled judges if possible and in Python otherwise."""
@@ -101,10 +106,11 @@ class CompiledSimulation(Simulation):
             wrong = self.sim.count_wrong()
             self.legitimacy.bits = self.sim.net.bits.tolist()
             return wrong
-        sim, counted = self.sim, self._counted()
+        sim, counted_links = self.sim, self._counted()
+        # Judging in Python is slow, so the previous result is reused while the state and the ground truth are unchanged.
         if self._state.changed() or self.legitimacy.truth is not self._judged_truth:
             state = self._state.state()
-            self._wrong = tuple(self.legitimacy.judge(state, sim.peers, counted, sim.alive))
+            self._wrong = tuple(self.legitimacy.judge(state, sim.peers, counted_links, sim.alive))
             self._judged_truth = self.legitimacy.truth
         return self._wrong
 
@@ -189,18 +195,21 @@ class CompiledSimulation(Simulation):
         if len(self._link_slots) != len(self.network.links):
             slots = [links.offset[a] + sim.peers[a].index(b) for a, b in self.network.links]
             self._link_slots = np.array(slots, np.int64)
+        # For each link (a, b), these are the indices of a's slot for b and of b's slot for a in the engine's flat arrays.
         there, back = self._link_slots, links.back[self._link_slots]
         works = sim.open_links()
-        used: Any = super().overlay("neighbourhood", "up")
-        up = works if used is None else used.data & 1
-        alive = sim.net.alive[links.near[there]] & sim.net.alive[links.near[back]]
+        # A protocol without a neighbourhood layer uses every working link.
+        neighbour_flags: Any = super().overlay("neighbourhood", "up")
+        up = works if neighbour_flags is None else neighbour_flags.data & 1
+        both_alive = sim.net.alive[links.near[there]] & sim.net.alive[links.near[back]]
         # Bits 0 and 1: each direction works. Bits 2 and 3: each end uses the link.
-        states = alive * (works[there] | works[back] << 1) | up[back] << 2 | up[there] << 3
+        states = both_alive * (works[there] | works[back] << 1) | up[back] << 2 | up[there] << 3
         return bytes(states.astype(np.uint8))
 
     def delivery_log(self) -> DeliveryLog:
         """Update the delivery log from the compiled engine's arrays, and return it."""
         sim, published = self.sim, self.deliveries.all
+        # The totals can have changed only if events were simulated since the last call.
         if self._logged_events != sim.events:
             self._logged_events = sim.events
             for p in published:
@@ -208,6 +217,7 @@ class CompiledSimulation(Simulation):
                 p.last = last or p.t
                 if self.spec.counts_routed:
                     p.routed = sim.routed(p.number)
+        # Add the first deliveries that the engine has logged since the last call.
         for number, v, t, hops in sim.first_deliveries(self._logged_deliveries):
             self.deliveries.note_first(published[number - 1], v, t, hops)
         self._logged_deliveries = int(sim.k[kernel.DELIVERIES])
@@ -215,11 +225,12 @@ class CompiledSimulation(Simulation):
 
     def list_sends(self, publications: Sequence[Publication]) -> None:
         """Update the `sends` of these publications from the engine's log."""
-        behind = {p.number: p for p in publications if len(p.sends) < min(p.messages, kernel.KEPT_SENDS)}
-        for p in behind.values():
+        # A list is outdated if it is shorter than the count of transmissions, and than the limit on listed transmissions.
+        outdated = {p.number: p for p in publications if len(p.sends) < min(p.messages, kernel.KEPT_SENDS)}
+        for p in outdated.values():
             p.sends = []
-        for number, t, v, w, m in self.sim.publication_sends(list(behind)):
-            behind[number].sends.append((t, v, w, m))
+        for number, t, sender, receiver, message in self.sim.publication_sends(list(outdated)):
+            outdated[number].sends.append((t, sender, receiver, message))
 
     def receivers_of(self, publication: Publication) -> set[int]:
         """Return the nodes that have received the publication, whether or not they subscribe to it."""
@@ -228,32 +239,39 @@ class CompiledSimulation(Simulation):
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         """Return the messages of these kinds that are in flight, queued or delayed, decoded from the engine's arrays."""
         sim, wanted = self.sim, list(kinds)
-        net, k = sim.net, sim.k
+        net, counters = sim.net, sim.k
         # Frames in flight are in a ring buffer, and all other messages are in the table `local`.
-        frames = net.frame[np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)]
+        frames = net.frame[np.arange(counters[kernel.HEAD], counters[kernel.TAIL]) & (len(net.frame_t) - 1)]
         queued = np.isin(net.local[:, kernel.E_KIND], wanted)  # also the frames of a shared medium
         # Leave out the free rows, and the messages that a node lost when it crashed.
-        queued[net.free[: k[kernel.FREE]] - k[kernel.TIMERS]] = False
-        discarded = net.due[k[kernel.TIMERS] :, kernel.D_SEQ] < net.crash_seq[net.local[:, kernel.E_NODE]]
+        queued[net.free[: counters[kernel.FREE]] - counters[kernel.TIMERS]] = False
+        discarded = (
+            net.due[counters[kernel.TIMERS] :, kernel.D_SEQ] < net.crash_seq[net.local[:, kernel.E_NODE]]
+        )
         queued[discarded & (net.local[:, kernel.E_SLOT] != FRAME_DUE)] = False
         frames = frames[np.isin(frames[:, kernel.F_KIND], wanted)]
+        # Reduce each row to (message kind, field values), and rebuild the message from it. A list field is left empty.
         rows = [(row[kernel.F_KIND], row[kernel.F_FIELDS :]) for row in frames.tolist()]
         rows += [(row[kernel.E_KIND], row[kernel.E_SIZE + 1 :]) for row in net.local[queued].tolist()]
         types, fields = self.spec.message_types, sim.stack.fields
-        found = [types[kind](*row[: len(fields[kind])], *[()] * sim.listed[kind]) for kind, row in rows]
-        return found + [copy.message for copy in sim.delayed if copy.kind in kinds]
+        messages = [types[kind](*row[: len(fields[kind])], *[()] * sim.listed[kind]) for kind, row in rows]
+        return messages + [copy.message for copy in sim.delayed if copy.kind in kinds]
 
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
-        """Return the (value, key) pairs of two parallel fields at working nodes, unless the key is NONE."""
+        """Return the (value, key) pairs of two parallel state fields at working nodes, unless the key is NONE.
+
+        `key` and `value` name the fields as `layer.field`.
+        """
         keys, values = (next(c for c in self.sim.columns if c.path == path) for path in (key, value))
         alive = np.flatnonzero(self.sim.net.alive)
+        # If both fields have the same layout, and keys that are not stored are NONE, only the stored entries matter.
         if keys.field.is_sparse == values.field.is_sparse and keys.field.kind.start == NONE:
-            places = their_places = keys.stored(alive)[0]
+            key_indices = value_indices = keys.stored(alive)[0]
         else:
-            places, their_places = keys.entries(alive)[0], values.entries(alive)[0]
-        used = keys.data[places] != NONE
+            key_indices, value_indices = keys.entries(alive)[0], values.entries(alive)[0]
+        used = keys.data[key_indices] != NONE
         return list(
-            zip(values.data[their_places[used]].tolist(), keys.data[places[used]].tolist(), strict=True)
+            zip(values.data[value_indices[used]].tolist(), keys.data[key_indices[used]].tolist(), strict=True)
         )
 
     def last_sent(self, v: int) -> Publication | None:
@@ -265,22 +283,29 @@ class CompiledSimulation(Simulation):
 
     def interpreted(self) -> InterpretedSimulation:
         """Convert this simulation, with its delivery log, to the interpreted engine."""
-        other = InterpretedSimulation(self._model._replace(par=self.par), convert.to_interpreted(self.sim))
-        other.losses, other.cut, other.corrupted = self.losses, self.cut, self.corrupted
-        other.changes, other.interventions = self.changes, self.interventions
-        other.legitimacy.bits = self.legitimacy.bits
-        other.deliveries = self.delivery_log()
-        self.list_sends(other.deliveries.all)
-        other.last_send = self.sim.last_sent(range(self.sim.n))
-        other.deliveries._set_frames(
-            (seq, number, both % kernel.FOR_ONE, both // kernel.FOR_ONE - 1)
-            for seq, (number, both) in convert.publication_frames(self.sim).items()
+        converted = InterpretedSimulation(
+            self._model._replace(par=self.par), convert.to_interpreted(self.sim)
         )
+        converted.losses, converted.cut, converted.corrupted = self.losses, self.cut, self.corrupted
+        converted.changes, converted.interventions = self.changes, self.interventions
+        converted.legitimacy.bits = self.legitimacy.bits
+        converted.deliveries = self.delivery_log()
+        self.list_sends(converted.deliveries.all)
+        converted.last_send = self.sim.last_sent(range(self.sim.n))
+        # The compiled engine packs two numbers of a frame into one: hops + (addressed subscriber + 1) * FOR_ONE.
+        converted.deliveries._set_frames(
+            (seq, number, packed % kernel.FOR_ONE, packed // kernel.FOR_ONE - 1)
+            for seq, (number, packed) in convert.publication_frames(self.sim).items()
+        )
+        # This table has the hops of the copies for single subscribers. Its first cell counts the rows that follow.
         copies = self.sim.net.copies[1 : self.sim.net.copies[0, 0] + 1].tolist()
-        other.deliveries._copy_hops = {(number, v, s): hops for number, v, s, hops, _ in copies}
-        for p in other.deliveries.all:
+        converted.deliveries._copy_hops = {
+            (number, v, subscriber): hops for number, v, subscriber, hops, _ in copies
+        }
+        # The array `received` holds the hops plus 1, so that 0 can mean that the node has not received the publication.
+        for p in converted.deliveries.all:
             p.hops = {v: hops - 1 for v, hops in enumerate(self.sim.net.received[p.number].tolist()) if hops}
-        return other
+        return converted
 
     def readable(self) -> Simulator:
         """Return an interpreted engine with the same pending events, only for reading them."""

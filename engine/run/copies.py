@@ -29,21 +29,25 @@ class Copies:
 
 
 def find_copies(simulation: Simulation) -> dict[int, Copies]:
-    """Return the copies of every publication that has any, by publication number."""
-    spec, found = simulation.spec, defaultdict[int, Copies](Copies)
+    """Return the copies of every publication that has any, by publication number.
+
+    Copies in unhandled messages and in the nodes' queues are `travelling`, and copies in the nodes' stores are `kept`.
+    """
+    spec, copies = simulation.spec, defaultdict[int, Copies](Copies)
+    # A message type may name a field that holds the only subscriber for which the message is meant.
     only_for = {m.type: m.only_for for m in spec.messages}
     kinds = {k for k, message in enumerate(spec.message_types) if "publication" in message.__annotations__}
     for m in simulation.pending_messages(kinds):
-        name = only_for[type(m)]
+        subscriber_field = only_for[type(m)]
         for number in publications_in(m):
-            found[number].travelling.add(getattr(m, name) if name else ANYBODY)
+            copies[number].travelling.add(getattr(m, subscriber_field) if subscriber_field else ANYBODY)
     for number, subscriber in _held(simulation, "queue"):
-        found[number].travelling.add(subscriber)
-    # Only a CONTROL makes MPL send a buffered publication again.
+        copies[number].travelling.add(subscriber)
+    # MPL (RFC 7731) resends a buffered publication only after a CONTROL message, so without these its store is ignored.
     if not _is_mpl(simulation) or simulation.par.control_expirations > 0:
         for number, subscriber in _held(simulation, "store"):
-            found[number].kept.add(subscriber)
-    return dict(found)
+            copies[number].kept.add(subscriber)
+    return dict(copies)
 
 
 def buffers_are_idle(simulation: Simulation) -> bool:
@@ -72,4 +76,5 @@ def _held(simulation: Simulation, overlay: str) -> list[tuple[int, int]]:
         return []
     if "kept_for" in parts:
         return simulation.entries_in_use(parts["kept_for"], parts["publication"])
+    # The copies name no subscriber, so the publication field serves as both key and value.
     return [(number, ANYBODY) for number, _ in simulation.entries_in_use(*[parts["publication"]] * 2)]

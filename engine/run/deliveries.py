@@ -138,10 +138,11 @@ class DeliveryLog:
         return found
 
     def _hops(self, entry: Publication, v: int, cause: int, subscriber: int) -> int:
-        """The hops that the copy for a subscriber (NONE: for anybody) has made to node v, which handles event `cause`.
+        """Return how many hops a copy of the publication `entry` has made to node v, or UNTRACED if that is unknown.
 
-        They are those of the frame that v is handling. If the copy has waited at v, they are those of the latest copy for
-        this subscriber that v received, or else of the first copy of any kind.
+        `subscriber` is the copy's addressee (NONE: anybody), and `cause` the sequence number of the event that v handles.
+        If that event is a frame with this publication, its hops count. Otherwise the copy has waited at v, and the hops
+        are those of the latest copy for this subscriber that v received, or else of the first copy of any kind.
         """
         number, hops = self.frames.get(cause, (0, 0))
         if number == entry.number:
@@ -160,23 +161,26 @@ class DeliveryLog:
         Hops that a copy has counted itself, in its message or in `delivered_hops`, replace those that the trace suggests.
         """
         entry: Publication | None
+        # A transmission of a message kind that carries publications counts for each publication in it.
         if record[0] == SEND and record[6] in self.kinds:
             _, t, seq, cause, v, to, kind, m = record
-            counted = {number: hops for number, hops in hops_in(m).items() if hops < UNTRACED}
+            hops_in_message = {number: hops for number, hops in hops_in(m).items() if hops < UNTRACED}
             for entry in filter(None, map(self.get, publications_in(m))):
                 subscriber = max(getattr(m, self._only_for[kind]), NONE) if kind in self._only_for else NONE
-                hops = counted.get(entry.number) or self._hops(entry, v, cause, subscriber) + 1
+                hops = hops_in_message.get(entry.number) or self._hops(entry, v, cause, subscriber) + 1
                 self._note_frame(seq, entry.number, hops, subscriber)
                 entry.messages += 1
                 entry.last = t
                 if len(entry.sends) < KEPT_SENDS:
                     entry.sends.append((t, v, to, _without_list(m)))
         elif record[0] == RECV and record[2] in self.frames:
+            # The record is (RECV, time, frame number, receiver, …). Note the hops with which the receiver got each copy.
             for number, hops, subscriber in self._frame(record[2]):
                 self.all[number - 1].hops.setdefault(record[3], hops)
                 if subscriber != NONE:
                     self._copy_hops[number, record[3], subscriber] = hops
         elif record[0] == ROUTE:
+            # The record is (ROUTE, time, cause, subscriber, publication): some node knows a route to that subscriber.
             entry = self.get(record[4])
             if entry is not None:
                 entry.routed.add(record[3])

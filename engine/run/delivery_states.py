@@ -85,6 +85,7 @@ def is_at_rest(run: RunState, publication: Publication) -> bool:
 
 def _state(copies: Copies, v: int) -> DeliveryState:
     """Return the delivery state for a subscriber v that has not received the publication, given its copies."""
+    # A copy that is addressed to v takes precedence over a copy for anybody.
     if v in copies.travelling:
         return DeliveryState.ON_ITS_WAY
     if v in copies.kept:
@@ -99,12 +100,13 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
 
     Delivery states change only if these copies change, or with a delivery.
     """
-    found = run.copies.get(publication.number, _NOWHERE)
+    visible_copies = run.copies.get(publication.number, _NOWHERE)
     if _may_hide_copies(run):
+        # The plug-in may hold copies unseen, so assume a copy in transit until the publication has long been inactive.
         quiet_s = run.protocol.promised.deliver_s + run.round_s + run.scenario.radio.slow_hop_s
         if run.now < publication.last + quiet_s:
-            return Copies(found.travelling | {ANYBODY}, found.kept)
-    return found
+            return Copies(visible_copies.travelling | {ANYBODY}, visible_copies.kept)
+    return visible_copies
 
 
 def _may_hide_copies(run: RunState) -> bool:

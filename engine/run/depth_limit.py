@@ -22,13 +22,17 @@ def first_limit(network: Network, root: int, most: int, ways: Ways) -> int:
     With mobile nodes, the tree is assumed to be at least as deep as the number of hops across their area.
     """
     (left, top), (right, bottom) = ways.corners
-    across = ceil(sqrt((right - left) ** 2 + (bottom - top) ** 2) / (network.range_m or inf))
-    near = network.adjacency
-    if max(map(len, near)) <= most:  # all links are used, so a plain search finds the same, and far sooner
-        dist = depths(near, [] if root == NONE else [root])
+    hops_across = ceil(sqrt((right - left) ** 2 + (bottom - top) ** 2) / (network.range_m or inf))
+    adjacency = network.adjacency
+    if (
+        max(map(len, adjacency)) <= most
+    ):  # all links are used, so a plain search finds the same, and far sooner
+        dist = depths(adjacency, [] if root == NONE else [root])
     else:
-        dist = structure(near, [[1] * len(row) for row in near], [1] * network.n, root=root, most=most).dist
-    return _limit_for(max(across, *dist))
+        dist = structure(
+            adjacency, [[1] * len(row) for row in adjacency], [1] * network.n, root=root, most=most
+        ).dist
+    return _limit_for(max(hops_across, *dist))
 
 
 def links_vary(simulation: Simulation) -> bool:
@@ -50,18 +54,24 @@ def links_vary(simulation: Simulation) -> bool:
 def next_limit(simulation: Simulation, limit: int) -> int:
     """Return a higher depth limit if the tree has reached `limit` and nodes lie beyond it, and `limit` otherwise."""
     sim, path = simulation.sim, simulation.spec.overlays.get("tree", {}).get("depth")
+    # The protocol has no tree, or the limit already allows the deepest possible tree.
     if path is None or limit >= sim.n - 1:
         return limit
     key, field = path.split(".")
-    held = getattr(getattr(sim.st, key), field)
-    if limit not in held:  # nearly always, and far cheaper than the search
+    node_depths = getattr(getattr(sim.st, key), field)
+    if limit not in node_depths:  # nearly always, and far cheaper than the search
         return limit
-    at_limit = [v for v in range(sim.n) if sim.alive[v] and held[v] == limit]
+    at_limit = [v for v in range(sim.n) if sim.alive[v] and node_depths[v] == limit]
     if not at_limit:
         return limit
-    near, root = _links_in_use(simulation), sim.st.env.root
-    dist = depths(near, [] if root == NONE else [root])
-    return _limit_for(max(dist)) if any(dist[w] > limit for v in at_limit for w in near[v]) else limit
+    # Nodes also reach the limit while they count up after a root has failed, so compare with the true depths.
+    neighbours, root = _links_in_use(simulation), sim.st.env.root
+    true_depths = depths(neighbours, [] if root == NONE else [root])
+    return (
+        _limit_for(max(true_depths))
+        if any(true_depths[w] > limit for v in at_limit for w in neighbours[v])
+        else limit
+    )
 
 
 def _limit_for(depth: int) -> int:

@@ -67,6 +67,7 @@ def _read_meter(simulation: Simulation) -> dict[str, list[Any]]:
         "upkeep": traffic[UPKEEP],
         "heard": traffic[HEARD],
         "overlap_s": radio_s[OVERLAP],
+        # SWITCHED is the sum of the switch-off times minus the switch-on times, so a running node adds the current time.
         "on_s": [t + now * on for t, on in zip(radio_s[SWITCHED], sim.alive, strict=True)],
     }
 
@@ -75,14 +76,17 @@ def _use_of(radio: object, meter: dict[str, list[Any]]) -> RadioUse:
     """Convert radio counters to bytes, times and energy under this radio model."""
     byte_s = BYTE / getattr(radio, "bitrate_bps", BITRATE_BPS)
     send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in (send_ma(getattr(radio, "tx_dbm", 0.0)), RECEIVE_MA))
-    sent = [a + b for a, b in zip(meter["published"], meter["upkeep"], strict=True)]
-    sending_s = [size * byte_s for size in sent]
+    sent_bytes = [a + b for a, b in zip(meter["published"], meter["upkeep"], strict=True)]
+    sending_s = [size * byte_s for size in sent_bytes]
+    # A radio that is on and not sending either receives or listens. Frames that overlap count only once.
     silent_s = [max(0.0, on - sending) for on, sending in zip(meter["on_s"], sending_s, strict=True)]
-    heard_s = [size * byte_s - twice for size, twice in zip(meter["heard"], meter["overlap_s"], strict=True)]
+    heard_s = [
+        size * byte_s - overlap_s for size, overlap_s in zip(meter["heard"], meter["overlap_s"], strict=True)
+    ]
     receiving_s = [min(max(0.0, heard), most) for heard, most in zip(heard_s, silent_s, strict=True)]
     listening_s = [silent - receiving for silent, receiving in zip(silent_s, receiving_s, strict=True)]
     return RadioUse(
-        bytes=sent,
+        bytes=sent_bytes,
         publication_bytes=meter["published"],
         upkeep_bytes=meter["upkeep"],
         air_time_s=sending_s,

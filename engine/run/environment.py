@@ -55,6 +55,7 @@ class Model(NamedTuple):
         if self.radio.constant_delay_s is not None:
             return None
         if self.nodes_meet:  # nobody hears anybody until the first `_hear`
+            # Mobile nodes start with a gain of 0 to every other node, in a medium that is built for one dummy node.
             silent = [(w, 0.0) for w in range(len(self.network.ids))]
             gain = [silent[:v] + silent[v + 1 :] for v in range(len(silent))]
             return self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
@@ -152,6 +153,7 @@ class Environment(ABC):
 
     def check_room(self, path: str, linked: Sequence[int] = (), *, joins: bool = False) -> None:
         """Raise ScenarioError if there is no room for one more link at each node in `linked`, or for a new node."""
+        # Work out the number of links at each node after the change. With `joins`, a further node is linked to `linked`.
         degrees = list(map(len, self.sim.peers))
         for v in linked:
             degrees[v] += 1
@@ -281,13 +283,16 @@ class Environment(ABC):
     def refresh_links(self, links: Iterable[Pair]) -> None:
         """Recompute whether each direction of these links works, and update the engine."""
         if self.nodes_meet:
+            # With mobile radios, the links follow from the positions, and are recomputed all at once.
             self.update_reach()
             return
         works: dict[Pair, bool] = {}
         for a, b in links:
-            near = self.network.can_link(a, b)
-            for way in ((a, b), (b, a)):
-                works[way] = near and way not in self.cut and not self.network.is_silent(*way)
+            can_link = self.network.can_link(a, b)
+            for direction in ((a, b), (b, a)):
+                works[direction] = (
+                    can_link and direction not in self.cut and not self.network.is_silent(*direction)
+                )
         self.sim.set_links(works)
         self.world_changed()
 
@@ -412,12 +417,14 @@ class Environment(ABC):
         self.movement.steps += 1
         self.movement.put(self.network)
         if not self.nodes_meet:
+            # Only clients move, so each client is handed over to its nearest router.
             for v, router in self.movement.new_routers(self.network, self.sim.alive):
                 self.network.set_home(v, router)
                 self.hand_over(v, router)
             if not self.spec.has_far_messages:  # these clients have a radio
                 self.update_signals()
             return
+        # Nodes with a radio move, so recompute who hears whom, and tell the nodes their positions.
         self._hear()
         self.inputs.fill_places(self.sim.st, self.network, self.sim.peers)
 
@@ -427,6 +434,7 @@ class Environment(ABC):
         A client with a radio is linked only to that router.
         """
         if self.spec.has_far_messages:
+            # The engine routes this protocol's messages itself, so the client has no radio link to update.
             self.sim.attach(v, router)
         else:
             self.network.moved.add(v)
@@ -457,6 +465,7 @@ class Environment(ABC):
         """Compute from the current positions which nodes hear each other, and update the engine and its neighbour slots."""
         assert self.movement is not None
         reach = self.movement.reach(self.network)
+        # Large networks reassign neighbour slots. A reassigned slot needs the loss rate and the inputs of its new link.
         if changes := reach.changes:
             self.sim.change_slots(changes)
             if self.losses.by_link or self.losses.bursts:

@@ -51,29 +51,31 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
     logged, sent, window = results.deliveries.all, results.transmissions, results.window
     published = made_between(logged, window.begin_s)
     final = [p for p in published if (p.t, p.node) not in pending]
-    waiting = [p for p in published if (p.t, p.node) in pending]
-    took = [max(t for t, _ in found) - p.t for p in final if (found := p.arrivals())]
+    unfinished = [p for p in published if (p.t, p.node) in pending]
+    last_delivery_delays_s = [max(t for t, _ in arrivals) - p.t for p in final if (arrivals := p.arrivals())]
     delays_s = sorted(_delays_s(final))
     is_traced = not why_untraced(run.protocol, logged)
-    subscribed_s, upkeep = subscription_seconds(run), sent["subscription"] + sent["structure"]
+    subscribed_s, control_messages = subscription_seconds(run), sent["subscription"] + sent["structure"]
+    # A metric is None if it has no data, or if Ringcast cannot tell the purposes of the protocol's messages apart.
     return {
         "t": run.now,
         **({"warmup_s": window.begin_s} if window.begin_s else {}),
         "protocol": _plain(run.scenario.protocol),
         "radio": _plain(run.scenario.radio),
         "publications": len(published),
-        "pending": len(waiting),
-        "kept": sum(_is_kept(run, p) for p in waiting),
+        "pending": len(unfinished),
+        "kept": sum(_is_kept(run, p) for p in unfinished),
         **_receivers(published),
-        "awaited": sum(len(awaited(run, p)) for p in waiting),
+        "awaited": sum(len(awaited(run, p)) for p in unfinished),
         "messages_per_publication": fmean(p.messages for p in final) if final and is_traced else None,
+        # This rate is per subscription and minute.
         "messages_per_subscription": 60 * sent["subscription"] / subscribed_s
         if subscribed_s and results.knows_purposes
         else None,
-        "last_delivery_s": fmean(took) if took else None,
+        "last_delivery_s": fmean(last_delivery_delays_s) if last_delivery_delays_s else None,
         "delay_p95_s": percentile(delays_s, 95) if delays_s else None,
         "duplicates": sum(p.duplicates for p in final),
-        "upkeep_per_s": upkeep / window.seconds if window.seconds and is_traced else None,
+        "upkeep_per_s": control_messages / window.seconds if window.seconds and is_traced else None,
         "subscription_upkeep_per_s": sent["subscription"] / window.seconds
         if window.seconds and is_traced and results.knows_purposes
         else None,
@@ -108,16 +110,17 @@ def subscription_seconds(run: Run) -> float:
     Nodes renew the subscriptions of many others in one message. So each subscription gets an equal share of all
     messages about subscriptions, for as long as it lasts.
     """
-    since: dict[Any, float] = {}
+    start_times: dict[Any, float] = {}
     total, warmup_s = 0.0, run.scenario.warmup_s
     for index in run.applied:
         _, event = run.event(index)
         t = max(event.t, warmup_s)
         if isinstance(event, Subscribe):
-            since.setdefault((event.node, event.subject), t)
+            start_times.setdefault((event.node, event.subject), t)
         elif isinstance(event, Unsubscribe):
-            total += t - since.pop((event.node, event.subject), t)
-    return total + sum(max(0.0, run.now - t) for t in since.values())
+            total += t - start_times.pop((event.node, event.subject), t)
+    # Add the subscriptions that are still active.
+    return total + sum(max(0.0, run.now - t) for t in start_times.values())
 
 
 def _plain(part: Part) -> dict[str, Any]:
@@ -136,28 +139,32 @@ def _receivers(publications: list[Publication]) -> dict[str, int]:
 def _healings(run: Run, published: list[Publication], waiting: list[Publication]) -> Iterator[dict[str, Any]]:
     """Yield the duration and the deliveries of each of the latest recoveries, from power-on or from a fault.
 
-    A recovery lasts until all layers are legitimate, or until the next fault.
+    A recovery lasts until all layers are legitimate, or until the next fault. `published` has all publications, and
+    `waiting` the publications whose results are not final.
     """
-    causes: dict[float, list[Command]] = {0.0: []}
+    # Time 0 stands for power-on, which has no command.
+    faults_by_time: dict[float, list[Command]] = {0.0: []}
     for event in run.disturbances():
         if event.t > 0 and not event.service:  # a new subscription is nothing to heal
-            causes.setdefault(event.t, []).append(event)
+            faults_by_time.setdefault(event.t, []).append(event)
     recoveries = list(run.recoveries.all) if run.layers else []
-    for t, following in list(pairwise([*causes, run.now]))[-LATEST:]:
-        own = [r for r in recoveries if t == r.t or t < r.t < following]
-        is_judged = bool(run.layers) and all(r.is_judged(run.protocol) for r in own)
-        end = next((r.end for r in own if is_judged and r.end is not None), None)
-        until = following if end is None else end
-        faults = list(map(_plain, causes[t]))
+    for t, next_fault_s in list(pairwise([*faults_by_time, run.now]))[-LATEST:]:
+        # Commands such as `subscribe` begin recoveries of their own. The first recovery to finish ends this period.
+        in_period = [r for r in recoveries if t == r.t or t < r.t < next_fault_s]
+        is_judged = bool(run.layers) and all(r.is_judged(run.protocol) for r in in_period)
+        healed_at = next((r.end for r in in_period if is_judged and r.end is not None), None)
+        until = next_fault_s if healed_at is None else healed_at
+        faults = list(map(_plain, faults_by_time[t]))
         yield {
             "t": t,
             "cause": faults[0] if faults else None,
             "more": len(faults[1:]),
-            "healed": end is not None if is_judged else None,
-            "promised": None if end is not None else outlook(run, t).state != "unpromised",
+            "healed": healed_at is not None if is_judged else None,
+            # Without a recovery so far, this says whether the protocol promises to recover.
+            "promised": None if healed_at is not None else outlook(run, t).state != "unpromised",
             "seconds": until - t,
             # A fault may take a round to show, so a shorter time of correct layers does not count yet.
-            "final": following < run.now or (end is not None and run.now - end >= run.round_s),
+            "final": next_fault_s < run.now or (healed_at is not None and run.now - healed_at >= run.round_s),
             "pending": sum(t <= p.t < until for p in waiting),
             **_receivers([p for p in published if t <= p.t < until]),
         }

@@ -54,6 +54,7 @@ class Hunt:
         """
         flags, links = self.hide(run, columns["flags"], links)
         columns = columns | {"flags": flags}
+        # A failed node or link would also show in the partitions and in the lists. A wrong routing table would not.
         if self._is_hidden(run) and self.plant.fault != "wrong-table":
             where = set(self._nodes(run))
             columns["part"] = _rejoined(run, columns, links, where)
@@ -61,21 +62,26 @@ class Hunt:
         return columns, links, lists
 
     def hide(self, run: Run, flags: list[int], links: bytes) -> tuple[list[int], bytes]:
-        """Return the node flags and link bytes without the fault and the judges' verdicts. The nodes' beliefs remain."""
+        """Return the node flags and link status bytes without the hidden fault, and without the marks for wrong variables.
+
+        What the nodes themselves believe, such as being the root or using a link, remains visible.
+        """
         if not self._is_hidden(run):
             return flags, links
-        network, cut, where = run.network, run.simulation.cut, self._nodes(run)
+        network, cut, fault_nodes = run.network, run.simulation.cut, self._nodes(run)
         flags, shown = [bits & VISIBLE for bits in flags], bytearray(links)
         if self.plant.fault == "silent-node":
-            for v in set(where) - network.removed_nodes:
+            # Show the failed node as alive, and as a root if its state says so.
+            for v in set(fault_nodes) - network.removed_nodes:
                 flags[v] |= views.ALIVE | views.ROOT * views.believes_root(run.simulation, v)
 
         def works(v: int, w: int) -> bool:
             """Return whether the direction from v to w is shown as working."""
-            return (v, w) == where or (v, w) not in cut
+            return (v, w) == fault_nodes or (v, w) not in cut
 
+        # Show the links at the fault as working. Bits 0 and 1 of a link's byte stand for its two directions.
         for k, (a, b) in enumerate(network.links):
-            if (a in where or b in where) and flags[a] & flags[b] & views.ALIVE:
+            if (a in fault_nodes or b in fault_nodes) and flags[a] & flags[b] & views.ALIVE:
                 shown[k] |= works(a, b) | works(b, a) << 1
         return flags, bytes(shown)
 
@@ -95,9 +101,11 @@ def _rejoined(run: Run, columns: dict[str, list[int]], links: bytes, where: set[
     """
     part, flags = columns["part"], columns["flags"]
     home = columns.get("home", range(len(part)))
-    members = {v for v, router in enumerate(home) if flags[v] & flags[router] & views.ALIVE}
-    member_of = {component: v for v, component in enumerate(part) if component != NONE}
-    pairs = [(v, member_of.get(part[v], home[v])) for v in members]
+    live_nodes = {v for v, router in enumerate(home) if flags[v] & flags[router] & views.ALIVE}
+    representative = {component: v for v, component in enumerate(part) if component != NONE}
+    # Build a graph that keeps the real partitions: link each node to one node of its partition, or else to its router.
+    pairs = [(v, representative.get(part[v], home[v])) for v in live_nodes]
+    # Add the links at the fault that are shown as present and working in both directions.
     pairs += [
         (a, b)
         for (a, b), byte in zip(run.network.links, links, strict=False)
@@ -105,11 +113,11 @@ def _rejoined(run: Run, columns: dict[str, list[int]], links: bytes, where: set[
     ]
     adjacency: list[list[int]] = [[] for _ in part]
     for a, b in pairs:
-        if a in members and b in members:
+        if a in live_nodes and b in live_nodes:
             adjacency[a].append(b)
             adjacency[b].append(a)
-    found = (nodes for nodes in components(len(part), adjacency) if nodes[0] in members)
-    numbers = {v: k for k, nodes in enumerate(found) for v in nodes}
+    live_components = (nodes for nodes in components(len(part), adjacency) if nodes[0] in live_nodes)
+    numbers = {v: k for k, nodes in enumerate(live_components) for v in nodes}
     return [numbers.get(v, NONE) for v in range(len(part))]
 
 
@@ -121,14 +129,14 @@ def _with_remembered(run: Run, flags: list[int], lists: list[list[int]], where: 
     simulation, rows = run.simulation, list(lists)
     declared = (simulation.overlay(name, "contacts") for name in simulation.spec.overlays)
     contacts = next((column for column in declared if column is not None), None)
-    own, sizes = simulation.overlay("ring", "positions"), simulation.overlay("ring", "size")
+    ring_positions, sizes = simulation.overlay("ring", "positions"), simulation.overlay("ring", "size")
     for v in where - run.network.removed_nodes:
         if not flags[v] & views.ALIVE:
             continue
         if contacts is not None:
             rows[v] = contacts[v][:]
-        elif own is not None and sizes is not None:
-            rows[v] = own[v][: sizes[v]]
+        elif ring_positions is not None and sizes is not None:
+            rows[v] = ring_positions[v][: sizes[v]]
     return rows
 
 
@@ -154,6 +162,6 @@ def _moves(run: Run) -> list[Plant | Guess]:
     The result is cached, because every state frame needs it.
     """
     if run not in _searched or _searched[run][0] is not run.scenario:
-        moves = (event for event in run.scenario.events if event.do in ("plant", "guess"))
-        _searched[run] = run.scenario, sorted(moves, key=lambda event: event.t)
+        hunt_events = (event for event in run.scenario.events if event.do in ("plant", "guess"))
+        _searched[run] = run.scenario, sorted(hunt_events, key=lambda event: event.t)
     return _searched[run][1]

@@ -34,16 +34,18 @@ def flights(run: Run, most: int | None = None) -> list[Flight]:
     if run.scenario.radio.shares_medium:
         return []
     sim, messages, removed = run.simulation.readable(), run.protocol.messages, run.network.removed_nodes
-    held = {(copy.seq, copy.receiver) for copy in sim.delayed}
-    older: Counter[tuple[int, int, str]] = Counter()
-    found = []
+    delayed = {(copy.seq, copy.receiver) for copy in sim.delayed}
+    count_by_hop: Counter[tuple[int, int, str]] = Counter()
+    listed = []
+    # A command selects a message as the nth oldest of its name on a hop, so number the copies in order of sending.
     for copy in sorted(islice(scheduling.all_copies(sim), most), key=lambda copy: copy.seq):
         name, nth = messages[copy.kind].name, None
+        # No command can select a copy that arrives at this instant, or whose sender or receiver has been removed.
         if copy.due > sim.now and copy.sender not in removed and copy.receiver not in removed:
-            older[copy.sender, copy.receiver, name] += 1
-            nth = older[copy.sender, copy.receiver, name]
-        found.append(Flight(copy, name, nth, (copy.seq, copy.receiver) in held))
-    return sorted(found, key=lambda one: (one.copy.due, one.is_held, one.copy.seq, one.copy.receiver))
+            count_by_hop[copy.sender, copy.receiver, name] += 1
+            nth = count_by_hop[copy.sender, copy.receiver, name]
+        listed.append(Flight(copy, name, nth, (copy.seq, copy.receiver) in delayed))
+    return sorted(listed, key=lambda one: (one.copy.due, one.is_held, one.copy.seq, one.copy.receiver))
 
 
 def aimed(run: Run, event: dict[str, Any], seq: int) -> AnyCommand:
@@ -57,12 +59,15 @@ def aimed(run: Run, event: dict[str, Any], seq: int) -> AnyCommand:
         allowed = "deliver-message, delay-message or drop-message"
         raise ScenarioError("event.do", command.do, allowed, "only these commands take a `seq`")
     command.check_radio(run.scenario.radio, "event")
+    # Complete the current instant first, as every command does, because arrivals change the numbering.
     run.advance(run.now)
     command.check_network(run.schedule.registry, "event")
     hop = run.network.index(command.from_), run.network.index(command.to)
     copies = scheduling.in_flight(run.simulation.readable(), *hop)
-    numbers = [copy.seq for copy in copies if run.protocol.messages[copy.kind].name == command.message]
-    if seq not in numbers:
+    sequence_numbers = [
+        copy.seq for copy in copies if run.protocol.messages[copy.kind].name == command.message
+    ]
+    if seq not in sequence_numbers:
         problem = f"this {command.message} is no longer in flight"
         raise ScenarioError("seq", seq, "a message that is still in flight", problem)
-    return command.model_copy(update={"nth": numbers.index(seq) + 1})
+    return command.model_copy(update={"nth": sequence_numbers.index(seq) + 1})

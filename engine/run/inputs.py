@@ -51,11 +51,13 @@ class Inputs:
 
     def __init__(self, spec: ProtocolSpec) -> None:
         declared = [(layer.key, f) for layer in spec.layers for f in fields(layer.state)]
+        # Each entry is (layer key, field, function that computes the field's value for a node).
         self._filled = [
             (key, f, VALUES[f.name, f.axes])
             for key, f in declared
             if _is_input(f) and (f.name, f.axes) in VALUES
         ]
+        # A field that is named after a node-selecting parameter, such as `brokers`, gets a flag for the selected nodes.
         choices = {p.name for p in spec.all_params() if p.chooses_nodes}
         self._filled += [(key, f, _chosen(f)) for key, f in declared if f.name in choices]
         self._places = [entry for entry in self._filled if entry[1].name in PLACES]
@@ -78,6 +80,7 @@ class Inputs:
         for key in self._with_all_wants:
             table = getattr(st, key).all_wants
             for w in of:
+                # Bit c is set if node w subscribes to channel c.
                 wants = sum(1 << c for c, subscribers in topics.subscribers.items() if w in subscribers)
                 for v in nodes:
                     table[v][w] = wants

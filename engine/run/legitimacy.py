@@ -33,6 +33,7 @@ class Legitimacy:
         self._most = spec.name_of(Role.MOST_NEIGHBOURS)
         self._judged = [(layer, layer.judge) for layer in spec.judged if layer.judge is not None]
         self._rows = [_Rows(spec, layer, judge) for layer, judge in self._judged]
+        # For the layers whose judges allow it, only the subscription filters that have changed are judged again.
         self._by_filter = {
             k: ByFilter(layer, judge.everywhere)
             for k, (layer, judge) in enumerate(self._judged)
@@ -40,8 +41,9 @@ class Legitimacy:
         }
         self._filters = 0  # how many the run had at the last look
         self._counts: list[list[int]] = []  # by layer and node
-        own = [layer.key for layer, judge in self._judged if judge.truth is not None]
-        self._shape = _shape(*own)
+        # Some judges add a ground truth of their own to the common ground truth about the network.
+        keys_with_truth = [layer.key for layer, judge in self._judged if judge.truth is not None]
+        self._shape = _shape(*keys_with_truth)
 
     def network_changed(self) -> None:
         """Discard the ground truth, because a node or link has failed, recovered or been added."""
@@ -53,18 +55,22 @@ class Legitimacy:
             self.bits, self.truth = bits, None
 
     def look(self, st: Any, peers: list[list[int]], works: Sequence[Sequence[int]], alive: list[bool]) -> Any:
-        """Return the ground truth for the current network, and compute it first if the network has changed."""
+        """Return the ground truth (the correct trees and partitions, and what each judge adds), cached until a change.
+
+        `st` is the state of all nodes, `peers[v]` lists v's neighbours, and `works[v]` flags the links to them that work.
+        """
         if self.truth is None:
-            most = getattr(st.par, self._most, st.env.n)
-            found = structure(peers, works, alive, root=st.env.root, most=most)
-            own = {
+            most_neighbours = getattr(st.par, self._most, st.env.n)
+            network_truth = structure(peers, works, alive, root=st.env.root, most=most_neighbours)
+            # A judge's `truth` is either a named tuple of declared fields to allocate, or a function of the common truth.
+            layer_truths = {
                 layer.key: storage.declared(judge.truth, st.env, st.par, peers)
                 if hasattr(judge.truth, "_fields")
-                else judge.truth(found)
+                else judge.truth(network_truth)
                 for layer, judge in self._judged
                 if judge.truth is not None
             }
-            self.truth = self._shape(*found, **own)
+            self.truth = self._shape(*network_truth, **layer_truths)
             self._counts = []
         return self.truth
 
@@ -78,6 +84,7 @@ class Legitimacy:
         """
         truth = self.look(st, peers, works, alive)
         self._update(st)
+        # The ground truth has been recomputed, so every node must be judged again.
         if not self._counts:
             self.bits = [0] * st.env.n
             self._counts = [[0] * st.env.n for _ in self.layers]
@@ -85,6 +92,7 @@ class Legitimacy:
                 rows.forget()
         for k, (_, judge) in enumerate(self._judged):
             counts, changed = self._counts[k], self._rows[k].changed(st)
+            # A judge checks either one node at a time, or the whole network at once.
             if judge.at_node is not None:
                 for v in changed:
                     counts[v] = judge.at_node(st, truth, v)
@@ -105,6 +113,7 @@ class Legitimacy:
         """
         judge = partial(self._everywhere, self._judged[k][1])
         if (tables := self._by_filter.get(k)) and self._filters > FEW_FILTERS:
+            # The shortcut is valid only if nothing but the subscription tables has changed.
             if not self._rows[k].changed_only(tables.fields):
                 tables.remember(st, changed)
             elif (difference := tables.difference(st, changed, judge)) is not None:
@@ -157,6 +166,7 @@ class _Rows:
     """A copy of the state fields that a layer's judge reads, for finding the nodes that changed since the last sample."""
 
     def __init__(self, spec: ProtocolSpec, layer: Layer, judge: Judge) -> None:
+        """Find the state fields that the judge's source code names. A per-node judge is watched only in its own layer."""
         function = judge.at_node or (judge.everywhere if judge.cached else None)
         read = names_read(function) if function else ()
         layers = [layer] if judge.at_node else [other for other in spec.layers if other.key in read]
@@ -171,12 +181,14 @@ class _Rows:
 
     def changed(self, st: Any) -> Collection[int]:
         """Return the nodes whose watched state fields differ from the stored copy, and update that copy from `st`."""
-        found, changed_fields = set(), set()
+        changed_nodes, changed_fields = set(), set()
         for (key, field), old in zip(self._fields, self._columns, strict=True):
+            # This run does not use the field.
             if field.kind.is_dormant(st.env):
                 continue
             column = getattr(getattr(st, key), field.name)
             if field.axes[1:] == ("near",):
+                # Sparse rows are compared by their contents.
                 column = [rows.contents() if isinstance(rows, LongRows) else rows for rows in column]
             if column != old:
                 changed_fields.add((key, field.name))
@@ -184,10 +196,10 @@ class _Rows:
                 for v, row in enumerate(column):
                     if row != old[v]:
                         old[v] = _copy(row, len(field.axes))
-                        found.add(v)
+                        changed_nodes.add(v)
         everything, self._all_changed = self._all_changed, False
         self._changed_fields = None if everything else changed_fields
-        return range(st.env.n) if everything else found
+        return range(st.env.n) if everything else changed_nodes
 
     def changed_only(self, names: set[tuple[str, str]]) -> bool:
         """Return whether the last call of `changed` found changes only in these fields, given as (layer key, name)."""

@@ -23,17 +23,19 @@ def must_cut(near: Rows, most: int) -> bool:
         return any(len(row) > 1 for row in near)
     # Tarjan's search for articulation points. `pieces[v]` counts the components that remain if v is removed.
     depth, low, pieces = [NONE] * len(near), [0] * len(near), [1] * len(near)
-    for top in range(len(near)):
-        if depth[top] != NONE:
+    # `low[v]` is the smallest depth that v's subtree has a link to. `path` is the stack of the search.
+    for root in range(len(near)):
+        if depth[root] != NONE:
             continue
-        depth[top], pieces[top], path = 0, 0, [(top, iter(near[top]))]
+        depth[root], pieces[root], path = 0, 0, [(root, iter(near[root]))]
         while path:
-            v, rest = path[-1]
-            if (w := next(rest, NONE)) == NONE:
+            v, unvisited = path[-1]
+            if (w := next(unvisited, NONE)) == NONE:
                 path.pop()
                 if path:
                     parent = path[-1][0]
                     low[parent] = min(low[parent], low[v])
+                    # Without a link to above the parent, v's subtree is a piece of its own once the parent is removed.
                     pieces[parent] += low[v] >= depth[parent]
             elif depth[w] == NONE:
                 depth[w] = low[w] = depth[v] + 1
@@ -54,16 +56,21 @@ def warnings(simulation: Simulation) -> list[str]:
     """Return warnings if the limit on a node's links partitions the current network, or excludes links that routes use."""
     sim, name = simulation.sim, simulation.spec.name_of(Role.MOST_NEIGHBOURS)
     most = getattr(simulation.par, name, sim.n)
+    # No node has more working links than the limit allows.
     if not any(sum(row) > most for row in sim.works):
         return []
-    whole = structure(sim.peers, sim.works, sim.alive, root=NONE, most=sim.n)
-    found = _of_cut(simulation, whole, name, most)
-    if simulation.is_crowded and simulation.spec.has_far_messages and max(map(sum, whole.up)) > most:
-        found.append(
+    unlimited_truth = structure(sim.peers, sim.works, sim.alive, root=NONE, most=sim.n)
+    cut_warnings = _of_cut(simulation, unlimited_truth, name, most)
+    if (
+        simulation.is_crowded
+        and simulation.spec.has_far_messages
+        and max(map(sum, unlimited_truth.up)) > most
+    ):
+        cut_warnings.append(
             f"{name} = {most} leaves out links that the routes to distant nodes still use, so messages on these routes "
             "are dropped"
         )
-    return found
+    return cut_warnings
 
 
 def _of_cut(simulation: Simulation, whole: Truth, name: str, most: int) -> list[str]:
@@ -75,17 +82,20 @@ def _of_cut(simulation: Simulation, whole: Truth, name: str, most: int) -> list[
     sim = simulation.sim
     chosen: Rows = sim.works
     if simulation.is_crowded:
+        # Some nodes must choose among their links. Start from the links in use, and add further links within the limit.
         used = simulation.overlay("neighbourhood", "up") or sim.works
         chosen = completed(sim.peers, sim.works, sim.alive, used, most)
-    free = len(parts(whole))
-    cut = len(parts(structure(sim.peers, chosen, sim.alive, root=NONE, most=most)))
-    if cut == free:
+    parts_before = len(parts(whole))
+    parts_after = len(parts(structure(sim.peers, chosen, sim.alive, root=NONE, most=most)))
+    if parts_after == parts_before:
         return []
-    near = [[w for w, up in zip(*rows, strict=True) if up] for rows in zip(sim.peers, whole.up, strict=True)]
-    if simulation.is_crowded and not must_cut(near, most) and not _has_settled(simulation, most):
+    adjacency = [
+        [w for w, up in zip(*rows, strict=True) if up] for rows in zip(sim.peers, whole.up, strict=True)
+    ]
+    if simulation.is_crowded and not must_cut(adjacency, most) and not _has_settled(simulation, most):
         return []
     return [
-        f"{name} = {most} cuts the network into {cut} partitions; without this limit there would be {free}"
+        f"{name} = {most} cuts the network into {parts_after} partitions; without this limit there would be {parts_before}"
     ]
 
 

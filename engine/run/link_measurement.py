@@ -26,7 +26,11 @@ def required_quality(run: RunState) -> float:
 
 
 def measuring_s(run: RunState) -> float:
-    """Return the estimated seconds until both ends of a new, good link use it."""
+    """Return the estimated seconds until both ends of a new, good link use it.
+
+    A link's measured quality starts at 0, and each hello closes 1 / STEP of its gap to 1. The estimate counts the hello
+    periods until the quality reaches the threshold, with some slack, plus the periods of the handshake.
+    """
     quality = required_quality(run)
     periods = log(max(1 - quality, 1 / WHOLE)) / log(1 - 1 / STEP)  # of the moving average, from zero
     return float(SLACK * periods + HANDSHAKE_PERIODS) * float(run.params.get("hello_s", run.round_s))
@@ -41,12 +45,14 @@ def is_measuring(run: RunState) -> bool:
     """Whether good links may still be unused because they have not been measured for long enough."""
     if not run.simulation.by_use:
         return False
-    since = run.now - measuring_s(run)
+    # Look for a command that may have brought links within the time that a measurement takes. A trace does not count.
+    window_start_s = run.now - measuring_s(run)
     for command in reversed(run.disturbances()):
-        if command.t <= since:
+        if command.t <= window_start_s:
             break
         if isinstance(command, ChangeLinks):
             continue
         if command.t <= run.now and command.effect != "fault" and set(command.promises) - {Promise.QUIET}:
             return True
-    return since < 0
+    # The measurement that began at power-on may still be running.
+    return window_start_s < 0

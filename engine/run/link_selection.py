@@ -66,14 +66,19 @@ def selected_params(
         or mobile > MOST_MOBILE * network.n
     ):
         return {}
-    weakest, means, needed = _surveyed(network, radio)
+    # A bottleneck is the delivery ratio of the weakest link that the network needs to stay connected.
+    weakest, mean_ratios, bottlenecks = _surveyed(network, radio)
     chosen: dict[str, Any] = {}
-    if needed:
-        chosen = _thresholds(spec, radio, min(needed), weakest)
-    in_use = [[ratio for ratio in mean.values() if not chosen or ratio >= min(needed)] for mean in means]
+    if bottlenecks:
+        chosen = _thresholds(spec, radio, min(bottlenecks), weakest)
+    # The timeout must suit the links that the thresholds admit, or all links if there are no thresholds.
+    in_use = [
+        [ratio for ratio in mean.values() if not chosen or ratio >= min(bottlenecks)] for mean in mean_ratios
+    ]
     # Thresholds also admit some weaker links by luck, and the ratios do not include collisions.
-    least = 1 if not chosen else 3 if radio.shares_medium else 2
-    chosen |= _timeout(spec, values, in_use, least)
+    least_timeout_factor = 1 if not chosen else 3 if radio.shares_medium else 2
+    chosen |= _timeout(spec, values, in_use, least_timeout_factor)
+    # Parameters that the scenario sets itself are never overridden.
     return {name: x for name, x in chosen.items() if name not in given and x != values.get(name, x)}
 
 
@@ -82,6 +87,7 @@ def needs_weak_link(network: Network, radio: Radio, quality_in: float) -> bool:
 
     Nodes accept such a link only when its measured quality exceeds that threshold by chance.
     """
+    # The third result of `_surveyed` has the ratios of the weakest links that the network needs.
     return any(ratio <= quality_in + 1e-9 for ratio in _surveyed(network, radio)[2])
 
 
@@ -92,40 +98,42 @@ def _surveyed(network: Network, radio: Radio) -> tuple[float, list[dict[Link, fl
     """
     history = defaultdict[Link, History](list)
     for t, link, ratio in link_ratios(network, radio):
-        rows, arrives = history[link], with_loss(ratio, radio)
-        if not rows or rows[-1][1] != arrives:  # a repeated row must not move the end of the trace
-            rows.append((t, arrives))
-    last_s = max((rows[-1][0] for rows in history.values()), default=0.0)
+        changes, net_ratio = history[link], with_loss(ratio, radio)
+        if not changes or changes[-1][1] != net_ratio:  # a repeated row must not move the end of the trace
+            changes.append((t, net_ratio))
+    last_s = max((changes[-1][0] for changes in history.values()), default=0.0)
     means = [
-        {link: mean for link, rows in history.items() if (mean := _mean(rows, end_s))}
+        {link: mean for link, changes in history.items() if (mean := _mean(changes, end_s))}
         for end_s in (START_S, last_s + TAIL_S)
     ]
-    weakest = min((ratio for rows in history.values() for _, ratio in rows if ratio > 0), default=1.0)
-    needed = [ratio for ratios in means if (ratio := _bottleneck(network.n, ratios))]
-    return weakest, means, needed
+    weakest = min((ratio for changes in history.values() for _, ratio in changes if ratio > 0), default=1.0)
+    bottlenecks = [ratio for ratios in means if (ratio := _bottleneck(network.n, ratios))]
+    return weakest, means, bottlenecks
 
 
 def _mean(rows: History, end_s: float) -> float:
-    """The mean ratio over the time before `end_s` in which the link works; 0: it never works.
+    """Return a link's mean delivery ratio over the time before `end_s` in which it works, or 0 if it never works.
 
-    Nodes never take a one-way link for a neighbour, so such times do not count.
+    `rows` has (time, ratio) for each change. Times with a ratio of 0, as on a one-way link, do not count, because nodes
+    never take such a link for a neighbour.
     """
-    seconds = defaultdict[float, float](float)
+    seconds_by_ratio = defaultdict[float, float](float)
     for (t, ratio), (until, _) in pairwise([*rows, (end_s, 0.0)]):
         if ratio > 0 and t < end_s:
-            seconds[ratio] += min(until, end_s) - t
-    if len(seconds) < 2:  # a constant link keeps its exact ratio
-        return next(iter(seconds), 0.0)
-    return fmean(seconds.keys(), list(seconds.values()))
+            seconds_by_ratio[ratio] += min(until, end_s) - t
+    if len(seconds_by_ratio) < 2:  # a constant link keeps its exact ratio
+        return next(iter(seconds_by_ratio), 0.0)
+    return fmean(seconds_by_ratio.keys(), list(seconds_by_ratio.values()))
 
 
 def link_ratios(network: Network, radio: Radio) -> Iterator[tuple[float, Link, float]]:
     """Yield (time, link, delivery ratio of its worse direction) for each initial link and each change in the trace."""
-    losses, first = radio.link_losses(network), network.first_ratios()
+    losses, traced_ratios = radio.link_losses(network), network.first_ratios()
     for k, (a, b) in enumerate(network.links):
+        # A radio with a signal model has computed each link's quality. Links with a trace come from the loop below.
         if radio.needs_metres and network.quality:
             yield 0.0, (a, b), network.quality[k][0]
-        elif (a, b) not in first:
+        elif (a, b) not in traced_ratios:
             yield 0.0, (a, b), 1.0 - max(losses.get((a, b), 0.0), losses.get((b, a), 0.0))
     for t, a, b, there, back in network.changes:
         yield t, (a, b), min(there, back)
@@ -150,9 +158,10 @@ def _builds_routes(spec: ProtocolSpec) -> bool:
 
 
 def _bottleneck(nodes: int, ratios: Mapping[Link, float]) -> float:
-    """Return the delivery ratio of the weakest link that must be admitted, or 0 if all links are below HOPELESS.
+    """Return the delivery ratio of the weakest link that the network needs to stay connected, or 0 if no link qualifies.
 
-    The link is taken from a maximum spanning forest (Kruskal's algorithm).
+    The link is taken from a maximum spanning forest (Kruskal's algorithm) of the links that are not below HOPELESS.
+    Links below POOR are given up if that cuts off only a few nodes.
     """
     leader, size = list(range(nodes)), [1] * nodes
     forest: list[tuple[float, int]] = []  # for each link its ratio, and the nodes on its smaller side
@@ -171,8 +180,8 @@ def _bottleneck(nodes: int, ratios: Mapping[Link, float]) -> float:
             size[large] += size[small]
     # Give up the poorest links of the forest, as long as only few nodes are cut off by that.
     left_out = 0
-    for ratio, behind in reversed(forest):
-        left_out += behind
+    for ratio, nodes_behind in reversed(forest):
+        left_out += nodes_behind
         if ratio >= POOR or left_out > MOST_LEFT_OUT * nodes:
             return ratio
     return 0.0
@@ -184,14 +193,16 @@ def _thresholds(spec: ProtocolSpec, radio: Radio, bottleneck: float, weakest: fl
     The result is empty if the thresholds would admit even the weakest link.
     """
     hinted = radio.protocol_hints.values or Measured.protocol_hints.values
-    begin = min(hinted[Role.QUALITY_IN], _rounded_down(bottleneck + 1 / STEPS))
-    if weakest >= begin - LUCK - 1e-9:
+    # A link is accepted at `quality_in` and dropped below `quality_out`. Its measured quality varies by about LUCK.
+    quality_in = min(hinted[Role.QUALITY_IN], _rounded_down(bottleneck + 1 / STEPS))
+    if weakest >= quality_in - LUCK - 1e-9:
         return {}
-    end = min(hinted[Role.QUALITY_OUT], max(1 / STEPS, _rounded_down(bottleneck - 2 * LUCK)))
+    quality_out = min(hinted[Role.QUALITY_OUT], max(1 / STEPS, _rounded_down(bottleneck - 2 * LUCK)))
+    # Sticky parents keep the tree from changing while nodes accept their links one by one.
     sticky = {
         p.name: "sticky" for p in spec.all_params() if p.name == "parent" and "sticky" in dict(p.choices)
     }
-    return {spec.name_of(Role.QUALITY_IN): begin, spec.name_of(Role.QUALITY_OUT): end, **sticky}
+    return {spec.name_of(Role.QUALITY_IN): quality_in, spec.name_of(Role.QUALITY_OUT): quality_out, **sticky}
 
 
 def _rounded_down(share: float) -> float:
@@ -210,10 +221,12 @@ def _timeout(
     timeout = declared.get(spec.name_of(Role.TIMEOUT))
     if timeout is None or timeout.multiple_of not in declared:
         return {}
-    periods = timeout.default / declared[timeout.multiple_of].default
-    for times in range(least, LONGEST_TIMEOUT + 1):
-        missed = floor(times * periods)
-        if all(sum((1.0 - ratio) ** missed for ratio in ratios) <= MOST_TIMEOUTS for ratios in in_use):
+    # The timeout is declared as a multiple of the hello period.
+    default_periods = timeout.default / declared[timeout.multiple_of].default
+    for factor in range(least, LONGEST_TIMEOUT + 1):
+        missed_hellos = floor(factor * default_periods)
+        # A link times out if that many hellos in a row are lost. The sum is the expected number of such links.
+        if all(sum((1.0 - ratio) ** missed_hellos for ratio in ratios) <= MOST_TIMEOUTS for ratios in in_use):
             break
-    seconds = min(timeout.hi, float(f"{times * periods * values[timeout.multiple_of]:.6g}"))
-    return {timeout.name: seconds} if times > 1 and seconds > values[timeout.name] else {}
+    seconds = min(timeout.hi, float(f"{factor * default_periods * values[timeout.multiple_of]:.6g}"))
+    return {timeout.name: seconds} if factor > 1 and seconds > values[timeout.name] else {}

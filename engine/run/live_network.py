@@ -111,6 +111,7 @@ class LiveNetwork:
         self.home.append(v)
         self.x.append(x)
         self.y.append(y)
+        # A flat network stores no heights until the first node with a height joins.
         if z and self.z is None:
             self.z = [0.0] * v
         if self.z is not None:
@@ -127,7 +128,7 @@ class LiveNetwork:
         self.epoch += 1
 
     def set_cable(self, a: int, b: int, *, there: bool) -> None:
-        """Mark the link between two nodes as working at any distance if `there` is true, and as removed otherwise."""
+        """Mark the link between two nodes as a cable, which works at any distance, if `there`, and as removed otherwise."""
         pair = (min(a, b), max(a, b))
         (self.cables if there else self.removed).add(pair)
         (self.removed if there else self.cables).discard(pair)
@@ -163,6 +164,7 @@ class LiveNetwork:
         pair = (min(a, b), max(a, b))
         if self.is_removed(pair):
             return False
+        # The range needs checking only if one of the two nodes has moved.
         return pair in self.cables or self.moved.isdisjoint(pair) or self.in_reach(a, b)
 
     def move(self, v: int, x: float, y: float) -> None:

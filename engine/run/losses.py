@@ -23,24 +23,26 @@ class Losses:
         A rate that a command set for the link replaces the base and measured rates, and an active burst is a lower
         bound.
         """
-        own = self.by_link.get((v, w))
-        if own is None:
+        link_loss = self.by_link.get((v, w))
+        if link_loss is None:
+            # A delivery ratio from the link trace replaces the measured loss, and the base loss is a lower bound for both.
             ratio = self.ratios.get((v, w))
-            own = max(self.base, self.measured.get((v, w), 0.0) if ratio is None else _lost(ratio))
-        return max([own, *(burst.loss for burst in self.bursts.values() if burst.covers(v, w))])
+            link_loss = max(self.base, self.measured.get((v, w), 0.0) if ratio is None else _lost(ratio))
+        return max([link_loss, *(burst.loss for burst in self.bursts.values() if burst.covers(v, w))])
 
     def apply(self, sim: Engine, links: Sequence[Pair]) -> None:
         """Set the current loss rate of every link in the engine."""
         bursts = self.bursts.values()
+        # Set one rate for all links first, and then override it on the directed links that have a rate of their own.
         sim.set_loss(max([self.base, *(b.loss for b in bursts if b.is_everywhere)]))
-        special = {*self.measured, *self.ratios, *self.by_link}
+        exceptions = {*self.measured, *self.ratios, *self.by_link}
         for burst in bursts:
-            special |= burst.links
+            exceptions |= burst.links
             if burst.nodes:
                 touched = [(v, w) for v, w in links if burst.covers(v, w)]
-                special |= {*touched, *((w, v) for v, w in touched)}
-        if special:
-            sim.set_link_losses({(v, w): self.of(v, w) for v, w in special})
+                exceptions |= {*touched, *((w, v) for v, w in touched)}
+        if exceptions:
+            sim.set_link_losses({(v, w): self.of(v, w) for v, w in exceptions})
 
 
 def _lost(ratio: float) -> float:

@@ -43,6 +43,7 @@ def parts_of(commands: Sequence[Command], *, compiled: bool, medium: bool) -> li
         known = len({c.node for c in commands if isinstance(c, Request)})
         parts.append(COMPILED._replace(known=None if any(c.corrupts for c in commands) else known))
         parts.append(Bytes(node=PUBLICATION * sum(isinstance(c, Publish) for c in commands)))
+    # A compiled run also needs the interpreted engine for commands that restructure the simulation.
     if not compiled or any(c.reshapes or c.new_nodes for c in commands):
         parts.append(INTERPRETED)
     return parts
@@ -62,6 +63,7 @@ def check_memory(
     """
     limit, program = limits.memory(), PROGRAM
     if limit is None:
+        # Without a memory limit, a fixed limit applies to the entries of the nodes' state alone.
         limit, program, parts = limits.MAX_STATE, 0, [Bytes(node=0, entry=ENTRY)]
 
     def needed(rows: Sequence[int]) -> int:
@@ -78,18 +80,19 @@ def check_memory(
 
     if (size := needed(degrees)) <= limit:
         return
+    # The network is too large. A binary search finds the number of nodes that would fit, for the error message.
     ranked = sorted(degrees, reverse=True)
-    fits = bisect_right(range(1, len(ranked)), limit, key=smaller)
+    nodes_that_fit = bisect_right(range(1, len(ranked)), limit, key=smaller)
     raise ScenarioError(
         path,
         f"{len(degrees):,} nodes",
-        f"about {fits:,} nodes in a network of this kind, or another protocol",
+        f"about {nodes_that_fit:,} nodes in a network of this kind, or another protocol",
         f"{spec.title} needs {size / 1e9:,.1f} GB for this network, the limit is {limit / 1e9:.3g} GB",
     )
 
 
 def values_in_use(layer: Layer, st: Any) -> int:
-    """How many numbers all nodes together keep in a layer, without its inputs.
+    """Return how many numbers all nodes together store in a layer, without the inputs that the engine fills.
 
     The fields of a layer over the same axes are a table, and the first of them is its key: where that has its value of
     power-on, the row is free. The fields for crowded networks count only at the nodes that have set the first of them.
@@ -98,26 +101,31 @@ def values_in_use(layer: Layer, st: Any) -> int:
     if layer.objects is not None:
         return sum(layer.objects.count_values(st, v) for v in range(st.env.n))
     state, nodes = getattr(st, layer.key), range(st.env.n)
-    own = [field for field in fields(layer.state) if not isinstance(field.kind, Input)]
-    total = _values_in_tables([f for f in own if f.kind.needs != CROWDED], state, st.env, nodes)
-    if st.env.crowded and (more := [f for f in own if f.kind.needs == CROWDED]):
-        key = getattr(state, more[0].name)
-        active = [v for v in nodes if key[v] != more[0].kind.initial(st.env, v)]
-        total += _values_in_tables(more, state, st.env, active)
+    stored_fields = [field for field in fields(layer.state) if not isinstance(field.kind, Input)]
+    total = _values_in_tables([f for f in stored_fields if f.kind.needs != CROWDED], state, st.env, nodes)
+    # A network is crowded if some node has more radio neighbours than it may use.
+    if st.env.crowded and (crowded_fields := [f for f in stored_fields if f.kind.needs == CROWDED]):
+        key = getattr(state, crowded_fields[0].name)
+        active = [v for v in nodes if key[v] != crowded_fields[0].kind.initial(st.env, v)]
+        total += _values_in_tables(crowded_fields, state, st.env, active)
     return total
 
 
 def _values_in_tables(declared: Sequence[Field], state: Any, env: Env, nodes: Sequence[int]) -> int:
-    """Count the values in the used rows of these nodes' tables, as `values_in_use` describes."""
+    """Count the values that these nodes store in the `declared` fields of a layer's state.
+
+    Fields with the same axes form a table. A row is in use if its first field differs from its power-on value. A field
+    without axes always counts as one value.
+    """
     tables: dict[tuple[str, ...], list[Field]] = {}
     for field in declared:
         tables.setdefault(field.axes, []).append(field)
     total = 0
     for axes, table in tables.items():
-        key = getattr(state, table[0].name)
+        key_column = getattr(state, table[0].name)
         for v in nodes:
-            start = table[0].kind.initial(env, v)
-            total += len(table) * (sum(x != start for x in _entries(key[v])) if axes else 1)
+            power_on_value = table[0].kind.initial(env, v)
+            total += len(table) * (sum(x != power_on_value for x in _entries(key_column[v])) if axes else 1)
     return total
 
 

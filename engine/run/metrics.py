@@ -74,8 +74,8 @@ class Results:
     @cached_property
     def last_delivery_s(self) -> float | None:
         """The mean seconds from a publication to its last delivery, or None if nothing was delivered."""
-        took = [max(t for t, _ in found) - p.t for p in self.published if (found := p.arrivals())]
-        return fmean(took) if took else None
+        delays_s = [max(t for t, _ in arrivals) - p.t for p in self.published if (arrivals := p.arrivals())]
+        return fmean(delays_s) if delays_s else None
 
     @cached_property
     def transmissions(self) -> dict[str, int]:
@@ -84,6 +84,7 @@ class Results:
         for m in self.run.protocol.messages:
             if m.shape in sent:
                 cost = self.window.travel[m.name]
+                # `underlay` counts the hops between routers, and `access` the hops between a client and its router.
                 sent[m.shape] += cost["underlay"] + cost["access"]
         return sent
 
@@ -91,6 +92,7 @@ class Results:
     def knows_purposes(self) -> bool:
         """Whether it is known which messages are about subscriptions. An ordinary-Python protocol does not declare that."""
         spec = self.run.protocol
+        # The messages of such a protocol, in its top layer, have the shape "structure" unless they carry a publication.
         return spec.objects is None or all(m.shape != "structure" for m in spec.layers[-1].messages)
 
     @cached_property
@@ -208,13 +210,14 @@ def _costs(results: Results) -> Mapping[str, int]:
 def _records(results: Results) -> Mapping[str, float]:
     """Return the mean and the largest number of subscriptions that a node stores for others (`engine.layers.records`)."""
     run = results.run
-    kept = []
+    record_counts = []
     for layer in run.protocol.layers:
+        # A layer with subscription records has the field `who`, which holds the subscriber, or NONE in a free row.
         if any(field.name == "who" for field in fields(layer.state)):
             table = getattr(run.simulation.sim.st, layer.key)
             ends = [end_of_records(table, v) for v in range(len(table.who))]
-            kept += [end - list(table.who[v][:end]).count(NONE) for v, end in enumerate(ends)]
-    return {"mean": fmean(kept), "most": int(max(kept))} if kept else {}
+            record_counts += [end - list(table.who[v][:end]).count(NONE) for v, end in enumerate(ends)]
+    return {"mean": fmean(record_counts), "most": int(max(record_counts))} if record_counts else {}
 
 
 def _upkeep(results: Results) -> Mapping[str, float | None]:
@@ -234,6 +237,7 @@ def _memory(results: Results) -> Mapping[str, float]:
     run, kept = results.run, dict.fromkeys(PURPOSES, 0)
     requests = {m.type for m in run.protocol.requests}
     for layer in run.protocol.layers:
+        # A layer counts for subscriptions if it handles requests of the application, such as subscribe.
         purpose = "structure" if requests.isdisjoint(layer.on) else "subscriptions"
         kept[purpose] += values_in_use(layer, run.simulation.state())
     return {purpose: count / len(run.network.ids) for purpose, count in kept.items()}
@@ -260,12 +264,14 @@ def _sent_by(results: Results) -> Mapping[str, float]:
     """Return the transmissions per node: the mean, the maximum, and the means of any brokers and their clients."""
     simulation = results.run.simulation
     sent, is_broker = results.window.sent_by, simulation.overlay("brokers", "is_broker")
-    found: dict[str, float] = {"mean": fmean(sent), "most": max(sent)}
+    by_group: dict[str, float] = {"mean": fmean(sent), "most": max(sent)}
     if is_broker is not None:
         for name, flag in (("brokers", 1), ("clients", 0)):
-            if group := [count for count, chosen in zip(sent, is_broker, strict=True) if chosen == flag]:
-                found[name] = fmean(group)
-    return found
+            if group := [
+                count for count, broker_flag in zip(sent, is_broker, strict=True) if broker_flag == flag
+            ]:
+                by_group[name] = fmean(group)
+    return by_group
 
 
 def _bytes_for(results: Results) -> Mapping[str, int | None]:

@@ -42,6 +42,7 @@ class Movement:
     def __init__(
         self, ways: Ways, network: Network, radio: Radio, seed: int, *, has_brokers: bool = False
     ) -> None:
+        """Check that the network supports mobility, and prepare the positions and signals for the paths in `ways`."""
         self.of_clients = network.home is not None
         if self.of_clients:
             check_clients(ways, network, has_brokers)
@@ -55,9 +56,11 @@ class Movement:
         self.steps = 0  # the number of movement steps so far
         self.stands = False  # whether a command has paused the movement
         self.left_range = False  # whether a client has been out of range of all working routers
+        # The range is widened slightly to tolerate rounding errors in the coordinates.
         coordinates = (*network.x, *network.y, *(network.z or ()), *ways.corners[0], *ways.corners[1])
         self._reach_m = None if network.range_m is None else widened(network.range_m, coordinates)
         self._places, self._signals = Places(ways), radio.signals(seed, self._reach_m or 0.0)
+        # `reach` caches the pairs of nodes here, together with the number of nodes for which they were listed.
         self._of, self._pairs = 0, Pairs.of(0)
         self._failed = np.zeros(0, np.int64)  # pairs, as `hear` orders them
         self.hear = hear  # the compiled engine substitutes a faster function
@@ -93,6 +96,7 @@ class Movement:
         if self._of != n:
             self._of, self._pairs = n, Pairs.of(n)
         positions = np.array([network.x, network.y, network.z or [0.0] * n])
+        # Both arrays have an entry for each ordered pair of nodes: the mean signal power, and whether it is in range.
         mean_mw, near = self.hear(self._signals, positions, self._pairs)
         works = near
         if len(self._failed):
@@ -100,6 +104,7 @@ class Movement:
             works[self._failed] = False
         if self.slots is None:
             return Reach(near, works, mean_mw, mean_mw, [])
+        # In a large network, only the pairs that have a neighbour slot count, so select their entries by slot.
         changes = self.slots.meet(near, positions[0], positions[1])
         pairs, used = self.slots.pairs, self.slots.used
         return Reach(near[pairs] & used, works[pairs] & used, mean_mw[pairs] * used, mean_mw, changes)
@@ -110,18 +115,22 @@ class Movement:
         A client that is out of range of all routers keeps its router.
         """
         home = np.array(network.home)
-        walking = np.array(self._places.nodes)
+        clients = np.array(self._places.nodes)
+        # A router is a node that is its own home.
         routers = np.flatnonzero((home == np.arange(len(home))) & np.array(alive, bool))
         if not len(routers):
             return []
         x, y = np.array(network.x), np.array(network.y)
-        dx, dy = x[walking, None] - x[routers], y[walking, None] - y[routers]
-        squared = dx * dx + dy * dy
-        nearest = routers[squared.argmin(axis=1)]
-        near = squared.min(axis=1) <= (inf if self._reach_m is None else self._reach_m * self._reach_m)
-        self.left_range |= not near.all()
-        found = near & (nearest != home[walking])
-        return list(zip(walking[found].tolist(), nearest[found].tolist(), strict=True))
+        # These matrices have a row for each mobile client, and a column for each working router.
+        dx, dy = x[clients, None] - x[routers], y[clients, None] - y[routers]
+        squared_distances = dx * dx + dy * dy
+        nearest = routers[squared_distances.argmin(axis=1)]
+        in_range = squared_distances.min(axis=1) <= (
+            inf if self._reach_m is None else self._reach_m * self._reach_m
+        )
+        self.left_range |= not in_range.all()
+        changes_router = in_range & (nearest != home[clients])
+        return list(zip(clients[changes_router].tolist(), nearest[changes_router].tolist(), strict=True))
 
 
 def _without_range(network: Network) -> ScenarioError:

@@ -33,6 +33,7 @@ class NeighbourSlots:
     @classmethod
     def free(cls, n: int, most: int) -> NeighbourSlots:
         """Create empty tables for n nodes. `most` is the largest number of neighbours of a node at the start."""
+        # The size is the next power of two above twice `most`. A slot that names the node itself is free.
         size = min(n, max(FEWEST_SLOTS, 1 << (2 * most).bit_length()))
         return cls([[v] * size for v in range(n)])
 
@@ -42,6 +43,7 @@ class NeighbourSlots:
         used = peers != self._nodes
         self.used = used.ravel()
         """By slot, node after node: whether it is taken."""
+        # The ordered pair (v, w) has the number v * (n - 1) + w, minus 1 if w > v, because (v, v) is left out.
         self.pairs = np.where(used, self._nodes * (n - 1) + peers - (peers > self._nodes), 0).ravel()
         """By slot: the number of its pair, if it is taken."""
 
@@ -52,8 +54,10 @@ class NeighbourSlots:
         """
         others, changes = len(self.peers) - 1, list[SlotChange]()
         for pair in (near & ~self._known).nonzero()[0].tolist():
+            # Decode the pair's number into the nodes (v, w). The numbering skips w == v.
             v, k = divmod(pair, others)
             w = k + (k >= v)
+            # Both directions of a pair get their slots at once, so each pair is handled only in one order.
             if v < w:
                 i, j = self._slot_for_another(v, near, x, y), self._slot_for_another(w, near, x, y)
                 if i != NONE and j != NONE:  # else one of them has a neighbour in reach at every slot
@@ -67,11 +71,13 @@ class NeighbourSlots:
 
     def _slot_for_another(self, v: int, near: Any, x: Any, y: Any) -> int:
         """Return a free slot of v, or else the slot of its farthest out-of-range neighbour, or NONE if all are in range."""
+        # The last slot is never assigned. A free slot names the node itself.
         row = self.peers[v, :-1]
         free = (row == v).nonzero()[0]
         if len(free):
             return int(free[0])
         dx, dy = x[row] - x[v], y[row] - y[v]
+        # `near` is indexed by the number of the pair. Neighbours in range get -1, so that they are never the farthest.
         distance = np.where(near[v * (len(self.peers) - 1) + row - (row > v)], -1.0, dx * dx + dy * dy)
         farthest = int(distance.argmax())
         return farthest if distance[farthest] >= 0.0 else NONE
@@ -87,6 +93,7 @@ class NeighbourSlots:
     def _set(self, change: SlotChange, changes: list[SlotChange]) -> None:
         """Apply one slot change, and append it to `changes`."""
         v, j, w, _ = change
+        # The pair with the slot's previous neighbour loses its slot, and the pair with w gains it. A free slot names v.
         for other, known in ((int(self.peers[v, j]), False), (w, True)):
             if other != v:
                 self._known[v * (len(self.peers) - 1) + other - (other > v)] = known

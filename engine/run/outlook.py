@@ -45,27 +45,33 @@ class Outlook(NamedTuple):
 
 
 def outlook(run: RunState, at: float | None = None) -> Outlook:
-    """Return the outlook after the commands up to time `at`, by default now. The radio counts in its current state."""
+    """Return whether the protocol promises to recover from the commands up to time `at`, by default now, and if not, why.
+
+    Only the commands since the run was last legitimate count. The radio counts in its current state.
+    """
     until = run.now if at is None else at
-    commands, weak = _decisive_commands(run, until), weaknesses(run)
+    commands, missing_promises = _decisive_commands(run, until), weaknesses(run)
     if reason := run.broken_assumption(since=commands[0].t if commands else 0.0):
         return Outlook("unpromised", reason)
-    if weak:
-        needed = _needed(run, commands, by_parts=Promise.PARTITION in weak or Promise.MERGE in weak)
-        if (broken := next((promise for promise in needed if promise in weak), None)) is not None:
-            return Outlook("unpromised", weak[broken])
-    if Promise.CORRUPTION in weak and _has_lost(run, commands):
+    if missing_promises:
+        needed = _needed(
+            run, commands, by_parts=Promise.PARTITION in missing_promises or Promise.MERGE in missing_promises
+        )
+        if (broken := next((promise for promise in needed if promise in missing_promises), None)) is not None:
+            return Outlook("unpromised", missing_promises[broken])
+    # A protocol that cannot recover from corrupted state is not expected to recover from lost messages either.
+    if Promise.CORRUPTION in missing_promises and _has_lost(run, commands):
         return Outlook("unpromised", LOST)
     if _is_lossy(run):
         return Outlook("lossy", LOSSY)
     if reason := _outside_promises(run):
         return Outlook("unpromised", reason)
     # A recovery is overdue only in a small, static network without loss bursts, where the promised time applies.
-    last, settle_s = run.recoveries.last, run.protocol.promised.settle_s
+    last_recovery, settle_s = run.recoveries.last, run.protocol.promised.settle_s
     is_calm = not run.simulation.losses.bursts and run.simulation.movement is None
     is_timed = is_calm and len(run.network.ids) <= CHECKED_NODES
-    is_late = run.now - max(last.t, _postponed_until(run, commands)) > settle_s
-    if is_timed and run.layers and last.t <= until and last.end is None and is_late:
+    is_late = run.now - max(last_recovery.t, _postponed_until(run, commands)) > settle_s
+    if is_timed and run.layers and last_recovery.t <= until and last_recovery.end is None and is_late:
         return Outlook("overdue", f"With default parameters it promises to settle within {settle_s:g} s.")
     return Outlook("promised")
 
@@ -93,6 +99,7 @@ def _outside_promises(run: RunState) -> str:
 
 def weaknesses(run: RunState) -> dict[Promise, str]:
     """Return the guarantees that the protocol does not give with this run's parameters, each with the reason."""
+    # A parameter can declare values that void certain promises.
     voided = {
         promise: f"{p.name} = {voids.value}: {voids.reason}"
         for p in run.protocol.all_params()
@@ -100,6 +107,7 @@ def weaknesses(run: RunState) -> dict[Promise, str]:
         if run.params[p.name] == voids.value
         for promise in voids.promises
     }
+    # A protocol can also make all its promises depend on certain parameter values.
     for name, value in run.protocol.promised_with.items():
         if run.params.get(name) != value:
             voided |= dict.fromkeys(Promise, f"The protocol's promises hold only with {name} = {value}.")
@@ -122,6 +130,8 @@ def _decisive_commands(run: RunState, until: float) -> list[Command]:
 
     The web UI asks for the outlook after every change, so the cost must not grow with the changes so far.
     """
+    # The cache groups the indices of the commands: changes of the trace by their promises, and all others under None.
+    # Only the commands since the previous call are added to it.
     commands, groups = run.disturbances(), _GROUPS.setdefault(run, {})
     for k in range(sum(map(len, groups.values())), len(commands)):
         groups.setdefault(commands[k].promises if isinstance(commands[k], ChangeLinks) else None, []).append(
@@ -141,13 +151,14 @@ def _since_correct(run: RunState, until: float) -> tuple[int, int]:
 
     The range ends with the last command at or before the time `until`.
     """
-    since, following, round_s = 0.0, None, run.round_s
+    since, next_fault_s, round_s = 0.0, None, run.round_s
+    # Search backwards for a recovery that finished at least a round before the next fault. The range begins at that fault.
     for recovery in reversed(run.recoveries.all):
-        if following is not None and (end := recovery.end) is not None and following - end >= round_s:
-            since = following
+        if next_fault_s is not None and (end := recovery.end) is not None and next_fault_s - end >= round_s:
+            since = next_fault_s
             break
         if recovery.t <= until:
-            following = recovery.t
+            next_fault_s = recovery.t
     commands, time = run.disturbances(), attrgetter("t")
     return bisect_left(commands, since, key=time), bisect_right(commands, until, key=time)
 
@@ -174,9 +185,11 @@ def _needed(run: RunState, commands: list[Command], *, by_parts: bool) -> Iterat
     if moving := run.schedule.registry.moving:
         only_clients = all(_is_client(run, node) for node in moving)
         yield from (Promise.CLIENT_MOVES,) if only_clients else MoveNode.covered_by
-    cut = run.schedule.registry.cut | run.schedule.registry.silent
-    if any((b, a) not in cut for a, b in cut):
+    closed_directions = run.schedule.registry.cut | run.schedule.registry.silent
+    # A link that is closed in only one direction is a one-way link.
+    if any((b, a) not in closed_directions for a, b in closed_directions):
         yield Promise.ONE_WAY
+    # Every recovery also needs the basic promise for a network without faults.
     yield Promise.QUIET
     if by_parts:
         yield from _partitions_and_merges(run, [command for command in commands if _changes_links(command)])
@@ -216,17 +229,18 @@ def _partitions_and_merges(run: RunState, commands: list[Command]) -> Iterator[P
     if not commands:
         return
     schedule = Schedule(run.scenario, run.schedule.registry.network)
-    parts = 0
+    partitions = 0
     for index in run.applied:
         command = run.event(index)[1]
-        counts = commands[0].t <= command.t <= commands[-1].t and _changes_links(command)
-        if counts and not parts:
-            parts = _parts(schedule.registry)
+        is_counted = commands[0].t <= command.t <= commands[-1].t and _changes_links(command)
+        # Count the partitions before the first relevant command. `pop` then applies the command to the replayed network.
+        if is_counted and not partitions:
+            partitions = _parts(schedule.registry)
         schedule.pop()
-        if counts:
-            before, parts = parts, _parts(schedule.registry)
-            if parts != before:
-                yield Promise.PARTITION if parts > before else Promise.MERGE
+        if is_counted:
+            before, partitions = partitions, _parts(schedule.registry)
+            if partitions != before:
+                yield Promise.PARTITION if partitions > before else Promise.MERGE
 
 
 def _parts(registry: NodeRegistry) -> int:

@@ -42,6 +42,7 @@ def blames_plugin(method: Method) -> Method:
         except (ScenarioError, OutsideSubset, Interruption, MemoryError):
             raise
         except (Exception, SystemExit) as error:
+            # Only a plug-in has an `origin`. An exception in a built-in protocol is passed on unchanged.
             spec = getattr(run, "protocol", None)
             if spec is not None and spec.origin is not None:
                 run.mistake = blame.while_playing(error, spec)

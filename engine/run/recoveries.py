@@ -64,6 +64,7 @@ class Recoveries:
 
     def fault(self, t: float, do: str, counts: Sequence[int]) -> None:
         """Record that the command `do` caused a fault at time t. `counts` has the messages sent so far, by kind."""
+        # Faults at the same instant share one recovery. The start-up has no cause, and is never shared.
         if not (self.last.t == t and self.last.caused_by):
             self.all.append(Recovery(t, list(counts), [None] * self.layers))
         recovery = self.last
@@ -72,11 +73,13 @@ class Recoveries:
     def note(self, t: float, wrong: Sequence[int], counts: Sequence[int]) -> None:
         """Update the latest recovery with a sample: the wrong variables by layer, and the messages sent so far by kind."""
         recovery = self.last
+        # `since[k]` is the time since which layer k has been correct without interruption.
         for k, count in enumerate(wrong):
             if count:
                 recovery.since[k] = None
             elif recovery.since[k] is None:
                 recovery.since[k] = t
+        # `after` keeps the message counts of the first sample since which all layers have been correct.
         if any(wrong) or not self.layers:
             recovery.after = None
         elif recovery.after is None:

@@ -27,10 +27,11 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
     """
     simulation, books = run.simulation, books_of(run, most_events)
     window = after_warmup(run)
-    unknown = {"messages": None} if books.untraced else {}
+    # If Ringcast cannot trace the publications, the number of messages of each publication is reported as None.
+    unknown_fields = {"messages": None} if books.untraced else {}
     published, trees = run.publications, simulation.trees()
     simulation.list_sends(published)
-    latest = run.samples[-1][1] if run.samples else (0,) * len(run.layers)
+    latest_wrong = run.samples[-1][1] if run.samples else (0,) * len(run.layers)
     return {
         "engine": ENGINE_VERSION,
         "scenario": as_document(run.scenario),
@@ -48,10 +49,10 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "delivery": books.counts(),
         "delay_s": delay_summary(_delays_s(books.measured)),
         "ignored_requests": window.ignored_requests,
-        "publications": [publication(simulation, p) | _pending(run, p) | unknown for p in published],
+        "publications": [publication(simulation, p) | _pending(run, p) | unknown_fields for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}
-            for name, wrong, since in zip(run.layers, latest, run.since, strict=True)
+            for name, wrong, since in zip(run.layers, latest_wrong, run.since, strict=True)
         },
         "stabilisation": {
             "round_s": run.round_s,
@@ -127,11 +128,11 @@ def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
         "sends": [
             {
                 "t": round(t, 9),
-                "from": ids[a],
-                "to": None if b == NONE else ids[b],
+                "from": ids[sender],
+                "to": None if receiver == NONE else ids[receiver],
                 "fields": {f: getattr(m, f) for f in shown[type(m)]},
             }
-            for t, a, b, m in p.sends
+            for t, sender, receiver, m in p.sends
         ],
     }
 
@@ -163,39 +164,44 @@ def faults(
     round_s: float,
     count: Callable[[list[Publication]], dict[str, int]] = _totals,
 ) -> list[dict[str, Any]]:
-    """Return the report's entry for each fault: each layer's recovery time, and the messages and deliveries meanwhile."""
+    """Return the report's entry for each fault: each layer's recovery time, and the messages and deliveries meanwhile.
+
+    `round_s` is the length of a round. `count` returns the delivery counts of the publications made during a recovery.
+    """
     names = simulation.legitimacy.layers if recoveries.layers else []
     times = [p.t for p in published]
-    kept = list(recoveries.all)
-    found = []
-    for k, recovery in enumerate(kept):
-        following = kept[k + 1] if k + 1 < len(kept) else None
-        until = recovery.after or (simulation.sim.counts if following is None else following.before)
-        sent = zip(simulation.spec.messages, recovery.before, until, strict=True)
+    all_recoveries = list(recoveries.all)
+    entries = []
+    for k, recovery in enumerate(all_recoveries):
+        following = all_recoveries[k + 1] if k + 1 < len(all_recoveries) else None
+        # The period ends when all layers are legitimate, or else at the next fault, or else at the end of the run.
+        counts_at_end = recovery.after or (simulation.sim.counts if following is None else following.before)
+        sent = zip(simulation.spec.messages, recovery.before, counts_at_end, strict=True)
         ends = [t for t in (recovery.end, None if following is None else following.t) if t is not None]
         first = bisect_left(times, recovery.t)
-        during = published[first : bisect_left(times, ends[0]) if ends else len(times)]
-        took = {
+        published_during = published[first : bisect_left(times, ends[0]) if ends else len(times)]
+        seconds_by_layer = {
             **dict(zip(names, recovery.seconds(), strict=True)),
             "all": recovery.healed_s(simulation.spec),
         }
-        found.append(
+        entries.append(
             {
                 "t": round(recovery.t, 9),
                 "caused_by": recovery.caused_by,
                 "layers": {
                     name: {"seconds": None if s is None else round(s, 9), "rounds": rounds(s, round_s)}
-                    for name, s in took.items()
+                    for name, s in seconds_by_layer.items()
                 },
-                "messages": {m.name: b - a for m, a, b in sent if m.shape != "local"},
-                **count(during),
+                "messages": {m.name: after - before for m, before, after in sent if m.shape != "local"},
+                **count(published_during),
             }
         )
-    return found
+    return entries
 
 
 def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[dict[str, Any]]:
     """Return the report's partitions, largest first, each with its size, true root, and incorrect nodes per layer."""
+    # Bit k of `bits[v]` is set if node v has a wrong variable in layer k.
     bits, layers = wrong_bits(simulation), simulation.legitimacy.layers if judged else []
     by_root: dict[int, list[int]] = {}
     for v, root in enumerate(trees.root):
@@ -214,9 +220,10 @@ def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[
 def ring(simulation: Simulation, trees: Trees) -> dict[str, Any]:
     """Return the ring positions that the nodes hold, and the ring length that the root of the largest partition holds."""
     ids = simulation.network.ids
-    top = trees.root[trees.part.index(0)] if 0 in trees.part else NONE
+    # The largest partition has the number 0.
+    main_root = trees.root[trees.part.index(0)] if 0 in trees.part else NONE
     length = simulation.overlay("ring", "length")
     return {
-        "length": length[top] if length is not None and top != NONE else 0,
+        "length": length[main_root] if length is not None and main_root != NONE else 0,
         "positions": {ids[v]: row for v, row in enumerate(positions(simulation)) if row},
     }

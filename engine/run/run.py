@@ -90,6 +90,7 @@ class Run(DeprecatedMembers):
         made = setup.Setup(scenario, state, drawn=drawn, judged=judged)
         super().__init__(made, made.simulate(engine, compiling, planned_s))
         check_channels(scenario, spec, made.room)
+        # Some protocols hold back their subscriptions until the first spanning tree is complete.
         self._tree_setup = None
         if any(layer.waits_for_tree for layer in spec.layers):
             self._tree_setup = TreeSetup(
@@ -98,8 +99,10 @@ class Run(DeprecatedMembers):
         self._step_s = inf if made.movement is None else made.movement.step_s
         self._steps = 0 if state is None else state["steps"]  # of the grid on which nodes move, so far
         # Checks interrupt the engine, so those of the depth begin when the links in use can change.
-        needed = self.simulation.has_tables or (self._setup.automatic_depth and links_vary(self.simulation))
-        self._next_check = CHECK_S if needed else inf
+        needs_checks = self.simulation.has_tables or (
+            self._setup.automatic_depth and links_vary(self.simulation)
+        )
+        self._next_check = CHECK_S if needs_checks else inf
         self._warmup_end = just_before(scenario.warmup_s) if scenario.warmup_s else inf  # inf once it is over
         self._ticks = 0  # samples due so far on the regular grid
         self._records: list[Record] = []
@@ -124,33 +127,41 @@ class Run(DeprecatedMembers):
         sim, end, last_check = self.simulation.sim, until, self._last_check()
         while True:
             # The next command or delayed message, the next sample, the next movement step, and the next table check.
-            due = self._due()
-            grid = self.simulation.next_sample((self._ticks + 1) * self.sample_s)
-            step = (self._steps + 1) * self._step_s
-            check = self._next_check
-            stop = min(until, grid, step, check, last_check, self._warmup_end, until if due is None else due)
-            before = sim.events
+            next_command_s = self._due()
+            next_sample_s = self.simulation.next_sample((self._ticks + 1) * self.sample_s)
+            next_move_s = (self._steps + 1) * self._step_s
+            next_check_s = self._next_check
+            stop = min(
+                until,
+                next_sample_s,
+                next_move_s,
+                next_check_s,
+                last_check,
+                self._warmup_end,
+                until if next_command_s is None else next_command_s,
+            )
+            events_before = sim.events
             done = self._collecting(self.simulation.run, stop, budget)
             if not done:
                 # The budget has run out. Finish the current instant without a budget, and stop there.
                 until, budget = self.now, None  # the rest of this moment, its sample and commands too
                 continue
             if budget is not None:
-                budget = max(1, budget - (sim.events - before))
-            if grid <= stop:  # before the commands of this moment, as it was before they were given
+                budget = max(1, budget - (sim.events - events_before))
+            if next_sample_s <= stop:  # before the commands of this moment, as it was before they were given
                 self._ticks += 1
                 self._sample()
-            elif step <= stop:
+            elif next_move_s <= stop:
                 self._steps += 1
                 self.simulation.move()
-            elif check <= stop:
+            elif next_check_s <= stop:
                 self._check_tables()
                 self._follow_depth()
                 self._follow_tree_setup()
                 self._next_check += CHECK_S
             elif (release := self.simulation.next_release) is not None and release <= stop:
                 self.simulation.release()
-            elif due is not None and due <= stop:
+            elif next_command_s is not None and next_command_s <= stop:
                 self._check_tables()
                 index, event = self.schedule.peek()
                 event.check_state(self.simulation, f"events[{index}]" if index >= 0 else event.do)
@@ -208,19 +219,26 @@ class Run(DeprecatedMembers):
         """
         begin, last_check = self.progress, self._last_check()
         while self.events == begin.events:
-            t, due = self.simulation.sim.next_time(), self._due()
+            t, next_command_s = self.simulation.sim.next_time(), self._due()
             if t is None:  # a protocol without timers waits for the next command
-                if due is None:
+                if next_command_s is None:
                     return False
-                self.advance(min(due, self.now + IDLE_S))
+                self.advance(min(next_command_s, self.now + IDLE_S))
                 break
             # `t` is the next engine event. Samples, movement steps, checks and commands before it come first.
-            grid = min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)
-            stop = min(inf if due is None else due, grid, self._next_check, last_check, self._warmup_end)
+            next_sample_or_move_s = min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)
+            stop = min(
+                inf if next_command_s is None else next_command_s,
+                next_sample_or_move_s,
+                self._next_check,
+                last_check,
+                self._warmup_end,
+            )
             if stop >= t:
                 self._collecting(self.simulation.step)
                 break
             self.advance(stop)
+            # The final check of the tables happens only once.
             last_check = inf if stop == last_check else last_check
         self._latest_step = begin, self.progress, self.now
         return True
@@ -242,6 +260,7 @@ class Run(DeprecatedMembers):
         event.apply(self.simulation, index)
         self.simulation.sim.record((COMMAND, self.now, index))
         self.applied.append(index)
+        # Any command but an application's request may make the tree deeper, so check its depth at the next whole second.
         if self._setup.automatic_depth and not isinstance(event, Request):
             self._next_check = (self.now // CHECK_S + 1) * CHECK_S
         is_sampled = self.sample_s < inf and not self._joins_changes(event)
@@ -286,21 +305,23 @@ class Run(DeprecatedMembers):
         event.check_radio(self.scenario.radio, "event")
         event.check_state(self.simulation, "event")
         event.check_live(self.simulation, "event")
-        grown = self.sized_document().with_event(event)
+        # The table sizes are written into the document, so that the added command cannot change them in a replay.
+        extended_scenario = self.sized_document().with_event(event)
         if event.edits_network:
-            check_later_events(grown, event, self.schedule.registry.network, self.now)
+            check_later_events(extended_scenario, event, self.schedule.registry.network, self.now)
         try:
             # Also those that the rest of the document will need.
-            check_channels(grown, self.protocol, self._setup.room)
+            check_channels(extended_scenario, self.protocol, self._setup.room)
             self.schedule.take(index, event)
             self._apply(index, event)
         except PluginError:
             raise
         except ScenarioError as error:
+            # A live command's errors name it `event`, because it has no index in the user's document.
             path = error.path.replace(f"events[{index}]", "event", 1)
             raise ScenarioError(path, error.value, error.allowed, error.problem) from None
-        self.scenario = grown
-        self.sizes.demand = self.sizes.demand.after(grown)
+        self.scenario = extended_scenario
+        self.sizes.demand = self.sizes.demand.after(extended_scenario)
         self._latest_step = begin, self.progress, self.now
         return index
 
@@ -359,12 +380,14 @@ class Run(DeprecatedMembers):
         if self._keep != "none":
             self._records += sim.trace
         sim.trace.clear()
+        # Too many records are waiting, so trace only publications until `drain` has fetched them.
         if self.simulation.compiled and self._watched is not None and len(self._records) > BRIEF:
             self._trace("publications")
 
     def drain(self) -> list[Record]:
         """Return the trace records since the last call, in order (see engine.core.trace)."""
         records, self._records = self._records, []
+        # `_collect` may have reduced the trace because of this backlog, so restore the full trace.
         if len(records) > BRIEF:
             self._trace(self._keep)
         return records
@@ -426,6 +449,7 @@ class Run(DeprecatedMembers):
         """Return whether a snapshot is complete, and is from this engine version and the same source of its plug-in."""
         if saved.get("plugin") != digest_of(saved["scenario"]["protocol"]["name"]):
             return False
+        # A snapshot without the radios' counters (`meter`) is incomplete.
         return saved.get("engine") == ENGINE_VERSION and "meter" in saved["simulation"]["sim"]
 
     @classmethod
@@ -436,10 +460,12 @@ class Run(DeprecatedMembers):
 
     def _load(self, saved: dict[str, Any]) -> None:
         """Restore the schedule, the simulation and the samples of this new run from a snapshot."""
+        # Fast-forward the schedule past the commands that have taken effect, without executing them.
         self.applied = [self.schedule.pop()[0] for _ in saved["applied"]]
         if self.applied != saved["applied"]:
             raise ValueError("the snapshot's commands are not those of its document")
         snapshot.load(self.simulation, saved["simulation"])
+        # Judge once to set up the judges, and then show the saved result until the next sample.
         if self.sample_s < inf:
             self.simulation.judged()
             if (bits := saved.get("wrong_bits")) is not None:

@@ -71,7 +71,7 @@ class Setup:
         self.reported_quality = dict(zip(network.links, network.quality or (), strict=False))
         self._measured = scenario.radio.link_losses(network)
         quality = scenario.radio.link_quality(scenario.seed)
-        movement, start = None, network
+        movement, initial_network = None, network
         if scenario.mobility.moves:
             from engine.run.movement import Movement  # imports numpy, which only mobile networks need
 
@@ -79,9 +79,11 @@ class Setup:
                 ways, network, scenario.radio, scenario.seed, has_brokers="brokers" in spec.overlays
             )
             if not movement.of_clients:
-                start = replace(network, links=tuple(combinations(range(network.n), 2)), quality=None)
+                initial_network = replace(
+                    network, links=tuple(combinations(range(network.n), 2)), quality=None
+                )
         if state is None:
-            self.network = LiveNetwork.of(start, quality)
+            self.network = LiveNetwork.of(initial_network, quality)
         else:
             self.network = snapshot.network(state["simulation"], quality)
         self.network.chosen = {
@@ -97,17 +99,19 @@ class Setup:
             movement.put(self.network)
         self.movement, self.first_network = movement, network
         # Choose the sampling interval, schedule the commands, and size the tables for them.
-        more = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
-        self.sample_s = scenario.radio.sample_s * more if judged else inf
+        sample_factor = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
+        self.sample_s = scenario.radio.sample_s * sample_factor if judged else inf
         self.schedule = Schedule(scenario, network)
-        count = partial(most_subscriptions, spec, values, network)
-        demand = ScenarioDemand(scenario, network, values, self.schedule.planned, count)
+        count_subscriptions = partial(most_subscriptions, spec, values, network)
+        demand = ScenarioDemand(scenario, network, values, self.schedule.planned, count_subscriptions)
         demand.subscriptions = subscriptions
         self.sizes = Sizes(spec, scenario.protocol.params, demand)
         self.params |= self.sizes.automatic
-        timers = [self.params[name] for layer in spec.layers for name in layer.every.values()]
+        timer_periods_s = [self.params[name] for layer in spec.layers for name in layer.every.values()]
         # About how many events a virtual second has: each timer makes a node send to all its neighbours.
-        self.events_per_s = sum(1.0 / s for s in timers) * (len(self.network.ids) + 2 * len(network.links))
+        self.events_per_s = sum(1.0 / s for s in timer_periods_s) * (
+            len(self.network.ids) + 2 * len(network.links)
+        )
 
     @property
     def is_large(self) -> bool:
@@ -161,6 +165,7 @@ class Setup:
             movement=movement,
             measured={} if movement is not None and not movement.of_clients else self._measured,
         )
+        # The caller has passed a function that creates the simulation.
         if not isinstance(engine, str):
             self.check_memory(compiled=False)
             return engine(model)
@@ -168,15 +173,17 @@ class Setup:
             reason = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
             raise OutsideSubset(spec.name, [reason])
         code = Code.of(spec, self.scenario.radio)
-        events = self.events_per_s * (self.scenario.duration_s if planned_s is None else planned_s)
-        weighs = engine == "auto" and nodes <= MAX_NODES
-        wanted = spec.compiled and HAS_NUMBA and (engine == "auto" or (engine == "live" and self.is_large))
+        estimated_events = self.events_per_s * (self.scenario.duration_s if planned_s is None else planned_s)
+        compares_engines = engine == "auto" and nodes <= MAX_NODES
+        may_compile = (
+            spec.compiled and HAS_NUMBA and (engine == "auto" or (engine == "live" and self.is_large))
+        )
 
         def prefers_interpreted() -> bool:
             """Return whether `auto` picks the interpreter: it fits in memory, and compiling is slower or does not fit."""
-            if not weighs:
+            if not compares_engines:
                 return False
-            if code.pays(events) and self._fits(compiled=True):
+            if code.pays(estimated_events) and self._fits(compiled=True):
                 return False
             return self._fits(compiled=False)
 
@@ -188,7 +195,7 @@ class Setup:
             if compiling is not None:
                 compiling(title)
 
-        if engine == "compiled" or (wanted and not prefers_interpreted()):
+        if engine == "compiled" or (may_compile and not prefers_interpreted()):
             self.check_memory(compiled=True)
             # Importing numba takes a third of a second, so only runs that need it do.
             from engine.run.compiled_simulation import CompiledSimulation
@@ -201,8 +208,8 @@ class Setup:
             else:
                 code.note_loaded(simulation.sim.stack.place)
                 return simulation
-        if weighs:
-            code.note_interpreted(events)
+        if compares_engines:
+            code.note_interpreted(estimated_events)
         self.check_memory(compiled=False)
         return InterpretedSimulation(model)
 

@@ -43,9 +43,11 @@ class Simulation(DeprecatedSimulation):
     def __init__(self, model: Model, sim: Engine) -> None:
         super().__init__(model, sim)
         spec = model.spec
+        # These state fields count overflows. `_tables` has the subset that marks a table as too small.
         self._counts = [(key, f.name, f.kind) for key, f in columns(spec) if isinstance(f.kind, Overflows)]
         self._tables = [(key, name, x.parameter) for key, name, x in self._counts if isinstance(x, TooSmall)]
         self.legitimacy = Legitimacy(spec)
+        # The delivery log follows the message kinds that carry a publication, and the field that names a copy's subscriber.
         carriers = {
             k
             for k, m in enumerate(spec.messages)
@@ -59,8 +61,10 @@ class Simulation(DeprecatedSimulation):
         self._kinds = {f"{key}.{f.name}": f.kind.name for key, f in columns(spec)}
         # On a shared medium, or with a quality threshold, the neighbourhood layer decides which links are good enough.
         # The layers above are then judged by the links in use.
-        weighed = self.radio.shares_medium or getattr(self.par, spec.name_of(Role.QUALITY_IN), 0.0) > 0.0
-        self.by_use = weighed and "up" in spec.overlays.get("neighbourhood", {})
+        measures_links = (
+            self.radio.shares_medium or getattr(self.par, spec.name_of(Role.QUALITY_IN), 0.0) > 0.0
+        )
+        self.by_use = measures_links and "up" in spec.overlays.get("neighbourhood", {})
         self._used: list[list[int]] = []
         self.changes = 0  # of the network or the links in use, so far
 
@@ -113,6 +117,7 @@ class Simulation(DeprecatedSimulation):
         if not (self.by_use or self.is_crowded):
             return self.sim.works
         used = self._links_in_use()
+        # When the nodes choose other links, the ground truth must be computed again.
         if used is not self._used and used != self._used:
             self._used = used
             self.changes += 1
@@ -130,6 +135,7 @@ class Simulation(DeprecatedSimulation):
         """Return each node's partition number, where 0 is the largest partition, and NONE for a failed node."""
         if not (self.by_use or self.is_crowded):
             return self.with_clients(self.truth().part)
+        # The ground truth covers only the links that the nodes use, but partitions are defined by all working links.
         sim = self.sim
         return self.with_clients(structure(sim.peers, sim.works, sim.alive, root=NONE, most=sim.n).part)
 
@@ -252,6 +258,7 @@ class Simulation(DeprecatedSimulation):
         """Return the error for a table that has run out of room at some node, or None if no table has."""
         for key, field, parameter in self._tables:
             column = getattr(getattr(self.sim.st, key), field)
+            # The field has a flag for each node, which the node sets when its table runs out of room.
             if 1 in column:
                 node = self.network.ids[list(column).index(1)]
                 problem = f"too small for all that node {node} has to know"
@@ -289,6 +296,7 @@ class Simulation(DeprecatedSimulation):
         column, peers = self.overlay("tree", "parent"), self.sim.peers
         if column is None:
             return [NONE] * len(nodes)
+        # A protocol stores the parent either as a node index or as a neighbour slot. A value out of range means no parent.
         if self._kinds[self.spec.overlays["tree"]["parent"]] == "node":
             return [column[v] if 0 <= column[v] < len(peers) else NONE for v in nodes]
         return [peers[v][column[v]] if 0 <= column[v] < len(peers[v]) else NONE for v in nodes]
@@ -330,15 +338,16 @@ class InterpretedSimulation(Simulation):
         Events that a node's crash or a cancelled timer has made obsolete are left out.
         """
         sim = self.sim
+        # In an event tuple, item 1 is the sequence number, 2 the node, 4 the message kind, and 5 the message.
         queued = (event for event in sim.event_queue if event[1] >= sim.crash_seq[event[2]])
         if (objects := self.spec.objects) is not None:
             queued = (event for event in queued if not objects.is_cancelled(sim.st, event[2], event[5]))
         events = chain(sim.frames_in_flight, queued)
-        found = [event[5] for event in events if event[5] is not None and event[4] in kinds]
-        found += [copy.message for copy in sim.delayed if copy.kind in kinds]
+        messages = [event[5] for event in events if event[5] is not None and event[4] in kinds]
+        messages += [copy.message for copy in sim.delayed if copy.kind in kinds]
         if sim.radio is not None:
-            found += [m for m in sim.radio.messages if m is not None and sim.kinds[type(m)] in kinds]
-        return found
+            messages += [m for m in sim.radio.messages if m is not None and sim.kinds[type(m)] in kinds]
+        return messages
 
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
         """Return the (value, key) pairs of two parallel fields at working nodes, unless the key is NONE."""
@@ -359,6 +368,7 @@ class InterpretedSimulation(Simulation):
         """Return a status byte for each link; see `Simulation.link_bytes`."""
         sim, network = self.sim, self.network
         if self._slots_epoch != network.epoch:
+            # For each link (a, b), cache a's neighbour slot j for b, and b's slot i for a, until the network changes.
             peers = sim.peers
             self._slots = [
                 (a, bisect_left(peers[a], b), b, bisect_left(peers[b], a)) for a, b in network.links
@@ -366,21 +376,25 @@ class InterpretedSimulation(Simulation):
             self._slots_epoch = network.epoch
         alive, works = sim.alive, sim.works
         if self.nodes_meet:
+            # Between mobile nodes, a link counts as working unless a command has cut it.
             works = [[(v, w) not in self.cut for w in row] for v, row in enumerate(sim.peers)]
         up = self.overlay("neighbourhood", "up")
         if up is None:
             up = works  # without a neighbourhood every link is used
-        found = bytes(
+        # Bits 0 and 1: each direction works. Bits 2 and 3: each end uses the link.
+        states = bytes(
             (alive[a] and alive[b]) * (works[a][j] | works[b][i] << 1)
             | (up[b][i] & 1) << 2
             | (up[a][j] & 1) << 3
             for a, j, b, i in self._slots
         )
         if not self.nodes_meet:
-            return found
-        near = [frozenset(row) for row in sim.in_reach]
+            return states
+        # Bit 4: the mobile nodes are out of each other's range.
+        slots_in_range = [frozenset(row) for row in sim.in_reach]
         return bytes(
-            byte | (j not in near[a]) << 4 for byte, (a, j, _, _) in zip(found, self._slots, strict=True)
+            byte | (j not in slots_in_range[a]) << 4
+            for byte, (a, j, _, _) in zip(states, self._slots, strict=True)
         )
 
     def interpreted(self) -> InterpretedSimulation:
@@ -402,6 +416,7 @@ class InterpretedSimulation(Simulation):
         deliveries = self.deliveries
         for record in records:
             deliveries.feed(record, self.sim.delivered_hops)
+            # In a SEND record, item 4 is the sender, 6 the message kind, and 7 the message.
             if record[0] == SEND and record[6] in deliveries.kinds and deliveries.get(record[7].publication):
                 self.last_send[record[4]] = record[7].publication
         self.sim.delivered_hops.clear()
@@ -414,9 +429,14 @@ class InterpretedSimulation(Simulation):
         self._up, self._works = [row[:] for row in up], [row[:] for row in sim.works]
         self._alive = sim.alive[:]
         if not self.by_use:
+            # Nodes have a limit on their links. Start from the links in use, and add further links within that limit.
             most = getattr(self.par, self.spec.name_of(Role.MOST_NEIGHBOURS))
             return completed(sim.peers, sim.works, sim.alive, up, most)
+        # A link counts if it works, and if both the node and its neighbour w use it.
         return [
-            [bool(x and a and up[w][i]) for x, a, w, i in zip(*row, strict=True)]
+            [
+                bool(works and is_used and up[w][back_slot])
+                for works, is_used, w, back_slot in zip(*row, strict=True)
+            ]
             for row in zip(sim.works, up, sim.peers, sim.reverse_slots, strict=True)
         ]

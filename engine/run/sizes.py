@@ -143,6 +143,7 @@ class ScenarioDemand:
         radio = self._scenario.radio
         if not isinstance(radio, SharedMedium):
             return self._unqueued_s
+        # Estimate the longest backlog with a single queue that serves one publication in each `hop_s`.
         hop_s, free_at, backlog_s = radio.slow_hop_s, 0.0, 0.0
         for t in self._published:
             free_at = max(free_at, t) + hop_s
@@ -171,6 +172,7 @@ class ScenarioDemand:
 
     def publications_in_outages(self, after_s: float) -> int:
         """Count the publications made while a node or link is down, or up to `after_s` seconds later."""
+        # `counted` is the index after the last publication counted, so that overlapping intervals count none twice.
         times, count, counted = self._published, 0, 0
         for begin, end in self._outages:
             first, counted = max(counted, bisect_left(times, begin)), bisect_right(times, end + after_s)
@@ -182,16 +184,17 @@ class ScenarioDemand:
         """The intervals in which commands, also those of fault storms, keep any node or link down."""
         if self._keeps_links:
             return []
+        # Replay the commands without the protocol and the link trace. `begin` is infinite while nothing is down.
         schedule = Schedule(self._scenario, replace(self._network, changes=()))
-        found, begin = [], inf
+        outages, begin = [], inf
         while schedule.due is not None:
             t = schedule.pop()[1].t
             if schedule.registry.failed or schedule.registry.cut:
                 begin = min(begin, t)
             elif begin < inf:
-                found.append((begin, t))
+                outages.append((begin, t))
                 begin = inf
-        return [*found, (begin, inf)]
+        return [*outages, (begin, inf)]
 
 
 def _most_within(times: Sequence[float], seconds: float) -> int:
@@ -206,6 +209,7 @@ class Sizes:
         self.demand = demand
         self._params = {p.name: p for p in spec.all_params()}
         self._declared = [(p, size) for p in spec.all_params() if (size := _size_of(p))]
+        # An automatic size is what the scenario needs, but at least the parameter's default and at most its upper bound.
         self.automatic = {
             p.name: type(p.default)(min(max(p.default, size.needed(demand)), int(p.hi)))
             for p, size in self._declared

@@ -18,7 +18,7 @@ def save(simulation: Simulation) -> dict[str, Any]:
     """
     names = {m.type: m.name for m in simulation.spec.messages}
     sim, log = simulation.checkpoint(), simulation.deliveries
-    logged = not simulation.compiled  # else the messages of publications are part of the checkpoint
+    is_interpreted = not simulation.compiled  # else the messages of publications are part of the checkpoint
     return {
         "network": simulation.network.as_plain(),
         "sim": sim,
@@ -32,12 +32,16 @@ def save(simulation: Simulation) -> dict[str, Any]:
         "topics": simulation.topics.as_plain(),
         "corrupted": sorted(simulation.corrupted),
         "interventions": asdict(simulation.interventions),
+        # Each publication becomes one flat list, whose order `load` relies on.
         "books": [
             [
                 *(p.number, p.t, p.node, p.channel, p.data, sorted(p.expected)),
                 *([[v, t, h] for v, (t, h) in p.delivered.items()], p.duplicates, p.messages),
                 *(
-                    [[t, a, b, names[type(m)], list(m)] for t, a, b, m in (p.sends if logged else ())],
+                    [
+                        [t, a, b, names[type(m)], list(m)]
+                        for t, a, b, m in (p.sends if is_interpreted else ())
+                    ],
                     [[v, h] for v, h in sorted(p.hops.items())],
                     p.last,
                     sorted(p.out_of_reach),
@@ -46,16 +50,24 @@ def save(simulation: Simulation) -> dict[str, Any]:
             ]
             for p in simulation.deliveries.all
         ],
-        "frames": [[k, *one] for k in sorted(_in_flight(sim) & log.frames.keys()) for one in log._frame(k)]
-        if logged
+        # These are the publications and hop counts of the frames that are still in flight, by sequence number.
+        "frames": [
+            [k, *frame_entry]
+            for k in sorted(_in_flight(sim) & log.frames.keys())
+            for frame_entry in log._frame(k)
+        ]
+        if is_interpreted
         else [],
-        "copy_hops": sorted([*key, h] for key, h in simulation.deliveries._copy_hops.items() if logged),
+        "copy_hops": sorted(
+            [*key, h] for key, h in simulation.deliveries._copy_hops.items() if is_interpreted
+        ),
         "compiled": simulation.compiled,
     }
 
 
 def _in_flight(sim: dict[str, Any]) -> set[int]:
     """The sequence numbers of the frames in a checkpoint of the interpreted engine."""
+    # Frames are in flight, delayed by a command, or held by a radio. Item 1 of an event is its sequence number.
     radio = [] if sim["radio"] is None else sim["radio"]["frames"]
     return {event[1] for event in (*sim["frames_in_flight"], *sim["delayed"])} | {
         frame[M_SEQ] for frame in radio
@@ -82,7 +94,8 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
     simulation.topics.restore(saved["topics"])
     simulation.corrupted = set(saved["corrupted"])
     simulation.interventions = Interventions(**saved.get("interventions", {}))
-    carrier = {m.name: m.type for m in simulation.spec.messages}
+    message_types = {m.name: m.type for m in simulation.spec.messages}
+    # Rebuild the delivery log, which has one flat list for each publication.
     for number, t, node, channel, data, expected, *results, out_of_reach, routed in saved["books"]:
         entry = simulation.deliveries.published(
             t, node, channel, data, set(expected), set(out_of_reach), number
@@ -90,7 +103,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         delivered, duplicates, count, sends, hops, last = results
         entry.delivered = {v: (when, h) for v, when, h in delivered}
         entry.duplicates, entry.messages, entry.last = duplicates, count, last
-        entry.sends = [(when, a, b, carrier[name](*m)) for when, a, b, name, m in sends]
+        entry.sends = [(when, a, b, message_types[name](*m)) for when, a, b, name, m in sends]
         entry.hops, entry.routed = dict(hops), set(routed)
     simulation.deliveries._set_frames(saved["frames"])
     simulation.deliveries._copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}

@@ -94,10 +94,10 @@ class RunState:
         The result is cached until the run advances. `engine.run.delivery_states` derives delivery states from it.
         """
         moment = len(self.applied), self.events, self.now
-        before, found = self._copies
+        cached_moment, cached_copies = self._copies
         # Once no copy is left, only a command makes one. A plug-in may also hold some that it does not declare.
-        stays_empty = not found and before[0] == moment[0] and is_built_in(self.protocol)
-        if before != moment and not stays_empty:
+        stays_empty = not cached_copies and cached_moment[0] == moment[0] and is_built_in(self.protocol)
+        if cached_moment != moment and not stays_empty:
             self._copies = moment, find_copies(self.simulation)
         return self._copies[1]
 
@@ -112,6 +112,7 @@ class RunState:
         """For each message name: the messages sent in the overlay, their hops between routers, and their access hops."""
         sim = self.simulation.sim
         rows = zip(self.protocol.messages, sim.counts, sim.travel, strict=True)
+        # `routed` of the messages went to distant nodes, in `hops` hops altogether. Every other message counts as one hop.
         return {
             m.name: {"overlay": sent, "underlay": sent - routed + hops, "access": access}
             for m, sent, (routed, hops, access) in rows
@@ -130,10 +131,13 @@ class RunState:
         Timers of layers that serve applications, such as leases, do not count, unless there are no others.
         """
         layers, par = self.protocol.layers, self.simulation.sim.st.par
-        asked = {m.type for m in self.protocol.messages if m.shape == "local" and not m.routing}
-        below = [x for x in layers if not asked & x.on.keys() and x.every] or layers
-        longest = max((float(getattr(par, name)) for x in below for name in x.every.values()), default=1.0)
-        return (1 + JITTER) * longest
+        # A layer serves applications if it handles a local message that is not part of routing. `every` lists its timers.
+        requests = {m.type for m in self.protocol.messages if m.shape == "local" and not m.routing}
+        timed_layers = [x for x in layers if not requests & x.on.keys() and x.every] or layers
+        longest_period_s = max(
+            (float(getattr(par, name)) for x in timed_layers for name in x.every.values()), default=1.0
+        )
+        return (1 + JITTER) * longest_period_s
 
     def sized_document(self) -> Scenario:
         """Return the scenario with this run's table sizes as explicit parameters, so that new events cannot change them."""
@@ -170,21 +174,29 @@ class RunState:
 
         The list is empty if no link has a known quality, or if nodes are mobile.
         """
-        network, known, quality = self.network, self._setup.reported_quality, self.network.link_quality
+        network, initial_quality, quality_model = (
+            self.network,
+            self._setup.reported_quality,
+            self.network.link_quality,
+        )
         if self.scenario.mobility.moves:
             return []
         if self._setup.first_network.has_lossy_trace:
+            # The current ratios of a recorded link trace take precedence.
             ratios = network.ratios
             return [
-                (ratios[a, b], ratios[b, a]) if (a, b) in ratios else known.get((a, b), (0.0, 0.0))
+                (ratios[a, b], ratios[b, a]) if (a, b) in ratios else initial_quality.get((a, b), (0.0, 0.0))
                 for a, b in network.links
             ]
-        if quality is None:
-            return [known.get(link, (0.0, 0.0)) for link in network.links] if known else []
+        # A radio with a signal model computes the quality of added or moved links from the positions. Others cannot.
+        if quality_model is None:
+            return (
+                [initial_quality.get(link, (0.0, 0.0)) for link in network.links] if initial_quality else []
+            )
         return [
-            known[link]
-            if link in known and network.moved.isdisjoint(link)
-            else (quality(network.position(link[0]), network.position(link[1])),) * 2
+            initial_quality[link]
+            if link in initial_quality and network.moved.isdisjoint(link)
+            else (quality_model(network.position(link[0]), network.position(link[1])),) * 2
             for link in network.links
         ]
 
@@ -281,12 +293,12 @@ class RunState:
         command = self.event(indices[0])[1]
         assert isinstance(command, Reschedule)
         more = f" (and {len(indices) - 1:,} more)" if len(indices) > 1 else ""
-        found = (
+        reason = (
             f"no {command.message} was"
             if command.nth == 1
             else f"fewer than {command.nth} {command.message} were"
         )
         hop = f"from {command.from_} to {command.to}"
         return [
-            f"events[{indices[0]}]{more}: {command.do} had no effect, because {found} in flight {hop} at {command.t:g} s"
+            f"events[{indices[0]}]{more}: {command.do} had no effect, because {reason} in flight {hop} at {command.t:g} s"
         ]

@@ -119,15 +119,16 @@ class Contents(Channels):
         number, is_new = self._number("filter", content, len(self._filters))
         if is_new:
             self._filters.append(content)
-            # Whatever matches has a value with the same key for every attribute, so the smallest is as good as any.
+            # A matching event shares a hash key with the filter for every attribute, so any one key can index the filter.
             keys = sorted({filter_key(name, wanted) for name, wanted in content.items()})
             texts = [x for x in _texts(content) if not has_wildcards(x[1])]  # fewer events share these
-            filed = texts[0] if texts else keys[0]
+            index_key = texts[0] if texts else keys[0]
             self._tables.filter_keys.append(keys + [NONE] * (MAX_ATTRIBUTES - len(keys)))
             self._tables.matches.append(bytearray(len(self._events)))
-            self._compare_filters(number, filed, [*sorted({*keys, *map(wildcard_key, content)}), *texts])
-            self._filters_by_key.setdefault(filed, []).append(number)
-            self._compare([number], self._events_by_key.get(filed, ()))
+            # Record which filters cover each other, and then which known events match this filter.
+            self._compare_filters(number, index_key, [*sorted({*keys, *map(wildcard_key, content)}), *texts])
+            self._filters_by_key.setdefault(index_key, []).append(number)
+            self._compare([number], self._events_by_key.get(index_key, ()))
         return number
 
     def event(self, content: Mapping[str, Any]) -> int:
@@ -137,11 +138,13 @@ class Contents(Channels):
             self._events.append(content)
             self.names.append(in_words(content))
             self._tables.keys.append(self._row_of_keys(content))
+            # The table `matches` has a row for each filter, and gets a column for this event.
             for row in self._tables.matches:
                 row.append(0)
             self._matched_by.append(set())
-            found_by: list[int | tuple[str, str]] = [*_keys(content, content.keys()), *_texts(content)]
-            for k in found_by:
+            # Only the filters that are indexed under one of the event's keys can match it.
+            index_keys: list[int | tuple[str, str]] = [*_keys(content, content.keys()), *_texts(content)]
+            for k in index_keys:
                 self._events_by_key.setdefault(k, []).append(number)
                 self._compare(self._filters_by_key.get(k, ()), [number])
         return number

@@ -26,6 +26,7 @@ class TreeSetup:
     def release_if_ready(self, simulation: Simulation) -> None:
         """If the tree has just become complete for the first time, end the wait and repeat all subscriptions."""
         sim = simulation.sim
+        # All nodes have the same waiting flag, so the flag of node 0 tells whether they still wait.
         if sim.now > 0 and self._waits(simulation)[0] and self._stands(simulation):
             self._tell(simulation, 0)
             for topic, nodes in sorted(simulation.topics.subscribers.items()):
@@ -39,11 +40,13 @@ class TreeSetup:
         """
         sim = simulation.sim
         roots = simulation.parents([v for v in range(sim.n) if sim.alive[v]]).count(NONE)
+        # There are more parentless nodes than partitions, so some partition still has several trees.
         if roots > 1 + max(simulation.part()):
             return bool(sim.now >= PATIENCE * self._enough_s)
         layers = simulation.spec.layers
-        below = sum(layer.judge is not None for layer in layers[: layers.index(self._layer)])
-        return sim.now >= self._enough_s or not any(simulation.judged()[:below])
+        judged_below = sum(layer.judge is not None for layer in layers[: layers.index(self._layer)])
+        # `judged` counts the wrong variables of each layer, from the bottom up.
+        return sim.now >= self._enough_s or not any(simulation.judged()[:judged_below])
 
     def _waits(self, simulation: Simulation) -> Any:
         """Return the per-node input that tells the nodes to wait for the tree."""

@@ -26,8 +26,9 @@ def receivers(simulation: Simulation, v: int, kind: int) -> list[int]:
     """Return the nodes that a broadcast of this message kind from v is meant for and can reach."""
     reach = simulation.receivers(v)
     if simulation.spec.messages[kind].over == "tree":
-        above, *theirs = simulation.parents([v, *reach])
-        return [w for w, parent in zip(reach, theirs, strict=True) if w == above or parent == v]
+        # A broadcast over the tree is meant only for the sender's parent and children.
+        own_parent, *their_parents = simulation.parents([v, *reach])
+        return [w for w, parent in zip(reach, their_parents, strict=True) if w == own_parent or parent == v]
     return reach
 
 
@@ -54,6 +55,7 @@ def node_columns(simulation: Simulation) -> dict[str, list[int]]:
     wants, parent = simulation.overlay("subscriptions", "wants"), simulation.overlay("tree", "parent")
     root, kept_for = simulation.overlay("tree", "root"), simulation.overlay("store", "kept_for")
     place = next((layer.place for layer in simulation.spec.layers if layer.place is not None), None)
+    # `wants` has each node's channels as a bit mask. If the protocol keeps no such masks, use the run's own records.
     if wants is None:
         subscribers = set[int]().union(*simulation.topics.subscribers.values())
         wants = simulation.topics.channel_bits(sim.n)
@@ -66,7 +68,7 @@ def node_columns(simulation: Simulation) -> dict[str, list[int]]:
     for flag, nodes in marked.items():
         for v in nodes:
             flags[v] |= flag
-    drawn = {
+    columns = {
         "flags": flags,
         "parent": None if parent is None else simulation.parents(range(sim.n)),
         "depth": simulation.overlay("tree", "depth"),
@@ -79,11 +81,12 @@ def node_columns(simulation: Simulation) -> dict[str, list[int]]:
         "place": None if place is None else [place(v) for v in range(sim.n)],
         "kept": None if kept_for is None else [len(row) - row.count(NONE) for row in kept_for],
     }
+    # A protocol that divides the plane into zones also shows the edges of each peer's zone.
     if (peers := simulation.overlay("zones", "peer")) is not None:
         for edge in ("left", "right", "top", "bottom"):
             column = simulation.overlay("zones", edge) or []
-            drawn[f"zone_{edge}"] = [x if is_peer else 0 for x, is_peer in zip(column, peers, strict=True)]
-    return {name: list(column) for name, column in drawn.items() if column is not None}
+            columns[f"zone_{edge}"] = [x if is_peer else 0 for x, is_peer in zip(column, peers, strict=True)]
+    return {name: list(column) for name, column in columns.items() if column is not None}
 
 
 def brokers(simulation: Simulation) -> list[int] | None:
@@ -91,12 +94,17 @@ def brokers(simulation: Simulation) -> list[int] | None:
     is_broker, sim = simulation.overlay("brokers", "is_broker"), simulation.sim
     if is_broker is None:
         return None
-    found = []
-    for v, row in enumerate(sim.peers):
-        w = v if is_broker[v] else simulation.parent(v)
-        reached = w != NONE and is_broker[w] and (w == v or (w in row and sim.works[v][row.index(w)]))
-        found.append(w if reached and sim.alive[v] and sim.alive[w] else NONE)
-    return found
+    broker_of = []
+    for v, neighbours in enumerate(sim.peers):
+        # A client's broker is its parent, provided that the parent is a broker and the link to it works.
+        broker = v if is_broker[v] else simulation.parent(v)
+        reached = (
+            broker != NONE
+            and is_broker[broker]
+            and (broker == v or (broker in neighbours and sim.works[v][neighbours.index(broker)]))
+        )
+        broker_of.append(broker if reached and sim.alive[v] and sim.alive[broker] else NONE)
+    return broker_of
 
 
 def positions(simulation: Simulation) -> list[list[int]]:
@@ -189,28 +197,33 @@ def _timer_facts(simulation: Simulation, v: int) -> list[tuple[str, str, str]]:
 
 
 def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, str]]:
-    """Return the default facts for a layer that defines none: its declared fields with at most one axis."""
-    found = []
-    own, state = _own(simulation, v), getattr(simulation.state(), layer.key)
+    """Return the inspector's (label, value, help) rows for node v in a layer that does not define such rows itself.
+
+    They show the layer's declared fields with at most one axis, except for the inputs that the engine fills.
+    """
+    rows = []
+    ring_positions, state = _own(simulation, v), getattr(simulation.state(), layer.key)
     for field in fields(layer.state):
         row, label = getattr(state, field.name)[v], field.kind.label or field.name
         if field.kind.name == "input":
             continue
         if not field.axes:
-            found.append((label, _shown(simulation, field.kind, v, row), ""))
+            rows.append((label, _shown(simulation, field.kind, v, row), ""))
         elif field.axes == ("pos",) and field.kind.name == "flag":
-            places = [str(p) for p, x in zip(own, row, strict=False) if x]
-            found.append((label, f"at {', '.join(places)}" if places else "no", "by own position"))
+            # A field with the axis `pos` has one value for each of the node's ring positions.
+            places = [str(p) for p, x in zip(ring_positions, row, strict=False) if x]
+            rows.append((label, f"at {', '.join(places)}" if places else "no", "by own position"))
         elif field.axes == ("pos",):
-            shown = [_shown(simulation, field.kind, v, x) for _, x in zip(own, row, strict=False)]
-            found.append((label, ", ".join(shown) or "none", "by own position"))
+            shown = [_shown(simulation, field.kind, v, x) for _, x in zip(ring_positions, row, strict=False)]
+            rows.append((label, ", ".join(shown) or "none", "by own position"))
         elif len(field.axes) == 1:
-            start = field.kind.initial(simulation.state().env, v)
-            changed = [(k, x) for k, x in enumerate(row) if x != start]
+            # Any other list may be long, so show only the first entries that differ from the initial value.
+            initial_value = field.kind.initial(simulation.state().env, v)
+            changed = [(k, x) for k, x in enumerate(row) if x != initial_value]
             shown = [f"[{k}] {_shown(simulation, field.kind, v, x)}" for k, x in changed[:SHOWN_ENTRIES]]
             text = ", ".join(shown + ["…"] * (len(changed) > SHOWN_ENTRIES)) or "as at the start"
-            found.append((label, text, "the entries that differ from their value at the start"))
-    return found
+            rows.append((label, text, "the entries that differ from their value at the start"))
+    return rows
 
 
 def _shown(simulation: Simulation, kind: Kind, v: int, value: float) -> str:
@@ -245,38 +258,42 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
     names = simulation.topics.names
     if layer is None or layer.table is None or not names:
         return None
-    c = names.index(channel) if channel in names else 0
-    found = layer.table(simulation.state(), v, c, sim.now)
-    entries: list[int] = [entry for entry, _, _ in found["rows"]]
-    wrong = simulation.wrong_entries(layer, v, c, entries)
-    used = simulation.last_sent(v)
+    channel_number = names.index(channel) if channel in names else 0
+    # Each row of the layer's table is (entry number, the ring position or neighbour that it is for, cells).
+    table = layer.table(simulation.state(), v, channel_number, sim.now)
+    entries: list[int] = [entry for entry, _, _ in table["rows"]]
+    wrong = simulation.wrong_entries(layer, v, channel_number, entries)
+    # The node's transmissions of its latest publication tell which rows it has used.
+    last_publication = simulation.last_sent(v)
     sends = (
-        [(to, m) for _, a, to, m in used.sends if a == v] if used is not None and used.channel == c else []
+        [(to, m) for _, sender, to, m in last_publication.sends if sender == v]
+        if last_publication is not None and last_publication.channel == channel_number
+        else []
     )
     root = simulation.overlay("tree", "root")
     # The table of a failed node refers to a ring that may have been renumbered since.
-    current = positions(simulation) if sim.alive[v] else []
-    owner = {p: w for w, row in enumerate(current) for p in row if root is None or root[w] == root[v]}
+    ring_positions = positions(simulation) if sim.alive[v] else []
+    owner = {p: w for w, row in enumerate(ring_positions) for p in row if root is None or root[w] == root[v]}
     rows: list[dict[str, Any]] = [
         {
             "cells": [
-                cell(simulation, kind, x, owner) for (_, kind), x in zip(found["columns"], cells, strict=True)
+                cell(simulation, kind, x, owner) for (_, kind), x in zip(table["columns"], cells, strict=True)
             ],
             "wrong": is_wrong,
             "in_use": any(place == getattr(m, "from_pos", to) for to, m in sends),
             "key": entry,
         }
-        for (entry, place, cells), is_wrong in zip(found["rows"], wrong, strict=True)
+        for (entry, place, cells), is_wrong in zip(table["rows"], wrong, strict=True)
     ]
     about = "Publications about" if simulation.spec.by_content else "Channel"
-    note = f"{about} {names[c]}. {found['note']}"
-    marked = sum(row["in_use"] for row in rows)
-    if used is not None and marked:
-        rows_text = "row" if marked == 1 else "rows"
-        note += f" The last publication that this node sent, {used.id}, used the highlighted {rows_text}."
+    note = f"{about} {names[channel_number]}. {table['note']}"
+    used_rows = sum(row["in_use"] for row in rows)
+    if last_publication is not None and used_rows:
+        rows_text = "row" if used_rows == 1 else "rows"
+        note += f" The last publication that this node sent, {last_publication.id}, used the highlighted {rows_text}."
     return {
-        "title": found["title"],
-        "columns": [name for name, _ in found["columns"]],
+        "title": table["title"],
+        "columns": [name for name, _ in table["columns"]],
         "rows": rows,
         "note": note,
     }
@@ -306,10 +323,10 @@ def warnings(simulation: Simulation, *, fixed_depth: bool = True) -> list[str]:
     """
     sim, par = simulation.sim, simulation.par
     depth = simulation.spec.name_of(Role.MAX_DEPTH)
-    deepest, found = getattr(par, depth, sim.n), link_limit.warnings(simulation)
+    deepest, messages = getattr(par, depth, sim.n), link_limit.warnings(simulation)
     lost = sum(dist > deepest for dist in simulation.trees().dist)
     if lost and fixed_depth and simulation.overlay("tree", "depth") is not None:
-        found.append(
+        messages.append(
             f"{depth} = {deepest} is less than the depth of the tree: {lost} of the nodes are farther from their root"
         )
-    return found
+    return messages

@@ -27,6 +27,7 @@ def suited_params(spec: ProtocolSpec, hints: ProtocolHints) -> dict[str, float]:
     for p in spec.all_params():
         value = hints.values.get(p.role) if p.role else None
         if value is None and p.unit == "s" and p.kind == "float":
+            # A duration without a hinted value is scaled, rounded to six digits, and kept within the parameter's bounds.
             factor = hints.timeout_factor if p.role is Role.TIMEOUT else hints.period_factor
             value = min(p.hi, max(p.lo, float(f"{p.default * factor:.6g}")))
         if value is not None and value != p.default:
@@ -42,11 +43,14 @@ def usable(made: Setup, quality_in: float | None = None) -> Network:
     network, radio = made.first_network, made.scenario.radio
     if quality_in is None:
         quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
-    least = USABLE if radio.needs_metres else 0.0
+    least_ratio = USABLE if radio.needs_metres else 0.0
+    # A link's measured quality can exceed its true ratio by LUCK, so links slightly below the threshold are used too.
     good = {
         link
         for _, link, ratio in link_ratios(network, radio)
-        if ratio >= least and (arrives := with_loss(ratio, radio)) > 0 and arrives >= quality_in - LUCK
+        if ratio >= least_ratio
+        and (net_ratio := with_loss(ratio, radio)) > 0
+        and net_ratio >= quality_in - LUCK
     }
     return replace(network, links=tuple(link for link in network.links if link in good), quality=None)
 
@@ -81,6 +85,7 @@ def longer_wait(made: Setup) -> str:
 def waiting_s(made: Setup) -> int:
     """How long nodes measure a perfect link before they use it, to the nearest 5 s."""
     quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
+    # The measured quality starts at 0, and each hello closes 1 / STEP of its gap to 1.
     periods = ceil(log(max(1.0 - quality_in, 0.005)) / log(1.0 - 1.0 / STEP))
     return 5 * round(periods * float(made.params.get("hello_s", 0.0)) / 5)
 
@@ -109,6 +114,7 @@ def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -
 
     component_of = {v: k for k, nodes in enumerate(components(0.0)) for v in nodes}
     parts = components(least)
+    # Partitions come largest first, so in reverse order the largest piece of each original partition is stored last.
     largest = {component_of[part[0]]: part for part in reversed(parts)}
     return sorted(v for part in parts if part is not largest[component_of[part[0]]] for v in part)
 
@@ -143,11 +149,11 @@ def _left_out(made: Setup, name: str) -> list[str]:
     hopeless = set(
         _cut_off(network, ratios, HOPELESS) if left_out else ()
     )  # no threshold would help these nodes
-    found = _hopeless(network, [v for v in left_out if v in hopeless])
+    hopeless_warnings = _hopeless(network, [v for v in left_out if v in hopeless])
     if not (nodes := [v for v in left_out if v not in hopeless]):
-        return found
+        return hopeless_warnings
     return [
-        *found,
+        *hopeless_warnings,
         f"{_unreachable_nodes(network, nodes, least)}, and automatic link selection avoids such links. Deliveries to "
         f"these nodes are still expected. A lower {name} than {made.params[name]:g} may reach them, but makes all "
         "routes less stable",
@@ -173,14 +179,21 @@ def _too_strict(made: Setup, name: str) -> list[str]:
         """Count the partitions that remain with only the links whose delivery ratio is at least `step` / STEPS."""
         return len(usable(made, step / STEPS + LUCK - 1e-9).components())
 
-    parts, fewest = usable(made).components(), partitions(1)
-    if len(parts) <= fewest:
+    parts, fewest_partitions = usable(made).components(), partitions(1)
+    if len(parts) <= fewest_partitions:
         return []
-    better = next(step for step in range(STEPS, 0, -1) if partitions(step) == fewest) / STEPS
-    out = made.protocol.name_of(Role.QUALITY_OUT)
-    also = f" and {out} = {better / 2:g}" if made.params.get(out, 0.0) > better / 2 else ""
+    # Suggest the highest threshold that leaves no more partitions than the lowest threshold does.
+    better_threshold = (
+        next(step for step in range(STEPS, 0, -1) if partitions(step) == fewest_partitions) / STEPS
+    )
+    quality_out = made.protocol.name_of(Role.QUALITY_OUT)
+    quality_out_advice = (
+        f" and {quality_out} = {better_threshold / 2:g}"
+        if made.params.get(quality_out, 0.0) > better_threshold / 2
+        else ""
+    )
     return [
         f"{name} = {threshold:g} excludes so many weak links that the network falls into about {len(parts):,} "
         f"partitions; the largest has {len(parts[0]):,} of {network.n:,} nodes. "
-        f"With {name} = {better:g}{also}, the weak links between them are used"
+        f"With {name} = {better_threshold:g}{quality_out_advice}, the weak links between them are used"
     ]

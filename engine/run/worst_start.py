@@ -66,30 +66,31 @@ def worst(
     space = _SearchSpace(scenario, layer)
     stream = Stream(seed, "worst start")
     # The worst first: (-rounds, -seconds, number of the try, start).
-    bad: list[tuple[float, float, int, Start]] = []
+    worst_states: list[tuple[float, float, int, Start]] = []
     history: list[tuple[int, int | None]] = []
     # The first third of the tries, rounded up, is random. The search ends early at a state that never recovers.
     done, at_random, random_tries = 0, None, -(-tries // 3)
-    while done < tries and not (bad and bad[0][0] == -inf):
-        left = random_tries - done if done < random_tries else tries - done
-        drawn = done < random_tries
+    while done < tries and not (worst_states and worst_states[0][0] == -inf):
+        tries_left = random_tries - done if done < random_tries else tries - done
+        is_random = done < random_tries
         starts = [
-            space.random(stream) if drawn else space.changed(stream, [b[3] for b in bad])
-            for _ in range(min(BATCH, left))
+            space.random(stream) if is_random else space.changed(stream, [b[3] for b in worst_states])
+            for _ in range(min(BATCH, tries_left))
         ]
         for rounds, seconds, start in space.play(starts, threads):
             done += 1
-            insort(bad, (-rounds, -seconds, done, start), key=lambda b: b[:3])
-            if bad[0][2] == done:
+            insort(worst_states, (-rounds, -seconds, done, start), key=lambda b: b[:3])
+            # This try has become the worst state so far.
+            if worst_states[0][2] == done:
                 history.append((done, _whole(rounds)))
-        del bad[POOL:]
-        if drawn:
-            at_random = _whole(-bad[0][0])
+        del worst_states[POOL:]
+        if is_random:
+            at_random = _whole(-worst_states[0][0])
         if on_progress is not None:
-            on_progress(done, _whole(-bad[0][0]))
-    rounds, seconds, _, start = bad[0]
-    took = None if seconds == -inf else -seconds
-    return WorstStart(space.document(start), _whole(-rounds), took, done, history, at_random)
+            on_progress(done, _whole(-worst_states[0][0]))
+    rounds, seconds, _, start = worst_states[0]
+    recovery_s = None if seconds == -inf else -seconds
+    return WorstStart(space.document(start), _whole(-rounds), recovery_s, done, history, at_random)
 
 
 def _whole(rounds: float) -> int | None:
@@ -115,6 +116,10 @@ class _SearchSpace:
     """The variables that an initial state sets in a scenario, their value ranges, and the time at which it sets them."""
 
     def __init__(self, scenario: Scenario, layer: str | None) -> None:
+        """Simulate up to the scenario's last fault, and list the working nodes and the variables that the search may set.
+
+        `layer` is the only layer whose recovery counts, or None for all. Raises ScenarioError if no search is possible.
+        """
         run = Run(scenario, trace="none", drawn=False)
         if run.protocol.objects is not None and layer not in run.layers:
             raise _without_domains(run)
@@ -151,6 +156,7 @@ class _SearchSpace:
         """Mutate one of the `bad` states: some nodes get new values, or the values that they have in another bad state."""
         start = dict(bad[stream.below(len(bad))])
         other = bad[stream.below(len(bad))]
+        # Make at least one mutation, and at most one for every six nodes.
         for _ in range(1 + stream.below(max(1, len(self.nodes) // 6))):
             node = self.nodes[stream.below(len(self.nodes))]
             match stream.below(3):
@@ -189,24 +195,26 @@ class _SearchSpace:
         """Simulate each initial state, and yield (rounds, seconds, state). The times are infinite without recovery."""
         runs = [{"events": list(self._events(start))} for start in starts]
         try:
-            found = run_batch(self.base, runs, threads=threads, engine=self.engine)
+            results = run_batch(self.base, runs, threads=threads, engine=self.engine)
         except OutsideSubset:
+            # The protocol cannot be compiled, so this batch and all later batches are interpreted.
             self.engine = "interpreted"
-            found = run_batch(self.base, runs, threads=threads, engine=self.engine)
+            results = run_batch(self.base, runs, threads=threads, engine=self.engine)
         for k, start in enumerate(starts):
-            if found["error"][k] is not None:
+            if results["error"][k] is not None:
                 raise ScenarioError(
                     "scenario",
-                    found["error"][k],
+                    results["error"][k],
                     "a start that can be simulated",
                     "a start cannot be simulated",
                 )
-            took = [
-                (found[f"stabilised_rounds.{name}"][k], found[f"stabilised_s.{name}"][k])
+            # The slowest layer determines the result. A layer that never became legitimate has None.
+            layer_times = [
+                (results[f"stabilised_rounds.{name}"][k], results[f"stabilised_s.{name}"][k])
                 for name in self.layers
             ]
             yield (
-                max(inf if rounds is None else rounds for rounds, _ in took),
-                max(inf if seconds is None else seconds for _, seconds in took),
+                max(inf if rounds is None else rounds for rounds, _ in layer_times),
+                max(inf if seconds is None else seconds for _, seconds in layer_times),
                 start,
             )
