@@ -38,10 +38,12 @@ def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> di
     """
     origin = spec.origin
     assert origin is not None
-    about = {"name": spec.name, "digest": origin.digest}
+    identity = {"name": spec.name, "digest": origin.digest}
+    # A plug-in from a file is sent as text. `is_answer` tells the receiver to load it with limits on its loops.
     if origin.text:
         is_answer = any(loops.FOR_CALLER in f.__globals__ for f in own_functions(spec))
-        return about | {"path": origin.path, "text": origin.text, "is_answer": is_answer}
+        return identity | {"path": origin.path, "text": origin.text, "is_answer": is_answer}
+    # Any other plug-in is pickled, and is sent with the source files of its functions.
     codes = [f.__code__ for f in own_functions(spec)]
     paths = sorted({code.co_filename for code in codes})
     sources = {path: text for path in paths if (text := "".join(linecache.getlines(path)))}
@@ -51,7 +53,7 @@ def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> di
             path: _statements_at(text, {code.co_firstlineno for code in codes if code.co_filename == path})
             for path, text in sources.items()
         }
-    return about | {"pickle": base64.b64encode(data).decode(), "sources": sources}
+    return identity | {"pickle": base64.b64encode(data).decode(), "sources": sources}
 
 
 def _statements_at(text: str, numbers: Collection[int]) -> str:
@@ -80,6 +82,7 @@ def _pickled(spec: ProtocolSpec, cloudpickle: Any, stored: list[CodeType] | None
         for declared in own_classes(spec):
             declared.__annotations__ = get_type_hints(declared, include_extras=True)
     names = {thing.__module__ for thing in (*own_functions(spec), *own_classes(spec))}
+    # cloudpickle refers to importable modules by name, so register the plug-in's modules to be copied, for this call only.
     modules = [
         sys.modules[n] for n in names - cloudpickle.list_registry_pickle_by_value() if n in sys.modules
     ]
@@ -116,6 +119,7 @@ def _dumps(spec: ProtocolSpec, cloudpickle: Any, stored: list[CodeType] | None) 
         if isinstance(value, cached_property):  # it has a lock before Python 3.12
             return cached_property, (value.func,), {"attrname": value.attrname}
         reduced = cloudpickle.CloudPickler.reducer_override(pickler, value)
+        # Only a pickle for storage records the code of its functions, and drops the tracking ids of its classes.
         if stored is None or reduced is NotImplemented:
             return reduced
         if isinstance(value, FunctionType):
@@ -123,6 +127,7 @@ def _dumps(spec: ProtocolSpec, cloudpickle: Any, stored: list[CodeType] | None) 
         return _untracked(reduced)
 
     data, pickler = io.BytesIO(), type("Pickler", (cloudpickle.CloudPickler,), {"reducer_override": reduce})
+    # A protocol written as a class is sent as that class and its members, and any other as a copy of its declaration.
     pickler(data).dump(replace(spec) if spec.objects is None else (spec.objects.cls, _members(spec.objects)))
     return data.getvalue()
 
@@ -135,6 +140,7 @@ def _untracked(reduced: tuple[Any, ...]) -> tuple[Any, ...]:
     make, arguments, *rest = reduced
     if make.__name__ not in ("_make_skeleton_class", "_make_skeleton_enum"):
         return reduced
+    # The tracking id is the last argument but one.
     return make, (*arguments[:-2], None, arguments[-1]), *rest
 
 
@@ -148,6 +154,7 @@ def _members(objects: NodeObjects) -> list[tuple[type, str, Any]]:
 
     cloudpickle sorts the attributes of a class, but the order of the methods decides the numbers of the messages.
     """
+    # Keep all methods, and the other attributes except those that Python or Enum creates itself.
     return [
         (cls, name, member)
         for cls in objects.classes
@@ -170,14 +177,19 @@ def _restored(cls: type[Protocol], members: list[tuple[type, str, Any]]) -> Prot
 
 def _evaluate_annotations(objects: NodeObjects) -> None:
     """Replace string annotations by their values. An annotation that fails stays, since the protocol loaded without it."""
-    modules = {f.__globals__.get("__name__", "builtins"): f.__globals__ for f in objects.functions}
+    globals_by_module = {f.__globals__.get("__name__", "builtins"): f.__globals__ for f in objects.functions}
     classes = {cls.__name__: cls for cls in objects.classes}
     for thing in (*objects.classes, *objects.functions):
-        names = modules.get(thing.__module__) or getattr(sys.modules.get(thing.__module__), "__dict__", {})
+        module_globals = globals_by_module.get(thing.__module__) or getattr(
+            sys.modules.get(thing.__module__), "__dict__", {}
+        )
         for name, hint in thing.__annotations__.items():
             with suppress(Exception):
+                # A throwaway class lets `get_type_hints` evaluate one annotation at a time.
                 holder = type("Holder", (), {"__annotations__": {name: hint}})
-                thing.__annotations__.update(get_type_hints(holder, names, classes, include_extras=True))
+                thing.__annotations__.update(
+                    get_type_hints(holder, module_globals, classes, include_extras=True)
+                )
 
 
 def unpack(plugin: Mapping[str, Any]) -> None:

@@ -100,12 +100,13 @@ def _named(name: object) -> ProtocolSpec | None:
     """Find a protocol by its exact name, then by its normalised name or title. Return None unless exactly one matches."""
     if not isinstance(name, str):
         return None
+    # `protocols()` loads the installed plug-ins, which is needed only if the name is unknown or a plug-in may replace it.
     if (name in PROTOCOLS and name not in load.REPLACEABLE) or name in protocols():
         return PROTOCOLS[name]
-    typed = _folded(name)
-    fitting = [spec for spec in PROTOCOLS.values() if _folded(spec.name) == typed]
-    fitting = fitting or [spec for spec in PROTOCOLS.values() if _folded(spec.title) == typed]
-    return fitting[0] if len(fitting) == 1 else None
+    folded_name = _folded(name)
+    matching = [spec for spec in PROTOCOLS.values() if _folded(spec.name) == folded_name]
+    matching = matching or [spec for spec in PROTOCOLS.values() if _folded(spec.title) == folded_name]
+    return matching[0] if len(matching) == 1 else None
 
 
 def _folded(name: str) -> str:
@@ -200,6 +201,7 @@ def check_names(plugins: list[ProtocolSpec]) -> None:
 def _find_plugins() -> None:
     """Register the plug-ins of installed packages and of the parent process, unless their names are already registered."""
     built_in = BUILT_IN.values()
+    # The dictionary lets a plug-in of the parent process override an installed plug-in of the same name.
     for name, spec in {x.name: x for x in (*found.installed(built_in), *found.inherited(built_in))}.items():
         if name not in PROTOCOLS or (name in load.REPLACEABLE and is_built_in(PROTOCOLS[name])):
             PROTOCOLS[name] = spec
@@ -234,6 +236,7 @@ def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str])
             allowed = did_you_mean(name, declared) + ", ".join(declared)
             raise ScenarioError(f"protocol.params.{name}", given[name], allowed, problem)
     values = {name: _value(p, given.get(name, p.default), ids) for name, p in declared.items()}
+    # This call is made only to raise an error for contradictory values.
     warnings(spec, values)
     return values
 
@@ -290,10 +293,11 @@ def _value(p: Param, value: Any, ids: Sequence[str]) -> Any:
 
 def as_tuple(spec: ProtocolSpec, values: Mapping[str, Any]) -> Any:
     """Return the parameters as the named tuple of numbers that rules read as `st.par`. A choice becomes its index."""
-    steering = {p.name: p for p in spec.all_params() if p.role not in IN_ENV and not p.chooses_nodes}
+    # Leave out the parameters that rules read from `st.env`, and those that select a set of nodes.
+    rule_params = {p.name: p for p in spec.all_params() if p.role not in IN_ENV and not p.chooses_nodes}
     numbers = {
         name: [choice for choice, _ in p.choices].index(values[name]) if p.kind == "choice" else values[name]
-        for name, p in steering.items()
+        for name, p in rule_params.items()
     }
     return namedtuple("Par", numbers.keys())(**numbers)  # fields are known only here
 
@@ -302,10 +306,13 @@ def profile_of(spec: ProtocolSpec) -> Profile:
     """Return the protocol's profile with defaults filled in. A changed copy of a built-in protocol does not inherit it."""
     if spec is TOKEN_RING:
         return _TOKEN_RING_PROFILE
-    inherited = any(spec.profile is other.profile and spec.name != name for name, other in BUILT_IN.items())
-    own = Profile() if inherited or spec.profile is None else spec.profile
-    assumes = own.assumes or (ASSUMES_ROUTES,) * spec.has_far_messages
-    return replace(own, full_name=own.full_name or spec.title, how=own.how or spec.summary, assumes=assumes)
+    is_copied = any(spec.profile is other.profile and spec.name != name for name, other in BUILT_IN.items())
+    profile = Profile() if is_copied or spec.profile is None else spec.profile
+    # By default, a protocol that sends to distant nodes assumes a routing service, and any other assumes nothing.
+    assumes = profile.assumes or (ASSUMES_ROUTES,) * spec.has_far_messages
+    return replace(
+        profile, full_name=profile.full_name or spec.title, how=profile.how or spec.summary, assumes=assumes
+    )
 
 
 def families() -> dict[Family, list[ProtocolSpec]]:

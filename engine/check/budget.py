@@ -54,13 +54,14 @@ def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], N
     """
     run = Run(load_scenario(document), drawn=False)
     Guard(run.simulation.interpreted().sim, check_time)
+    # Stop just short of `begin`, so that the messages sent at that very time are counted.
     if begin > 0:
         run.advance(begin - BEFORE_S)
-    before, by_name = sum(run.simulation.sim.sent_by), Counter(run.counts)
+    sent_before, counts_before = sum(run.simulation.sim.sent_by), Counter(run.counts)
     run.advance(run.scenario.duration_s)
     return Cost(
-        sum(run.simulation.sim.sent_by) - before,
-        Counter(run.counts) - by_name,
+        sum(run.simulation.sim.sent_by) - sent_before,
+        Counter(run.counts) - counts_before,
         begin,
         run.scenario.duration_s,
     )

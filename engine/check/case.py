@@ -66,7 +66,7 @@ class Case:
         topology = {"kind": "explicit", "nodes": nodes, "links": links}
         if not self.homes:
             return {"topology": topology}
-        at = list(dict.fromkeys(self.homes))
-        if any(home != at[k % len(at)] for k, home in enumerate(self.homes)):
+        client_routers = list(dict.fromkeys(self.homes))
+        if any(home != client_routers[k % len(client_routers)] for k, home in enumerate(self.homes)):
             raise InvalidCase("a document gives clients to their routers in turn")
-        return {"topology": topology, "clients": {"count": len(self.homes), "at": at}}
+        return {"topology": topology, "clients": {"count": len(self.homes), "at": client_routers}}

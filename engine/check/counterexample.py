@@ -48,19 +48,21 @@ class Counterexample:
     def document(self) -> dict[str, Any]:
         """Return the scenario, which ends once the failure is visible and states the correct behaviour in `expect`."""
         failure = self.failure
-        about: dict[str, Any] = (
+        details: dict[str, Any] = (
             {} if failure.ends_run else {"node": failure.node, "publication": failure.publication}
         )
-        about |= {"at_most": failure.limit}
+        details |= {"at_most": failure.limit}
         expect = {"what": EXPECTED[failure.kind], "by_s": failure.end_s}
         return {
             "name": f"{expectation.NAME}{failure.kind}",
             **self.case.document(self.protocol, failure.end_s),
-            "expect": expect | {key: value for key, value in about.items() if value is not None},
+            "expect": expect | {key: value for key, value in details.items() if value is not None},
         }
 
     def link(self) -> str:
         """Return the URL fragment of a share link that opens the run shortly before the failure."""
+        # The link opens the run `lead_s` seconds before `end_s`. A run cannot continue past an error or a
+        # message storm, so `end_s` is then a second before that failure.
         end_s = max(0.0, self.failure.t - 1) if self.failure.ends_run else self.failure.end_s
         lead_s = min(end_s, end_s - self.failure.t + LEAD_S)
         return encode(replace(shared(load_scenario(self.document())), end_s=end_s, lead_s=lead_s))
@@ -77,22 +79,26 @@ class Counterexample:
         if case.delay_s is not None:
             network += f", where a hop takes {case.delay_s:g} s"
         events = [event for event in case.events if event["t"] <= failure.end_s]
-        delayed_s = min((event["t"] for event in events if event["do"] == "delay-message"), default=inf)
+        first_delay_s = min((event["t"] for event in events if event["do"] == "delay-message"), default=inf)
         # A later delivery only ends the delay.
-        events = [event for event in events if event["do"] != "deliver-message" or event["t"] <= delayed_s]
-        published = [event["t"] for event in events if event["do"] == "publish"]
-        if not failure.ends_run and published == [failure.t] and events[-1]["do"] == "publish":
+        events = [
+            event for event in events if event["do"] != "deliver-message" or event["t"] <= first_delay_s
+        ]
+        publication_times = [event["t"] for event in events if event["do"] == "publish"]
+        if not failure.ends_run and publication_times == [failure.t] and events[-1]["do"] == "publish":
             events.pop()  # the failure names it, and comes next in the order of time
+        # Each event gets a clause, but more than three consecutive events of one command are summarised.
         clauses: list[str] = []
         for do, group in groupby(events, lambda event: event["do"]):
-            alike = list(group)
-            many = f"{len(alike)} {CLAUSES[do][1]} from {alike[0]['t']:g} s on"
-            clauses += [many] if len(alike) > 3 else map(_clause, alike)
+            same_command = list(group)
+            summary = f"{len(same_command)} {CLAUSES[do][1]} from {same_command[0]['t']:g} s on"
+            clauses += [summary] if len(same_command) > 3 else map(_clause, same_command)
         return f"In the network {network}: {', '.join(clauses)}{', and ' if clauses else ''}{failure.text}."
 
 
 def _clause(event: Event) -> str:
     """Describe one event in words, such as "A subscribes to x at 0 s"."""
+    # These values fill the placeholders of the command's template in `CLAUSES`.
     words = {
         **event,
         "link": ("→" if event.get("oneway") else "–").join(event.get("link", ())),

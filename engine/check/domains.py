@@ -39,6 +39,7 @@ def spared(spec: ProtocolSpec) -> str:
             "This exercise corrupts every variable, but a class decides itself what a fault writes. "
             "Declare the state in a Layer, as the starting code does."
         )
+    # `wants` names the variable with the application's subscriptions, which is allowed to be an Input.
     wants = spec.overlays.get("subscriptions", {}).get("wants")
     # Built-in helpers keep statistics in these fields. They hide nothing unless the protocol's own rules use them.
     statistics = {name for counts in STATISTICS.values() for name in counts}
@@ -64,12 +65,14 @@ def stray_value(sim: Simulator) -> str:
     for key, f in own_fields(sim.spec):
         if isinstance(f.kind, Input):
             continue
-        number = Real if isinstance(f.kind, Seconds) else Integral
-        for v, part in enumerate(getattr(getattr(sim.st, key), f.name)):
+        number_type = Real if isinstance(f.kind, Seconds) else Integral
+        for v, node_value in enumerate(getattr(getattr(sim.st, key), f.name)):
             low, high = _bounds(f.kind, sim, v)
-            for value in _entries(part, len(f.axes)):
-                if not (isinstance(value, number) and low <= value <= high):  # type: ignore[operator]
-                    domain = f"{'a time' if number is Real else 'a whole number'} from {low:,} to {high:,}"
+            for value in _entries(node_value, len(f.axes)):
+                if not (isinstance(value, number_type) and low <= value <= high):  # type: ignore[operator]
+                    domain = (
+                        f"{'a time' if number_type is Real else 'a whole number'} from {low:,} to {high:,}"
+                    )
                     return (
                         f"st.{key}.{f.name} holds {value!r:.40}, but is declared as {domain}. A fault writes only "
                         "declared values, so declare every value that the rules write, or write no others."
@@ -80,15 +83,22 @@ def stray_value(sim: Simulator) -> str:
 def grown_row(sim: Simulator) -> str:
     """Return an error message about a variable that has outgrown its declared size or changed its type, or else ""."""
     for key, f in own_fields(sim.spec):
-        for v, part in enumerate(getattr(getattr(sim.st, key), f.name)):
-            size = widths(f, v, sim.peers, sim.st.env, sim.st.par)[0] if f.axes else None
-            if isinstance(part, set | frozenset | dict) or (size is None and isinstance(part, list)):
-                problem = f"has become a {type(part).__name__}"
-            elif isinstance(part, list | tuple) and size is not None and len(part) > size:
-                problem = f"is declared with {size:,} entries, but has grown to {len(part):,}"
+        for v, node_value in enumerate(getattr(getattr(sim.st, key), f.name)):
+            # A variable without axes is a single value, and has no declared length.
+            declared_size = widths(f, v, sim.peers, sim.st.env, sim.st.par)[0] if f.axes else None
+            if isinstance(node_value, set | frozenset | dict) or (
+                declared_size is None and isinstance(node_value, list)
+            ):
+                problem = f"has become a {type(node_value).__name__}"
+            elif (
+                isinstance(node_value, list | tuple)
+                and declared_size is not None
+                and len(node_value) > declared_size
+            ):
+                problem = f"is declared with {declared_size:,} entries, but has grown to {len(node_value):,}"
             else:
                 continue
-            remedy = instead_of(container_named(type(part).__name__), key, f.name, has_state=True)
+            remedy = instead_of(container_named(type(node_value).__name__), key, f.name, has_state=True)
             return f"st.{key}.{f.name}[v] {problem}. {remedy}."
     return ""
 

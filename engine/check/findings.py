@@ -33,6 +33,7 @@ class Findings:
     """
 
     def __init__(self, spec: ProtocolSpec, promises: Set[Promise], model: Model, seen: Observed) -> None:
+        """Compare the run's observations `seen` with the deliveries that `model` requires, and collect all failures."""
         self._spec, self._promises, self._model, self._seen = spec, promises, model, seen
         self._settle_s, self._deliver_s = spec.promised.settle_s, spec.promised.deliver_s
         self._disturbances = model.faults if Promise.CHURN in promises else self._changes_that_disturb()
@@ -44,9 +45,11 @@ class Findings:
         for number, publication in enumerate(model.publications, 1):
             # `stabilises` alone names no time, and a number that a fault has planted does harm only once.
             is_excused = spec.promises is None and number in model.planted
+            # A publication is tested only if the promises cover every kind of fault that has preceded it.
             if publication.needs <= promises and not is_excused:
                 self.failures += self._exactly_once(number, publication)
             elif publication.needs <= promises:
+                # Note only whether the excused publication fails, and leave its deliveries out of the count.
                 owed = self.owed
                 self.excused |= bool(list(self._exactly_once(number, publication)))
                 self.owed = owed
@@ -58,13 +61,14 @@ class Findings:
         `single_leaver`, an unsubscription does not count if it is the only change within `settle_s`.
         """
         model, times = self._model, list(self._model.changes)
-        ends = [s.end for s in model.subscriptions]
+        unsubscription_times = [s.end for s in model.subscriptions]
+        # The first time is the start of the run, which always counts.
         return times[:1] + [
             t
-            for before, t in pairwise(times)
+            for previous_t, t in pairwise(times)
             if not self._spec.promised.single_leaver
-            or (model.actions[t], ends.count(t)) != ({"unsubscribe"}, 1)
-            or t < before + self._settle_s
+            or (model.actions[t], unsubscription_times.count(t)) != ({"unsubscribe"}, 1)
+            or t < previous_t + self._settle_s
         ]
 
     def _exactly_once(self, number: int, p: Expectation) -> Iterator[Failure]:
@@ -74,20 +78,21 @@ class Findings:
         subscriptions has passed, or if the judges call every layer correct. `number` counts publications from 1.
         """
         deadline = p.t + self._deliver_s
-        last = max(t for t in self._disturbances if t <= deadline)
+        last_disturbance = max(t for t in self._disturbances if t <= deadline)
         is_correct = self._is_judged_correct(p.t - CALM_S, deadline)
-        since = {s.node: s.begin for s in reversed((*p.subscriptions, *p.own)) if s.end > deadline}
-        for node, begin in sorted(since.items()):
-            is_settled = max(last, begin) + self._settle_s <= p.t
-            if not is_settled and self._is_served(max(last, begin), p.t, deadline):
-                though = (
+        # Map each node to the start of its oldest matching subscription that lasts beyond the deadline.
+        subscribed_since = {s.node: s.begin for s in reversed((*p.subscriptions, *p.own)) if s.end > deadline}
+        for node, begin in sorted(subscribed_since.items()):
+            is_settled = max(last_disturbance, begin) + self._settle_s <= p.t
+            if not is_settled and self._is_served(max(last_disturbance, begin), p.t, deadline):
+                closing_clause = (
                     f", though the {self._spec.promised.subscribe_s:g} s for a new subscription have passed"
                 )
-                yield from self._owe(number, node, deadline, though)
+                yield from self._owe(number, node, deadline, closing_clause)
             elif is_settled or is_correct:
-                though = ", though the judges call every layer correct" if is_correct else ""
+                closing_clause = ", though the judges call every layer correct" if is_correct else ""
                 yield from self._owe(
-                    number, node, deadline, though, Kind.MISSED if is_settled else Kind.MISJUDGED
+                    number, node, deadline, closing_clause, Kind.MISSED if is_settled else Kind.MISJUDGED
                 )
 
     def _owe(
@@ -101,15 +106,23 @@ class Findings:
         p = self._model.publications[number - 1]
         self.owed += node != p.node
         next_fault = min((t for t in self._model.faults if t > deadline), default=inf)
-        times = [t for t in self._arrivals[number, node] if t < next_fault]
-        if node != p.node and (not times or times[0] > deadline):
-            name = " (deliver_s)" if deadline == p.t + self._deliver_s else ""
-            limit = f" within the deadline of {deadline - p.t:g} s{name}"
-            late = f"{limit}, but only after {times[0] - p.t:g} s" if times else ""
-            yield Failure(kind, f"{node} does not get {_named(p)}{late}{though}", p.t, deadline, node, number)
-        elif len(times) > 1:
-            got = f"{_named(p)} twice" if len(times) == 2 else f"{len(times)} copies of {_named(p)}"
-            yield Failure(Kind.TWICE, f"{node} gets {got}", p.t, int(times[-1]) + 1, node, number)
+        arrival_times = [t for t in self._arrivals[number, node] if t < next_fault]
+        if node != p.node and (not arrival_times or arrival_times[0] > deadline):
+            deadline_name = " (deliver_s)" if deadline == p.t + self._deliver_s else ""
+            limit = f" within the deadline of {deadline - p.t:g} s{deadline_name}"
+            late_clause = f"{limit}, but only after {arrival_times[0] - p.t:g} s" if arrival_times else ""
+            yield Failure(
+                kind, f"{node} does not get {_named(p)}{late_clause}{though}", p.t, deadline, node, number
+            )
+        elif len(arrival_times) > 1:
+            copies_text = (
+                f"{_named(p)} twice"
+                if len(arrival_times) == 2
+                else f"{len(arrival_times)} copies of {_named(p)}"
+            )
+            yield Failure(
+                Kind.TWICE, f"{node} gets {copies_text}", p.t, int(arrival_times[-1]) + 1, node, number
+            )
 
     def _is_served(self, last: float, t: float, deadline: float) -> bool:
         """Return whether the deadline `subscribe_s` requires a publication at time t to be delivered.
@@ -128,6 +141,8 @@ class Findings:
         publications are due, and if the subscriber has missed no more publications than the protocol promises to store.
         """
         model, times = self._model, [*self._model.changes, inf]
+        # Look at each four consecutive changes, of which the middle two may be the start and the end of an outage.
+        # `model.whole[t]` means that all nodes work and are connected after the change at time t.
         for before, cut, back, after in zip(times, times[1:], times[2:], times[3:], strict=False):
             deadline = back + self._settle_s + self._deliver_s
             if (
@@ -139,11 +154,18 @@ class Findings:
                 and model.actions[back] <= {"restore-link", "attach"}
                 and model.changes[cut] | model.changes[back] <= self._promises
             ):
-                during = [(k, p) for k, p in enumerate(model.publications, 1) if cut <= p.t < back]
-                kept = sorted({(k, s.node) for k, p in during if p.needs <= self._promises for s in p.away})
-                counts = Counter(node for _, p in during for node in {s.node for s in p.away})
-                for number, node in kept:
-                    if counts[node] <= self._spec.promised.stores:
+                outage_publications = [
+                    (k, p) for k, p in enumerate(model.publications, 1) if cut <= p.t < back
+                ]
+                # `p.away` has the matching subscriptions that the publication could not reach.
+                stored_deliveries = sorted(
+                    {(k, s.node) for k, p in outage_publications if p.needs <= self._promises for s in p.away}
+                )
+                missed_counts = Counter(
+                    node for _, p in outage_publications for node in {s.node for s in p.away}
+                )
+                for number, node in stored_deliveries:
+                    if missed_counts[node] <= self._spec.promised.stores:
                         yield from self._owe(number, node, deadline, ", though it must be stored meanwhile")
 
     def _is_judged_correct(self, begin: float, end: float) -> bool:
@@ -164,8 +186,10 @@ class Findings:
                 yield Failure(Kind.UNWANTED, text, t, int(t) + 1, node)
                 continue
             p = model.publications[number - 1]
-            own = (s for s in model.subscriptions if s.node == node and s.begin <= t and s.end >= p.t)
-            if not any(matches(s.wanted, p.content) for s in own):
+            current_subscriptions = (
+                s for s in model.subscriptions if s.node == node and s.begin <= t and s.end >= p.t
+            )
+            if not any(matches(s.wanted, p.content) for s in current_subscriptions):
                 text = f"{node} gets {_named(p)} without a subscription"
                 yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1, node, number)
             elif delivery in self._seen.altered and not self._may_be_altered(p, delivery):
@@ -187,19 +211,21 @@ class Findings:
         A publication made after that corruption is not excused, unless a corruption has written its number on purpose.
         """
         model, (t, _, number) = self._model, delivery
-        k = bisect_right(model.corruptions, t)
-        if k == 0 or t >= model.corruptions[k - 1] + self._settle_s:
+        # The corruption with the index `earlier_count - 1` is the latest at or before the delivery.
+        earlier_count = bisect_right(model.corruptions, t)
+        if earlier_count == 0 or t >= model.corruptions[earlier_count - 1] + self._settle_s:
             return False
         is_real = 1 <= number <= len(model.publications) and number not in model.planted
-        return not (is_real and model.corruptions[k - 1] < model.publications[number - 1].t <= t)
+        return not (is_real and model.corruptions[earlier_count - 1] < model.publications[number - 1].t <= t)
 
     def _unsettled(self) -> Iterator[Failure]:
         """Yield a failure if a judge still calls a layer wrong `settle_s` after the last change."""
         changes = self._model.changes
-        for t, wrong in self._seen.verdicts:
-            last = max(change for change in changes if change <= t)
-            if wrong and t >= last + self._settle_s and changes[last] <= self._promises:
-                text = f"layer {wrong[0]} is wrong at {t:g} s, {t - last:g} s after the last change"
+        for t, wrong_layers in self._seen.verdicts:
+            last_change = max(change for change in changes if change <= t)
+            # `changes` maps each time to the promises that a protocol must make to be required to recover from it.
+            if wrong_layers and t >= last_change + self._settle_s and changes[last_change] <= self._promises:
+                text = f"layer {wrong_layers[0]} is wrong at {t:g} s, {t - last_change:g} s after the last change"
                 yield Failure(Kind.UNSETTLED, text, t, t)
                 return
 

@@ -48,6 +48,7 @@ def generate(
     clients = promise is Promise.CLIENT_MOVES or dice.chance(0.25)
     start = on or network(dice, size_of(number), cycles=promise in NEED_CYCLES, clients=clients)
     story = Story(dice, spec, start, may_divide=Promise.PARTITION in promises)
+    # The case tests its own promise, and in half of the cases one or two further random promises.
     story.tell([promise, *(dice.one(promises) for _ in range(dice.one((0, 0, 1, 2))))])
     # Watching every access to the state is slow, so only the first cases of a series and 5 % of the others do it.
     guarded = number % ROUND < len(Promise) or dice.chance(0.05)
@@ -61,12 +62,15 @@ class Story:
     """
 
     def __init__(self, dice: Dice, spec: ProtocolSpec, start: Case, *, may_divide: bool) -> None:
+        """Make the random choices that hold for the whole case: who may publish, how often, and on which subjects."""
         self.dice, self.spec, self.model, self.may_divide = dice, spec, Model(start), may_divide
         self.t = 0.0
         self.events: list[Event] = []
         self.only_clients = bool(start.homes) and (Inputs(spec).only_peers or dice.chance(0.5))
+        # In a busy case, nodes also publish during the pauses between events.
         self.is_busy = dice.chance(0.5)
         self.filters = self.contents = CHANNELS[: dice.between(2, 3)]
+        # A content-based protocol is sometimes tested with attribute filters instead of plain channels.
         if spec.by_content and dice.chance(0.4):
             self.filters, self.contents = FILTERS, CONTENTS
 
@@ -75,6 +79,7 @@ class Story:
         dice, promised = self.dice, self.spec.promised
         self.t += dice.one((0, 0, 1, 15))
         self.subscribe_some()
+        # Each step is a pause, perhaps some publications, the fault itself, and perhaps a change of subscriptions.
         for k, promise in enumerate(steps):
             settles = promise is Promise.CHURN or dice.chance(0.25)
             self.wait(promised.settle_s if settles else dice.between(0 if k else 8, 25))
@@ -85,6 +90,7 @@ class Story:
             if dice.chance(0.3):
                 self.t += dice.between(0, 8)
                 self.change_subscriptions()
+        # After the settling time, the remaining publications test whether the protocol has recovered.
         self.wait(promised.settle_s)
         if Promise.BURST in steps:
             self.publish(dice.between(BURST + 1, 48), gap_s=0)
@@ -109,6 +115,7 @@ class Story:
         for _ in range(2):
             in_use = [s.wanted for s in self.model.active()]
             wanted = min(self.dice.shuffled(filters), key=in_use.count)  # existing routes would hide a delay
+            # Another subscription comes just before the subscription under test, which up to three nodes then publish to.
             self.request("subscribe", self.users(), self.dice.one(self.filters))
             self.t += 0.25
             self.request("subscribe", self.users(), wanted)
@@ -148,6 +155,7 @@ class Story:
         subscriptions, users = self.model.subscriptions, self.dice.shuffled(self.users())
         wanted = [c for c in self.contents if any(matches(s.wanted, c) for s in subscriptions)]
         for k in range(count if users else 0):
+            # Repeating `wanted` in the list makes these contents three times as likely as the others.
             self.request("publish", [users[k % len(users)]], self.dice.one(2 * wanted + self.contents))
             self.t += gap_s
 
@@ -187,22 +195,28 @@ class Story:
         dice, model = self.dice, self.model
         routers, links = model.live_routers(), model.live_links()
         clients = [client for client in model.home if client not in model.failed]
-        divides = self.may_divide and len(routers) > 2 and dice.chance(0.2)
+        # Unless this is true, only a router or link without which the network stays connected may fail for good.
+        may_partition = self.may_divide and len(routers) > 2 and dice.chance(0.2)
         if promise is Promise.REBOOT:
             node = self.victim(routers + clients)
             self.add("fail-node", node=node)
             self._outage()
             self.add("restore-node", node=node)
         elif promise is Promise.NODE_FAILS:
-            spare = [r for r in routers if divides or is_connected(set(routers) - {r}, links)]
-            if spare:
-                self.add("fail-node", node=self.victim(spare + clients))
+            removable_routers = [
+                r for r in routers if may_partition or is_connected(set(routers) - {r}, links)
+            ]
+            if removable_routers:
+                self.add("fail-node", node=self.victim(removable_routers + clients))
         elif promise is Promise.CLIENT_MOVES:
             if moves := [(c, router) for c in clients for router in routers if router != model.home[c]]:
                 client, router = dice.one(moves)
                 self.add("attach", node=client, to=router)
-        elif redundant := [x for x in links if divides or is_connected(routers, set(links) - {x})]:
-            link = dice.shuffled(dice.one(redundant))
+        elif removable_links := [
+            x for x in links if may_partition or is_connected(routers, set(links) - {x})
+        ]:
+            # The order of the two ends decides the direction of a one-way failure.
+            link = dice.shuffled(dice.one(removable_links))
             self.add("fail-link", link=link, **({"oneway": True} if promise is Promise.ONE_WAY else {}))
             if dice.chance(0.25):
                 self._outage()
@@ -231,6 +245,7 @@ class Story:
         """Return the links that connect a random connected group of routers to the rest of the network."""
         routers, links = self.model.live_routers(), self.model.live_links()
         inside = {self.dice.one(routers)}
+        # Grow the group by one neighbour at a time. The result is the border before the last node was added.
         for _ in range(self.dice.between(1, max(1, len(routers) // 2))):
             border = [(a, b) for a, b in links if (a in inside) != (b in inside)]
             inside.update(self.dice.one(border) if border else ())
@@ -249,25 +264,32 @@ class Story:
     def _join(self) -> None:
         """Add events in which new routers join, at random or as a long chain, and sometimes an event for a new link."""
         dice, model = self.dice, self.model
-        in_a_row = len(model.routers) > 5 and dice.chance(0.4)  # the network gets far deeper than it was
-        room = CHECKED_NODES - len(model.routers) - len(model.home)
-        for k in range(min(room, 14 if in_a_row else dice.between(1, 3))):
-            others = dice.shuffled(model.live_routers())[: dice.between(1, 2)]
+        as_chain = len(model.routers) > 5 and dice.chance(0.4)  # the network gets far deeper than it was
+        max_joiners = CHECKED_NODES - len(model.routers) - len(model.home)
+        for k in range(min(max_joiners, 14 if as_chain else dice.between(1, 3))):
+            neighbours = dice.shuffled(model.live_routers())[: dice.between(1, 2)]
             node, x, y = NAMES[len(model.routers)], dice.below(300), dice.below(300)
-            self.add("add-node", id=node, x=x, y=y, links=model.routers[-1:] if in_a_row and k else others)
-            self.t += 0 if in_a_row else dice.one((0, 1, 6))
+            # In a chain, each router after the first is linked only to the router that joined before it.
+            self.add(
+                "add-node", id=node, x=x, y=y, links=model.routers[-1:] if as_chain and k else neighbours
+            )
+            self.t += 0 if as_chain else dice.one((0, 1, 6))
         if model.routers[-1] in self.users():
             self.request("subscribe", model.routers[-1:], dice.one(self.filters))
         linked = set(map(frozenset, model.links))
-        apart = [pair for pair in combinations(model.live_routers(), 2) if frozenset(pair) not in linked]
-        if apart and dice.chance(0.3):
-            self.add("add-link", link=list(dice.one(apart)))
+        unlinked_pairs = [
+            pair for pair in combinations(model.live_routers(), 2) if frozenset(pair) not in linked
+        ]
+        if unlinked_pairs and dice.chance(0.3):
+            self.add("add-link", link=list(dice.one(unlinked_pairs)))
 
     def _corrupt(self) -> None:
         """Corrupt one node or all nodes, and in half of the cases also the messages in flight."""
         dice = self.dice
+        # "*" selects all nodes, or all layers.
         node = dice.one(("*", "*", self.victim(list(self.model.parts()))))
         self.add("corrupt", node=node, layer=dice.one(("*", "*", dice.one(self.spec.layers).name)))
         if dice.chance(0.5):
+            # The publication ensures that there are messages in flight.
             self.publish(1, gap_s=0)
             self.add("corrupt-messages", share=1)

@@ -87,21 +87,21 @@ def goals_of(task: Task) -> list[Goal]:
 def wrong_delivery(found: Counterexample, broken: Promise, deliver_s: float) -> str:
     """Return the sentence for a failed delivery goal: what goes wrong, and in which network and circumstances."""
     case, failure = found.case, found.failure
-    what = {
+    symptom = {
         Kind.MISSED: f"A subscriber does not get a publication within {case.deliver_s or deliver_s:g} s",
         Kind.TWICE: "A subscriber gets a publication more than once",
         Kind.UNWANTED: "A node delivers something that it has not subscribed to",
         Kind.STORM: "The messages do not die down",
     }.get(failure.kind)
-    if what is None:  # the text names the line
+    if symptom is None:  # the text names the line
         return f"{failure.text[0].upper()}{failure.text[1:].rstrip('.')}."
-    made = sum(event["do"] == "publish" and event["t"] <= failure.end_s for event in case.events)
+    publication_count = sum(event["do"] == "publish" and event["t"] <= failure.end_s for event in case.events)
     size = len(case.nodes)
-    parts = [f"{what} in a network of {size} node{'s' * (size > 1)}"]
+    parts = [f"{symptom} in a network of {size} node{'s' * (size > 1)}"]
     if case.delay_s is not None:
         parts.append(f"where a hop takes {case.delay_s:g} s")
-    if made > 1:
-        parts.append(f"with {made:,} publications")
+    if publication_count > 1:
+        parts.append(f"with {publication_count:,} publications")
     if broken not in (Promise.QUIET, Promise.BURST):
         parts.append(f"after {TITLES[broken]}")
     return f"{', '.join(parts)}." + _MUST_END * (failure.kind is Kind.STORM)
@@ -122,6 +122,7 @@ def memory_exceeded(found: Counterexample) -> str:
     failure = found.failure
     made = sum(event["do"] == "publish" and event["t"] <= failure.t for event in found.case.events)
     when = f"After {made:,} publication{'s' * (made > 1)}" if made else "Before the first publication"
+    # Reuse the end of the failure's text, which states the limit and names the largest attribute.
     return f"{when}, a node holds {failure.text.partition(' holds ')[2]}."
 
 

@@ -49,11 +49,13 @@ class Grading:
             yield progress
             if failure := checker.examine(case)[0]:
                 return Counterexample(checker.protocol, case, failure)
-        if spec.objects is not None and (most := task.limits.memory) is not None:
-            for case, watch in self._series(most):
+        # The attributes of a protocol written as a class can grow, so its memory is measured during long runs.
+        if spec.objects is not None and (max_entries := task.limits.memory) is not None:
+            for case, watch in self._series(max_entries):
                 yield counting
                 if failure := checker.examine(case, on_second=watch.on_second)[0]:
                     return Counterexample(checker.protocol, case, failure)
+                # Count once more at the end of the run.
                 watch.count()
                 if watch.failure is not None:
                     self.overfull = Counterexample(checker.protocol, case, watch.failure)
@@ -69,6 +71,7 @@ class Grading:
         the next, because the series get longer only until the measured peak has stopped growing.
         """
         task = self.task
+        # `overflow(n)` returns a case with more publications than a node with n entries can remember.
         overflow = partial(
             task.limits.overflow, self.checker.spec, task.promises, task.seed, trees=task.trees
         )
@@ -77,14 +80,20 @@ class Grading:
         if watch.peak > entries:
             # Endless growth usually shows without subscribers, in the publisher alone or in its neighbour. Such a small
             # network is much faster to simulate and to show.
-            full, first, watch = overflow(most), watch, MemoryWatch(most)
-            size = 1 if first.fullest == full.routers[0] else 2
-            events = tuple(event for event in full.events if event["do"] == "publish")
+            largest_case, first_watch, watch = overflow(most), watch, MemoryWatch(most)
+            router_count = 1 if first_watch.fullest == largest_case.routers[0] else 2
+            events = tuple(event for event in largest_case.events if event["do"] == "publish")
             yield (
-                replace(full, routers=full.routers[:size], links=full.links[: size - 1], events=events),
+                replace(
+                    largest_case,
+                    routers=largest_case.routers[:router_count],
+                    links=largest_case.links[: router_count - 1],
+                    events=events,
+                ),
                 watch,
             )
-            watch.peak = max(watch.peak, first.peak)
+            watch.peak = max(watch.peak, first_watch.peak)
+        # While the nodes hold more entries than the last case was built for, at least double that number, up to `most`.
         while watch.peak > entries:
             entries, watch = min(most, max(2 * entries, watch.peak)), MemoryWatch(most)
             yield overflow(entries), watch

@@ -62,8 +62,10 @@ class Guard(Port):
     _sim: Simulator
 
     def __init__(self, sim: Simulator, check_time: Callable[[], None] | None = None) -> None:
+        """Install this guard as the simulator's `net` and wrap the rules. For a plug-in, also protect the state records."""
         super().__init__(sim)
         self.acting, self._check_time = NONE, check_time
+        # `after` counts the timers that are set at one moment of simulated time, to detect endless loops.
         self._moment, self._count = 0.0, 0
         self._breach: NotLocal | None = None
         self._shared: SharedValues | None = None
@@ -176,10 +178,12 @@ class Guard(Port):
         """
         sim, spec = self._sim, self._sim.spec
         timers = [rule for layer in spec.layers for rule in layer.every]
+        # Pair each timer of the simulator with the rule that the protocol has declared for it.
         sim.timers = [self._acting(self._strict(*pair)) for pair in zip(sim.timers, timers, strict=True)]
         for kind, handler in enumerate(sim.handlers):
             if _runs_plugin(handler) or _may_act(handler.__code__):
                 sim.handlers[kind] = self._acting(self._strict(handler, spec.handler(kind)))
+                # The wrapper has no fused version, which would handle all receivers of a broadcast in one call.
                 sim.fused[sim.handlers[kind]] = None
 
     def _acting(self, rule: Rule) -> Rule:
@@ -247,12 +251,13 @@ class Guard(Port):
     def watch_state(self) -> None:
         """From now on a rule raises NotLocal when it reads or writes a variable of another node."""
         sim, view = self._sim, copy(self._sim.st)
+        # Build a copy of the state in which each variable is wrapped to accept only the index of the acting node.
         for layer in sim.spec.layers:
             state = getattr(sim.st, layer.key)
-            own = copy(state)
+            guarded_state = copy(state)
             for f in fields(layer.state):
-                setattr(own, f.name, _OwnRow(self, state, layer.key, f.name))
-            setattr(view, layer.key, own)
+                setattr(guarded_state, f.name, _OwnRow(self, state, layer.key, f.name))
+            setattr(view, layer.key, guarded_state)
 
         def watched(rule: Rule) -> Rule:
             """Return a wrapper that gives the rule a view of the state in which only its own node is accessible."""
@@ -265,6 +270,7 @@ class Guard(Port):
             return call
 
         sim.timers, sim.handlers = list(map(watched, sim.timers)), list(map(watched, sim.handlers))
+        # Switch off the fused handlers, which would handle all receivers of a broadcast in one call.
         sim.fused = dict.fromkeys(sim.handlers)
 
 
@@ -281,9 +287,10 @@ def _runs_plugin(rule: Rule) -> bool:
 def _may_act(code: CodeType) -> bool:
     """Return whether a handler uses its argument `net` for anything but `net.now()`."""
     net = code.co_varnames[1]
-    for step, following in pairwise(dis.get_instructions(code)):
-        used = step.argval if isinstance(step.argval, tuple) else (step.argval,)
-        if net in used and (used[-1] != net or following.argval != "now"):
+    for instruction, following in pairwise(dis.get_instructions(code)):
+        # One bytecode instruction can load two variables. The next instruction then applies to the last of them.
+        operands = instruction.argval if isinstance(instruction.argval, tuple) else (instruction.argval,)
+        if net in operands and (operands[-1] != net or following.argval != "now"):
             return True
     return False
 

@@ -55,6 +55,7 @@ class Worker:
         if not isinstance(job, CaseJob):
             return (yield from exhaustive.run(job))
         checker = self.checker
+        # Reset the checker's counters, so that the result covers only this job.
         checker.stray, checker.short_cases, checker.excused = "", 0, False
         checker.deliveries.clear()
         found = checker.search([job.number], self.task.seed)

@@ -61,6 +61,7 @@ def lasting_routes(
             f"was renewed, but {which} then still reached every subscriber. Let a route end by itself unless it is renewed."
         )
 
+    # First test: postpone the example's publications by the settling time. Blocking the renewals must lose a delivery.
     start = next(event["t"] for event in example.events if event["do"] == "publish")
     earlier = [event for event in example.events if event["t"] < start]
     publications = [{**event, "t": start + settle_s} for event in example.events if event["do"] == "publish"]
@@ -69,26 +70,28 @@ def lasting_routes(
         "" if deliveries(case, start, blocked=False) - deliveries(case, start) else not_leases("publications")
     )
 
+    # Second test: on a line of three nodes, blocking must lose a delivery on every channel.
     line = _line(example.seed, settle_s, channels)
-    renewed, usual = deliveries(line, settle_s, blocked=False), deliveries(line, settle_s)
-    ended = {channel for channel, _, _ in renewed - usual}
-    yield "" if len(ended) == len(channels) else not_leases("the publications of one channel")
+    with_renewals, without_renewals = deliveries(line, settle_s, blocked=False), deliveries(line, settle_s)
+    expired_channels = {channel for channel, _, _ in with_renewals - without_renewals}
+    yield "" if len(expired_channels) == len(channels) else not_leases("the publications of one channel")
 
     # A design may send in one direction without a route, so only additional deliveries count.
     # The ends publish in separate runs, because a publication may carry a renewal for the way back.
     for publisher in (LINE[0], LINE[-1]):
         busy = _line(example.seed, settle_s, channels, *traffic([publisher], channels, settle_s))
-        if any(LINE[v] == publisher for _, v, _ in deliveries(busy, settle_s) - usual):
+        if any(LINE[v] == publisher for _, v, _ in deliveries(busy, settle_s) - without_renewals):
             yield (
                 f"Publications keep the routes alive. The check blocked your renewals for {settle_s:g} s while a node "
                 "published once a second, and the routes did not end. Let only a renewal extend a lease."
             )
         yield ""
 
-    for fault, wrote in faults(line, protocol, settle_s):
-        if deliveries(_line(example.seed, settle_s, channels, fault), settle_s) - usual:
+    # Last test: no value that a fault writes may keep a route alive.
+    for fault, description in faults(line, protocol, settle_s):
+        if deliveries(_line(example.seed, settle_s, channels, fault), settle_s) - without_renewals:
             yield (
-                f"A stale route does not end. {wrote}, and nothing was renewed, but publications still followed the "
+                f"A stale route does not end. {description}, and nothing was renewed, but publications still followed the "
                 f"routes {settle_s:g} s later. A route must end in that time, whichever declared value a fault writes."
             )
         yield ""
@@ -157,6 +160,7 @@ def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
     if high - low < MOST_VALUES:
         return list(range(low, high + 1))
     numbers = [high, low, 0, *map(int, re.findall(r"\b\d{1,15}\b", source))]
+    # Remove duplicates but keep the order. Beyond 2**53, a JSON number is not exact in JavaScript.
     near = dict.fromkeys(x + step for x in numbers for step in (0, -1, 1))
     return [x for x in near if max(low, -(2**53)) <= x <= min(high, 2**53)][:MOST_VALUES]
 
@@ -178,13 +182,15 @@ def follow_publications(sim: Simulator, since_s: float = inf, until_s: float = i
 
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
             """Run the rule for a message that stems from a publication, is local (j < 0), or comes before `since_s`."""
-            first = sim.seq
+            first_seq = sim.seq
+            # `sim.cause` is the sequence number of the event that is being handled.
             if type(m) is publish or sim.cause in reached:
-                nodes = reached.get(sim.cause) or by_number.setdefault(m[1], set())  # the request's number
-                if j < 0 or v not in nodes or not since_s <= sim.now < until_s:
-                    nodes.add(v)
+                visited = reached.get(sim.cause) or by_number.setdefault(m[1], set())  # the request's number
+                if j < 0 or v not in visited or not since_s <= sim.now < until_s:
+                    visited.add(v)
                     rule(st, net, v, j, m)
-                    reached.update(dict.fromkeys(range(first, sim.seq), nodes))
+                    # The messages that the rule has just sent belong to the same publication.
+                    reached.update(dict.fromkeys(range(first_seq, sim.seq), visited))
             elif j < 0 or sim.now < since_s:
                 rule(st, net, v, j, m)
 

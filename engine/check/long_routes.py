@@ -37,9 +37,11 @@ def long_routes(seed: int, settle_s: float, *, trees: bool) -> Iterator[Case]:
         # The leaves come first, so that a virtual ring visits a leaf just before the nodes further down the cycle.
         leaves, cycle = nodes[:-CYCLE], nodes[-CYCLE:]
         links = tuple(sorted([*pairwise(cycle), (cycle[0], cycle[-1]), *zip(leaves, cycle, strict=False)]))
+        # The leaves subscribe in groups, each leaf to its own channel, and every node publishes on these channels.
         for first in range(0, len(leaves), len(CHANNELS)):
             subscribers = leaves[first : first + len(CHANNELS)]
             everyone = list(product(nodes, range(len(subscribers))))
             yield Case(seed, nodes, links, events=events(subscribers, everyone))
+    # On the line, the two ends take turns to publish to each other for `STEADY_S` seconds.
     in_turn = [(nodes[-1], 0), (nodes[0], 1)] * int(STEADY_S / GAP_S / 2)
     yield Case(seed, nodes, tuple(pairwise(nodes)), events=events((nodes[0], nodes[-1]), in_turn))

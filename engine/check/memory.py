@@ -21,14 +21,17 @@ def declared_entries(spec: ProtocolSpec) -> int:
     """Return the number of entries in a node's declared tables. An axis whose size depends on the network counts as 1."""
     sizes = {p.name: p.default for p in spec.all_params() if isinstance(p.default, int)}
     tables = (f.axes for _, f in own_fields(spec) if f.axes)
+    # An axis is a number or the name of a parameter. The size of a table is the product of its axes.
     return sum(prod(int(axis) if axis.isdigit() else sizes.get(axis, 1) for axis in axes) for axes in tables)
 
 
 def caches(spec: ProtocolSpec) -> Iterator[str]:
     """Yield the names of the functions in a class's code that use `functools.cache`, which is memory outside the nodes."""
     classes, functions = (spec.objects.classes, spec.objects.functions) if spec.objects else ((), ())
+    # Collect (name, value) for the attributes of the classes, and for the globals that their code uses.
     named = [item for cls in classes for item in vars(cls).items()]
     named += [(x, f.__globals__.get(x)) for f in functions for x in sorted(global_names(f.__code__))]
+    # A cached function has `cache_info`. `__func__` unwraps a static method or a class method.
     return (name for name, value in named if hasattr(getattr(value, "__func__", value), "cache_info"))
 
 
@@ -60,15 +63,15 @@ class MemoryWatch:
         sim = run.simulation.interpreted().sim
         objects = sim.spec.objects
         for v, node in enumerate(run.network.ids):
-            held = (
+            entry_counts = (
                 objects.entries(sim.st, v, self.most)
                 if objects
                 else {"its tables": declared_entries(sim.spec)}
             )
-            if (total := sum(held.values())) > self.peak:
+            if (total := sum(entry_counts.values())) > self.peak:
                 self.peak, self.fullest = total, node
             if total > self.most:
-                largest = max(held, key=held.__getitem__)
+                largest = max(entry_counts, key=entry_counts.__getitem__)
                 text = (
                     f"at {run.now:g} s {node} holds more than {self.most:,} entries (a number counts as 1, a whole "
                     f"publication as 3), most of them in {largest}"

@@ -38,19 +38,19 @@ def matches(wanted: Mapping[str, Any], content: Mapping[str, Any]) -> bool:
 
 def components(nodes: Iterable[str], links: Iterable[Link]) -> dict[str, str]:
     """Map each node to a representative of its connected component. Links to nodes outside `nodes` are ignored."""
-    near: dict[str, list[str]] = {node: [] for node in nodes}
+    neighbours: dict[str, list[str]] = {node: [] for node in nodes}
     for a, b in links:
-        if a in near and b in near:
-            near[a].append(b)
-            near[b].append(a)
-    found: dict[str, str] = {}
-    for first in near:
+        if a in neighbours and b in neighbours:
+            neighbours[a].append(b)
+            neighbours[b].append(a)
+    representative: dict[str, str] = {}
+    for first in neighbours:
         stack = [first]
         while stack:
-            if (node := stack.pop()) not in found:
-                found[node] = first
-                stack += near[node]
-    return found
+            if (node := stack.pop()) not in representative:
+                representative[node] = first
+                stack += neighbours[node]
+    return representative
 
 
 def is_connected(nodes: Iterable[str], links: Iterable[Link]) -> bool:
@@ -121,12 +121,17 @@ class Model:
     def play(self, t: float, events: list[Event]) -> None:
         """Apply all events that happen at time t to the model."""
         events = [event for event in events if event["do"] not in SCHEDULING]
-        recent = sum(p.t > t - 1 for p in self.publications[-BURST - 1 :])
-        if recent + sum(e["do"] == "publish" for e in events) > BURST:
+        # More than `BURST` publications within a second require the promise `burst`.
+        recent_publications = sum(p.t > t - 1 for p in self.publications[-BURST - 1 :])
+        if recent_publications + sum(e["do"] == "publish" for e in events) > BURST:
             self._past.add(Promise.BURST)
         for event in events:
-            named = [event.get("node", "*"), event.get("to", "*"), *event.get("link", event.get("links", ()))]
-            if not set(named) <= {"*", *self.routers, *self.home}:
+            named_nodes = [
+                event.get("node", "*"),
+                event.get("to", "*"),
+                *event.get("link", event.get("links", ())),
+            ]
+            if not set(named_nodes) <= {"*", *self.routers, *self.home}:
                 raise InvalidCase("unknown node")
             if event["do"] not in REQUESTS:
                 self._change_network(event)
@@ -134,14 +139,18 @@ class Model:
                 self.faults.append(t)
             elif event["node"] not in self.failed:
                 self._request(event)
+        # Every event other than a publication is a change after which the network has to settle again.
         if actions := {event["do"] for event in events} - {"publish"}:
-            part = self.parts()
-            cut = [link for link in self.cut if self.home.keys().isdisjoint(link)]
-            if any((b, a) in self.cut and part.get(a, a) == part.get(b, b) for a, b in cut):
+            component = self.parts()
+            cut_router_links = [link for link in self.cut if self.home.keys().isdisjoint(link)]
+            # Look for a link that has failed in both directions, although its ends are still connected by another path.
+            if any(
+                (b, a) in self.cut and component.get(a, a) == component.get(b, b) for a, b in cut_router_links
+            ):
                 self._past.add(Promise.LINK_FAILS)  # links between components belong to a partition
             self.changes[t] = self.needs()
             self.actions.setdefault(t, set()).update(actions)
-            self.whole[t] = not self.failed and len(set(part.values())) == 1
+            self.whole[t] = not self.failed and len(set(component.values())) == 1
 
     def live_routers(self) -> list[str]:
         """The routers that have not failed."""
@@ -156,13 +165,14 @@ class Model:
         """Map each working node to its connected component. A client is alone if its router or its link has failed."""
         if self._parts is None:
             live = [node for node in (*self.routers, *self.home) if node not in self.failed]
-            attached = [link for link in self.home.items() if link not in self.cut]
-            self._parts = components(live, [*self.live_links(), *attached])
+            client_links = [link for link in self.home.items() if link not in self.cut]
+            self._parts = components(live, [*self.live_links(), *client_links])
         return self._parts
 
     def needs(self) -> frozenset[Promise]:
         """Return the promises that a protocol must make for deliveries to be required after the events so far."""
         part = self.parts()
+        # These two promises depend on the current network. `_past` has the promises that earlier events have required.
         present = {
             Promise.NODE_FAILS: bool(self.failed),
             Promise.PARTITION: len({part[router] for router in self.live_routers()}) != 1,
@@ -176,20 +186,21 @@ class Model:
     def _request(self, event: Event) -> None:
         """Record a subscription, an unsubscription, or a publication with its expected receivers."""
         t, node, about = event["t"], event["node"], subject(event)
-        same = [s for s in self.active() if (s.node, s.wanted) == (node, about)]
+        existing = [s for s in self.active() if (s.node, s.wanted) == (node, about)]
         if event["do"] == "publish":
-            part = self.parts()
+            component = self.parts()
             matching = [s for s in self.active() if s.node != node and matches(s.wanted, about)]
-            if node in self.home and part.get(self.home[node]) != part[node]:
+            # If the publisher is a client that is cut off from its router, no other node has to get the publication.
+            if node in self.home and component.get(self.home[node]) != component[node]:
                 matching = []
-            near = tuple(s for s in matching if part.get(s.node) == part[node])
-            away = tuple(s for s in matching if part.get(s.node) != part[node])
+            reachable = tuple(s for s in matching if component.get(s.node) == component[node])
+            unreachable = tuple(s for s in matching if component.get(s.node) != component[node])
             own = tuple(s for s in self.active() if s.node == node and matches(s.wanted, about))
-            self.publications.append(Expectation(t, node, about, near, self.needs(), away, own))
-        elif event["do"] == "subscribe" and not same:
+            self.publications.append(Expectation(t, node, about, reachable, self.needs(), unreachable, own))
+        elif event["do"] == "subscribe" and not existing:
             self.subscriptions.append(Subscription(node, about, t))
-        elif event["do"] == "unsubscribe" and same:
-            same[0].end = t
+        elif event["do"] == "unsubscribe" and existing:
+            existing[0].end = t
 
     def _change_network(self, event: Event) -> None:  # noqa: C901
         """Apply a fault, repair or other change to the network, and note which promise it requires."""
@@ -200,6 +211,7 @@ class Model:
                 self.failed.discard(event["node"])
                 self._past.add(Promise.REBOOT)
             case "fail-link" | "restore-link" if tuple(event["link"]) in self.home.items():
+                # This is the link between a client and its router. Its outage counts as a move of the client.
                 client, router = event["link"]
                 both = {(client, router), (router, client)}
                 self.cut = self.cut | both if event["do"] == "fail-link" else self.cut - both

@@ -50,9 +50,10 @@ def network(dice: Dice, n: int, *, cycles: bool, clients: bool) -> Case:
     """
     order = dice.shuffled(NAMES[:n])  # ties are broken by node order, so it must not follow the shape
     pairs = {(min(order[a], order[b]), max(order[a], order[b])) for a, b in _shape(dice, n, cycles)}
-    count = dice.between(2, min(n + 1, MAX_CLIENTS)) if clients else 0
-    at = dice.shuffled(order)[: dice.between(1, MAX_CLIENTS)]
-    homes = tuple(at[k % len(at)] for k in range(count))
+    client_count = dice.between(2, min(n + 1, MAX_CLIENTS)) if clients else 0
+    client_routers = dice.shuffled(order)[: dice.between(1, MAX_CLIENTS)]
+    homes = tuple(client_routers[k % len(client_routers)] for k in range(client_count))
+    # The first argument is the seed of the case.
     return Case(dice.between(1, 9999), tuple(NAMES[:n]), tuple(sorted(pairs)), homes)
 
 
@@ -67,11 +68,20 @@ def _shape(dice: Dice, n: int, cycles: bool) -> list[tuple[int, int]]:
     """Return the links of a random topology: a ring, grid, fan or tree with extra links, or a line, star or tree."""
     line, star = [(v - 1, v) for v in range(1, n)], [(0, v) for v in range(1, n)]
     tree = [(dice.below(v), v) for v in range(1, n)]
-    others = dice.shuffled(pair for pair in combinations(range(n), 2) if pair not in tree)
+    non_tree_links = dice.shuffled(pair for pair in combinations(range(n), 2) if pair not in tree)
     width = max(2, isqrt(n))
+    # Link each node to its left neighbour in the same row, and to the node in the row above.
     grid = [(v - 1, v) for v in range(n) if v % width] + [(v - width, v) for v in range(width, n)]
     fan = line + star  # the shallowest network, and without its hub the deepest
-    shapes = [[*line, (0, n - 1)], grid, fan, tree + others[:1], tree + others[: n // 2], tree + others[:n]]
+    # The first shape is a ring. Repeating a shape in the list makes it more likely.
+    shapes = [
+        [*line, (0, n - 1)],
+        grid,
+        fan,
+        tree + non_tree_links[:1],
+        tree + non_tree_links[: n // 2],
+        tree + non_tree_links[:n],
+    ]
     if n > 12:
         shapes += [fan] * 3
     return dice.one(shapes if cycles else [*shapes, line, star, tree, tree])

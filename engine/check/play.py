@@ -103,6 +103,7 @@ def play(  # noqa: C901
         net.end_storms_in_editor()
     if guarded:
         guard.watch_state()
+    # Each way in which the run can end early gives a kind of failure and a text. An empty text means no failure.
     try:
         kind, text = Kind.STORM, _advance(run, seen, interim, on_second, domains=domains)
     except GivenUp:
@@ -119,12 +120,14 @@ def play(  # noqa: C901
         if isinstance(error.__cause__, MessageStorm):
             kind, text = Kind.STORM, "the messages have multiplied so much that the editor stops the run"
     except ScenarioError as error:
+        # An invalid event is an error in the scenario, and not a failure of the protocol.
         if error.path.startswith("events"):
             raise
         kind, text = Kind.STOPS, f"the run stops, because {error.path} is {error.problem}"
     except Exception as error:  # a rule may raise anything
         kind, text = Kind.RAISES, f"{_place(error)} raises {type(error).__name__}: {error}"
     if text:
+        # Blame the node whose rule was running. For a storm outside any rule, blame the node that has sent the most.
         v = guard.acting
         if v < 0 and kind is Kind.STORM:
             v = sim.sent_by.index(max(sim.sent_by))
@@ -150,7 +153,8 @@ def _traced(document: dict[str, Any], t: float) -> str:
 def _with_verdicts(seen: Observed, run: Run) -> Observed:
     """Copy the judges' results so far from the run into `seen.verdicts`, and return `seen`."""
     seen.verdicts = [
-        (t, [x for x, n in zip(run.layers, wrong, strict=True) if n]) for t, wrong in run.samples
+        (t, [layer for layer, count in zip(run.layers, wrong_counts, strict=True) if count])
+        for t, wrong_counts in run.samples
     ]
     return seen
 
@@ -168,36 +172,39 @@ def _advance(  # noqa: C901
     The limits grow with n², which is what it costs if every node floods the network.
     """
     copies: Counter[int] = Counter()
-    heavy_s = 0
+    heavy_traffic_s = 0
     while run.now < run.scenario.duration_s:
         if on_second is not None:
             on_second(run)
+        # At the checkpoint, abandon a run whose observations so far are of no interest to the caller.
         if interim is not None and run.now > interim.t:
             if not interim.is_worth(_with_verdicts(seen, run)):
                 break
             interim = None
-        before, ids = sum(run.simulation.sim.counts), run.network.ids
-        done = run.advance(min(run.now + 1, run.scenario.duration_s), most_events(len(ids)))
+        sent_before, ids = sum(run.simulation.sim.counts), run.network.ids
+        is_within_limit = run.advance(min(run.now + 1, run.scenario.duration_s), most_events(len(ids)))
         if domains and not seen.stray:
             seen.stray = stray_value(run.simulation.interpreted().sim)
-        sent, pairs = sum(run.simulation.sim.counts) - before, len(ids) ** 2
+        sent, pairs = sum(run.simulation.sim.counts) - sent_before, len(ids) ** 2
         for record in run.drain():
             if record[0] == DELIVER:
                 _, t, _, v, channel, number = record
-                made = run.simulation.deliveries.get(number)
+                publication = run.simulation.deliveries.get(number)
                 seen.deliveries.append(delivery := Delivery(t, ids[v], number))
-                if made is not None and made.t <= t and made.channel != channel:
+                # A delivery on another channel than that of its publication is recorded as altered.
+                if publication is not None and publication.t <= t and publication.channel != channel:
                     seen.altered.add(delivery)
             elif record[0] == SEND:
+                # Item 7 of a SEND record is the message. Real publications are numbered from 1.
                 for number in publications_in(record[7]):
                     copies[number] += number > 0
-        heavy_s = heavy_s + 1 if sent > 40 + 10 * pairs else 0
-        if not done:
+        heavy_traffic_s = heavy_traffic_s + 1 if sent > 40 + 10 * pairs else 0
+        if not is_within_limit:
             return f"messages multiply: {sent:,} within a second"
-        if heavy_s == LASTING_S:
+        if heavy_traffic_s == LASTING_S:
             return f"messages do not die down: {sent:,} per second"
-        if (most := max(copies.values(), default=0)) > most_copies(len(ids)):
-            return f"one publication has been sent {most:,} times"
+        if (max_copies := max(copies.values(), default=0)) > most_copies(len(ids)):
+            return f"one publication has been sent {max_copies:,} times"
     return ""
 
 

@@ -201,6 +201,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         yield from _note_failure(report, checker, tally, found)
     else:
         report.promises = _promises(checker, tally, None)
+        # An exercise's first goal is delivery. `doubt` describes a failure that a search could not confirm.
         if report.goals and not tally.doubt:
             report.goals[0].passes()
         if grading is not None:
@@ -209,6 +210,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         report.outcome, report.sentence = "error", tally.doubt
     elif report.outcome == "passed":
         report.sentence = _passes(report, exhaustive.left_out(name, task))
+        # Name the parameter values on which the protocol's promises depend.
         used = checker.protocol.get("params", {})
         if needed := [f"{key} = {used[key]}" for key in spec.promised_with if key in used]:
             report.sentence += f" It was checked with {' and '.join(needed)}."
@@ -221,9 +223,9 @@ def _refused(checker: Checker, task: Task, objection: str, text: str) -> CheckRe
 
     If the answer's tables are too large, the report marks the memory goal as failed.
     """
-    report, most = unchecked(task, "error", objection, text, checker.spec), task.limits.memory
-    if most is not None and task.example is not None and declared_entries(checker.spec) > most:
-        failure = Failure(Kind.MEMORY, objection, 0.0, 1.0, limit=most)
+    report, max_entries = unchecked(task, "error", objection, text, checker.spec), task.limits.memory
+    if max_entries is not None and task.example is not None and declared_entries(checker.spec) > max_entries:
+        failure = Failure(Kind.MEMORY, objection, 0.0, 1.0, limit=max_entries)
         goal = next(goal for goal in report.goals if goal.name == goals.MEMORY)
         run = failing_run(Counterexample(checker.protocol, task.example, failure))
         goal.fails(task.limits.objection(checker.spec), run)
@@ -246,16 +248,18 @@ def _note_failure(
     else:
         progress = tally.progress("shrinking")
         yield progress
+        # `tally.last` is the job that failed. It is None for a case at an exercise's limits, which may be too long.
         if tally.last is not None or len(found.case.events) <= LONGEST_TO_SHRINK:
-            is_limited, before = report.goals and found.failure.kind is Kind.STORM, checker.sent
+            # Only exercises have goals at this point. They limit the work that is spent on shrinking a message storm.
+            is_limited, sent_before = report.goals and found.failure.kind is Kind.STORM, checker.sent
             for smaller in checker.shrinking(found):
                 found = smaller
-                if is_limited and checker.sent - before > MOST_TO_SHRINK_STORM:
+                if is_limited and checker.sent - sent_before > MOST_TO_SHRINK_STORM:
                     note = PARTLY_SHRUNK
                     break
                 yield progress
-        suspect = tally.last.promise if tally.last else Promise.QUIET
-        broken, report.failure = _broken(found, suspect), failing_run(found)
+        tested_promise = tally.last.promise if tally.last else Promise.QUIET
+        broken, report.failure = _broken(found, tested_promise), failing_run(found)
     report.promises = _promises(checker, tally, broken)
     report.outcome, report.sentence = "failed", checker.explained(found).sentence() + note
     if report.goals:
@@ -287,34 +291,39 @@ def _grade(
                 f"Every promise holds, but the exercise's scenario takes {cost.sent:,} messages, "
                 f"and the budget is {allowed:,}."
             ) + COSTLY_ROUTES * task.leases
-    if (full := grading.overfull) is not None:
-        report.outcome, report.sentence, report.failure = "failed", full.sentence(), failing_run(full)
-        goal[goals.MEMORY].fails(goals.memory_exceeded(full), report.failure)
+    if (overfull := grading.overfull) is not None:
+        report.outcome, report.sentence, report.failure = "failed", overfull.sentence(), failing_run(overfull)
+        goal[goals.MEMORY].fails(goals.memory_exceeded(overfull), report.failure)
     elif task.limits.memory is not None:
         goal[goals.MEMORY].passes()
-    if task.leases and (stale := (yield from grading.stale_route(progress))):
-        report.outcome, report.sentence, report.failure = "failed", stale.failure.text, failing_run(stale)
+    # Leases have two tests. The second, which blocks renewals, runs only if everything else has passed.
+    if task.leases and (stale_route := (yield from grading.stale_route(progress))):
+        report.outcome, report.sentence, report.failure = (
+            "failed",
+            stale_route.failure.text,
+            failing_run(stale_route),
+        )
         goal[goals.LEASES].fails(report.sentence.removeprefix("A stale route does not end. "), report.failure)
     elif task.leases and report.outcome == "passed":
-        if lasting := (yield from grading.lasting_routes(progress)):
-            report.outcome, report.sentence = "failed", lasting
-            goal[goals.LEASES].fails(lasting.removeprefix("The routes are not leases. "))
+        if lease_error := (yield from grading.lasting_routes(progress)):
+            report.outcome, report.sentence = "failed", lease_error
+            goal[goals.LEASES].fails(lease_error.removeprefix("The routes are not leases. "))
         else:
             goal[goals.LEASES].passes()
 
 
 def _promises_as_goals(report: CheckReport) -> list[Goal]:
     """Return a goal for each promise that has passed or failed, with the failed promise first."""
-    found = []
+    promise_goals = []
     for result in report.promises:
         goal = Goal(name=result.promise, title=f"It delivers when {result.title}.")
         if result.state == "ok":
             goal.passes()
-            found.append(goal)
+            promise_goals.append(goal)
         elif result.state == "failed" and report.failure is not None:
             goal.fails(f"{report.sentence} {report.failure.advice}".rstrip(), report.failure)
-            found.insert(0, goal)
-    return found
+            promise_goals.insert(0, goal)
+    return promise_goals
 
 
 def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tally]:
@@ -324,6 +333,7 @@ def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tall
     with closing(runner(worker, jobs)) as results:
         for job in jobs:
             progress, result = tally.progress("cases" if isinstance(job, CaseJob) else "search"), None
+            # The runner yields None while the result of the job is not ready.
             while result is None:
                 yield progress
                 result = next(results)
@@ -338,21 +348,21 @@ def _passes(report: CheckReport, left_out: Sequence[str]) -> str:
     sentences = [f"{report.title} passes {report.cases:,} of {report.cases:,} cases."] if report.cases else []
     if not report.exhaustive:
         return sentences[0]
-    cut = [
+    cut_short_sentences = [
         f"The search of {search.title.lower()} found no failure, but it was cut short after {search.states:,} states."
         for search in report.searches
         if search.state != "complete"
     ]
     if complete := [search for search in report.searches if search.state == "complete" and search.cases]:
         bounds = "; ".join(f"{search.title.lower()} ({search.bounds})" for search in complete)
-        what = "the rest of the search" if cut else "the exhaustive search"
+        what = "the rest of the search" if cut_short_sentences else "the exhaustive search"
         sentences.append(f"{report.title} passes {what} within these bounds: {bounds}.")
     sentences += [
         f"The search of {search.title.lower()} had nothing to test."
         for search in report.searches
         if search.state == "complete" and not search.cases
     ]
-    return " ".join([*cut, *sentences, *left_out])
+    return " ".join([*cut_short_sentences, *sentences, *left_out])
 
 
 def unchecked(
@@ -394,8 +404,8 @@ def _broken(found: Counterexample, suspect: Promise) -> Promise:
     """
     model = Model(found.case)
     needs = model.needs().union(*model.changes.values())
-    ends = any(event["do"] == "unsubscribe" for event in found.case.events)
-    if suspect in needs - {Promise.QUIET} or (suspect is Promise.CHURN and ends):
+    has_unsubscription = any(event["do"] == "unsubscribe" for event in found.case.events)
+    if suspect in needs - {Promise.QUIET} or (suspect is Promise.CHURN and has_unsubscription):
         return suspect
     return next((p for p in reversed(Promise) if p in needs), Promise.QUIET)
 

@@ -57,6 +57,7 @@ class Checker:
         trees: bool = False,
     ) -> None:
         self._trees = trees
+        # `times` is given only for an exercise, so `_is_judged` means that this check is not an exercise.
         self.spec, self._is_judged = protocol(name), times is None
         if times is not None:
             self.spec = _without_judges(replace(self.spec, promises=times))
@@ -70,6 +71,7 @@ class Checker:
             and (why := why_not_corruptible(self.spec))
         ):
             raise ScenarioError("promise", Promise.CORRUPTION, f"another promise, or {DEFINE_CORRUPT}", why)
+        # Outside exercises, start from the parameter values under which the protocol makes its promises.
         params = {**(self.spec.promised_with if self._is_judged else {}), **(params or {})}
         self.protocol: dict[str, Any] = {"name": name, **({"params": params} if params else {})}
         self.stray, self.short_cases, self.excused = "", 0, False
@@ -85,6 +87,7 @@ class Checker:
             try:
                 found = self._search(number, seed)
             except ScenarioError as error:
+                # Only an invalid event is blamed on the parameters, because the checker has generated the events itself.
                 if not error.path.startswith("events"):
                     raise
                 params = self.protocol.get("params", {})
@@ -96,9 +99,9 @@ class Checker:
 
     def _search(self, number: int, seed: int) -> Counterexample | None:
         """Simulate one random case and its targeted cases, and return the first counterexample, if any."""
-        on = tree(Dice(seed, "tree", number), size_of(number)) if self._trees else None
-        case = generate(self.spec, self.promises, seed, number, on)
-        failure, owed = self.examine(case)
+        tree_network = tree(Dice(seed, "tree", number), size_of(number)) if self._trees else None
+        case = generate(self.spec, self.promises, seed, number, tree_network)
+        failure, required_deliveries = self.examine(case)
         if failure is not None:
             return Counterexample(self.protocol, case, failure)
         # The case above has validated the parameters. An exercise states its own limits.
@@ -109,6 +112,7 @@ class Checker:
             if failure := self.examine(case)[0]:
                 return Counterexample(self.protocol, case, failure)
             self.short_cases += 1
+        # Brief cases end just after their last event, so they cannot reveal missed deliveries.
         for case in brief_cases(self.spec, self.promises, seed, number, trees=self._trees):
             failure = self._glance(case, case.events[-1]["t"] + AFTERMATH_S)
             if failure and not self._is_excused(case, failure):
@@ -116,7 +120,7 @@ class Checker:
             self.short_cases += 1
         promise = self.promises[number % len(self.promises)]
         self.passed[promise] += 1
-        self.deliveries[promise] += owed
+        self.deliveries[promise] += required_deliveries
         return None
 
     def _is_excused(self, case: Case, failure: Failure) -> bool:
@@ -152,14 +156,20 @@ class Checker:
         if sought in (Kind.MISSED, Kind.MISJUDGED, Kind.TWICE):
             # An empty observation misses every delivery that can be required, so its failures list all deadlines.
             deadlines = [f.end_s for f in findings(Observed()).failures if sought in (f.kind, Kind.TWICE)]
+            # Without a required delivery the failure is impossible, unless a publisher gets its own publication twice.
             if not deadlines and not (sought is Kind.TWICE and any(p.own for p in model.publications)):
                 return None, 0
             if sought is not Kind.TWICE:  # a second copy may come at any time
                 interim = Interim(
                     max(deadlines), lambda seen: any(f.kind is sought for f in findings(seen).failures)
                 )
-        ends = [settling_since(model, promised) + promised.settle_s, *(event["t"] for event in case.events)]
-        document = case.document(self.protocol, max(max(ends) + promised.deliver_s, case.until_s))
+        # Simulate until the network has settled and the last event has happened, plus the time for a delivery.
+        end_times = [
+            settling_since(model, promised) + promised.settle_s,
+            *(event["t"] for event in case.events),
+        ]
+        document = case.document(self.protocol, max(max(end_times) + promised.deliver_s, case.until_s))
+        # An exercise with corruption also checks that every variable stays within its declared range.
         domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
         seen = play(
             document,
@@ -233,6 +243,7 @@ class Checker:
 
         # Watching the state is slow, but only then does a traceback show the rules as they are written.
         case = replace(found.case, guarded=found.failure.kind in (Kind.NOT_LOCAL, Kind.RAISES))
+        # As a shortcut, first try to drop all publications except those at the time of the failure.
         needed = [e for e in case.events if e["do"] != "publish" or e["t"] == found.failure.t]
         if not any(map(still_fails, with_only(case, needed))):
             still_fails(case)
@@ -248,8 +259,8 @@ class Checker:
     def _is_after_deadline(self, found: Counterexample) -> bool:
         """Return whether a failure other than a missed delivery shows only after the preceding publication's deadline."""
         case, failure = found.case, found.failure
-        made = (e["t"] for e in case.events if e["do"] == "publish" and e["t"] <= failure.t)
-        deadline = max(made, default=0) + self._spec_for(case).promised.deliver_s
+        publication_times = (e["t"] for e in case.events if e["do"] == "publish" and e["t"] <= failure.t)
+        deadline = max(publication_times, default=0) + self._spec_for(case).promised.deliver_s
         return failure.kind not in (Kind.MISSED, Kind.MISJUDGED) and failure.end_s > deadline
 
 

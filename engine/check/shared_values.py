@@ -41,15 +41,17 @@ class SharedValues:
             f"{code.co_name} ({PurePath(code.co_filename).name}:{code.co_firstlineno})" if code else "a rule"
         )
         modules = {x.__module__ for x in (*own_functions(spec), *own_classes(spec))}
+        # Each entry is (name, container, copy of the container).
         self._copies: list[tuple[str, Any, Any]] = []
-        ahead: deque[tuple[str, Any]] = deque([("", rule), *((c.__name__, c) for c in own_classes(spec))])
+        queue: deque[tuple[str, Any]] = deque([("", rule), *((c.__name__, c) for c in own_classes(spec))])
         methods, classes = (spec.objects.functions, spec.objects.classes) if spec.objects else ((), ())
-        ahead += [("", f) for f in methods]
+        queue += [("", f) for f in methods]
         self._files = {f.__code__.co_filename for f in methods}
+        # Each entry is (class, live view of its attributes, copy of its attributes).
         self._classes = [(c, vars(c), dict(vars(c))) for c in classes]
         seen: dict[int, Any] = {}  # it keeps the values alive, so their ids stay unique
-        while ahead:
-            name, value = ahead.popleft()
+        while queue:
+            name, value = queue.popleft()
             if id(value) not in seen:
                 seen[id(value)] = value
                 if isinstance(value, CONTAINERS):
@@ -57,7 +59,7 @@ class SharedValues:
                     self._copies.append(
                         (name, value, value.copy() if isinstance(value, _WEAK) else copy(value))
                     )
-                ahead += _parts(name, value, modules)
+                queue += _parts(name, value, modules)
 
     def undo_changes(self) -> str:
         """Restore every value that has changed. Returns the name of such a value; empty if there is none."""
@@ -65,8 +67,10 @@ class SharedValues:
         for name, value, before in self._copies:
             if value != before:
                 changed = changed or name
+                # Refill the container in place, because the plug-in's code still refers to this object.
                 value.clear()
                 (value.extend if isinstance(value, list | deque | bytearray) else value.update)(before)
+        # Reset the class attributes that were assigned or deleted, and remove those that were added.
         for cls, attributes, before in self._classes:
             for key in _assigned(attributes, before) if attributes != before else ():
                 changed = changed or f"{cls.__name__}.{key}"
@@ -94,6 +98,8 @@ class SharedValues:
             is_found = any(value != before for _, value, before in self._copies) or any(
                 _assigned(attributes, before) for _, attributes, before in self._classes
             )
+            # The callback runs before each line, so the line noted last has made the change. After a return, the
+            # caller's line continues.
             if not is_found:
                 note(frame.f_back if event == "return" else frame)
             return trace

@@ -29,6 +29,7 @@ def shrinking(case: Case, still_fails: Callable[[Case], bool], settle_s: float) 
         return _shorter_pauses(case, settle_s)
 
     before = None
+    # Apply all kinds of simplification in turn, until a whole pass changes nothing.
     while case != before:
         before = case
         for step in (_fewer_events, _fewer_nodes, _fewer_links, shorter, _tidied):
@@ -37,18 +38,21 @@ def shrinking(case: Case, still_fails: Callable[[Case], bool], settle_s: float) 
                 if repr(candidate) not in tried:
                     tried.add(repr(candidate))
                     if still_fails(candidate):
+                        # Keep the smaller case, and restart this kind of simplification from it.
                         case, candidates = candidate, step(candidate)
                     yield case
 
 
 def _fewer_events(case: Case) -> Iterator[Case]:
     """Yield versions of the case that each lack one block of events, with the largest blocks first."""
-    events, size = case.events, len(case.events)
+    events, block_size = case.events, len(case.events)
     is_long = _is_long(case)
-    while size > (len(events) // 16 if is_long else 0):
-        for k in reversed(range(0, len(events), size)):
-            yield from with_only(case, events[:k] + events[k + size :])
-        size //= 2
+    # Each attempt costs a simulation, so with very many publications, blocks stay above a sixteenth of the events.
+    while block_size > (len(events) // 16 if is_long else 0):
+        for k in reversed(range(0, len(events), block_size)):
+            yield from with_only(case, events[:k] + events[k + block_size :])
+        block_size //= 2
+    # Such a case then tries single events, but of its publications only a publication that is the last event.
     for k in reversed(range(len(events) if is_long else 0)):
         if events[k]["do"] != "publish" or k == len(events) - 1:
             yield from with_only(case, events[:k] + events[k + 1 :])
@@ -66,29 +70,41 @@ def with_only(case: Case, events: Sequence[Event]) -> Iterator[Case]:
     """
     yield replace(case, events=tuple(events))
     if any("value" in event for event in events):
-        old = {id(e): k for k, e in enumerate((e for e in case.events if e["do"] == "publish"), 1)}
-        new = {old[id(e)]: k for k, e in enumerate((e for e in events if e["do"] == "publish"), 1)}
-        moved = tuple({**e, "value": new[e["value"]]} if e.get("value") in new else e for e in events)
-        if moved != tuple(events):
-            yield replace(case, events=moved)
+        # Publications are numbered from 1 in order, so removing a publication changes the numbers of the later ones.
+        old_number_by_id = {
+            id(e): k for k, e in enumerate((e for e in case.events if e["do"] == "publish"), 1)
+        }
+        new_number_by_old = {
+            old_number_by_id[id(e)]: k for k, e in enumerate((e for e in events if e["do"] == "publish"), 1)
+        }
+        renumbered = tuple(
+            {**e, "value": new_number_by_old[e["value"]]} if e.get("value") in new_number_by_old else e
+            for e in events
+        )
+        if renumbered != tuple(events):
+            yield replace(case, events=renumbered)
 
 
 def _fewer_nodes(case: Case) -> Iterator[Case]:
     """Yield versions of the case with fewer nodes. A removed node is dropped, or merged into a neighbouring router."""
     clients = case.clients
+    # Merge all clients into their routers, and then each client alone. Later clients move up by one id.
     yield _renamed(replace(case, homes=()), dict(zip(clients, case.homes, strict=True)))
     for k, client in enumerate(clients):
         names = {client: case.homes[k], **dict(zip(clients[k + 1 :], clients[k:], strict=False))}
         yield _renamed(replace(case, homes=case.homes[:k] + case.homes[k + 1 :]), names)
+    # Merge a node that joins later into one of its neighbours, or let it exist from the start.
     for event in case.events:
         if event["do"] == "add-node":
             without = replace(case, events=tuple(e for e in case.events if e is not event))
             yield from (_renamed(without, {event["id"]: other}) for other in event["links"])
             links = tuple((other, event["id"]) for other in event["links"] if other in case.routers)
             yield replace(without, routers=(*case.routers, event["id"]), links=case.links + links)
+    # Merge the two ends of a link, in both directions.
     for link in case.links:
         for kept, gone in (link, link[::-1]):
             yield _renamed(replace(case, routers=tuple(r for r in case.routers if r != gone)), {gone: kept})
+    # Drop a router together with its links.
     for gone in case.routers:
         links = tuple(link for link in case.links if gone not in link)
         yield replace(case, routers=tuple(r for r in case.routers if r != gone), links=links)
@@ -108,15 +124,16 @@ def _shorter_pauses(case: Case, settle_s: float) -> Iterator[Case]:
     """
     events, is_long = case.events, _is_long(case)
     for k, event in enumerate(events):
+        # A very long series of publications keeps its pace.
         if is_long and k and event["do"] == events[k - 1]["do"] == "publish":
             continue
         pause = event["t"] - (events[k - 1]["t"] if k else 0)
         # A fault keeps a moment of its own, so that one can watch it.
-        least = 0 if event["do"] == "subscribe" or (k and event["do"] == events[k - 1]["do"]) else 1
-        for shorter in sorted({least, 10, settle_s, max(least, int(pause))}):
+        shortest_pause = 0 if event["do"] == "subscribe" or (k and event["do"] == events[k - 1]["do"]) else 1
+        for shorter in sorted({shortest_pause, 10, settle_s, max(shortest_pause, int(pause))}):
             if shorter < pause:
-                earlier = ({**e, "t": e["t"] - pause + shorter} for e in events[k:])
-                yield replace(case, events=(*events[:k], *earlier))
+                shifted_events = ({**e, "t": e["t"] - pause + shorter} for e in events[k:])
+                yield replace(case, events=(*events[:k], *shifted_events))
 
 
 def _tidied(case: Case) -> Iterator[Case]:

@@ -56,7 +56,7 @@ class StaleRoutes:
         ever subscribed are exempt. Raises ScenarioError if a rule fails.
         """
         exempt: dict[tuple[str, ...], list[Probe]] = {}
-        for case, probes, wrote in self._cases():
+        for case, probes, fault_description in self._cases():
             if case.routers not in exempt:
                 exempt[case.routers] = self._arriving(replace(case, events=()), probes)
             if set(probes) <= set(exempt[case.routers]):
@@ -64,25 +64,27 @@ class StaleRoutes:
             yield None
             for probe in self._arriving(case, probes):
                 if probe not in exempt[case.routers]:
-                    yield from self._simplified(case, probe, probes, wrote)
+                    yield from self._simplified(case, probe, probes, fault_description)
 
     def _cases(self) -> Iterator[tuple[Case, list[Probe], str]]:
         """Yield each case with its probes and a description of its fault. The first case of a network has all probes."""
         first, last = LINE[0], LINE[-1]
         line = on_line(self.seed)
-        ends = [Probe(a, c, b) for c in self.channels for a, b in ((first, last), (last, first))]
-        quiet = self._leaving(line, ends)
-        yield quiet, ends, ""
-        for fault, wrote in faults(line, self.protocol, self.settle_s):
-            yield replace(quiet, events=(*quiet.events, fault)), ends, wrote
+        # On a line, each end unsubscribes and the other end publishes: without a fault, and then with each corruption.
+        end_probes = [Probe(a, c, b) for c in self.channels for a, b in ((first, last), (last, first))]
+        fault_free = self._leaving(line, end_probes)
+        yield fault_free, end_probes, ""
+        for fault, description in faults(line, self.protocol, self.settle_s):
+            yield replace(fault_free, events=(*fault_free.events, fault)), end_probes, description
         # Each end leaves half of the channels, and all other subscriptions and publications continue. The parity of a
         # channel's bits selects the half, which separates channels that share an entry of a smaller table.
-        everything = requests("subscribe", 0, product(LINE, self.channels))
-        busy = traffic(LINE, self.channels, self.settle_s)
+        all_subscriptions = requests("subscribe", 0, product(LINE, self.channels))
+        steady_traffic = traffic(LINE, self.channels, self.settle_s)
         for parity in (0, 1):
-            half = [probe for k, probe in enumerate(ends) if k.bit_count() % 2 == parity]
+            half = [probe for k, probe in enumerate(end_probes) if k.bit_count() % 2 == parity]
             leave = requests("unsubscribe", self.settle_s, [(p.leaver, p.channel) for p in half])
-            yield replace(line, events=(*everything, *leave, *busy)), half, ""
+            yield replace(line, events=(*all_subscriptions, *leave, *steady_traffic)), half, ""
+        # On a star, the hub publishes to leaves that have unsubscribed, and the other way round on a second channel.
         *leaves, hub = nodes = tuple(NAMES[: self.nodes])
         if len(nodes) > len(LINE):
             outwards, inwards = self.channels[:2]
@@ -108,6 +110,7 @@ class StaleRoutes:
         caused = follow_publications(run.simulation.interpreted().sim)
         run.advance(run.scenario.duration_s, MOST_EVENTS)
         events = (event for event in case.events if event["do"] == "publish")
+        # List each (publisher, channel, node reached) of the test publications, which are made at 2 · `settle_s`.
         arrivals = {
             Probe(event["node"], event["channel"], case.routers[v])
             for event, publication in zip(events, run.simulation.delivery_log().all, strict=False)
@@ -129,21 +132,23 @@ class StaleRoutes:
             """Return the key of the events that are removed together: (not a publication, on the probe's channel, node)."""
             return event["do"] != "publish", event.get("channel") == probe.channel, event["node"]
 
+        # Drop the other test publications if the route shows without them.
         if self._arriving(case, [probe]):
             probes = [probe]
-        own = (True, True, probe.leaver)
-        alone = replace(case, events=tuple(e for e in case.events if group(e) == own))
+        # The leaver's own requests on the channel must stay. Try them alone, and then drop one other group at a time.
+        essential_group = (True, True, probe.leaver)
+        alone = replace(case, events=tuple(e for e in case.events if group(e) == essential_group))
         if probe in self._arriving(alone, probes):
             case = alone
-        for unneeded in sorted(set(map(group, case.events)) - {own}):
+        for unneeded in sorted(set(map(group, case.events)) - {essential_group}):
             smaller = replace(case, events=tuple(e for e in case.events if group(e) != unneeded))
             if probe in self._arriving(smaller, probes):
                 case = smaller
             yield None
         text = self._explained(case, probe, wrote)
         case, t = self._probed(case, probes), 2 * self.settle_s
-        made = [(e["t"], e["node"], e["channel"]) for e in case.events if e["do"] == "publish"]
-        number = made.index((t, probe.publisher, probe.channel)) + 1
+        publications = [(e["t"], e["node"], e["channel"]) for e in case.events if e["do"] == "publish"]
+        number = publications.index((t, probe.publisher, probe.channel)) + 1
         failure = Failure(Kind.STALE, text, t, t + self.deliver_s, probe.leaver, number)
         yield Counterexample(self.protocol, case, failure)
 

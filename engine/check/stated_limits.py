@@ -67,22 +67,24 @@ class Limits:
         """
         begin = 2 * spec.promised.settle_s  # a settling time that suits the random cases must not fail here
         small = _small(seed, trees=trees)
-        three = small.routers
+        small_routers = small.routers
         has_bursts = Promise.BURST in promises
         if self.has_long_routes:
             yield from long_routes(seed, spec.promised.settle_s, trees=trees)
         if self.line is not None:
+            # The largest networks are a line whose ends publish to each other, and a star in which all nodes subscribe.
             nodes = tuple(NAMES[: self.line])
             line, ends = Case(seed, nodes, tuple(pairwise(nodes))), (nodes[0], nodes[-1])
             yield replace(line, events=_events(ends, ends, begin, 1))
             yield Case(seed, nodes, star(nodes), events=crowded(nodes, channels, begin))
-            if len(nodes) > len(three):
+            if len(nodes) > len(small_routers):
                 # On a virtual ring, a copy can pass nearly all positions at the hub, and still need one more hop.
                 with_tail = ((nodes[0], nodes[1]), *star(nodes[1:]))
                 yield Case(seed, nodes, with_tail, events=_events(nodes[:1], nodes, begin, GAP_S))
         if self.hop_s is not None:
-            publishers = three[:1] * (LARGEST_BURST if has_bursts else 1)
-            yield self._slow(spec, replace(small, events=_events(three, publishers, begin, 0)))
+            # The slowest links are tested on three nodes and on the line, with a burst if the exercise includes bursts.
+            publishers = small_routers[:1] * (LARGEST_BURST if has_bursts else 1)
+            yield self._slow(spec, replace(small, events=_events(small_routers, publishers, begin, 0)))
             if self.line is not None:
                 publishers = (nodes * LARGEST_BURST)[:LARGEST_BURST] if has_bursts else ends
                 yield self._slow(spec, replace(line, events=_events(nodes, publishers, begin, 0)))
@@ -105,16 +107,21 @@ class Limits:
         """Return the case with the slowest allowed links, and with more time to settle and to deliver."""
         if self.hop_s is None:
             return case
-        across_s = 2 * len(case.routers) * self.hop_s
-        later_s = HANDSHAKE_HOPS * self.hop_s + across_s
-        events = tuple({**e, "t": e["t"] + later_s} if e["do"] == "publish" else e for e in case.events)
-        return replace(case, events=events, delay_s=self.hop_s, deliver_s=spec.promised.deliver_s + across_s)
+        # Allow two hops per router for a message to cross the network. Publications also wait for the handshakes.
+        crossing_s = 2 * len(case.routers) * self.hop_s
+        postponement_s = HANDSHAKE_HOPS * self.hop_s + crossing_s
+        events = tuple(
+            {**e, "t": e["t"] + postponement_s} if e["do"] == "publish" else e for e in case.events
+        )
+        return replace(
+            case, events=events, delay_s=self.hop_s, deliver_s=spec.promised.deliver_s + crossing_s
+        )
 
 
 def channel_names(spec: ProtocolSpec, params: Mapping[str, Any]) -> Sequence[str]:
     """Return a name for each channel that the protocol's parameters allow, but at most eight."""
-    rooms = (params.get(p.name, p.default) for p in spec.all_params() if p.role is Role.CHANNELS)
-    return CHANNEL_NAMES[: int(next(rooms, len(CHANNELS)))]
+    channel_counts = (params.get(p.name, p.default) for p in spec.all_params() if p.role is Role.CHANNELS)
+    return CHANNEL_NAMES[: int(next(channel_counts, len(CHANNELS)))]
 
 
 def star(nodes: Sequence[str]) -> tuple[Link, ...]:

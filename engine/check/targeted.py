@@ -37,6 +37,7 @@ def brief_cases(
     faults = [promise for promise in promises if promise not in NO_FAULTS]
     if not faults or "publish" not in spec.services:
         return
+    # If corruption is promised, there are two cases. The first always corrupts, and the second two times in three.
     for k in range(2 if Promise.CORRUPTION in faults else 1):
         dice = Dice(seed, "brief", 2 * number + k)
         corrupts = Promise.CORRUPTION in faults and (k == 0 or number % 3 > 0)
@@ -44,8 +45,8 @@ def brief_cases(
         n, clients = min(size_of(number) + 4, 10), fault is Promise.CLIENT_MOVES or dice.chance(0.1)
         start = tree(dice, n) if trees else network(dice, n, cycles=True, clients=clients)
         if corrupts and not trees:  # where nodes have many neighbours, wrong routes can form cycles
-            more = (pair for pair in combinations(start.routers, 2) if dice.chance(0.25))
-            start = replace(start, links=tuple(sorted({*start.links, *more})))
+            extra_links = (pair for pair in combinations(start.routers, 2) if dice.chance(0.25))
+            start = replace(start, links=tuple(sorted({*start.links, *extra_links})))
         story = _Targeted(dice, spec, start, may_divide=Promise.PARTITION in promises)
         earlier = 2 * number + k - (number + 2) // 3  # the brief cases that have corrupted so far
         yield story.publish_after_faults(fault, earlier, may_fail=Promise.NODE_FAILS in faults)
@@ -74,6 +75,7 @@ def settled_cases(  # noqa: C901
         start = tree(dice, n) if trees else network(dice, n, cycles=cycles, clients=clients)
         return _Targeted(dice, spec, start, may_divide=False)
 
+    # A case with a single fault uses only promises that the random cases have reached. It is rarer if settling is slow.
     faults = [
         promise for promise in promises[: number + 1] if promise not in (*NO_FAULTS, Promise.CORRUPTION)
     ]
@@ -83,10 +85,12 @@ def settled_cases(  # noqa: C901
         yield begin(n, clients=fault is Promise.CLIENT_MOVES or dice.chance(0.2), fault=fault).single_fault(
             fault
         )
-    turn = number - promises.index(Promise.CORRUPTION) if Promise.CORRUPTION in promises else -1
-    if turn >= 0 and turn % 4 == 0:
+    # From the first random case with corruption on, every fourth case is accompanied by a plausible corruption.
+    corruption_turn = number - promises.index(Promise.CORRUPTION) if Promise.CORRUPTION in promises else -1
+    if corruption_turn >= 0 and corruption_turn % 4 == 0:
         story = begin(dice.between(2, min(size_of(number), 4)), clients=dice.chance(0.2))
-        yield story.corrupt_plausibly(numbers=turn % 12 == 0)
+        yield story.corrupt_plausibly(numbers=corruption_turn % 12 == 0)
+    # The next three kinds occur once in each series of `ROUND` cases.
     if "publish" in spec.services and number % ROUND == 6:
         yield begin(3, clients=False).overflow()
     if "publish" in spec.services and number % ROUND == 7 and len(channels) > len(CHANNELS):
@@ -95,17 +99,18 @@ def settled_cases(  # noqa: C901
         yield on_line(seed, _redundant_requests(spec.promised.settle_s))
     if spec.promised.single_leaver and "unsubscribe" in spec.services and number % 8 == 3:
         yield begin(min(size_of(number), 6), clients=False).leave()
+    # The remaining cases test protocols that store publications for disconnected subscribers.
     if not spec.promised.stores:
         return
-    can_divide = {Promise.PARTITION, Promise.MERGE} <= set(promises)
-    can_leave = Promise.CLIENT_MOVES in promises and not (spec.has_far_messages or trees)
-    if number % 2 == 0 and can_divide and not (can_leave and number % 6 == 0):
+    can_partition = {Promise.PARTITION, Promise.MERGE} <= set(promises)
+    client_can_leave = Promise.CLIENT_MOVES in promises and not (spec.has_far_messages or trees)
+    if number % 2 == 0 and can_partition and not (client_can_leave and number % 6 == 0):
         yield begin(dice.between(2, min(size_of(number), 6)), clients=dice.chance(0.3)).outage()
-    elif number % 2 == 0 and can_leave:
+    elif number % 2 == 0 and client_can_leave:
         yield begin(dice.between(2, min(size_of(number), 5)), clients=True).outage(of_client=True)
-    meanwhile = [p for p in (Promise.LINK_FAILS, Promise.MERGE) if p in promises]
-    if can_leave and meanwhile and number % 2 == 1:
-        yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(meanwhile)
+    faults_during_absence = [p for p in (Promise.LINK_FAILS, Promise.MERGE) if p in promises]
+    if client_can_leave and faults_during_absence and number % 2 == 1:
+        yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(faults_during_absence)
 
 
 def _redundant_requests(settle_s: float) -> list[Event]:
@@ -141,6 +146,7 @@ class _Targeted(Story):
         if dice.chance(0.5):
             self._subscribe_all()
         self.t = 13
+        # A protocol written as a class declares no variables, so its own method `corrupt` is called instead.
         if fault is Promise.CORRUPTION and self.spec.objects is not None:
             for _ in range(4):
                 self._corrupt_objects()
@@ -150,9 +156,10 @@ class _Targeted(Story):
             self._publish_at_once()
             self.publish(16, gap_s=0.5)  # the nodes notice the fault, and disagree for a while
             return self._case()
-        top = [layer.name for layer in self.spec.layers[-2:]]
-        upper = [variable for variable in variables if variable[0] in top] or variables
-        layer, field = upper[turn % len(upper)]
+        # Corrupt the selected variable three times at all nodes ("*"). `variables` has (layer name, field) pairs.
+        top_layers = [layer.name for layer in self.spec.layers[-2:]]
+        top_variables = [variable for variable in variables if variable[0] in top_layers] or variables
+        layer, field = top_variables[turn % len(top_variables)]
         for _ in range(3):
             self.add("corrupt", node="*", layer=layer, field=field.name)
             self._publish_at_once()
@@ -162,6 +169,7 @@ class _Targeted(Story):
             self.add("fail-node", node=self.victim(self.model.routers))
             self.publish(4, gap_s=0)
             self.t += 1 / 128
+        # Then set one layer to uniform values, corrupt one random variable, and finally corrupt whole layers.
         self._corrupt_uniformly(dice.one(variables)[0])
         self.request("subscribe", self.users(), self.filters[-1])
         self._publish_at_once()
@@ -171,7 +179,7 @@ class _Targeted(Story):
         else:
             self._corrupt_variable(layer, field)
         self._publish_at_once()
-        self.add("corrupt", node="*", layer=dice.one([*top, "*"]))
+        self.add("corrupt", node="*", layer=dice.one([*top_layers, "*"]))
         self._publish_at_once()
         return self._case()
 
@@ -200,8 +208,8 @@ class _Targeted(Story):
     def _flap(self) -> None:
         """Fail and restore one link three times, and let nodes publish regularly from now on."""
         links, routers = self.model.links, self.model.routers
-        spare = [x for x in links if is_connected(routers, set(links) - {x})]
-        link, self.is_busy = list(self.dice.one(spare or links)), True
+        redundant_links = [x for x in links if is_connected(routers, set(links) - {x})]
+        link, self.is_busy = list(self.dice.one(redundant_links or links)), True
         for do in ("fail-link", "restore-link") * 3:
             self.wait(5)
             self.add(do, link=link)
@@ -224,13 +232,14 @@ class _Targeted(Story):
         elif numbers and variables:
             if dice.chance(0.3):
                 self.add("corrupt", node="*", layer="*")
-            stamp = self.t + dice.one((0, 900))
+            # With a current or future time stamp, the next publication looks as if it had just been seen.
+            timestamp = self.t + dice.one((0, 900))
             for layer, field in variables:
                 if isinstance(field.kind, Seconds):
-                    self.add("corrupt", node="*", layer=layer, field=field.name, value=stamp)
+                    self.add("corrupt", node="*", layer=layer, field=field.name, value=timestamp)
                 elif isinstance(field.kind.hi, int) and field.kind.lo <= 1 and field.kind.hi >= WIDE:
-                    following = len(self.model.publications) + 1
-                    self.add("corrupt", node="*", layer=layer, field=field.name, value=following)
+                    next_number = len(self.model.publications) + 1
+                    self.add("corrupt", node="*", layer=layer, field=field.name, value=next_number)
         else:
             for variable in dice.shuffled(variables)[: dice.between(1, 4)]:
                 self._corrupt_variable(*variable)
@@ -241,6 +250,7 @@ class _Targeted(Story):
     def overflow(self) -> Case:
         """Return a case that publishes more than the protocol's largest table holds, at a rate that is not a burst."""
         axes = [axis for _, field in self._variables() for axis in field.axes]
+        # The size of a table's axis is a number or the name of a parameter.
         sizes = [int(axis) if axis.isdigit() else self.defaults.get(axis, 0) for axis in axes]
         self._subscribe_all()
         self.t += self.spec.promised.settle_s
@@ -250,6 +260,7 @@ class _Targeted(Story):
     def leave(self) -> Case:
         """Return a case in which one subscriber leaves a settled network, and nodes publish while its routes expire."""
         self._subscribe_all()
+        # Up to half of the nodes unsubscribe before the network settles, which varies the set of subscribers.
         for node in self.dice.shuffled(self.users())[: self.dice.below(len(self.users()) // 2 + 1)]:
             self.request("unsubscribe", [node], self.filters[0])
         self.t += self.spec.promised.settle_s
@@ -273,6 +284,7 @@ class _Targeted(Story):
         self.t += 0.25
         count = min(dice.one((6, 16, MOST_STORED)), self.spec.promised.stores)
         self.publish(count, gap_s=dice.one((0.25, 1, 1.5)))
+        # A client sometimes returns at another router. `links[0][1]` is the router that it has left.
         if of_client and dice.chance(0.6):
             self.add("attach", node=client, to=dice.one([r for r in model.routers if r != links[0][1]]))
         else:
@@ -316,6 +328,7 @@ class _Targeted(Story):
         """
         if self.spec.objects is not None:
             return []
+        # Optional variables are left out: `kind.needs` is CROWDED, or names a parameter that is 0 by default.
         declared = [(layer.name, field) for layer in self.spec.layers for field in fields(layer.state)]
         return [
             (layer, f)
@@ -335,6 +348,7 @@ class _Targeted(Story):
         """Set each integer variable of a layer to 0 or 1 at all nodes. Neighbours then often agree on something wrong."""
         for name, field in self._variables():
             if name == layer and type(field.kind) is Kind:
+                # The upper bound may depend on the network, so take the bound of the smallest network: 2 nodes, 1 channel.
                 value = min(self.dice.below(2), field.kind.top(Env(2, NONE, 1)))
                 if value >= field.kind.lo:
                     self.add("corrupt", node="*", layer=layer, field=field.name, value=value)
@@ -349,9 +363,22 @@ class _Targeted(Story):
         elif isinstance(kind, Seconds):
             values = [0, self.t, self.t + 5, kind.latest]
         else:
-            top, following = kind.top(Env(len(model.routers), NONE, 2)), len(model.publications) + 1
-            near = (kind.lo, 0, 1, 2, dice.below(2 * len(model.routers)), following, top - 1, top)
-            values = [value for value in near if kind.lo <= value <= top]
+            highest, next_publication = (
+                kind.top(Env(len(model.routers), NONE, 2)),
+                len(model.publications) + 1,
+            )
+            candidates = (
+                kind.lo,
+                0,
+                1,
+                2,
+                dice.below(2 * len(model.routers)),
+                next_publication,
+                highest - 1,
+                highest,
+            )
+            values = [value for value in candidates if kind.lo <= value <= highest]
+        # "*" corrupts all nodes. A neighbour slot stays at one node, because its range depends on that node's degree.
         if not isinstance(kind, Slot) and dice.chance(0.5):
             node = "*"
         self.add("corrupt", node=node, layer=layer, field=field.name, value=dice.one(values))

@@ -67,6 +67,7 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
     expect = expectation_of(scenario)
     if expect is None:
         return None
+    # `play` does not return its run, so the callback `look` stores it in this list.
     runs: list[Run] = []
     watch = MemoryWatch(expect.at_most) if expect.what == "memory" and expect.at_most is not None else None
 
@@ -81,30 +82,34 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
     seen = play(
         document, guarded=expect.what == "locality", on_second=look, check_time=check_time, as_shown=True
     )
-    found = _outcome(expect, runs[0], seen, check_time)
-    if not found.fails and watch is not None:
+    outcome = _outcome(expect, runs[0], seen, check_time)
+    if not outcome.fails and watch is not None:
         watch.count()
-        if (full := watch.failure) is not None:
-            found = Verdict(True, full.t, full.node, found.should, f"A{full.text[1:]}.")
-    if found.fails and runs[0].broken_assumption():
-        return replace(found, happened=f"{found.happened} {OUTSIDE_FIFO}")
-    return found
+        if (memory_failure := watch.failure) is not None:
+            # The failure's text begins with "at", which is capitalised to make a sentence.
+            outcome = Verdict(
+                True, memory_failure.t, memory_failure.node, outcome.should, f"A{memory_failure.text[1:]}."
+            )
+    if outcome.fails and runs[0].broken_assumption():
+        return replace(outcome, happened=f"{outcome.happened} {OUTSIDE_FIFO}")
+    return outcome
 
 
 def _outcome(expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]) -> Verdict:
     """Compare a finished run with `expect`, and return the error that ended it, its earliest failure, or a pass."""
     if (failure := seen.failure) is not None:
+        # Show the moment just before the error. Its text begins with "at", which is capitalised to make a sentence.
         t = max(0.0, failure.t - BEFORE_S)
         return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")
     _check_names(expect, run)
-    found = []
+    verdicts = []
     for one in _verdicts(expect, run, seen, check_time):
         check_time()
-        found.append(one)
-    failed = min((one for one in found if one.fails), key=lambda one: one.t, default=None)
+        verdicts.append(one)
+    failed = min((one for one in verdicts if one.fails), key=lambda one: one.t, default=None)
     if failed is not None:
         return failed
-    passed = found[0] if len(found) == 1 else Verdict(False, 0.0, None, _in_general(expect), "")
+    passed = verdicts[0] if len(verdicts) == 1 else Verdict(False, 0.0, None, _in_general(expect), "")
     return replace(passed, t=expect.by_s, happened="This code does not fail here.")
 
 
@@ -112,6 +117,7 @@ def _check_names(expect: Expectation, run: Run) -> None:
     """Raise ScenarioError if the expectation names a node or a publication that does not exist."""
     if expect.node is not None and expect.node not in run.network.ids:
         raise ScenarioError("expect.node", expect.node, "the id of a node", "there is no such node")
+    # An expectation about deliveries needs at least one publication, even if it names none.
     least = 1 if expect.what in ("delivery", "judged-delivery") else 0
     if (expect.publication or least) > len(run.publications):
         allowed = f"the number of a publication that is made by {expect.by_s:g} s"
@@ -149,16 +155,19 @@ def _verdicts(  # noqa: C901
         arrivals: defaultdict[tuple[str, int], list[Delivery]] = defaultdict(list)
         for delivery in seen.deliveries:
             arrivals[delivery.node, delivery.publication].append(delivery)
-        wrong_s = max((t for t, wrong in seen.verdicts if wrong), default=-inf)
+        last_wrong_s = max((t for t, wrong in seen.verdicts if wrong), default=-inf)
+        # If the expectation names no publication or no node, it applies to all publications or all their subscribers.
         for p in run.publications:
             if expect.publication in (None, p.number):
                 nodes = [expect.node] if expect.node else [run.network.ids[v] for v in sorted(p.expected)]
                 for node in nodes:
-                    got = arrivals[node, p.number]
-                    if got and got[0] in seen.altered:
-                        yield _altered(run, p, got[0])
+                    node_deliveries = arrivals[node, p.number]
+                    if node_deliveries and node_deliveries[0] in seen.altered:
+                        yield _altered(run, p, node_deliveries[0])
                     else:
-                        yield _delivery(expect, run, p, node, [delivery.t for delivery in got], wrong_s)
+                        yield _delivery(
+                            expect, run, p, node, [delivery.t for delivery in node_deliveries], last_wrong_s
+                        )
 
 
 def _delivery(
@@ -177,6 +186,7 @@ def _delivery(
     happened = f"Node {name} has not delivered it to its application by {expect.by_s:g} s"
     if expect.what == "delivery":
         return Verdict(not times, expect.by_s, node, should, f"{happened}.")
+    # For "judged-delivery", a miss counts only if no layer was wrong from `CALM_S` before the publication on.
     is_judged = run.protocol.layers[-1].judge is not None
     is_correct = is_judged and wrong_s < p.t - CALM_S
     happened += ", although the judges call every layer correct."
@@ -199,6 +209,7 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
         if expect.node not in (None, node):
             continue
         name = _name(run, node)
+        # No publication with this number had been made at the time of the delivery.
         if not 1 <= number <= len(run.publications) or run.publications[number - 1].t > t:
             if expect.publication is None:
                 should = f"Node {name} should deliver only what has been published."
@@ -207,8 +218,9 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
                 )
             continue
         p = run.publications[number - 1]
-        is_stranger = run.network.index(node) not in {p.node, *p.expected, *p.out_of_reach}
-        if expect.publication == number or (expect.node is None and is_stranger):
+        is_unsubscribed = run.network.index(node) not in {p.node, *p.expected, *p.out_of_reach}
+        # The delivery fails if the expectation forbids this publication, or names no node and this node has not subscribed.
+        if expect.publication == number or (expect.node is None and is_unsubscribed):
             should = f"Node {name} has no subscription, so it should not deliver {_named(run, p)}."
             yield Verdict(True, t, node, should, f"Node {name} delivers it at {t:.2f} s.")
         elif delivery in seen.altered and expect.publication is None:
@@ -218,8 +230,10 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
 def _stale(expect: Expectation, run: Run) -> Iterator[Verdict]:
     """Yield a failing verdict for each publication that was sent to a node to which no route should lead."""
     for p in run.publications:
+        # `p.hops` has the nodes that the publication has reached.
         for v in p.hops if expect.publication in (None, p.number) else ():
             node, name = run.network.ids[v], run.network.names[v]
+            # The expectation names the forbidden node. Otherwise, a publication without subscribers must reach nobody.
             if v != p.node and (expect.node == node or (expect.node is None and not p.expected)):
                 should = f"No route should lead to node {name} any more, so it should not be sent {_named(run, p)}."
                 yield Verdict(True, expect.by_s, node, should, f"The publication still reaches node {name}.")
@@ -235,6 +249,7 @@ def _costly(expect: Expectation, run: Run, check_time: Callable[[], None]) -> It
 
 def _wrong_layers(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
     """Yield a failing verdict for the lowest layer that is wrong at the end of the run, if any."""
+    # The loop runs at most once: for the first wrong layer in the last sample.
     for layer in [name for _, wrong in seen.verdicts[-1:] for name in wrong][:1]:
         title = next(x.title for x in run.protocol.layers if x.name == layer)
         node = next(

@@ -33,6 +33,7 @@ class Truth:
     """The ground truth (`engine.layers.truth.Truth`) in the form that the judges of version 1.0.0 expect."""
 
     def __init__(self, now: Any) -> None:
+        """Convert the current ground truth `now`, whose tables are padded arrays, into the lists of version 1.0.0."""
         self.up, self.part, self.dist, self.length, self.below = (
             now.up,
             now.part,
@@ -41,9 +42,11 @@ class Truth:
             now.below,
         )
         self.parent, self.parts = list(now.parent), parts(now)
+        # In the old form, a node without a root is its own root.
         self.root = [v if top == NONE else top for v, top in enumerate(now.root)]
         self.children = [sorted(w for w in row if now.parent[w] == v) for v, row in enumerate(now.peer)]
         self.pos = [row[:size] for row, size in zip(now.pos, now.size, strict=True)]
+        # For each connected component, list the node that owns each position of its virtual ring.
         self.owner = [
             now.owner[now.ring[top] : now.ring[top] + max(1, now.length[top])] for top, *_ in self.parts
         ]
@@ -70,20 +73,22 @@ def _named(names: str, args: Sequence[Any], given: Arguments) -> Arguments:
 
 def _is_old_param(args: Sequence[Any], given: Arguments) -> bool:
     """Return whether these arguments of `Param` have the form of version 1.0.0, which included the kind."""
-    # Today a choice may have the default "node", and then a number follows the help.
-    has_one_more = (
+    # The old order is (name, kind, default, title, help), so it has five leading arguments instead of four.
+    # The second argument alone does not decide: a choice may have the default "node", and a number then follows the help.
+    has_extra_argument = (
         isinstance(args[4], str)
         if len(args) > 4
         else len(args) + len(given.keys() & {"default", "title", "help"}) == 5
     )
-    return "kind" in given or (has_one_more and args[1] in KINDS)
+    return "kind" in given or (has_extra_argument and args[1] in KINDS)
 
 
 def _param(*args: Any, **given: Any) -> Arguments:
     """Convert the version 1.0.0 arguments of `Param`."""
     named = _named("name kind default title help lo hi unit choices symbol", args, given)
-    number = {"int": int, "float": float}.get(named.pop("kind"))
-    default = named["default"] if number is None else number(named["default"])
+    # The current `Param` infers its kind from the type of its default.
+    number_type = {"int": int, "float": float}.get(named.pop("kind"))
+    default = named["default"] if number_type is None else number_type(named["default"])
     return {**named, "default": default, "role": ROLES.get(named["name"])}
 
 
@@ -115,15 +120,19 @@ def _spec(*args: Any, **given: Any) -> Arguments:
     order = "name title summary source state layers messages params overlays stabilises compiled"
     named = _named(f"{order} subscribe unsubscribe publish check", args, given)
     del named["state"]
-    services = {named.pop(do, None): do for do in ("subscribe", "unsubscribe", "publish")}
+    # The arguments `subscribe`, `unsubscribe` and `publish` name message types, which become the protocol's requests.
+    service_by_type = {named.pop(do, None): do for do in ("subscribe", "unsubscribe", "publish")}
     messages, overlays, layers = named.pop("messages"), named.pop("overlays"), named["layers"]
-    named["requests"] = tuple(replace(m, name=services[m.type]) for m in messages if m.type in services)
-    declared = {*services, *(m.type for layer in layers for m in layer.messages)}
-    new = [m for m in messages if m.type not in declared]
+    named["requests"] = tuple(
+        replace(m, name=service_by_type[m.type]) for m in messages if m.type in service_by_type
+    )
+    # Each other message that no layer declares moves into the layers that have a handler for it.
+    assigned_types = {*service_by_type, *(m.type for layer in layers for m in layer.messages)}
+    unassigned_messages = [m for m in messages if m.type not in assigned_types]
     named["layers"] = tuple(
         replace(
             layer,
-            messages=(*layer.messages, *(m for m in new if m.type in layer.on)),
+            messages=(*layer.messages, *(m for m in unassigned_messages if m.type in layer.on)),
             overlays=_overlays_of(layer, overlays),
             judge=layer.judge or _known_judge(layer, layers),
         )
@@ -144,9 +153,13 @@ def _overlays_of(layer: Layer, overlays: Mapping[str, Mapping[str, str]]) -> dic
 
 def _known_judge(layer: Layer, stack: Sequence[Layer]) -> Any:
     """Return the judge that version 1.0.0 applied to this layer implicitly (see KNOWN_TABLES), or None."""
-    has, keys = {f.name for f in fields(layer.state)}, {other.key for other in stack}
-    for below, needs, judge in KNOWN_TABLES:
-        if layer.name == layer.key == "pubsub" and below in keys and needs <= has:
+    field_names, layer_keys = {f.name for f in fields(layer.state)}, {other.key for other in stack}
+    for lower_layer, required_fields, judge in KNOWN_TABLES:
+        if (
+            layer.name == layer.key == "pubsub"
+            and lower_layer in layer_keys
+            and required_fields <= field_names
+        ):
             return resolve_name(judge)
     return None
 

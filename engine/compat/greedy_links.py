@@ -15,6 +15,8 @@ def narrow(st: HoodState, v: int, most: int) -> tuple[int, int]:
         if wanted > most:
             want[j], in_use[j] = 0, 0
         used += in_use[j]
+        # The hello lists each trusted neighbour that has been heard. An entry packs the neighbour's number and,
+        # in the lowest bit, whether v wants the link.
         if last[j] > NEVER and trusts(st, v, j):
             said[size] = 2 * peer[j] + want[j]
             size += 1

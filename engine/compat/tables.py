@@ -20,8 +20,10 @@ class Evidence(NamedTuple):
 
 def weigh(content: Content) -> Evidence:
     """Return the table formats that fit a file's content, and the error that explains any ambiguity."""
+    # XML and JSON are not tables.
     if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
         return Evidence()
+    # A reading is one interpretation of the file. `names` are the formats that fit; `candidates` have any reading.
     readings = [r for r in readings_of(content) if r.format in ("", *(form.name for form in TABLES))]
     names = tuple(dict.fromkeys(r.format for r in readings if r.fit >= Fit.BY_VALUES))
     candidates = list(dict.fromkeys(r.format for r in readings if r.format))

@@ -37,8 +37,8 @@ def jobs(name: str, task: Task, *, nodes: int | None = None, short: bool = False
 
     nodes: the size up to which all networks are tried. short: only the few schedules of the default check.
     """
-    most = DEFAULT_NODES if nodes is None else nodes
-    if not 2 <= most <= MOST_NODES:
+    max_nodes = DEFAULT_NODES if nodes is None else nodes
+    if not 2 <= max_nodes <= MOST_NODES:
         raise ScenarioError(
             "nodes", nodes, f"2 to {MOST_NODES}", "outside the range of the exhaustive search"
         )
@@ -46,7 +46,7 @@ def jobs(name: str, task: Task, *, nodes: int | None = None, short: bool = False
         return []
     setting, planned = Setting(name, task), []
     for family, module in _FAMILIES.items():
-        if parts := module.plan(setting, most, short=short):
+        if parts := module.plan(setting, max_nodes, short=short):
             scope = module.describe(setting, parts)
             planned += [Job(name, task, family, part.nodes, part.promise, part.plan, scope) for part in parts]
     return sorted(planned, key=lambda job: job.nodes)
@@ -73,6 +73,7 @@ def run(job: Job) -> Generator[None, None, Result]:
     except Stop:
         return referee.result
     except ScenarioError as error:
+        # Only an invalid event is blamed on the parameters, because the search has generated the events itself.
         if not error.path.startswith("events"):
             raise
         raise unusable(dict(job.task.params), "the exhaustive search cannot run", error) from error
@@ -83,13 +84,14 @@ def summarise(planned: Sequence[Job], results: Sequence[Result | None]) -> list[
     """Return the coverage of each search. `results[k]` belongs to `planned[k]`; it is None or absent if not run."""
     pairs = list(zip_longest(planned, results[: len(planned)]))
     families = ([pair for pair in pairs if pair[0].family == family] for family in _FAMILIES)
+    # Unzip the (job, result) pairs of each search into its jobs and its results.
     return [_coverage(*zip(*family, strict=True)) for family in families if family]
 
 
 def _coverage(planned: Sequence[Job], results: Sequence[Result | None]) -> Coverage:
     """Sum the results of one search's jobs, and decide whether the search is complete, failed, cut short or unfinished."""
     done, scope = [result for result in results if result is not None], planned[0].scope
-    entry = Coverage(
+    coverage = Coverage(
         family=planned[0].family,
         title=scope.title,
         state="complete",
@@ -101,18 +103,26 @@ def _coverage(planned: Sequence[Job], results: Sequence[Result | None]) -> Cover
         fixed=scope.fixed,
     )
     if any(result.found for result in done):
-        return replace(entry, state="failed", note="The search stopped at a counterexample.")
-    if doubts := [result.unconfirmed for result in done if result.unconfirmed]:
-        return replace(entry, state="unconfirmed", note=doubts[0])
+        return replace(coverage, state="failed", note="The search stopped at a counterexample.")
+    if unconfirmed := [result.unconfirmed for result in done if result.unconfirmed]:
+        return replace(coverage, state="unconfirmed", note=unconfirmed[0])
     if len(done) < len(planned):
         return replace(
-            entry, state="not finished", note=f"{len(done):,} of its {len(planned):,} parts were run."
+            coverage, state="not finished", note=f"{len(done):,} of its {len(planned):,} parts were run."
         )
-    if cut := [job.nodes for job, result in zip(planned, done, strict=True) if result.cut_short]:
-        sizes = f"{min(cut)} to {max(cut)}" if min(cut) < max(cut) else cut[0]
+    if cut_short_sizes := [job.nodes for job, result in zip(planned, done, strict=True) if result.cut_short]:
+        sizes = (
+            f"{min(cut_short_sizes)} to {max(cut_short_sizes)}"
+            if min(cut_short_sizes) < max(cut_short_sizes)
+            else cut_short_sizes[0]
+        )
         note = (
-            f"{len(cut):,} of its {len(planned):,} parts reached a limit, so some schedules were not tried. "
+            f"{len(cut_short_sizes):,} of its {len(planned):,} parts reached a limit, so some schedules were not tried. "
             f"This happened on networks of {sizes} nodes."
         )
-        return replace(entry, state="cut short", note=note)
-    return entry if entry.cases else replace(entry, note="There was nothing to test within these bounds.")
+        return replace(coverage, state="cut short", note=note)
+    return (
+        coverage
+        if coverage.cases
+        else replace(coverage, note="There was nothing to test within these bounds.")
+    )

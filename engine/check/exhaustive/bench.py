@@ -55,6 +55,7 @@ class Saved(NamedTuple):
 
     def key(self) -> Hashable:
         """Return a key that is equal for states that behave alike. It omits sequence numbers, which only order events."""
+        # An event is (time, sequence number, ...). `drawn` holds the positions of the random streams.
         events = tuple(tuple((t, *rest) for t, _, *rest in part) for part in (self.queue, self.frames))
         return self.now, self.columns, events, self.drawn, self.subscriptions
 
@@ -103,6 +104,7 @@ class Bench:
     def __init__(
         self, setting: Setting, case: Case, filters: Sequence[Event], contents: Sequence[Event]
     ) -> None:
+        """Create an untraced run of the case, and find the state variables that `save` and `restore` must copy."""
         self.setting, self.ids = setting, case.nodes
         document = case.document(setting.checker.protocol, DURATION_S)
         self._run = Run(load_scenario(document), trace="none", drawn=False, judged=False)
@@ -112,9 +114,12 @@ class Bench:
         self._filters = [topics.filter(wanted) for wanted in filters] if setting.publishes else []
         self._contents = [topics.event(content) for content in contents] if setting.publishes else []
         sim.observing, sim.traced = False, [False] * len(sim.traced)
+        # `spec.objects` is set for a protocol written as a class, and `spec.origin` for any plug-in.
+        # Each replacement of `net` records the deliveries in `sim.trace`.
         self._objects, self._counting = spec.objects, None if spec.objects is None else _Counting(sim)
         sim.net = self._counting or (_Listening(sim) if spec.origin is None else _CheckedListening(sim))
         self._guard = None if spec.origin is None else Guard(sim)
+        # A column is one variable of all nodes. The column of node objects is kept apart, since it is saved as text.
         columns = storage.plain(sim.st)
         self._nodes = [] if self._objects is None else columns.pop(f"{spec.layers[-1].key}.node")
         # States that differ only in the protocol's own metrics have the same future, so the metrics are not saved.
@@ -122,6 +127,7 @@ class Bench:
         self.columns = [column for name, column in columns.items() if name not in metrics]
         self.round_s, self.hop_s = self._run.round_s, sim.delay_s
         self.timer_names = timer_names(spec)
+        # These are the message types that carry a publication.
         self._carriers = [k for k, m in enumerate(spec.messages) if "publication" in m.type.__annotations__]
         self._budget = most_events(sim.n)
 
@@ -134,15 +140,18 @@ class Bench:
         fully: wait for the whole settling time, even if every layer is legitimate before that.
         """
         run, settle_s = self._run, self.setting.promised.settle_s
+        # Only the judges, which compare each layer with the ground truth, can end the wait before `settle_s`.
         earliest = settle_s if fully or not self.setting.spec.judged else min(settle_s, WARM_UP_S)
         while run.now < earliest or (run.now < settle_s and not self.is_correct()):
             self._guarded(run.advance, run.now + 1, self._budget)
+        # Allow up to ten more seconds to find a moment without messages in flight.
         for _ in range(10):
             if self.sim.frames_in_flight:
                 self._guarded(run.advance, run.now + 1, self._budget)
         if not self.is_correct():
             if run.now >= settle_s:
                 raise Breakdown("a layer is wrong after the settling time", run.now)
+            # A layer has become wrong again during those seconds, so wait for the whole settling time.
             self.settle(fully=True)
 
     def replay(self, until: float) -> None:
@@ -166,6 +175,7 @@ class Bench:
     def is_correct(self) -> bool:
         """Return whether the judges call every layer correct. This is always true if the check uses no judges."""
         if self.setting.spec.judged:
+            # Run the judges. The lambda never returns False, which `_guarded` would take for a message storm.
             self._guarded(lambda: bool(self._simulation.judged()) or None)
             return not any(self._simulation.legitimacy.wrong)
         return True
@@ -176,6 +186,7 @@ class Bench:
 
     def has_own_timers(self, until: float = inf) -> bool:
         """Return whether a protocol written as a class has a timer due by `until`. The bench cannot fire it early."""
+        # An event is (time, sequence number, node, slot, ...), and such a timer has the slot LOCAL.
         return self._objects is not None and any(
             e[3] == LOCAL and e[0] <= until for e in self.sim.event_queue
         )
@@ -251,36 +262,41 @@ class Bench:
         name the publication for `WATCH_S`.
         """
         sim, begin, content = self.sim, self.sim.now, self._contents[0]
-        got, first, before = sim.trace, sim.seq, self._sent_copies(number)
-        got.clear()
+        # The trace collects a (node, content, publication number) for each delivery.
+        deliveries, first_seq, copies_before = sim.trace, sim.seq, self._sent_copies(number)
+        deliveries.clear()
         sim.inject(publisher, sim.spec.services["publish"](content, number))
         deadline = begin + self.setting.promised.deliver_s
-        wanted = [(v, content, number) for v in owed if v != publisher]
+        required = [(v, content, number) for v in owed if v != publisher]
         if sim.delay_s == INSTANT_S:  # after `stop_time`
             self.advance(begin + self._budget * INSTANT_S)
             if sim.event_queue.near:  # a rule has set a timer
                 self.advance(deadline)
         else:
+            # Time is running. Wait until all required deliveries are made and no timer holds the publication back.
             self.advance(min(begin + HOPS * sim.delay_s, deadline))
-            while sim.now < deadline and (not set(wanted) <= set(got) or self._is_postponed(number)):
+            while sim.now < deadline and (not set(required) <= set(deliveries) or self._is_postponed(number)):
                 self.advance(min(sim.now + 1, deadline))
+            # A pending timer could still send a duplicate. An event is (time, sequence number, node, slot, ...), so
+            # the second test finds the one-shot timers that were set since the publication.
             if patient and (
                 self.has_own_timers(deadline)
-                or any(e[3] == LOCAL and e[1] >= first and e[0] <= deadline for e in sim.event_queue)
+                or any(e[3] == LOCAL and e[1] >= first_seq and e[0] <= deadline for e in sim.event_queue)
             ):
                 self.advance(deadline)
-        if patient and sim.event_queue.near and set(wanted) <= set(got):
+        # Timers that name the publication are awaited even beyond the deadline.
+        if patient and sim.event_queue.near and set(required) <= set(deliveries):
             while self._is_postponed(number, begin + WATCH_S):
                 self.advance(sim.now + 1)
                 if not self._is_postponed(number, begin + WATCH_S):
                     self.advance(sim.now + HOPS * sim.delay_s)  # for the messages of the last timer
-        if self._sent_copies(number) - before > most_copies(sim.n):
+        if self._sent_copies(number) - copies_before > most_copies(sim.n):
             raise Breakdown("the copies of a publication multiply", sim.now)
         # Besides the required deliveries, `allowed` nodes may get this publication or an earlier publication.
-        return sorted(got) == wanted or (
-            all(got.count(delivery) == 1 for delivery in wanted)
-            and (publisher not in owed or got.count((publisher, content, number)) <= 1)
-            and all(v in allowed and channel == content and 1 <= k <= number for v, channel, k in got)
+        return sorted(deliveries) == required or (
+            all(deliveries.count(delivery) == 1 for delivery in required)
+            and (publisher not in owed or deliveries.count((publisher, content, number)) <= 1)
+            and all(v in allowed and channel == content and 1 <= k <= number for v, channel, k in deliveries)
         )
 
     def _sent_copies(self, number: int) -> int:
@@ -319,6 +335,7 @@ class Bench:
     def save_node(self, v: int) -> bytes:
         """Serialise the variables of node v, followed by its object if it has one. Raises PluginError."""
         values = [column[v] for column in self.columns]
+        # In version 2 of the marshal format, equal values give equal bytes.
         return marshal.dumps(values + self._texts(self._nodes[v : v + 1]), 2)
 
     def restore_node(self, v: int, saved: bytes) -> None:
@@ -326,6 +343,7 @@ class Bench:
         values = marshal.loads(saved)
         for column, value in zip(self.columns, values, strict=False):
             column[v] = value
+        # A value after the variables is the text of the node's object. Without objects, both sides are empty.
         self._nodes[v : v + 1] = self._restored(values[len(self.columns) :])
 
     def _texts(self, nodes: Sequence[Any]) -> list[str]:
@@ -348,7 +366,9 @@ class Bench:
         sim = self.sim
         # In version 2, equal values give equal bytes.
         columns = marshal.dumps((self.columns, self._texts(self._nodes)), 2)
+        # An event begins with its time and its sequence number.
         queue = sorted(sim.event_queue, key=lambda event: event[:2])
+        # Record how many random numbers each node has drawn for its timers and for its rules.
         drawn = tuple(tuple(sim.streams[purpose].drawn) for purpose in (P_TIMER, P_PROTOCOL))
         return Saved(sim.now, columns, queue, list(sim.frames_in_flight), drawn, self.subscriptions)
 
@@ -360,10 +380,12 @@ class Bench:
         for column, values in zip(self.columns, columns, strict=True):
             column[:] = values
         self._nodes[:] = self._restored(texts)
+        # Rewind the random streams of the timers and the rules to their saved positions.
         for purpose, drawn in zip((P_TIMER, P_PROTOCOL), saved.drawn, strict=True):
             if tuple(sim.streams[purpose].drawn) != drawn:
                 sim.streams[purpose].restore(drawn)
         self.subscriptions = saved.subscriptions
+        # Discard the messages that a command has delayed.
         sim.held.replace(())
         if timers:
             sim.event_queue.replace(saved.queue)
@@ -380,6 +402,7 @@ def top_timers(setting: Setting) -> range:
     """
     if setting.spec.objects is not None:
         return range(0)
+    # Timers are numbered consecutively through the layers, from the lowest layer up.
     counts = [len(layer.every) for layer in setting.spec.layers if layer.every]
     return range(sum(counts[:-1]), sum(counts))
 

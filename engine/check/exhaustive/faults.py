@@ -52,12 +52,15 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     """
     parts = []
     for promise in () if short else setting.promises:
+        # Choose the network and its two end nodes. Some faults need a cycle, so that the network stays connected.
         if promise is Promise.CLIENT_MOVES:
             start, first, last = setting.network(PAIR, "AB"), "c0", "c1"
         elif promise in NEED_CYCLES and setting.task.trees:
             continue
         else:
             start, first, last = setting.network(TRIANGLE if promise in NEED_CYCLES else LINE), "A", "C"
+        # Without publish/subscribe, the fault is interleaved with one timer firing. Otherwise the last node changes
+        # one subscription: once with both ends already subscribed, and once in a network without subscribers.
         scripts = [Script(start, firings=1)]
         if setting.publishes:
             scripts = [
@@ -108,29 +111,32 @@ def _faults(promise: Promise, case: Case) -> Iterator[Fault]:  # noqa: C901
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """Return the report's description of what this search varies and holds fixed."""
-    kinds = list(dict.fromkeys(str(part.promise) for part in parts))
+    promises = list(dict.fromkeys(str(part.promise) for part in parts))
     step = "one change of a subscription" if setting.publishes else "one firing of a timer"
-    traffic = ", or followed by publications" if setting.publishes else ""
-    corruption = " Each corruption draws one set of random values." if Promise.CORRUPTION in kinds else ""
-    ending = " or ends its only subscription" * setting.unsubscribes
-    actor = (
+    traffic_clause = ", or followed by publications" if setting.publishes else ""
+    corruption_note = (
+        " Each corruption draws one set of random values." if Promise.CORRUPTION in promises else ""
+    )
+    # Multiplying a text by a Boolean keeps the text or makes it empty.
+    or_ends = " or ends its only subscription" * setting.unsubscribes
+    subscriber_note = (
         " Only the last node changes its subscriptions. It makes the first subscription of the network; or, if the "
-        f"first and the last node are already subscribers, it adds a second subscription{ending}. The middle node and "
+        f"first and the last node are already subscribers, it adds a second subscription{or_ends}. The middle node and "
         "a node that joins never subscribe, so a fault that harms only their own deliveries is not found."
     ) * setting.publishes
-    postponed = "Messages that a rule postpones with net.after are not interleaved. "
+    timer_note = "Messages that a rule postpones with net.after are not interleaved. "
     if setting.spec.objects is not None:
-        postponed = f"{OWN_TIMERS} " * sets_own_timers(setting)
-        corruption = corruption and " Each corruption of a node calls its method corrupt once."
+        timer_note = f"{OWN_TIMERS} " * sets_own_timers(setting)
+        corruption_note = corruption_note and " Each corruption of a node calls its method corrupt once."
     return Scope(
         TITLE,
         f"up to {max(len(part.plan.script.start.routers) for part in parts)} routers, 1 fault",
-        f"Every single fault of the promise{'s' * (len(kinds) > 1)} {', '.join(kinds)}, at every point of every "
-        f"interleaving of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have "
+        f"Every single fault of the promise{'s' * (len(promises) > 1)} {', '.join(promises)}, at every point of every "
+        f"interleaving of {step} with its messages, and {LATER_S} s before that step{traffic_clause}. The networks have "
         f"3 routers, or 2 routers with a client each. {order_of_messages(setting)}",
         "The network is settled before. After the fault, messages and timers follow the engine's ordinary schedule. "
-        f"{postponed}An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s. Clients and their links do not fail."
-        f"{actor}{corruption}",
+        f"{timer_note}An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s. Clients and their links do not fail."
+        f"{subscriber_note}{corruption_note}",
     )
 
 
@@ -139,28 +145,36 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
 
     Yields between simulations. The referee keeps the result, and raises Stop at the first failure.
     """
-    setting, result, space = referee.setting, referee.result, Interleavings(referee, job.script)
-    yield from space.explore()
-    now = space.bench.sim.now
-    steps = [step for step in space.steps(space.states[0]) if step.do != "deliver-message"]
+    setting, result, interleavings = referee.setting, referee.result, Interleavings(referee, job.script)
+    yield from interleavings.explore()
+    now = interleavings.bench.sim.now
+    first_steps = [
+        step for step in interleavings.steps(interleavings.states[0]) if step.do != "deliver-message"
+    ]
     # Each moment is a schedule that precedes the fault, and the events that follow the fault.
-    moments: list[tuple[Case, Fault]] = [(space.case(state), ()) for state in space.states[:MOST_CASES]]
-    moments[1:1] = [(job.script.start, ({**space.event(step, []), "t": LATER_S},)) for step in steps]
-    if ends := [event["node"] for event in job.script.start.events]:
+    moments: list[tuple[Case, Fault]] = [
+        (interleavings.case(state), ()) for state in interleavings.states[:MOST_CASES]
+    ]
+    # Also let the fault come first, and each possible first step follow it after `LATER_S`.
+    moments[1:1] = [
+        (job.script.start, ({**interleavings.event(step, []), "t": LATER_S},)) for step in first_steps
+    ]
+    if end_nodes := [event["node"] for event in job.script.start.events]:
         # Each end has one channel, on which the other end publishes.
         traffic = (
             request(t, "publish", *pair)
             for t in (0, LATER_S)
-            for pair in zip(ends[::-1], CHANNELS, strict=True)
+            for pair in zip(end_nodes[::-1], CHANNELS, strict=True)
         )
         moments.insert(1, (job.script.start, tuple(traffic)))
-    for case, later in moments:
+    for case, later_events in moments:
         for fault in job.faults:
             if result.cases == MOST_CASES:
                 result.cut_short = True
                 return
             result.cases += 1
             events = (
-                {**event, "t": now + event["t"]} for event in sorted(fault + later, key=lambda e: e["t"])
+                {**event, "t": now + event["t"]}
+                for event in sorted(fault + later_events, key=lambda e: e["t"])
             )
             yield from referee.examine(setting.tested(extended(case, events), job.script.contents))

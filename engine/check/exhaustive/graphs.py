@@ -17,8 +17,13 @@ def connected(n: int) -> tuple[Graph, ...]:
     """
     if n == 1:
         return ((),)
-    choices = [near for size in range(1, n) for near in combinations(range(n - 1), size)]
-    grown = ((*graph, *((v, n - 1) for v in near)) for graph in connected(n - 1) for near in choices)
+    # Link the additional node n - 1 to each non-empty set of nodes, in each connected graph of n - 1 nodes.
+    neighbour_sets = [neighbours for size in range(1, n) for neighbours in combinations(range(n - 1), size)]
+    grown = (
+        (*graph, *((v, n - 1) for v in neighbours))
+        for graph in connected(n - 1)
+        for neighbours in neighbour_sets
+    )
     return _in_order({_canonical(graph, n) for graph in grown})
 
 
@@ -29,16 +34,23 @@ def numbered(n: int) -> tuple[Graph, ...]:
 
 def renumbered(graph: Graph, order: Iterable[int]) -> Graph:
     """Return the graph in which the k-th node of `order` has the number k."""
-    new = {v: k for k, v in enumerate(order)}
-    return tuple(sorted((new[a], new[b]) if new[a] < new[b] else (new[b], new[a]) for a, b in graph))
+    number_of = {v: k for k, v in enumerate(order)}
+    return tuple(
+        sorted(
+            (number_of[a], number_of[b]) if number_of[a] < number_of[b] else (number_of[b], number_of[a])
+            for a, b in graph
+        )
+    )
 
 
 def _canonical(graph: Graph, n: int) -> Graph:
     """Return a form that is equal for isomorphic graphs: the smallest numbering that sorts the nodes by degree."""
-    near = [[a + b - v for a, b in graph if v in (a, b)] for v in range(n)]
-    degrees = [(len(row), sorted(len(near[w]) for w in row)) for row in near]
-    alike = groupby(sorted(range(n), key=degrees.__getitem__), degrees.__getitem__)
-    orders = product(*(permutations(list(nodes)) for _, nodes in alike))
+    # If v is one end of the link (a, b), then a + b - v is the other end.
+    neighbours = [[a + b - v for a, b in graph if v in (a, b)] for v in range(n)]
+    # Nodes are sorted by their degree, and then by their neighbours' degrees. Only the ties have to be permuted.
+    degrees = [(len(row), sorted(len(neighbours[w]) for w in row)) for row in neighbours]
+    equal_degrees = groupby(sorted(range(n), key=degrees.__getitem__), degrees.__getitem__)
+    orders = product(*(permutations(list(nodes)) for _, nodes in equal_degrees))
     return min(renumbered(graph, chain(*order)) for order in orders)
 
 

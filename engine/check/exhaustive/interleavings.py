@@ -92,12 +92,16 @@ class Interleavings:
     """Explores the states that a script can reach. After `explore`, `states` lists them by distance from the start."""
 
     def __init__(self, referee: Referee, script: Script) -> None:
+        """Create the bench that runs the script's rules, and the empty tables of the search."""
         self._referee, self._script, self._setting = referee, script, referee.setting
         self.bench = Bench(self._setting, script.start, script.filters, script.contents)
+        # A node state is (saved variables, random numbers drawn, pending one-shot timers, deliveries made).
         self._nodes: _Numbering[tuple[Any, ...]] = _Numbering()
         self._messages: _Numbering[MessageCopy] = _Numbering()
         self._places: list[tuple[int, int, int]] = []  # the sort key of each message among those in flight
+        # This cache maps (node state, subscriptions, step) to the next node state and the messages sent.
         self._effects: dict[Hashable, tuple[int, tuple[int, ...]]] = {}
+        # Each visited state maps to the state and the step from which it was first reached.
         self._origin: dict[State, tuple[State, Step] | None] = {}
         self._actors = [self.bench.ids.index(node) for node in script.actors]
         self._publishers = [self.bench.ids.index(node) for node in script.publishers]
@@ -119,10 +123,11 @@ class Interleavings:
         bench.watch_state()
         self._at_start = self._sent()
         nodes = tuple(self._read(v, (), ()) for v in range(bench.sim.n))
-        first = State(nodes, bench.subscriptions, (), self._sorted(self._at_start))
+        initial = State(nodes, bench.subscriptions, (), self._sorted(self._at_start))
         origin, states = self._origin, self.states
-        origin[first] = None
-        states.append(first)
+        origin[initial] = None
+        states.append(initial)
+        # `states` grows during the loop, so it is also the queue of the breadth-first search.
         for count, state in enumerate(states):
             if count % STATES_PER_YIELD == 0:
                 yield
@@ -131,13 +136,13 @@ class Interleavings:
                 break
             for step in self.steps(state):
                 try:
-                    following = self._after(state, step)
+                    successor = self._after(state, step)
                 except Breakdown as error:
                     referee.result.states += len(states)
                     yield from referee.confirm(self.case(state, step), error)
-                if following not in origin:
-                    origin[following] = state, step
-                    states.append(following)
+                if successor not in origin:
+                    origin[successor] = state, step
+                    states.append(successor)
         referee.result.states += len(states)
 
     def restless(self) -> State | None:
@@ -145,36 +150,39 @@ class Interleavings:
 
         From each state, only one schedule is followed: the oldest message of the first hop always arrives next.
         """
-        ends: set[State] = set()
+        terminating: set[State] = set()
         for first in self.states:
-            state, way = first, set()
-            while state.in_flight and state not in ends:
-                if state in way or state not in self._origin:
+            state, path = first, set()
+            while state.in_flight and state not in terminating:
+                # The messages go round in a cycle, or lead beyond the states that `explore` has reached.
+                if state in path or state not in self._origin:
                     return first
-                way.add(state)
+                path.add(state)
                 try:
                     state = self._after(state, next(self.steps(state)))
                 except Breakdown:
                     return first
-            ends |= way
+            terminating |= path
         return None
 
     def has_timer(self, state: State, until: float) -> bool:
         """Return whether any node in this state has a pending one-shot timer that is due by `until`."""
+        # Item 2 of a node state lists its timers as (due time, message type, message).
         return any(t <= until for node in state.nodes for t, _, _ in self._nodes.values[node][2])
 
     def steps(self, state: State) -> Iterator[Step]:
         """Yield the steps that are possible in this state: message deliveries, requests and timer firings."""
-        script, places, previous = self._script, self._places, None
+        script, sort_keys, previous_key = self._script, self._places, None
+        # A sort key is (sender, receiver, tie-breaker). Of the messages with equal keys, only the first may arrive.
         for message in state.in_flight:
-            if (place := places[message]) != previous:
-                yield Step("deliver-message", place[1], message)
-                previous = place
+            if (sort_key := sort_keys[message]) != previous_key:
+                yield Step("deliver-message", sort_key[1], message)
+                previous_key = sort_key
         if state.requests < script.requests:
             # Filters get their numbers as they are first used, so a schedule begins with the first filter.
-            known = len(script.filters) if state.requests or script.start.events else 1
+            usable_filters = len(script.filters) if state.requests or script.start.events else 1
             for v in self._actors:
-                for k in range(known):
+                for k in range(usable_filters):
                     if (v, k) not in state.subscriptions:
                         yield Step("subscribe", v, k)
                     elif self._setting.unsubscribes:
@@ -186,15 +194,18 @@ class Interleavings:
 
     def case(self, state: State, *more: Step) -> Case:
         """Return the case that reaches a state by a shortest schedule, and then takes a further step if one is given."""
+        # Collect the (state, step) pairs backwards, from the given state to the start.
         path = [(state, step) for step in more]
         while (origin := self._origin[state]) is not None:
             path.append(origin)
             state = origin[0]
+        # An event selects a message by its position on its link, so track the messages in the order of sending.
         in_flight, events = list(self._at_start), []
         for before, step in reversed(path):
             events.append(self.event(step, in_flight))
             if step.do == "deliver-message":
                 in_flight.remove(step.what)
+            # Add the messages that the step sends. A step that has not been run has no cached effect.
             in_flight += self._effects.get((before.nodes[step.node], before.subscriptions, step), (0, ()))[1]
         return extended(self._script.start, events)
 
@@ -205,6 +216,7 @@ class Interleavings:
             return {"t": t, "do": step.do, "node": node, "timer": bench.timer_names[step.what], "in_s": 0}
         if step.do == "deliver-message":
             copy = self._messages.values[step.what]
+            # The command selects the nth message in flight that has this sender, receiver and type.
             older = (self._messages.values[message] for message in in_flight[: in_flight.index(step.what)])
             nth = 1 + sum(
                 (c.sender, c.receiver, c.kind) == (copy.sender, copy.receiver, copy.kind) for c in older
@@ -222,10 +234,11 @@ class Interleavings:
         key = nodes[v], subscriptions, step
         if (effect := self._effects.get(key)) is None:
             effect = self._effects[key] = self._run(*key)
-        node, sent = effect
+        next_node_state, sent = effect
+        # `what` is the index of a timer or filter, or the number of a message or publication.
         if do == "deliver-message":
-            k = in_flight.index(what)
-            in_flight = in_flight[:k] + in_flight[k + 1 :]
+            position = in_flight.index(what)
+            in_flight = in_flight[:position] + in_flight[position + 1 :]
         elif do == "set-timer":
             firings += 1
         else:
@@ -233,9 +246,10 @@ class Interleavings:
             if do == "publish":
                 publications += 1
             else:
+                # The symmetric difference adds the subscription, or removes it if it exists.
                 requests, subscriptions = requests + 1, subscriptions ^ {(v, what)}
         in_flight = self._sorted(in_flight + sent) if sent else in_flight
-        nodes = (*nodes[:v], node, *nodes[v + 1 :])
+        nodes = (*nodes[:v], next_node_state, *nodes[v + 1 :])
         return State(nodes, subscriptions, history, in_flight, requests, publications, firings)
 
     def _run(self, node: int, subscriptions: Subscriptions, step: Step) -> tuple[int, tuple[int, ...]]:
@@ -245,6 +259,7 @@ class Interleavings:
         """
         bench, sim, (do, v, what) = self.bench, self.bench.sim, step
         values, drawn, timers, deliveries = self._nodes.values[node]
+        # Load the node's variables and the position of its random stream into an otherwise idle simulator.
         bench.restore_node(v, values)
         bench.subscriptions = subscriptions
         sim.streams[P_PROTOCOL].restore([drawn] * sim.n)
@@ -259,6 +274,7 @@ class Interleavings:
             bench.publish(v, 0, what)
         else:
             bench.subscribe(v, what, on=do == "subscribe")
+        # Timers that the rules have set, and the deliveries in the trace, become part of the node's state.
         timers += tuple((t, kind, m) for t, _, _, _, kind, m in sorted(sim.event_queue))
         return self._read(v, timers, tuple(sorted((*deliveries, *sim.trace)))), self._sent()
 
@@ -271,8 +287,10 @@ class Interleavings:
         """Return the numbers of the messages in flight on the bench, and record the sort key of each new message."""
         numbers = []
         for copy in self.bench.in_flight():
+            # The arrival time and the sequence number are erased, so that equal messages get the same number.
             numbers.append(number := self._messages.of(copy._replace(due=0.0, seq=0)))
             if number == len(self._places):
+                # Messages that must stay in order share one key. Any other message has a key of its own.
                 keeps_order = self._setting.is_fifo or copy.sender == copy.receiver
                 self._places.append((copy.sender, copy.receiver, 0 if keeps_order else number))
         return tuple(numbers)

@@ -84,20 +84,21 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
     bench = Bench(referee.setting, job.start, X, X)
     try:
         bench.settle(fully=True)
+        # The timers of a protocol's class are not declared, so its round is the longest period seen so far.
         if not bench.timer_names:
             bench.round_s = min(bench.own_period_s(), LONGEST_S) or bench.round_s
-        begin, window = bench.sim.now, int(job.window_s / bench.hop_s)
-        tried: set[Hashable] = set()
-        for k in range(1, max(window, ceil(bench.round_s / bench.hop_s)) + 1):
-            bench.advance(round(begin + k * bench.hop_s, 6))
+        begin, window_steps = bench.sim.now, int(job.window_s / bench.hop_s)
+        delayed_kinds: set[Hashable] = set()
+        for step in range(1, max(window_steps, ceil(bench.round_s / bench.hop_s)) + 1):
+            bench.advance(round(begin + step * bench.hop_s, 6))
             if copies := bench.in_flight():
                 saved = bench.save()
-                for place, copy in enumerate(copies):
+                for position, copy in enumerate(copies):
                     # `copy[2:5]` is the hop and the type of the message. After the window, only new ones are delayed.
-                    if k > window and copy[2:5] in tried:
+                    if step > window_steps and copy[2:5] in delayed_kinds:
                         continue
-                    tried.add(copy[2:5])
-                    nth = sum(other[2:5] == copy[2:5] for other in copies[: place + 1])
+                    delayed_kinds.add(copy[2:5])
+                    nth = sum(other[2:5] == copy[2:5] for other in copies[: position + 1])
                     yield from _delay(referee, job.start, bench, saved, copy, bench.about(copy, nth))
                 bench.restore(saved)
     except Breakdown as error:
@@ -123,9 +124,11 @@ def _delay(
         referee.result.cases += 1
         try:
             bench.restore(saved)
+            # Take the message out of the network, and hand it to its receiver at the later time.
             scheduling.reschedule(bench.sim, copy, inf)
             bench.advance(arrival)
             bench.deliver(copy)
+            # Test twice: when the message arrives, and a round later. Each time another subscriber publishes.
             for number, v in enumerate(SUBSCRIBERS, 1):
                 referee.result.states += 1
                 if referee.setting.publishes:

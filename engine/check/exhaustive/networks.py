@@ -54,18 +54,22 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 def _root_parameter(setting: Setting) -> str:
     """Return the name of the parameter that chooses the root, or "" if there is none or the task fixes the root."""
     spec, params = setting.spec, setting.task.params
-    name, leader = spec.name_of(Role.ROOT), spec.name_of(Role.LEADER)
-    leads = params.get(leader, next((p.default for p in spec.all_params() if p.name == leader), None))
-    return "" if params.get(name) or leads == "smallest" else name
+    root_param, leader_param = spec.name_of(Role.ROOT), spec.name_of(Role.LEADER)
+    leader_rule = params.get(
+        leader_param, next((p.default for p in spec.all_params() if p.name == leader_param), None)
+    )
+    # If the node with the smallest id leads, the root cannot be chosen either.
+    return "" if params.get(root_param) or leader_rule == "smallest" else root_param
 
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """Return the report's description of what this search varies and holds fixed."""
-    most, kind = max(part.nodes for part in parts), "tree" if setting.task.trees else "connected graph"
+    max_nodes, kind = max(part.nodes for part in parts), "tree" if setting.task.trees else "connected graph"
     has_root = bool(_root_parameter(setting))
+    # Multiplying a list or a text by a Boolean keeps it or makes it empty.
     varied = ["every root"] * has_root + ["every set of subscribers and every publisher"] * setting.publishes
-    numbering = f"Up to {min(most, ALL_NUMBERINGS)} nodes, every numbering of the nodes is tried."
-    if most > ALL_NUMBERINGS:
+    numbering = f"Up to {min(max_nodes, ALL_NUMBERINGS)} nodes, every numbering of the nodes is tried."
+    if max_nodes > ALL_NUMBERINGS:
         larger = "one numbering" if has_root else "one numbering for each choice of the first node"
         numbering += f" Larger graphs have {larger}, although rules may break ties by number."
     timing = (
@@ -94,25 +98,28 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         )
     return Scope(
         "All networks",
-        f"2 to {most} nodes" if most > 2 else "2 nodes",
-        f"Every {kind} of up to {most} nodes{', with ' * bool(varied)}{', '.join(varied)}. {numbering}",
+        f"2 to {max_nodes} nodes" if max_nodes > 2 else "2 nodes",
+        f"Every {kind} of up to {max_nodes} nodes{', with ' * bool(varied)}{', '.join(varied)}. {numbering}",
         f"Messages keep their order, nothing fails, and there are no clients.{timing * setting.publishes}",
     )
 
 
 def search(referee: Referee, job: Plan) -> Iterator[None]:
     """Test the graph with each node as the root. Without a root parameter, each node becomes node 0, the usual leader."""
-    base, root = referee.setting, _root_parameter(referee.setting)
-    tried = set()
-    for v in range(job.n if root or job.n > ALL_NUMBERINGS else 1):
-        graph = job.graph if root else graphs.renumbered(job.graph, [v, *range(v), *range(v + 1, job.n)])
-        if root:
-            referee.setting = Setting(base.spec.name, base.task, {root: NAMES[v]})
-        elif graph in tried:
+    base_setting, root_param = referee.setting, _root_parameter(referee.setting)
+    tried_graphs = set()
+    # Up to `ALL_NUMBERINGS` nodes, each numbering is a job of its own, so no renumbering is needed here.
+    for v in range(job.n if root_param or job.n > ALL_NUMBERINGS else 1):
+        graph = (
+            job.graph if root_param else graphs.renumbered(job.graph, [v, *range(v), *range(v + 1, job.n)])
+        )
+        if root_param:
+            referee.setting = Setting(base_setting.spec.name, base_setting.task, {root_param: NAMES[v]})
+        elif graph in tried_graphs:
             continue
-        tried.add(graph)
-        network = base.network((NAMES[a], NAMES[b]) for a, b in graph)
-        if base.publishes:
+        tried_graphs.add(graph)
+        network = base_setting.network((NAMES[a], NAMES[b]) for a, b in graph)
+        if base_setting.publishes:
             yield from _all_sets(referee, network)
         else:
             referee.result.cases += 1
@@ -132,6 +139,8 @@ def _all_sets(referee: Referee, network: Case) -> Iterator[None]:
             try:
                 trial.serve(subscribers)
             except Breakdown as error:
+                # Reproduce the failure as a scenario: first with the standard test publications, and if these pass,
+                # with the publications that failed on the bench. `referee` raises Stop to end the search.
                 events = (request(trial.empty.now, "subscribe", NAMES[v], X[0]) for v in subscribers)
                 case = extended(network, events)
                 yield from referee.examine(setting.tested(case, X))  # its times are easier to read
@@ -148,15 +157,19 @@ class _Trial:
     """
 
     def __init__(self, setting: Setting, network: Case) -> None:
+        """Settle the network without subscribers, save that state, and list the waits to try, shortest first."""
         self._setting, self._network = setting, network
         self._bench = bench = self._settled_bench()
         self.empty = bench.save()
         self.publications: list[Event] = []
         spec, settle_s = setting.spec, setting.promised.settle_s
-        lowest = next(k for k, layer in enumerate(spec.layers) if spec.services["publish"] in layer.on)
-        self._timers = range(sum(len(layer.every) for layer in spec.layers[:lowest]), len(bench.timer_names))
-        standing = (1, 2, 4, 8, 16) if self._timers else (0,)
-        self._waits = [] if bench.has_own_timers() else [Wait(rounds) for rounds in standing]
+        # While time is stopped, only the timers of the lowest layer that handles publications, and above, are fired.
+        publish_layer = next(k for k, layer in enumerate(spec.layers) if spec.services["publish"] in layer.on)
+        self._timers = range(
+            sum(len(layer.every) for layer in spec.layers[:publish_layer]), len(bench.timer_names)
+        )
+        round_counts = (1, 2, 4, 8, 16) if self._timers else (0,)
+        self._waits = [] if bench.has_own_timers() else [Wait(rounds) for rounds in round_counts]
         self._waits += [Wait(seconds=seconds) for seconds in (settle_s / 16, settle_s / 4, settle_s)]
 
     def _settled_bench(self) -> Bench:
@@ -171,6 +184,7 @@ class _Trial:
                 if self._is_served(subscribers, self._waits[0]):
                     return
             except Breakdown:
+                # A failure counts only if time was running. Otherwise, retry with only the waits in which time runs.
                 if self._waits[0].seconds:
                     raise
                 self._bench = self._settled_bench()  # the failure has interrupted the simulator

@@ -37,8 +37,10 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C
     shapes = [line] if setting.task.trees else [line, setting.network(TRIANGLE)]
     has_timers = bool(top_timers(setting))
     firing = int(has_timers)
+    # Without publish/subscribe, only timer firings can be interleaved.
     if not setting.publishes:
         return [_part(Script(shape, firings=3 * firing)) for shape in ([pair] if short else [pair, *shapes])]
+    # The arguments of `Script` are the network, the nodes that change subscriptions, and the number of changes.
     parts = [
         _part(Script(pair, ("B",), 3)),
         _part(Script(subscribed(line, "C"), ("B", "C"), 2, filters=X, contents=X)),
@@ -49,6 +51,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C
         if has_timers and not setting.is_fifo:
             parts.append(_part(replace(twice, filters=X, contents=X)))
         return parts
+    # The full search replaces the second job by larger scripts, and adds scripts in which a client subscribes.
     clients = subscribed(setting.network(PAIR, "AB"), ["c1"])
     parts[1:] = [
         _part(Script(subscribed(pair, "B"), ("A", "B"), 2, firings=firing)),
@@ -62,6 +65,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C
         parts += [
             _part(Script(line, ("C",), 3, filters=f, contents=CONTENTS)) for f in (FILTERS, FILTERS[::-1])
         ]
+    # On three nodes, also interleave publications: alone, in pairs (burst), and with subscription changes (churn).
     for shape in shapes:
         start, everyone = subscribed(shape, "C"), shape.routers
         if shape is not line:  # where subscriptions are flooded, a cycle multiplies the states
@@ -104,30 +108,36 @@ def order_of_messages(setting: Setting) -> str:
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """Return the report's description of what this search varies and holds fixed."""
     scripts: list[Script] = [part.plan for part in parts]
-    routers = max(len(script.start.routers) for script in scripts)
-    steps: dict[str, list[str]] = {}
+    max_routers = max(len(script.start.routers) for script in scripts)
+    steps_by_network: dict[str, list[str]] = {}
     for script in scripts:
-        steps.setdefault(_in_words(script.start), []).append(_steps_in_words(script))
-    each = " ".join(f"On {network}: {'; '.join(dict.fromkeys(words))}." for network, words in steps.items())
-    timers = " Only the timers of the highest layer that has timers are interleaved." * bool(
+        steps_by_network.setdefault(_in_words(script.start), []).append(_steps_in_words(script))
+    each = " ".join(
+        f"On {network}: {'; '.join(dict.fromkeys(words))}." for network, words in steps_by_network.items()
+    )
+    # Multiplying a text by a Boolean keeps the text or makes it empty.
+    timer_note = " Only the timers of the highest layer that has timers are interleaved." * bool(
         top_timers(setting)
     )
-    back_off = (
+    back_off_note = (
         f" On 2 nodes, if that delay is at most {BACK_OFF_S:g} s, each message of that time is also delayed past "
         "the others, one message at a time."
     ) * any(script.follows_timers for script in scripts)
-    later = "If a rule calls net.after with a delay, the resulting messages are sent later and are not interleaved."
+    delay_note = "If a rule calls net.after with a delay, the resulting messages are sent later and are not interleaved."
     if setting.spec.objects is not None:
-        later, back_off = OWN_TIMERS * sets_own_timers(setting), back_off * sets_own_timers(setting)
+        delay_note, back_off_note = (
+            OWN_TIMERS * sets_own_timers(setting),
+            back_off_note * sets_own_timers(setting),
+        )
     return Scope(
         "All orders of messages",
-        f"up to {routers} routers, {'FIFO links' if setting.is_fifo else 'any order'}",
+        f"up to {max_routers} routers, {'FIFO links' if setting.is_fifo else 'any order'}",
         "Every interleaving of up to the following numbers of steps, by chosen nodes, with the deliveries of all "
         f"messages that they cause at once. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
         "settling time, and is then tested.",
-        f"The steps happen at one instant in a settled network, and nothing fails.{timers} The earlier subscriptions, "
+        f"The steps happen at one instant in a settled network, and nothing fails.{timer_note} The earlier subscriptions, "
         "the root, the random numbers and the schedule after the interleaving are fixed. "
-        f"{later}{back_off}".rstrip(),
+        f"{delay_note}{back_off_note}".rstrip(),
     )
 
 
@@ -139,6 +149,7 @@ def _in_words(case: Case) -> str:
 
 def _steps_in_words(script: Script) -> str:
     """Describe the steps of a script, such as "2 subscription changes and 1 timer firing"."""
+    # The braces in each noun mark the place of the plural "s".
     counts = {
         "subscription change{}": script.requests,
         "publication{}": script.publications,
@@ -153,10 +164,10 @@ def search(referee: Referee, script: Script) -> Iterator[None]:
     An outcome is a state without messages in flight. The referee simulates its schedule followed by publications, and
     raises Stop at the first failure. Yields between simulations.
     """
-    setting, result, space = referee.setting, referee.result, Interleavings(referee, script)
-    yield from space.explore()
+    setting, result, interleavings = referee.setting, referee.result, Interleavings(referee, script)
+    yield from interleavings.explore()
     tested: set[Hashable] = set()
-    for state in space.states:
+    for state in interleavings.states:
         if (
             not state.in_flight
             and (outcome := (state.nodes, state.subscriptions, state.history)) not in tested
@@ -166,16 +177,18 @@ def search(referee: Referee, script: Script) -> Iterator[None]:
                 break
             tested.add(outcome)
             result.cases += 1
-            case = space.case(state)
+            case = interleavings.case(state)
             yield from referee.examine(setting.tested(case, script.contents))
-            if script.follows_timers and space.has_timer(state, space.bench.sim.now + BACK_OFF_S):
-                yield from _delay_each(referee, script, case, space.bench.sim.now)
-    if (restless := space.restless()) is not None:
+            if script.follows_timers and interleavings.has_timer(
+                state, interleavings.bench.sim.now + BACK_OFF_S
+            ):
+                yield from _delay_each(referee, script, case, interleavings.bench.sim.now)
+    if (endless_state := interleavings.restless()) is not None:
         # This is a message storm, or else a protocol that keeps messages circulating and has no outcomes to test.
         result.cut_short = True
-        for state in (restless, space.states[-1]):
+        for state in (endless_state, interleavings.states[-1]):
             result.cases += 1
-            yield from referee.examine(setting.tested(space.case(state), script.contents))
+            yield from referee.examine(setting.tested(interleavings.case(state), script.contents))
 
 
 def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> Iterator[None]:
@@ -185,6 +198,8 @@ def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> I
     """
     setting, result = referee.setting, referee.result
     bench = Bench(setting, case, script.filters, script.contents)
+    # Look at the messages in flight once per hop time until `BACK_OFF_S` is over. The delay `by_s` outlasts that
+    # period, but is at most one round of the timers.
     hops = ceil(BACK_OFF_S / bench.hop_s) + 1
     by_s = round(min((hops + 1) * bench.hop_s, bench.round_s), 6)
     for k in range(1, hops + 1):
@@ -194,12 +209,12 @@ def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> I
         except Breakdown as error:
             yield from referee.confirm(case, error)
         copies = bench.in_flight()
-        for place, copy in enumerate(copies):
+        for position, copy in enumerate(copies):
             if result.cases >= MOST_CASES:
                 result.cut_short = True
                 return
             result.cases += 1
             # `copy[2:5]` is the hop and the type of the message; a command selects the nth message that has both.
-            nth = sum(other[2:5] == copy[2:5] for other in copies[: place + 1])
+            nth = sum(other[2:5] == copy[2:5] for other in copies[: position + 1])
             delay = {"t": t, "do": "delay-message", **bench.about(copy, nth), "by_s": by_s}
             yield from referee.examine(setting.tested(extended(case, [delay]), script.contents))

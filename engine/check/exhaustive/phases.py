@@ -75,6 +75,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
         return []
     network = setting.network(LINKS)
     leaving, joining = subscribed(network, "BCD"), subscribed(network, "D")
+    # The nodes 1, 2 and 3 are B, C and D.
     plans = [Plan(leaving, turns, spread=False) for turns in permutations((3, 2, 1))]
     starts = [leaving, joining]
     if (
@@ -133,6 +134,8 @@ class _Timeline:
     def _moments(self) -> Iterator[tuple[int, float, int | None]]:
         """Yield (period number, time, node whose timers fire) endlessly. The node is None for a moment between firings."""
         turns = self._job.turns
+        # The nodes' turns are `gap` apart. A moment without a firing comes `lead` before each turn, and also after
+        # the last turn unless the turns are spread over the whole period.
         gap = self._period / len(turns) if self._job.spread else min(CLOSE_S, self._period / (len(turns) + 1))
         lead = min(CLOSE_S, gap) / 2
         for period in count():
@@ -146,31 +149,34 @@ class _Timeline:
     def follow(self) -> Iterator[None]:
         """Advance, merge and test the branches at each moment, until all have settled or the limit of states is reached."""
         bench, result = self._bench, self._referee.result
-        branches, turn = [Branch(bench.save())], None
+        branches, pending_firing = [Branch(bench.save())], None
         for period, t, v in self._moments():
+            # A firing is only recorded here. Each branch carries it out on its way to the next moment.
             if v is not None:
-                turn = t, v
+                pending_firing = t, v
                 firing = {"t": t, "do": "set-timer", "node": bench.ids[v], "in_s": 0}
                 self._firings += [{**firing, "timer": bench.timer_names[k]} for k in self._timers]
                 continue
-            following: dict[Hashable, Branch] = {}
+            successors: dict[Hashable, Branch] = {}
             for branch in branches:
                 try:
-                    for new in self._continuations(branch, turn, period, t):
-                        key = new.saved.key(), new.changed
-                        following[key] = self._merged(following.get(key, new), new)
+                    for successor in self._continuations(branch, pending_firing, period, t):
+                        # Branches are merged if their states are equal and the same nodes have changed their subscriptions.
+                        key = successor.saved.key(), successor.changed
+                        successors[key] = self._merged(successors.get(key, successor), successor)
                 except Breakdown as error:
                     yield from self._confirm(error)
                 yield
-            branches, turn = [], None
-            for branch in following.values():
+            # Test each branch with publications, and keep the branches that have not settled yet.
+            branches, pending_firing = [], None
+            for branch in successors.values():
                 try:
                     if not self._has_settled(branch, period):
                         branches.append(branch)
                 except Breakdown as error:
                     yield from self._confirm(error)
                 yield
-            result.states += len(following)
+            result.states += len(successors)
             if not branches or result.states > MOST_STATES:
                 result.cut_short = bool(branches)
                 return
@@ -190,18 +196,22 @@ class _Timeline:
             for k in self._timers:
                 bench.fire(turn[1], k)
         bench.advance(t)
-        found = [branch._replace(saved=bench.save())]
-        for before in found:
-            if WARM_UP <= period < (SECOND if before.changed else FIRST):
+        continuations = [branch._replace(saved=bench.save())]
+        # The list grows during the loop, so a second change can follow the first at the same moment.
+        # Each node in `CHANGERS` toggles its subscription to filter 0 at most once.
+        for parent in continuations:
+            if WARM_UP <= period < (SECOND if parent.changed else FIRST):
                 for v in CHANGERS:
-                    if v not in before.changed:
-                        on = (v, 0) not in before.saved.subscriptions
+                    if v not in parent.changed:
+                        on = (v, 0) not in parent.saved.subscriptions
                         change = request(t, "subscribe" if on else "unsubscribe", bench.ids[v], X[0])
-                        self._events = [*before.changes, change]
-                        bench.restore(before.saved)
+                        self._events = [*parent.changes, change]
+                        bench.restore(parent.saved)
                         bench.subscribe(v, 0, on=on)
-                        found.append(Branch(bench.save(), tuple(self._events), before.changed | {v}, t))
-        return iter(found)
+                        continuations.append(
+                            Branch(bench.save(), tuple(self._events), parent.changed | {v}, t)
+                        )
+        return iter(continuations)
 
     def _merged(self, a: Branch, b: Branch) -> Branch:
         """Merge two branches with equal states, keeping the earlier changes and the later `latest_s`."""
@@ -219,10 +229,11 @@ class _Timeline:
         """
         bench, setting, saved = self._bench, self._referee.setting, branch.saved
         subscribers = sorted(v for v, _ in saved.subscriptions)
-        last = self._last_change(branch)
-        t = round(saved.now + AFTER_S, 3) if branch.changes and last == saved.now else saved.now
-        is_due = last + setting.promised.settle_s <= saved.now or not branch.changes
-        owed = subscribers if is_due else self._owed_early(branch, subscribers)
+        last_change_s = self._last_change(branch)
+        # Publish just after a change, because a delivery at the instant of an unsubscription would be allowed.
+        t = round(saved.now + AFTER_S, 3) if branch.changes and last_change_s == saved.now else saved.now
+        must_be_settled = last_change_s + setting.promised.settle_s <= saved.now or not branch.changes
+        required_receivers = subscribers if must_be_settled else self._owed_early(branch, subscribers)
         may_end = saved.now - branch.latest_s >= min(setting.promised.settle_s, AFTERMATH * self._period)
         may_end = may_end and (len(branch.changed) == len(CHANGERS) or period >= SECOND)
         for v in PUBLISHERS:
@@ -230,11 +241,12 @@ class _Timeline:
             self._events = [*branch.changes, request(t, "publish", bench.ids[v], X[0])]
             bench.restore(saved)
             bench.advance(t)
-            if v == PUBLISHERS[0] and (may_end or is_due) and not bench.is_correct():
-                if is_due:
+            # Both publishers start from the same state, so the layers are checked only for the first.
+            if v == PUBLISHERS[0] and (may_end or must_be_settled) and not bench.is_correct():
+                if must_be_settled:
                     raise Breakdown("a layer is wrong after the settling time", t)
                 may_end = False
-            if not bench.serves(v, owed, subscribers):
+            if not bench.serves(v, required_receivers, subscribers):
                 raise Breakdown(f"a publication of {bench.ids[v]} goes wrong", bench.sim.now)
             may_end = may_end and all(bench.has_got_once(w) for w in subscribers if w != v)
         return may_end
@@ -246,12 +258,16 @@ class _Timeline:
         they are the unchanged subscribers, if the protocol promises that changes at other nodes do not disturb them.
         """
         setting, actions = self._referee.setting, [change["do"] for change in branch.changes]
-        quick_s, last = setting.promised.subscribe_s, self._last_change(branch)
-        if quick_s is not None and "unsubscribe" not in actions and last + quick_s < branch.saved.now:
+        subscribe_s, last_change_s = setting.promised.subscribe_s, self._last_change(branch)
+        if (
+            subscribe_s is not None
+            and "unsubscribe" not in actions
+            and last_change_s + subscribe_s < branch.saved.now
+        ):
             return subscribers
-        is_alone = setting.promised.single_leaver and actions == ["unsubscribe"]
-        stable = [v for v in subscribers if v not in branch.changed]
-        return stable if is_alone or Promise.CHURN in setting.promises else []
+        is_single_leaver = setting.promised.single_leaver and actions == ["unsubscribe"]
+        unchanged = [v for v in subscribers if v not in branch.changed]
+        return unchanged if is_single_leaver or Promise.CHURN in setting.promises else []
 
     def _confirm(self, error: Breakdown) -> Iterator[None]:
         """Let the referee simulate the current branch as a scenario, to confirm its failure."""

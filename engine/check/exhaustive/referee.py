@@ -109,6 +109,7 @@ class Referee:
         The result then has a counterexample, or is marked as unconfirmed if the simulation does not fail.
         """
         case = replace(case, guarded=True)
+        # `examine` raises Stop if the case fails. If it passes, simulate it again, beyond the time of the suspicion.
         yield from self.examine(case)
         yield from self.examine(self.setting.prolonged(case, suspicion.t))
         network = ", ".join("–".join(link) for link in case.links)
@@ -146,30 +147,32 @@ class Referee:
             self.result.found = found = smaller
             return True
 
+        # First drop the events after the failure. Then repeat until no more events can be removed: try the case
+        # without any scheduling commands, and without each block of events.
         fails_with(e for e in found.case.events if e["t"] <= found.failure.end_s)
         yield
-        size = None
-        while size != len(found.case.events):
-            size = len(found.case.events)
+        previous_size = None
+        while previous_size != len(found.case.events):
+            previous_size = len(found.case.events)
             if any(event["do"] in SCHEDULING for event in found.case.events):
                 fails_with(e for e in found.case.events if e["do"] not in SCHEDULING)
             # A message that goes back and forth can be left out only together with its answer.
-            for count in (1, 2, 4):
+            for block_size in (1, 2, 4):
                 for k in reversed(range(len(found.case.events))):
                     events = found.case.events
-                    if count == 1 or len(events) > max(k + count, 3 * count):
-                        fails_with(events[:k] + events[k + count :])
+                    if block_size == 1 or len(events) > max(k + block_size, 3 * block_size):
+                        fails_with(events[:k] + events[k + block_size :])
                         yield
 
 
 def _reorders(found: Counterexample) -> bool:
     """Simulate a counterexample, and return whether its commands make a message overtake another on the same link."""
-    moves = (event for event in found.case.events if event["do"] in ("deliver-message", "delay-message"))
-    times = [event["t"] + event.get("by_s", 0) for event in moves]
-    if not times:
+    commands = (event for event in found.case.events if event["do"] in ("deliver-message", "delay-message"))
+    arrival_times = [event["t"] + event.get("by_s", 0) for event in commands]
+    if not arrival_times:
         return False
     run = Run(load_scenario(found.document()), trace="none", drawn=False, judged=False)
     Guard(run.simulation.interpreted().sim)
     with suppress(Exception, NotLocal, TimeStands):  # the failure itself may end the run
-        run.advance(min(max(times) + run.round_s, found.failure.end_s), MOST_EVENTS)
+        run.advance(min(max(arrival_times) + run.round_s, found.failure.end_s), MOST_EVENTS)
     return run.simulation.interventions.reordered_s is not None
