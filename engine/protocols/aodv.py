@@ -77,6 +77,7 @@ def on_publish(st: UnicastState, net: Net, v: int, j: int, m: Publish) -> None:
 
 def on_next(st: UnicastState, net: Net, v: int, j: int, m: Next) -> None:
     """Hand the event to AODV for the first subscriber from `m.s` on, and schedule the same for the next subscriber."""
+    # `all_wants[v][s]` has one bit for each channel of node s. The search skips the nodes without subscriptions.
     for s in where_not(st.unicasts.all_wants[v], 0, m.s):
         if s != v and st.unicasts.all_wants[v][s] >> m.channel & 1:
             net.after(v, 0.0, Send(s, m.channel, m.publication))

@@ -166,19 +166,22 @@ def clean(st: FiltersState, net: Net, v: int) -> None:
 
 
 def on_adv(st: FiltersState, net: Net, v: int, j: int, m: Adv) -> None:
-    """Answer a new advertisement with the subscriptions that overlap it."""
+    """Store and forward a publisher's advertisement, and answer with a SUB for each filter that overlaps its new keys."""
     if st.par.advertisements == 0 or m.who in (v, NONE) or not is_tree(st, v, j):
         return
+    # `keys` has a bit for each attribute hash that was not yet advertised behind slot j.
     table, keys = st.filters, take_advertisement(st, net, v, j, m)
     for k in range(table.owned[v]):
         if overlaps(st, keys, table.own[v][k]):
             net.unicast(v, j, Sub(v, table.own[v][k]))
+    # The records are the subscriptions of other nodes. Those that came from slot j are not sent back.
     for k in range(end_of_records(table, v)):
         if table.who[v][k] != NONE and table.towards[v][k] != j and overlaps(st, keys, table.filter[v][k]):
             net.unicast(v, j, Sub(table.who[v][k], table.filter[v][k]))
 
 
 def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
+    """Route an event by the stored filters, or flood it while its advertisement is too recent to have been answered."""
     if st.par.advertisements == 0 or advertise(st, net, v, m.event):
         forward(st, net, v, NONE, Pub(m.event, m.publication, 1))
     else:
@@ -186,6 +189,7 @@ def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_flood(st: FiltersState, net: Net, v: int, j: int, m: Flood) -> None:
+    """Deliver a flooded event if v subscribes to it, and forward it over the tree, unless v has seen it before."""
     if is_tree(st, v, j):
         repeated = was_forwarded(st.filters, v, m.publication)
         if is_wanted(st, st.filters, v, m.event) and not is_copy(repeated, m.publication):
@@ -211,6 +215,7 @@ def judge(st: Any, truth: Truth, wrong: Any) -> None:
         return
     count_wrong_advertisements(st, truth, wrong)
     count_stale(st, truth, wrong)
+    # Check each filter of each live subscriber `who` at every other node of its partition.
     for who in range(st.env.n):
         for i in range(st.filters.owned[who] if truth.alive[who] else 0):
             for node in range(st.env.n):
@@ -221,9 +226,13 @@ def judge(st: Any, truth: Truth, wrong: Any) -> None:
 
 
 def is_missing(st: Any, truth: Truth, node: int, j: int, f: int) -> bool:
-    """Whether a node lacks filter f for slot j, although matching events may come from itself or over another link."""
+    """Whether a node lacks filter f for slot j, which leads to the subscriber, although it needs that filter.
+
+    The node needs it if a publisher `who` that is not behind slot j has advertised events that may match.
+    """
     for who in range(st.env.n):
         is_elsewhere = who == node or st.filters.advertised_behind[node][who] != j
+        # Only the established part of an advertisement counts: it is old enough for the subscriptions to have arrived.
         if is_elsewhere and overlaps(
             st, st.filters.advertised[node][who] & st.filters.established[who][0], f
         ):

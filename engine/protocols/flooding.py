@@ -91,6 +91,7 @@ def is_known(st: FloodState, v: int, publication: int, now: float = 0.0) -> bool
 def remember(st: FloodState, v: int, publication: int, now: float = FOR_EVER) -> None:
     """Store a publication's number in v's memory, replacing the oldest entry."""
     k = st.flood.next[v] % st.par.memory
+    # Overwriting an entry that has not expired may let a duplicate through, so the overflow statistics are updated.
     is_live = now - st.flood.seen_at[v][k] <= st.par.remember_s
     note_replaced(st.flood, v, st.flood.seen[v][k], publication, is_live)
     st.flood.seen[v][k] = publication

@@ -173,6 +173,8 @@ class HashState(HoodState, ContentState, Protocol):
 
 
 def on_subscribe(st: HashState, net: RoutedNet, v: int, j: int, m: Subscribe) -> None:
+    """Store v's subscription, and send it to the broker of its filter."""
+    # `told` is the router under which the brokers list v. `look` compares it with v's current router, `home`.
     if st.broker.owned[v] == 0:
         st.broker.told[v] = st.broker.home[v]
     add_own(st.broker, v, m.filter)
@@ -188,6 +190,7 @@ def on_unsubscribe(st: HashState, net: RoutedNet, v: int, j: int, m: Unsubscribe
 def tell(st: HashState, net: RoutedNet, v: int, f: int, gone: int) -> None:
     """Send a SUB for filter f to its broker, through v's router. With `gone` = 1 it is an unsubscription."""
     home = st.broker.home[v]
+    # A router handles its own SUB. A client sends the SUB to its router.
     if home == v:
         on_sub(st, net, v, NONE, Sub(NONE, v, v, f, gone))
     else:
@@ -227,6 +230,7 @@ def on_sub(st: HashState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
     broker = NONE if key == NONE else broker_of(st, net, v, key)
     if broker == v:
         keep(st, net, v, m.who, m.at, m.filter, m.gone)
+        # k is the side: left, right, above, below. Without a direct link to that zone, `net.send` finds a route.
         for k in range(4 if st.par.copies == 1 else 0):
             near = beside(st, v, v, k)
             i = next_slot(st, v, near)
@@ -235,6 +239,7 @@ def on_sub(st: HashState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
             elif near != NONE:
                 net.send(v, Copy(near, m.who, m.at, m.filter, m.gone))
     elif broker != NONE:
+        # Go to the next zone of the lattice if there is a link to it. Otherwise `net.send` finds a route to the broker.
         i = next_slot(st, v, broker)
         if i != NONE:
             net.unicast(v, i, Sub(NONE, m.who, m.at, m.filter, m.gone))
@@ -243,7 +248,11 @@ def on_sub(st: HashState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
 
 
 def on_error(st: HashState, net: RoutedNet, v: int, j: int, m: Error) -> None:
-    """Send an ERROR to the event's brokers. A broker drops the matching subscriptions, unless the subscriber has moved."""
+    """Handle the report that subscriber `m.who`, at router `m.at`, did not accept an event.
+
+    The node that noticed it sends the ERROR to the broker of each key (attribute hash) of the event. A broker drops the
+    matching subscriptions, unless its records show that the subscriber has moved to another router.
+    """
     if m.who == NONE or m.event >= len(st.content.keys):
         return
     b, keys = st.broker, st.content.keys[m.event]
@@ -258,8 +267,10 @@ def on_error(st: HashState, net: RoutedNet, v: int, j: int, m: Error) -> None:
                     and key_of(st, f) == keys[i]
                     and matches(st, f, m.event)
                 ):
+                    # The broker sends itself an unsubscription, which also deletes the copies at its neighbours.
                     on_sub(st, net, v, NONE, Sub(NONE, m.who, NONE, f, 1))
         elif broker != NONE and m.to == NONE:
+            # `m.to` is NONE only at the node that noticed the failure, so brokers do not pass the ERROR on.
             net.send(v, Error(broker, m.who, m.at, m.event))
 
 
@@ -268,7 +279,7 @@ def on_copy(st: HashState, net: RoutedNet, v: int, j: int, m: Copy) -> None:
 
 
 def keep(st: HashState, net: RoutedNet, v: int, who: int, at: int, f: int, gone: int) -> None:
-    """Store the record of a subscription, or delete it if `gone` is 1."""
+    """Record that node `who`, at the router `at`, subscribes to filter f. If `gone` is 1, delete that record instead."""
     if gone == 1:
         k = find_record(st.broker, v, who, f)
         if k != NONE:
@@ -283,6 +294,7 @@ def keep(st: HashState, net: RoutedNet, v: int, who: int, at: int, f: int, gone:
 
 
 def on_publish(st: HashState, net: RoutedNet, v: int, j: int, m: Publish) -> None:
+    """Send one PUB for each key (attribute hash) of the event. A client sends them through its router, `home`."""
     is_new(st, net, st.broker, v, m.publication)  # the publisher does not get it back
     keys, home = st.content.keys[m.event], st.broker.home[v]
     for i in range(len(keys)):
@@ -296,6 +308,7 @@ def on_pub(st: HashState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
     """Forward an event towards the broker of its key. The broker sends a NOTE to the matching subscribers."""
     broker = broker_of(st, net, v, m.key)
     if broker == v:
+        # The broker lists the subscribers in `due`, and sends the NOTE to itself, so that `on_note` distributes it.
         size = find_targets(st, v, m.key, m.event)
         if size > 0:
             net.after(v, 0.0, Note(NONE, m.event, m.publication, size, st.broker.due[v]))
@@ -308,11 +321,15 @@ def on_pub(st: HashState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
 
 
 def find_targets(st: HashState, v: int, key: int, event: int) -> int:
-    """List in `due` each subscriber with a matching filter under this key, with its router. Return their number."""
+    """List the subscribers whose filters are stored under `key` and match the event, and return their number.
+
+    The list is written to v's scratch row `due`. Each entry is a target: subscriber · n + the subscriber's router.
+    """
     b, size = st.broker, 0
     for k in range(end_of_records(b, v)):
         f, target = b.filter[v][k], b.who[v][k] * st.env.n + b.at[v][k]
         if b.who[v][k] != NONE and b.at[v][k] != NONE and key_of(st, f) == key and matches(st, f, event):
+            # Append the target, unless another filter of the same subscriber has already put it in the list.
             i = 0
             while i < size and b.due[v][i] != target:
                 i += 1
@@ -325,6 +342,7 @@ def on_note(st: HashState, net: RoutedNet, v: int, j: int, m: Note) -> None:
     """Deliver an event to the subscribers at this router, and forward it to the others with one NOTE per next zone."""
     n, due = st.env.n, st.broker.due[v]
     for i in range(m.size):
+        # A target encodes the subscriber `who` and its router `at`. First serve those that do not go on to a next zone.
         who, at = m.targets[i] // n, m.targets[i] % n
         if who == v:
             deliver(st, net, v, m.event, m.publication)
@@ -334,8 +352,10 @@ def on_note(st: HashState, net: RoutedNet, v: int, j: int, m: Note) -> None:
         elif st.par.lazy_unsubscribe == 1 and net.distance(v, at) == NONE:
             report_failure(st, net, v, who, at, m.event)
         elif next_slot(st, v, at) == NONE:
+            # The lattice offers no link towards that router, so this target gets its own NOTE over a multi-hop route.
             due[0] = m.targets[i]
             net.send(v, Note(at, m.event, m.publication, 1, due))
+    # The remaining targets are grouped by the link to their next zone. `due` is a scratch row for each group.
     for slot in slots(st, v):
         size = 0
         for i in range(m.size):
@@ -370,6 +390,7 @@ def judge(st: HashState, truth: Truth, wrong: Any) -> None:
     Each subscription must have a record at its broker, and copies at the broker's side neighbours.
     """
     b = st.broker
+    # Count the missing records. `home` is the subscriber's router, and k is one of the broker's four sides.
     for who in range(st.env.n):
         home = b.home[who]
         for i in range(b.owned[who] if truth.alive[who] and truth.alive[home] else 0):
@@ -379,6 +400,7 @@ def judge(st: HashState, truth: Truth, wrong: Any) -> None:
                 near = beside(st, home, broker, k)
                 if near != NONE and truth.part[near] == truth.part[home]:
                     wrong[near] += not is_kept(st, truth, near, who, b.own[who][i])
+    # Count the superfluous records.
     for node in range(st.env.n):
         for k in range(end_of_records(b, node)):
             who = b.who[node][k]
@@ -388,6 +410,7 @@ def judge(st: HashState, truth: Truth, wrong: Any) -> None:
 
 def right_broker(st: HashState, truth: Truth, home: int, f: int) -> int:
     """Return the broker that the routers in the partition of `home` should use for filter f."""
+    # The candidates are in order of preference. The first one in the same partition is the broker.
     for k in range(1 + SIDES + st.env.n):
         w = candidate(st, home, key_of(st, f), k)
         if w != NONE and truth.part[w] == truth.part[home]:
@@ -402,12 +425,14 @@ def is_kept(st: HashState, truth: Truth, node: int, who: int, f: int) -> bool:
 
 
 def is_right(st: HashState, truth: Truth, node: int, k: int) -> bool:
-    """Whether a router should have its k-th record."""
+    """Whether a router should have its k-th record: the subscription exists, and the router is its broker or has a copy."""
     b = st.broker
     who, f = b.who[node][k], b.filter[node][k]
+    # The record is superfluous if the subscription has ended, or if it duplicates another record.
     if find_own(b, who, f) == NONE or find_record(b, node, who, f) != k:
         return False
     broker = right_broker(st, truth, b.home[who], f)
+    # Copies belong at the four side neighbours of the broker.
     for i in range(4 if st.par.copies == 1 else 0):
         if beside(st, node, broker, i) == node:
             return True

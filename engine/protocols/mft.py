@@ -221,7 +221,10 @@ def is_newer(t: int, h: int, t0: int, h0: int) -> bool:
 
 
 def is_news(st: MftState, v: int, s: int, t: int, h: int) -> bool:
-    """Whether v is a broker, and (t, h) is newer than its route to s, which must be another node."""
+    """Whether v is a broker, subscriber s is another node, and the offered route to s is newer than the route that v has.
+
+    A route is described by the subscriber's message number t and the hop count h.
+    """
     known = s in (v, NONE) or not is_broker(st, v)
     return not known and is_newer(t, h, st.routes.t[v][s], st.routes.h[v][s])
 
@@ -236,7 +239,11 @@ def has_way(st: MftState, v: int, s: int) -> bool:
 
 
 def knows_better(st: MftState, v: int, s: int, t: int, h: int) -> bool:
-    """Whether v should keep its own route to s instead of the route (t, h) that a migrating broker offers."""
+    """Whether v should keep its own route to subscriber s instead of the route that a migrating broker offers.
+
+    The offer has the subscriber's message number t and the hop count h. The higher t wins. With equal t, v keeps a usable
+    route if s is its neighbour or, unless `mode` is "access", if that route is shorter.
+    """
     own_t, own_h = st.routes.t[v][s], st.routes.h[v][s]
     if s == v or own_t != t:
         return s == v or own_t > t
@@ -245,7 +252,7 @@ def knows_better(st: MftState, v: int, s: int, t: int, h: int) -> bool:
 
 
 def learn(st: MftState, v: int, j: int, s: int, t: int, h: int) -> None:
-    """Store the route (t, h) to subscriber s through slot j."""
+    """Store that v reaches subscriber s through slot j in h hops, as learned from the subscriber's message number t."""
     turn(st, v, s, j)
     st.routes.t[v][s], st.routes.h[v][s] = t, min(h, st.env.n)
 
@@ -334,6 +341,8 @@ def on_filters(st: MftState, net: Net, v: int, j: int, m: Filters) -> None:
     if is_broker(st, v):
         return
     know_oneself(st, v)
+    # The low BITS bits show which of the first BITS filters differ. The higher bits are a hash of all further filters,
+    # so a difference there does not name the filter, and v announces all its filters.
     difference = checksum(st.routes, v, v) ^ m.channels
     if difference >> BITS != 0:
         on_resubscribe(st, net, v, NONE, Resubscribe(v))
@@ -359,6 +368,7 @@ def on_sub(st: MftState, net: Net, v: int, j: int, m: Sub) -> None:
 def on_new_parent(st: MftState, net: Net, v: int, j: int, m: NewParent) -> None:
     """Announce v's new parent: a broker sends it a BMIG, and a subscriber sends it a MIG."""
     routes, parent = st.routes, st.overlay.parent[v]
+    # A broker without a parent leads its tree. Becoming or ceasing to be the leader is more than a single migration.
     leads_or_led = is_broker(st, v) and (parent == NONE or m.before == NONE)
     if has_doubt(st, v) or (leads_or_led and routes.has_routed[v] == 1):
         doubt(st, net, v)
@@ -367,6 +377,7 @@ def on_new_parent(st: MftState, net: Net, v: int, j: int, m: NewParent) -> None:
     if is_broker(st, v):
         migrate(st, net, v, parent)
     elif routes.clock[v] > 0:
+        # `clock` numbers v's messages as a subscriber. A node that has never subscribed has 0, and sends no MIG.
         routes.clock[v] += 1
         old = st.overlay.peer[v][m.before] if m.before != NONE else NONE
         net.unicast(v, parent, Mig(v, old, routes.clock[v], 0))
@@ -377,11 +388,14 @@ def on_mig(st: MftState, net: Net, v: int, j: int, m: Mig) -> None:
     s = m.s
     if not is_news(st, v, s, m.t, m.h + 1):
         return
+    # y is the slot of the old route. If that route is broken, or has missed the latest renewal of all subscriptions,
+    # following it may not correct all other brokers, so v asks for a repair.
     y = st.routes.next[v][s]
     missed_renewal = st.routes.renewed[v][s] < st.repair.renewed[v]
     if missed_renewal or (y != NONE and not has_way(st, v, s)):
         doubt(st, net, v)
     learn(st, v, j, s, m.t, m.h + 1)
+    # The subscriber's new broker tells it which of its filters it knows, so that it can correct them.
     if st.overlay.peer[v][j] == s:
         net.unicast(v, j, Filters(checksum(st.routes, v, s)))
     if m.old != v and y != j and in_tree(st, v, y):
@@ -402,11 +416,14 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
     # A former child that leads has not migrated since, so its routes to everything beyond v still lead to v.
     leads_back = routes.was_child[v][parent] == 1 and st.overlay.distance[v][parent] == 0
     routes.was_child[v][parent], size = 0, 0
+    # Forget which routes of the new parent led back to v.
     for s in where(routes.dead_end[v], parent):
         routes.dead_end[v][s] = NONE
     for s in where_not(routes.t[v], 0):
         if routes.t[v][s] > 0 and routes.next[v][s] != parent and has_way(st, v, s):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
+    # The first `own` numbers of the list describe the subscribers behind v. The others follow: those that v reaches
+    # through the parent or not at all. A hop count of n stands for an unknown distance.
     own = size
     for s in where_not(routes.t[v], 0):
         if routes.t[v][s] > 0 and (routes.next[v][s] == parent or not has_way(st, v, s)):
@@ -418,11 +435,15 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
                     routes.dead_end[v][s] = NONE if s == st.overlay.peer[v][parent] else parent
             routes.waits[v][s] = 1
     net.unicast(v, parent, Bmig(0, own, size, routes.listed[v]))
+    # Send the kept events of the subscribers that are marked in `waits`.
     net.after(v, 0.0, Resend(0, 0))
 
 
 def note(st: MftState, v: int, size: int, s: int, t: int, h: int) -> int:
-    """Add a subscriber to the next BMIG, if there is room; returns the number of entries."""
+    """Append subscriber s, its message number t and its hop count h to the list for v's next BMIG, if there is room.
+
+    `size` is the length of the list so far. Return its length afterwards.
+    """
     row = st.routes.listed[v]
     if size + 3 > len(row):
         st.routes.list_overflows[v] += 1
@@ -442,6 +463,7 @@ def is_noted(m: Bmig, s: int) -> bool:
 def bsub_of(st: MftState, v: int, s: int) -> Bsub:
     """Return a BSUB with v's filters, message number and hop count of subscriber s."""
     routes = st.routes
+    # The first BITS filters travel as a bit mask. The other `size` filters are listed in the scratch row `sending`.
     bits, size = checksum(routes, v, s) % (1 << BITS), list_filters(routes, v, s, routes.sending[v])
     return Bsub(s, bits, routes.t[v][s], routes.h[v][s], 0, size, routes.sending[v])
 
@@ -453,8 +475,13 @@ def tell(st: MftState, net: Net, v: int, j: int, s: int) -> None:
 
 
 def is_plain(st: MftState, v: int, j: int, m: Bmig) -> bool:
-    """Whether a BMIG fits a single migration: both brokers know the same, and all routes to turn had one next hop."""
+    """Whether a BMIG from slot j is explained by a single broker's migration, so that the routes need no repair.
+
+    Both brokers must know the same subscribers with the same message numbers t, and the routes that are to be redirected
+    must all have the same next hop.
+    """
     routes = st.routes
+    # A BMIG that comes directly from the migrating broker must list every subscriber that v knows.
     if m.h == 0:
         for s in where_not(routes.t[v], 0):
             if routes.t[v][s] > 0 and not is_noted(m, s):
@@ -463,6 +490,7 @@ def is_plain(st: MftState, v: int, j: int, m: Bmig) -> bool:
         s, t, h = m.entries[i], m.entries[i + 1], m.entries[i + 2]
         if s >= st.env.n or routes.t[v][s] != t or routes.next[v][s] == j:
             return False
+        # The entries before `m.own` are the subscribers behind the migrating broker, whose routes are to be redirected.
         if i < m.own and (knows_better(st, v, s, t, h) or routes.next[v][s] != routes.next[v][m.entries[0]]):
             return False
     return True
@@ -478,6 +506,7 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
         return
     if has_doubt(st, v) or not is_plain(st, v, j, m):
         doubt(st, net, v)
+    # v is the new parent itself. It tells the migrating broker of the subscribers that the BMIG does not list.
     if m.h == 0:
         routes.was_child[v][j] = 1
         for s in where_not(routes.t[v], 0):
@@ -485,12 +514,15 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
                 tell(st, net, v, j, s)
                 if routes.next[v][s] == j:
                     routes.dead_end[v][s] = j
+    # Each entry is a subscriber s, its message number t and its hop count h. y is the slot of v's route to s so far.
     for i in range(0, m.size - 2, 3):
         s, t, h = m.entries[i], min(m.entries[i + 1], MOST_T), min(m.entries[i + 2], st.env.n)
         if s >= st.env.n:
             continue
         y = routes.next[v][s]
         if i >= m.own:
+            # s is not behind the migrating broker, which relies on v to reach it. Send v's entry if it is newer.
+            # If v's route leads back to that broker, or is older, mark a dead end, so that events for s are kept.
             if routes.t[v][s] > t:
                 tell(st, net, v, j, s)
             if s != v and (y == j or routes.t[v][s] < t):
@@ -498,10 +530,12 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
         elif y != j and knows_better(st, v, s, t, h):
             tell(st, net, v, j, s)
         else:
+            # s is behind the migrating broker, and v takes the offered route.
             if routes.t[v][s] < t:  # its BSUB brings t and the filters
                 net.unicast(v, j, Bquery(s, routes.t[v][s], routes.h[v][s]))
             else:
                 routes.h[v][s] = min(h + m.h + 1, st.env.n)
+            # The old next hop must hear of the migration. If it is outside the tree, `maintain` watches for its return.
             if y != j and in_tree(st, v, y):
                 routes.affected[v][y] = 1
             elif y not in (j, NONE):
@@ -509,6 +543,7 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
             turn(st, v, s, j)
             routes.waits[v][s] = 1
             size = note(st, v, size, s, t, h)
+    # Send the kept events of the subscribers that are marked in `waits`.
     net.after(v, 0.0, Resend(0, 0))
     for y in range(len(st.overlay.peer[v])):
         if routes.affected[v][y] == 1:
@@ -531,6 +566,7 @@ def on_bquery(st: MftState, net: Net, v: int, j: int, m: Bquery) -> None:
     s, routes = m.s, st.routes
     if s == NONE or not is_broker(st, v):
         return
+    # A hop count of n marks a broken route. Between routes with the same message number t, the shorter is newer.
     if not has_way(st, v, s) or (routes.next[v][s] == j and m.h == st.env.n):
         routes.h[v][s] = st.env.n
     if routes.next[v][s] != j and has_way(st, v, s) and is_newer(routes.t[v][s], routes.h[v][s], m.t, m.h):

@@ -77,12 +77,17 @@ class Control(NamedTuple):
 
 
 def on_publish(st: MplState, net: Net, v: int, j: int, m: Publish) -> None:
+    """Give a publication the next sequence number of its publisher v, and handle it like a received message."""
+    # The number must not be below v's MinSequence for itself, because v would then refuse its own message.
     sequence = max(st.mpl.next_sequence[v], min(st.mpl.min_sequence[v][v], LAST_SEQUENCE))
     on_data(st, net, v, NONE, Data(v, sequence, m.channel, m.publication))
 
 
 def on_data(st: MplState, net: Net, v: int, j: int, m: Data) -> None:
-    """Accept a new message, or count a copy of a buffered message for its Trickle timer."""
+    """Accept a new message, or count a copy of a buffered message for its Trickle timer, which may then stay silent.
+
+    The seed is the publisher. A number below the seed's `min_sequence` is too old. Comments cite sections of RFC 7731.
+    """
     s = st.mpl
     if m.seed == NONE:
         return
@@ -116,17 +121,21 @@ def accept(st: MplState, net: Net, v: int, m: Data) -> None:
 def on_control(st: MplState, net: Net, v: int, j: int, m: Control) -> None:
     """Compare a neighbour's summary with v's buffer, and forward the messages that the neighbour lacks (10.3)."""
     s, is_consistent = st.mpl, True
+    # Does the neighbour have a message that v lacks? Each triple is a publisher (seed), a first number and a bitmap.
     for i in range(0, m.size - 2, 3):
         seed, first = m.summary[i], m.summary[i + 1]
         if seed == v:
+            # A publisher that has lost its counter must not reuse the numbers that its neighbours already know.
             s.next_sequence[v] = max(s.next_sequence[v], min(first, LAST_SEQUENCE))
         if 0 <= seed < st.env.n and offers_news(st, v, seed, first, m.summary[i + 2]):
             is_consistent = False
+    # Does v have a message that the neighbour lacks?
     for k in where_not(s.seed[v], NONE):
         seed = s.seed[v][k]
         if lacks(m.summary, m.size, seed, s.sequence[v][k]) and not has_expired(st, v, seed, net.now()):
             is_consistent = False
             forward(st, net, v, k)
+    # Agreement counts towards suppressing v's own summary. Any difference resets the timer that sends it.
     if is_consistent:
         hear_consistent(s.control_timer[v])  # 10.2
     else:
@@ -147,6 +156,7 @@ def announce(st: MplState, net: Net, v: int) -> None:
 
 def on_fire(st: MplState, net: Net, v: int, j: int, m: Fire) -> None:
     """At the time t of a Trickle timer, broadcast the summary or the buffered message, unless it is suppressed."""
+    # k names the timer: CONTROL_TIMER for the summary, or else the index of a message in the buffer.
     s, k = st.mpl, m.timer
     if k == CONTROL_TIMER and may_transmit(s.control_timer[v], m, st.par.control_k):
         size = summarise(st, v, net.now())
@@ -158,6 +168,7 @@ def on_fire(st: MplState, net: Net, v: int, j: int, m: Fire) -> None:
 
 def on_expire(st: MplState, net: Net, v: int, j: int, m: Expire) -> None:
     """End an interval of a Trickle timer, which then begins its next interval or stops."""
+    # k names the timer: CONTROL_TIMER for the summary, or else the index of a message in the buffer.
     s, par, k = st.mpl, st.par, m.timer
     if k == CONTROL_TIMER:
         timer = s.control_timer[v]
@@ -165,6 +176,7 @@ def on_expire(st: MplState, net: Net, v: int, j: int, m: Expire) -> None:
     elif 0 <= k < par.buffer:
         imax_s = par.data_imin_s * (1 << par.data_doublings)
         end_interval(net, v, s.data_timer[v][k], m, par.data_imin_s, imax_s, par.data_expirations)
+        # Step 0 means that the timer has stopped, so the message is no longer being forwarded.
         if s.data_timer[v][k][STEP] == 0:
             s.forwarding[v][k] = NONE
 

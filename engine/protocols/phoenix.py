@@ -115,6 +115,7 @@ def on_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
 
 
 def on_lost_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
+    """Schedule an unacknowledged MIG to be sent again, unless `reserve_repeat` refuses, so that copies do not multiply."""
     if reserve_repeat(st, net, v, m.s, LARGEST + 1 + m.moved):  # smaller subjects are the filters of SUBs
         came_back(st, net, v, j, m)
 
@@ -125,6 +126,7 @@ def turn(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
     If the MIG is outdated, answer it with the newer MIG instead.
     """
     routes, s = st.routes, m.s
+    # y is the slot of the old route. `moved` is the time of the subscriber's move, so the larger value is newer.
     y = routes.next[v][s]
     if m.moved > routes.moved[v][s]:
         routes.next[v][s], routes.moved[v][s] = j, m.moved

@@ -155,7 +155,10 @@ def renew(st: PsvrState, net: Net, v: int) -> None:
 
 
 def on_sub(st: PsvrState, net: Net, v: int, j: int, m: Sub) -> None:
-    """Update RS from a tree neighbour's SUB, and forward the SUB for the channels that v does not subscribe to."""
+    """Update the routing table RS from a tree neighbour's SUB, and forward it for the channels that v does not want itself.
+
+    A SUB is a broadcast. v ignores the echo of a SUB that it has sent, and accepts a child's SUB only on its way up.
+    """
     above = from_parent(st, v, j)
     if m.previous == v or not (above or (m.down == 0 and from_child(st, v, j))):
         return
@@ -175,7 +178,12 @@ def on_sub(st: PsvrState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def update_next(st: PsvrState, net: Net, v: int, c: int, sp: int) -> None:
-    """UpdSn: store position sp as the next subscriber where none is closer, or as the candidate of a stale entry."""
+    """Update v's routing entries for channel c with the ring position sp of a subscriber (the paper's UpdSn).
+
+    Each of v's positions has an entry: the next subscriber `ns`, the time `heard` of its renewal, and a candidate `spare`.
+    sp replaces or renews `ns` if it is no farther along the ring. Otherwise, if the entry's lease is over, the closest such
+    position becomes the candidate, which takes over when the entry expires.
+    """
     ns, heard, spare = st.pubsub.ns[v][c], st.pubsub.heard[v][c], st.pubsub.spare[v][c]
     length, now, lease = st.ring.length[v], net.now(), st.par.lease_s * lease_factor(st, v)
     if length == 0:
@@ -194,7 +202,10 @@ def update_next(st: PsvrState, net: Net, v: int, c: int, sp: int) -> None:
 
 
 def clean(st: PsvrState, net: Net, v: int) -> None:
-    """TIMER_CLEAN: replace each entry that was not renewed for T_wb with its candidate."""
+    """TIMER_CLEAN: replace each next subscriber `ns` that was not renewed for T_wb (`forget`) with its candidate `spare`.
+
+    Also reset the counts `relayed` and `unpaid`, which limit message storms, and renew v's subscriptions early if due.
+    """
     rs, now, forget, each = st.pubsub, net.now(), st.par.forget_s * lease_factor(st, v), own(st, v)
     rs.relayed[v][0], rs.unpaid[v][0] = 0, 0
     table = rs.ns[v]
@@ -221,8 +232,10 @@ def on_publish(st: PsvrState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_pub(st: PsvrState, net: Net, v: int, j: int, m: Pub) -> None:
+    """Deliver a publication if v subscribes, and route it on from the ring position `m.goal` that it has reached."""
     if st.pubsub.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)
+    # The hop limit stops the copies of the printed rule, and PUBs on a wrong ring. A ring has fewer than 2n positions.
     most = st.par.hop_limit if st.par.rule == AS_PRINTED else 2 * st.env.n
     if st.ring.length[v] > 0 and m.hops < most:
         route(st, net, v, m.goal, m.ep, m.channel, m.publication, m.hops, m.from_pos)
@@ -234,6 +247,9 @@ def route(
     """handlePub: send a PUB into every branch that begins between `cur` and the end point `ep` and has a subscriber.
 
     `cur` is the position that the PUB has reached. `left` is the position that it came from, or NONE at the publisher.
+    A branch is the part of the ring from one of v's positions, p, to the next, `after`. Its copy covers the ring up to
+    `new_ep`, which is `after` or `ep`, whichever comes first. The copy goes to the neighbour that is closest to the next
+    subscriber `ns` of channel c without passing it. `room` is a budget of messages, which prevents storms on a wrong ring.
     """
     pos, length, count = st.ring.pos[v], st.ring.length[v], len(own(st, v))
     printed = st.par.rule == AS_PRINTED

@@ -126,13 +126,16 @@ def on_unsubscribe(st: Psvr2State, net: Net, v: int, j: int, m: Unsubscribe) -> 
 
 def tell_and_check(st: Psvr2State, net: Net, v: int) -> None:
     """Every period: send the step counts that have changed. Every `repeat` periods: also broadcast a CHECK."""
+    # Reset the count of surplus PUB copies, which limits message storms in each period.
     st.pubsub.unpaid[v][0] = 0
+    # A node whose links keep changing skips most periods.
     if not takes_turn(st, net, v):
         return
     rs, count = st.pubsub, tell(st, net, v)
     rs.unchecked[v] = min(rs.unchecked[v] + 1, LONGEST)
     if rs.unchecked[v] >= st.par.repeat and count > 0:
         rs.unchecked[v] = 0
+        # A CHECK lists, for each of the `count` tree neighbours, a checksum of the step counts received from it.
         for k in range(count):
             j = rs.exit[v][k]
             rs.sums[v][k] = checksum(st, st.hood.peer[v][j], rs.steps[v][j])
@@ -140,7 +143,11 @@ def tell_and_check(st: Psvr2State, net: Net, v: int) -> None:
 
 
 def tell(st: Psvr2State, net: Net, v: int) -> int:
-    """Update RS, send each tree neighbour its step counts if they are due, and return the number of tree neighbours."""
+    """Update the routing table RS, send each tree neighbour its step counts if due, and return the neighbours' number.
+
+    A step count is the distance on the ring to the next subscriber of a channel on v's side of the link. The counts are
+    due if they differ from those last sent (`told`), or if the neighbour's countdown `refresh` is 0.
+    """
     rs, count = st.pubsub, find_exits(st, v)
     for c in range(st.env.channels):
         update_next(st, v, c, count)
@@ -154,6 +161,7 @@ def tell(st: Psvr2State, net: Net, v: int) -> int:
             steps = steps_behind(st, v, c, k, count)
             if steps != told[c]:
                 told[c], rs.refresh[v][j] = steps, 0
+            # The message ends after the last channel that has a subscriber.
             if steps != NONE:
                 size = c + 1
         if rs.refresh[v][j] == 0:
@@ -187,6 +195,7 @@ def steps_back(st: Psvr2State, net: Net, v: int, j: int, m: Steps) -> None:
 
 
 def on_steps(st: Psvr2State, net: Net, v: int, j: int, m: Steps) -> None:
+    """Store a neighbour's step counts. The channels that the message leaves out have no subscriber on that side."""
     for c in range(st.env.channels):
         st.pubsub.steps[v][j][c] = m.steps[c] if c < m.size else NONE
 
@@ -200,6 +209,7 @@ def find_exits(st: Psvr2State, v: int) -> int:
     if st.ring.length[v] == 0:
         return 0
     for j in slots(st, v):
+        # `below` is positive for the slots of v's children.
         if k < size and j != parent and st.ring.below[v][j] > 0:
             exits[k] = j
             k += 1
@@ -214,6 +224,8 @@ def update_next(st: Psvr2State, v: int, c: int, count: int) -> None:
     pos, length, ns, following = st.ring.pos[v], st.ring.length[v], st.pubsub.ns[v][c], NONE
     for i in range(2 * count):  # backwards, twice around: the first time finds what follows the last position
         k = count - 1 - i % count
+        # A neighbour counts its steps from the position after v's k-th position. If it reports no subscriber, the next
+        # subscriber is the same as for v's following position.
         steps = st.pubsub.steps[v][st.pubsub.exit[v][k]][c]
         if steps != NONE:
             following = (pos[k] + 1 + steps) % length
@@ -237,26 +249,30 @@ def steps_behind(st: Psvr2State, v: int, c: int, k: int, count: int) -> int:
 
 
 def on_publish(st: Psvr2State, net: Net, v: int, j: int, m: Publish) -> None:
+    """Route a publication from v's first ring position. Flood it if v has no position or its links keep changing."""
     if st.pubsub.wants[v] >> m.channel & 1:
         remember(st, net, v, m.publication)  # a flood may bring it back
     start = st.ring.pos[v][0] if len(own(st, v)) > 0 else NONE
+    # `flood` returns False if its memory is full. The publication then takes the ring after all.
     if is_on_ring(st, v, start, net.now()) or not flood(st, net, v, m.channel, m.publication, 0):
         route(st, net, v, start, start, m.channel, m.publication, 0)
 
 
 def on_pub(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
+    """Deliver a publication once if v subscribes, and route it on. Flood it instead if it cannot continue on the ring."""
     if st.pubsub.wants[v] >> m.channel & 1:
         _, is_new = remember(st, net, v, m.publication)
         if is_new:
             net.deliver(v, m.channel, m.publication)
     if m.hops >= 2 * st.env.n:  # only while the ring is being repaired
         return
+    # `flood` returns False if its memory is full. The publication then takes the ring after all.
     if is_on_ring(st, v, m.goal, net.now()) or not flood(st, net, v, m.channel, m.publication, 0):
         route(st, net, v, m.goal, m.ep, m.channel, m.publication, m.hops, m.from_pos)
 
 
 def is_on_ring(st: Psvr2State, v: int, p: int, now: float) -> bool:
-    """Whether a publication for position p can continue on the ring: v has that position, and is not restless."""
+    """Whether a publication for position p can continue on the ring: v has that position, and its links are stable."""
     for k in own(st, v):
         if st.ring.pos[v][k] == p:
             return not is_restless(st, v, now)
@@ -269,6 +285,9 @@ def route(
     """handlePub: send a PUB into every branch that begins between `cur` and the end point `ep` and has a subscriber.
 
     `cur` is the position that the PUB has reached. `left` is the position that it came from, or NONE at the publisher.
+    A branch is the part of the ring from one of v's positions, p, to the next, `after`. Its copy covers the ring up to
+    `new_ep`, which is `after` or `ep`, whichever comes first. The copy goes to the neighbour that is closest to the next
+    subscriber `ns` of channel c without passing it. `room` is a budget of messages, which prevents storms on a wrong ring.
     """
     pos, length, count = st.ring.pos[v], st.ring.length[v], find_exits(st, v)
     room = room_between(left, ep, st.env.n)
@@ -291,6 +310,7 @@ def route(
 def pub_back(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
     """Send an unacknowledged PUB to the neighbour that is next farthest along the ring, or flood it if none is left."""
     length, to, goal = st.ring.length[v], j, m.goal
+    # Step back along the ring from the failed goal, until the best position belongs to another neighbour than slot j.
     while to == j and length > 0:
         to, goal = closest(st, v, m.from_pos, (goal - 1) % length, length)
     if to != NONE and to != j:

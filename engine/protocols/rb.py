@@ -150,7 +150,7 @@ def on_unsubscribe(st: RbState, net: RoutedNet, v: int, j: int, m: Unsubscribe) 
 
 
 def tell(st: RbState, net: RoutedNet, v: int, f: int, gone: int) -> None:
-    """Send a SUB for each attribute of the filter."""
+    """Send a SUB for filter f to the rendezvous peer of each of its attributes. With `gone` = 1 it is an unsubscription."""
     keys = st.content.filter_keys[f]
     for i in range(len(keys)):
         if keys[i] != NONE:
@@ -171,10 +171,12 @@ def clean(st: RbState, net: RoutedNet, v: int) -> None:
 
 def on_sub(st: RbState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
     """Forward a SUB towards its rendezvous, which stores it. With `delivery = tree`, every peer on its route does too."""
+    # `to` is the next peer on the Chord circle towards the key, or v itself if v is the key's rendezvous.
     to, by_tree = next_peer(st, v, place_of(m.key)), st.par.delivery == TREE
     if to == v or (by_tree and m.who != v):
         keep(st, net, v, m)
     if to != v and m.passed < LONGEST:
+        # Events will return through `back`: peer by peer along this route, or directly to the subscriber.
         back = v if by_tree else m.who
         net.send(v, Sub(to, m.who, back, m.key, m.filter, m.gone, m.passed + 1))
 
@@ -196,6 +198,7 @@ def keep(st: RbState, net: RoutedNet, v: int, m: Sub) -> None:
 
 
 def on_publish(st: RbState, net: RoutedNet, v: int, j: int, m: Publish) -> None:
+    """Send one PUB for each key (attribute hash) of the event, towards the rendezvous peer of that key."""
     is_new(st, net, st.rendezvous, v, m.publication)  # the publisher does not get it back
     keys = st.content.keys[m.event]
     for i in range(len(keys)):
@@ -210,6 +213,7 @@ def on_pub(st: RbState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
         if m.passed < LONGEST:
             net.send(v, Pub(to, m.key, m.event, m.publication, m.passed + 1))
         return
+    # v is the rendezvous. A filter counts only under one of its keys, so that it is not notified once per attribute.
     for k in range(end_of_records(r, v)):
         if key_of(st, r.filter[v][k]) == m.key and matches(st, r.filter[v][k], m.event):
             size = add_due(st, v, k, size)
@@ -217,7 +221,10 @@ def on_pub(st: RbState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
 
 
 def add_due(st: RbState, v: int, k: int, size: int) -> int:
-    """Append the subscriber of the k-th record to the first `size` entries of `due`, if it is new. Return the new size."""
+    """Add the subscriber of v's k-th record to the recipients of an event, unless it is listed. Return their number.
+
+    The `size` recipients so far are in the scratch row `due`, and `way` has the next peer towards each of them.
+    """
     r = st.rendezvous
     for i in range(size):
         if r.due[v][i] == r.who[v][k]:
@@ -229,10 +236,14 @@ def add_due(st: RbState, v: int, k: int, size: int) -> int:
 
 
 def notify(st: RbState, net: RoutedNet, v: int, event: int, publication: int, passed: int, size: int) -> None:
-    """Send an event to the first `size` subscribers in `due`, with one NOTE for all that have the same next peer."""
+    """Send an event to the recipients that `add_due` has listed, with one NOTE for all that have the same next peer.
+
+    `size` is the number of recipients, and `passed` counts the peers that the NOTE has passed, as a hop limit.
+    """
     r = st.rendezvous
     for i in range(size):
         to, count = r.way[v][i], 0
+        # Move the recipients behind the peer `to` into `targets`. Setting their `way` to NONE marks them as served.
         for k in range(i, size):
             if r.way[v][k] == to and to != NONE:
                 r.targets[v][count], r.way[v][k] = r.due[v][k], NONE
@@ -268,12 +279,14 @@ def deliver(st: RbState, net: RoutedNet, v: int, event: int, publication: int) -
 def judge(st: RbState, truth: Truth, wrong: Any) -> None:
     """Add each peer's missing and superfluous records to `wrong`. A record belongs wherever a SUB would be stored."""
     r = st.rendezvous
+    # Count the missing records: each filter is sent towards each of its keys (attribute hashes).
     for who in range(st.env.n):
         for i in range(r.owned[who] if works(st, truth, who) else 0):
             keys = st.content.filter_keys[r.own[who][i]]
             for k in range(len(keys)):
                 if keys[k] != NONE:
                     find_missing(st, truth, who, r.own[who][i], keys[k], wrong)
+    # Count the superfluous records.
     for node in range(st.env.n):
         for k in range(end_of_records(r, node)):
             who = r.who[node][k]
@@ -282,10 +295,11 @@ def judge(st: RbState, truth: Truth, wrong: Any) -> None:
 
 
 def find_missing(st: RbState, truth: Truth, who: int, f: int, key: int, wrong: Any) -> None:
-    """Follow the route of a SUB, and add to `wrong` the records that it should have left but that are missing."""
+    """Follow the SUB of subscriber `who` for filter f towards `key`, and count its missing records in `wrong`."""
     at = who
     for _ in range(LONGEST + 1):
         to = next_peer(st, at, place_of(key))
+        # The rendezvous, whose next peer is itself, keeps a record. With `delivery = tree`, so do the peers on the route.
         keeps = to == at or (st.par.delivery == TREE and at != who)
         wrong[at] += keeps and find_record(st.rendezvous, at, who, f) == NONE
         if not is_other(at, to):
@@ -301,8 +315,11 @@ def is_right(st: RbState, truth: Truth, node: int, k: int) -> bool:
         return False
     if st.par.delivery == TREE:
         sender = back
+    # `back` is the next peer towards the subscriber. It must be the subscriber itself or, with `delivery = tree`,
+    # another peer that has the record too.
     if back != who and (sender == node or back == NONE or find_record(r, back, who, f) == NONE):
         return False
+    # For one of the filter's keys, Chord must lead from `sender` to this node. A rendezvous leads to itself.
     keys = st.content.filter_keys[f]
     for i in range(len(keys)):
         if keys[i] != NONE and next_peer(st, sender, place_of(keys[i])) == node:

@@ -127,6 +127,7 @@ def update_next(st: RingPsState, net: Net, v: int, c: int, sp: int) -> None:
     ns, heard, length = st.pubsub.ns[v][c], st.pubsub.heard[v][c], st.ring.length[v]
     if length > 0 and index(st, v, sp) == NONE:  # no node is its own next subscriber
         for k in own(st, v):
+            # sp lies between v's k-th position and the known subscriber, or is that subscriber and renews the entry.
             if ns[k] == NONE or in_half(sp, st.ring.pos[v][k], ns[k], length):
                 ns[k], heard[k] = sp, net.now()
 
@@ -165,6 +166,7 @@ def on_publish(st: RingPsState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_pub(st: RingPsState, net: Net, v: int, j: int, m: Pub) -> None:
+    """Deliver a publication at the first of a subscriber's ring positions that it reaches, and forward it."""
     if st.pubsub.wants[v] >> m.channel & 1 and is_first(st, v, m.goal, m.start):
         net.deliver(v, m.channel, m.publication)
     if m.hops < 2 * st.env.n:  # a limit that no PUB reaches on a correct ring
@@ -184,6 +186,7 @@ def walk(st: RingPsState, net: Net, v: int, p: int, start: int, c: int, publicat
     """Forward a PUB from position p towards the next subscriber, unless that hop would reach or pass the start."""
     length, k = st.ring.length[v], index(st, v, p)
     if length > 0 and k != NONE:
+        # `ns` is the position of the next subscriber. If none is known, the PUB advances by one position.
         ns = st.pubsub.ns[v][c][k]
         j, goal = closest(st, v, p, ns if ns != NONE else (p + 1) % length, length)
         if j != NONE and in_open(goal, p, start, length):

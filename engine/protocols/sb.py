@@ -140,6 +140,7 @@ def on_sub(st: SbState, net: Net, v: int, j: int, m: Sub) -> None:
     is_new = k == NONE or (
         st.par.renewal == LEASES and abs(now - st.filters.heard[v][k]) > st.par.lease_s / 2
     )
+    # An echo is a late copy of a subscription that has ended. `keep` stores the record, and fails if the table is full.
     if m.who != v and is_new and not is_echo(st, v, j, m, now) and keep(st, v, j, m.who, m.filter, now):
         flood(st, net, v, j, m)
 
@@ -158,6 +159,7 @@ def note_ending(st: SbState, v: int, k: int, now: float) -> None:
     table = st.filters
     if now - table.heard[v][k] > ECHO_S:
         return
+    # Use the first entry that is for the same subscription, free, or expired. If there is none, count an overflow.
     for i in range(len(table.ended_who[v])):
         is_same = table.ended_who[v][i] == table.who[v][k] and table.ended_filter[v][i] == table.filter[v][k]
         if is_same or table.ended_who[v][i] == NONE or not 0.0 <= now - table.ended_heard[v][i] <= ECHO_S:
@@ -196,12 +198,14 @@ def on_publish(st: SbState, net: Net, v: int, j: int, m: Publish) -> None:
     for k in range(end_of_records(table, v)):
         who = table.who[v][k]
         if who != NONE and who != v and matches(st, table.filter[v][k], m.event):
+            # Append the subscriber to the scratch row `due`, unless another of its filters has already put it there.
             i = 0
             while i < size and due[i] != who:
                 i += 1
             due[i] = who
             size = max(size, i + 1)
     if size > 0:
+        # The publisher sends the CBR (the event with its list of targets) to itself, so that `on_cbr` distributes it.
         net.after(v, 0.0, Cbr(m.event, m.publication, 0, size, due))
 
 
@@ -212,6 +216,7 @@ def on_cbr(st: SbState, net: Net, v: int, j: int, m: Cbr) -> None:
             net.deliver(v, m.event, m.publication)
     if m.hops == st.env.n:
         return  # after a fault: the records form a cycle
+    # For each neighbour, collect the targets behind it in the scratch row `due`.
     due = st.filters.due[v]
     for j in slots(st, v):
         size = 0
@@ -239,6 +244,8 @@ def way_back(st: SbState, v: int, who: int, event: int) -> int:
 def judge(st: SbState, truth: Truth, wrong: Any) -> None:
     """Add to `wrong` the subscriptions whose reverse path from a node misses the subscriber, and the stale records."""
     table = st.filters
+    # For each subscription, write every node's next hop to the scratch array `truth.spare`. From each node of the
+    # subscriber's partition, that chain of next hops must end at the subscriber.
     for who in range(st.env.n):
         for i in range(table.owned[who] if truth.alive[who] else 0):
             for node in range(st.env.n):
@@ -259,6 +266,7 @@ def record_in_order(st: SbState, truth: Truth, node: int, who: int, i: int) -> i
 
     Otherwise the result is NONE. Most records have this order, so the judge seldom has to search the whole table.
     """
+    # `truth.spare[place]` is a cursor into this node's records. It keeps its value from the call for filter i - 1.
     table, place = st.filters, st.env.n + node
     end = 0 if node == who else end_of_records(table, node)
     if i == 0:

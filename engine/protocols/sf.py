@@ -38,6 +38,7 @@ from engine.layers.truth import Truth
 
 
 def on_subscribe(st: FiltersState, net: Net, v: int, j: int, m: Subscribe) -> None:
+    """Store v's subscription, and send it over the tree unless v is still waiting for the first complete tree."""
     add_own(st.filters, v, m.filter)
     if st.filters.waits[v] == 0:
         spread(st, net, v, NONE, Sub(v, m.filter))
@@ -60,6 +61,7 @@ def on_sub(st: FiltersState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def on_unsub(st: FiltersState, net: Net, v: int, j: int, m: Unsub) -> None:
+    """Delete a record and forward the UNSUB, if it comes over the same link as the subscription did."""
     k = find_record(st.filters, v, m.who, m.filter)
     if k != NONE and st.filters.towards[v][k] == j:
         remove_record(st.filters, v, k)
@@ -73,6 +75,7 @@ def spread(st: FiltersState, net: Net, v: int, back: int, m: Sub) -> None:
             if st.par.covering == 0:
                 net.unicast(v, j, m)
             elif count_wanted(st, v, j, m.filter) <= 1 and not is_covered(st, v, j, m.filter):
+                # No other subscription has taken this filter, or a wider one, over the link. v subscribes in its own name.
                 net.unicast(v, j, Sub(v, m.filter))
 
 
@@ -83,6 +86,7 @@ def withdraw(st: FiltersState, net: Net, v: int, back: int, m: Unsub) -> None:
             if st.par.covering == 0:
                 net.unicast(v, j, m)
             elif count_wanted(st, v, j, m.filter) == 0 and not is_covered(st, v, j, m.filter):
+                # Nobody needs this filter from slot j any more. Narrower filters that it has hidden may still be needed.
                 for f in range(len(st.content.filter_keys)):
                     hidden = comes_before(st, m.filter, f) and count_wanted(st, v, j, f) > 0
                     if hidden and not is_covered(st, v, j, f):

@@ -120,6 +120,7 @@ def on_unsubscribe(st: ShenState, net: Net, v: int, j: int, m: Unsubscribe) -> N
 def on_sub(st: ShenState, net: Net, v: int, j: int, m: Sub) -> None:
     """Record that a subscriber is behind the sender, and forward the SUB if v has children."""
     above = from_parent(st, v, j)
+    # A SUB is a broadcast. Ignore the echo of v's own SUB, and accept a child's SUB only while it is on its way up.
     if m.previous == v or not (above or (m.down == 0 and from_child(st, v, j))):
         return
     st.pubsub.behind[v][j] |= m.channels
@@ -133,14 +134,18 @@ def on_sub(st: ShenState, net: Net, v: int, j: int, m: Sub) -> None:
 def exchange(st: ShenState, net: Net, v: int) -> None:
     """Every period: send each tree neighbour a TABLE, and clear the entries of the neighbours outside the tree."""
     table, behind = st.pubsub, st.pubsub.behind[v]
+    # Reset the per-period records of forwarded PUBs and SUBs, which limit message storms.
     forget_handled(table.handled[v])
     table.relayed[v][0] = 0
+    # `own` is the table's entry for v itself. It is copied from the application's channels only once after power-on,
+    # and never keeps a channel that the application does not want.
     if table.awake[v] == 0:
         table.awake[v], table.own[v] = 1, table.wants[v]
     table.own[v] &= table.wants[v]
     for j in slots(st, v):
         if not is_tree(st, v, j):
             behind[j] = 0
+    # Each neighbour gets two bit masks of channels: those of all entries except its own, and those of its own entry.
     once, twice = held(st, v)
     for j in slots(st, v):
         if is_tree(st, v, j):
@@ -164,11 +169,13 @@ def on_tables(st: ShenState, net: Net, v: int, j: int, m: Tables) -> None:
     if not is_tree(st, v, j):
         return
     table, behind = st.pubsub, st.pubsub.behind[v]
+    # All values are bit masks of channels: `m.mine` for the sender's side of the link, and `m.yours` for v's side.
     table.own[v] |= m.yours & table.wants[v]
     noted = behind[j]
     behind[j] = m.mine
     if noted & ~m.mine:  # the neighbour has lost or ended a subscription; only it knows which
         once, twice = held(st, v)
+        # The first mask has the channels of all entries except the neighbour's. The second is its former entry.
         net.unicast(v, j, Tables(twice | once & ~m.mine, noted))
 
 

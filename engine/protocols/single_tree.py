@@ -76,6 +76,8 @@ def on_unsubscribe(st: SingleTreeState, net: Net, v: int, j: int, m: Unsubscribe
 
 def tell(st: SingleTreeState, net: Net, v: int) -> None:
     """Send each tree neighbour the channels wanted on v's side of their link: every period, and after each change."""
+    # These are bit masks of channels. `wanted` collects the channels of v and of all its branches, and `twice` those that
+    # occur in at least two of them, and so are still wanted when any one branch is left out.
     behind, wanted, twice = st.pubsub.behind[v], st.pubsub.wants[v], 0
     forget_handled(st.pubsub.handled[v])
     for j in slots(st, v):
@@ -104,6 +106,7 @@ def on_publish(st: SingleTreeState, net: Net, v: int, j: int, m: Publish) -> Non
 
 
 def on_pub(st: SingleTreeState, net: Net, v: int, j: int, m: Pub) -> None:
+    """Deliver a tree neighbour's publication if v subscribes, and forward it, unless v has seen it before."""
     if not is_tree(st, v, j):
         return  # the tree is being repaired: nodes disagree about it
     repeated = was_forwarded(st.pubsub, v, m.publication)

@@ -108,10 +108,12 @@ def on_dist(st: SourceTreesState, net: Net, v: int, j: int, m: Dist) -> None:
         d = m.dist[s] + 1  # the distance through the sender; 0 if it knows no route
         if s == v:
             continue
+        # The sender has no route, or a distance of n or more, which no real path has. If it is the parent, drop it.
         if d == 0 or d >= n:
             if parent[s] == j:
                 dist[s], parent[s] = NONE, NONE
         elif parent[s] == j or parent[s] == NONE or d < dist[s] or (d == dist[s] and j < parent[s]):
+            # The current parent is always believed. Another neighbour needs a shorter route, or a tie and a lower slot.
             dist[s], parent[s] = d, j
 
 
@@ -130,6 +132,7 @@ def on_unsubscribe(st: SourceTreesState, net: Net, v: int, j: int, m: Unsubscrib
 
 def prune(st: SourceTreesState, net: Net, v: int) -> None:
     """Broadcast, for each source, v's parent and the channels wanted in v's subtree: every period, and after a change."""
+    # `told[s]` first collects the bit mask of the channels that v and its children want in the tree of source s.
     parent, told, n = st.pubsub.parent[v], st.pubsub.told[v], st.env.n
     for s in range(n):
         told[s] = st.pubsub.wants[v]
@@ -140,6 +143,7 @@ def prune(st: SourceTreesState, net: Net, v: int) -> None:
                 if parent[s] != j:
                     told[s] |= behind[s]
     for s in range(n):
+        # Pack the entry: the channels in the high bits, and the parent's number + 1 (0 for none) in the low NODES bits.
         above = st.hood.peer[v][parent[s]] + 1 if up(st, v, parent[s]) else 0
         told[s] = told[s] << NODES | above
     net.broadcast(v, Wanted(n, told))
@@ -149,6 +153,7 @@ def on_wanted(st: SourceTreesState, net: Net, v: int, j: int, m: Wanted) -> None
     """Store the channels that the sender wants, for each source in whose tree it is a child of v."""
     behind, known = st.pubsub.behind[v][j], (1 << st.env.channels) - 1
     for s in range(min(m.size, st.env.n)):
+        # An entry has the sender's parent + 1 in its low NODES bits, and the bit mask of its channels above them.
         is_child = m.told[s] & ((1 << NODES) - 1) == v + 1
         behind[s] = m.told[s] >> NODES & known if is_child else 0
 
@@ -188,6 +193,7 @@ def judge(st: SourceTreesState, truth: Any, wrong: list[int]) -> None:
         for v, row in enumerate(actual):
             if row != true[v]:
                 wrong[v] += sum(map(ne, row, true[v]))
+    # For each neighbour, `row` has the stored channels by source, and `wanted` has the correct non-zero entries.
     for v, rows in enumerate(st.pubsub.behind):
         for in_use, row, wanted in zip(truth.up[v], rows, right.behind[v], strict=True):
             if in_use:
@@ -204,10 +210,13 @@ class Trees:
     """
 
     def __init__(self, truth: Truth) -> None:
+        """Compute every node's distance and parent in the tree of every source, by one joint breadth-first search."""
         n, self.peer, self.back = len(truth.up), truth.peer, truth.back
         self.wants = [0] * n
         self.behind: list[list[dict[int, int]]] = [[{} for _ in row] for row in self.peer]
         self.dist, self.parent = ([[NONE] * n for _ in range(n)] for _ in range(2))
+        # For each node v: `near` has the (slot, neighbour) of its working links, `missing` the sources that have not yet
+        # reached v, and `reached` the sources that reached v at the latest hop. Sets of sources are bit masks.
         near = [[(j, w) for j, w in enumerate(row) if truth.up[v][j]] for v, row in enumerate(self.peer)]
         missing = [(1 << n) - 1 ^ 1 << v for v in range(n)]
         reached, hops = [1 << v for v in range(n)], 0
@@ -221,6 +230,7 @@ class Trees:
                 for j, w in near[v]:
                     if not left:
                         break
+                    # The sources that reached neighbour w one hop earlier, and that v still lacks, reach v through w.
                     if found := last[w] & left:
                         left ^= found
                         for s in members(found):
@@ -235,14 +245,19 @@ class Trees:
                 self._report(v, new, fewer=old & ~new != 0)
 
     def _report(self, changed: int, wants: int, fewer: bool) -> None:
-        """Update `behind` in every tree, upwards from the node whose subscriptions have changed, until nothing changes."""
+        """Update `behind` in every tree, upwards from the node whose subscriptions have changed, until nothing changes.
+
+        `wants` is the bit mask of that node's channels, and `fewer` says whether it has given up a channel.
+        """
         for s in range(len(self.wants)):
             v = changed
             while (j := self.parent[v][s]) != NONE:
+                # w is v's parent in the tree of source s, and `row` is w's entry for v: the channels wanted in v's subtree.
                 w = self.peer[v][j]
                 row = self.behind[w][self.back[v][j]]
                 before = row.get(s, 0)
                 below = before | wants
+                # Another node of the subtree may still want a dropped channel, so recompute from v and its children.
                 if fewer:
                     below = reduce(or_, (x.get(s, 0) for x in self.behind[v]), self.wants[v])
                 if below == before:

@@ -190,6 +190,7 @@ def look(st: SpineState, net: RoutedNet, v: int) -> None:
 
 def choose_next(st: SpineState, net: RoutedNet, v: int) -> None:
     """Replace each next peer that no longer lies behind its edge. A new next peer in the row gets all subscriptions."""
+    # The directions are left, right, up and down, so `d < UP` means along the row. k is an index among v's contacts.
     for d in range(4):
         k = find_contact(st, v, st.paths.next[v][d])
         if k == NONE or not leads(st, v, k, d):
@@ -200,6 +201,7 @@ def choose_next(st: SpineState, net: RoutedNet, v: int) -> None:
 
 def nearest(st: SpineState, net: RoutedNet, v: int, d: int) -> int:
     """Return the contact behind edge d that is the fewest hops away, or NONE. The closest position breaks ties."""
+    # `least` is the hop count of the best contact so far, and `closest` is its squared distance from v.
     z, best, least, closest = st.zones, NONE, 0, 0
     x, y = place_of(st, v)
     for k in range(len(z.contact[v])):
@@ -214,6 +216,7 @@ def nearest(st: SpineState, net: RoutedNet, v: int, d: int) -> int:
 def tell_again(st: SpineState, net: RoutedNet, v: int, d: int) -> None:
     """Send the next peer in direction d a SUB for each subscription that travels in that direction."""
     p, to = st.paths, st.paths.next[v][d]
+    # v's own subscriptions travel both ways along the row. Those of other peers, the records, keep their direction.
     for i in range(p.owned[v]):
         net.send(v, Sub(to, v, v, p.own[v][i], d, 1))
     for k in range(end_of_records(p, v)):
@@ -231,6 +234,7 @@ def on_changed(st: SpineState, net: RoutedNet, v: int, j: int, m: Changed) -> No
     if not is_leaving(st, net, v):
         before = (st.paths.next[v][LEFT], st.paths.next[v][RIGHT])
         choose_next(st, net, v)
+        # For a changed next peer on the left or right, send the subscriptions again once outdated paths have been removed.
         for d in range(UP):
             if st.paths.next[v][d] != before[d]:
                 net.after(v, st.par.silent_s + st.par.look_s, Retell(d))
@@ -244,6 +248,7 @@ def on_retell(st: SpineState, net: RoutedNet, v: int, j: int, m: Retell) -> None
 def send_records(st: SpineState, net: RoutedNet, v: int, w: int) -> None:
     """Inform w "about subscriptions maintained in the zone" (SPINE §3.2). Events must bypass a peer that is leaving."""
     p, leaves = st.paths, is_leaving(st, net, v)
+    # The last field of a RECORD is the next peer towards the subscriber: v itself, or its predecessor if v is leaving.
     for i in range(0 if leaves else p.owned[v]):
         net.send(v, Record(w, v, p.own[v][i], v))
     for k in range(end_of_records(p, v)):
@@ -253,6 +258,7 @@ def send_records(st: SpineState, net: RoutedNet, v: int, w: int) -> None:
 
 def on_record(st: SpineState, net: RoutedNet, v: int, j: int, m: Record) -> None:
     """Store a record that was handed over. At a peer of another position, it serves only until the row is repaired."""
+    # Ignore v's own subscriptions, a record that leads back to v, and a subscription that v already knows.
     if m.who != v and m.who != NONE and m.back != v and find_record(st.paths, v, m.who, m.filter) == NONE:
         keep(st, net, v, m.who, m.filter, WITHIN, m.back)
 
@@ -263,6 +269,8 @@ def drop_orphans(st: SpineState, net: RoutedNet, v: int) -> None:
     for k in range(end_of_records(p, v) - 1, -1, -1):
         who, heading = p.who[v][k], p.heading[v][k]
         if who != NONE and p.heard[v][k] <= net.now() - st.par.look_s:
+            # The predecessor `back` is the peer that sent the subscription, and i is its index among v's contacts. It must
+            # still share v's zone (heading WITHIN), or else border on v in the direction in which the subscription travels.
             i = NONE if p.back[v][k] == NONE else find_contact(st, v, p.back[v][k])
             if i == NONE or not (
                 is_mate(st, v, i)
@@ -305,8 +313,10 @@ def may_enclose(st: SpineState, v: int) -> bool:
 
 
 def on_subscribe(st: SpineState, net: RoutedNet, v: int, j: int, m: Subscribe) -> None:
+    """Store v's subscription, and send it left and right along v's row, and to the other peers of its zone."""
     add_own(st.paths, v, m.filter)
     spread(st, net, v, Sub(v, v, v, m.filter, OWN, 0))
+    # If one peer is the next peer on both sides, `spread` has sent it only the SUB that travels to the left.
     if is_enclosed(st, v):
         net.send(v, Sub(st.paths.next[v][RIGHT], v, v, m.filter, RIGHT, 1))
 
@@ -336,6 +346,7 @@ def renew(st: SpineState, net: RoutedNet, v: int) -> None:
     """Every lease: send a RENEW with all of v's subscriptions along the row, unless renewal is turned off."""
     if st.par.renewal == LEASES and st.paths.owned[v] > 0:
         spread_renewal(st, net, v, Renew(v, v, v, OWN, 0, st.paths.owned[v], st.paths.own[v]))
+        # If one peer is the next peer on both sides, it has so far been sent only the RENEW that travels to the left.
         if is_enclosed(st, v):
             net.send(v, Renew(st.paths.next[v][RIGHT], v, v, RIGHT, 1, st.paths.owned[v], st.paths.own[v]))
 
@@ -367,10 +378,12 @@ def on_unsubscribe(st: SpineState, net: RoutedNet, v: int, j: int, m: Unsubscrib
 
 
 def on_unsub(st: SpineState, net: RoutedNet, v: int, j: int, m: Unsub) -> None:
+    """Delete a record and forward the UNSUB, if it comes from the peer that sent the subscription."""
     k = find_record(st.paths, v, m.who, m.filter)
     if k != NONE and st.paths.back[v][k] == m.sender:
         heading = st.paths.heading[v][k]
         remove_record(st.paths, v, k)
+        # If v's zones may form a U, the row may pass v in both directions. The heading OWN sends the UNSUB both ways.
         spread_end(st, net, v, m.who, m.filter, OWN if heading < UP and may_enclose(st, v) else heading)
 
 
@@ -385,6 +398,7 @@ def spread_end(st: SpineState, net: RoutedNet, v: int, who: int, f: int, heading
 
 
 def on_publish(st: SpineState, net: RoutedNet, v: int, j: int, m: Publish) -> None:
+    """Send an event up and down v's column, and back to the subscribers of which v itself has a matching record."""
     is_new(st, net, st.paths, v, m.publication)  # the publisher does not get it back
     for d in (UP, DOWN):
         if st.paths.next[v][d] != NONE:
@@ -407,8 +421,9 @@ def on_pub(st: SpineState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
 
 
 def match(st: SpineState, net: RoutedNet, v: int, event: int, publication: int) -> None:
-    """Send an event back towards all subscribers of which v has a matching record."""
+    """Send an event back towards all subscribers of which v has a matching record, in a CBR message that lists them."""
     p, size = st.paths, 0
+    # Collect each matching subscriber once in the scratch row `due`.
     for k in range(end_of_records(p, v)):
         if (
             matches(st, p.filter[v][k], event)
@@ -421,6 +436,7 @@ def match(st: SpineState, net: RoutedNet, v: int, event: int, publication: int) 
 
 
 def on_cbr(st: SpineState, net: RoutedNet, v: int, j: int, m: Cbr) -> None:
+    """Deliver an event once if v is among its targets and still subscribes, and forward it towards the other targets."""
     for i in range(m.size):
         if (
             m.targets[i] == v
@@ -432,7 +448,11 @@ def on_cbr(st: SpineState, net: RoutedNet, v: int, j: int, m: Cbr) -> None:
 
 
 def turn_back(st: SpineState, net: RoutedNet, v: int, m: Cbr) -> None:
-    """Forward a CBR along the subscriptions' paths: one copy to each peer from which v heard of some of its targets."""
+    """Forward an event (CBR) towards its target subscribers, along the reverse paths of their subscriptions.
+
+    Each record names the peer `back` that the subscription came from. Targets with the same such peer share one message.
+    """
+    # The scratch row `due` lists the targets that are not yet served.
     p, due = st.paths, st.paths.due[v]
     size = min(m.size, len(due))
     for i in range(size):
@@ -440,6 +460,7 @@ def turn_back(st: SpineState, net: RoutedNet, v: int, m: Cbr) -> None:
     for first in range(end_of_records(p, v)):
         count = 0
         if find_due(st, v, first, m.event, size) != NONE:
+            # The record `first` has such a target. Move all targets with the same peer `back` from `due` to `targets`.
             for k in range(first, end_of_records(p, v)):
                 i = find_due(st, v, k, m.event, size)
                 if i != NONE and p.back[v][k] == p.back[v][first]:
@@ -450,10 +471,9 @@ def turn_back(st: SpineState, net: RoutedNet, v: int, m: Cbr) -> None:
 
 
 def find_due(st: SpineState, v: int, k: int, event: int, size: int) -> int:
-    """Return the index of the k-th record's subscriber in the first `size` entries of `due`, if the record matches the
-    event.
+    """Return the index of the subscriber of v's k-th record in `due`, the list of an event's `size` pending recipients.
 
-    Otherwise, or if the subscriber is not among these entries, return NONE.
+    Return NONE if the record's filter does not match the event, or if the subscriber is not in the list.
     """
     p = st.paths
     if p.who[v][k] != NONE and matches(st, p.filter[v][k], event):
@@ -486,6 +506,7 @@ def is_next(st: SpineState, truth: Truth, v: int, d: int) -> bool:
     if takes_over(st):
         return is_next_holder(st, truth, v, w, d)
     if w == NONE:
+        # Edge d must be the border of the area: coordinate SIDE for right and down (odd d), and 0 for left and up.
         return zone_of(st, v)[d] == (SIDE if d & 1 else 0)
     return are_connected(st, truth, v, w) and is_behind(zone_of(st, v), zone_of(st, w), d)
 
@@ -494,6 +515,7 @@ def is_next_holder(st: SpineState, truth: Truth, node: int, w: int, d: int) -> b
     """Whether w is a correct next peer of a node in direction d, if peers may hold several zones."""
     held = st.zones.held
     if w == NONE:
+        # Edge d must be the border of the area: coordinate SIDE for right and down (odd d), and 0 for left and up.
         return outer_edge(held[node], d) == (SIDE if d & 1 else 0)
     return are_connected(st, truth, node, w) and lies_behind(held[node], held[w], d)
 
@@ -510,11 +532,15 @@ def missing(st: SpineState, truth: Truth, node: int, k: int) -> int:
 
 
 def has_heard(st: SpineState, truth: Truth, node: int, k: int, who: int, f: int, heading: int) -> bool:
-    """Whether a node's k-th contact has the correct record of a subscription from that node, or does not need one."""
+    """Whether a node's k-th contact has the correct record of a subscription from that node, or does not need one.
+
+    The subscription is filter f of subscriber `who`, and it reached the node in the direction `heading`.
+    """
     d, w = direction_to(st, node, k, heading), st.zones.contact[node][k]
     if d == NONE:
         return True
     i = find_record(st.paths, w, who, f)
+    # `d ^ 1` is the opposite direction. A row can pass a peer whose zones form a U both ways, so either is correct.
     if i != NONE and st.paths.heading[w][i] == d ^ 1 and may_enclose(st, w):
         return True
     return i != NONE and st.paths.back[w][i] == node and st.paths.heading[w][i] == d
@@ -526,10 +552,13 @@ def is_right(st: SpineState, truth: Truth, node: int, k: int) -> bool:
     who, f, back = p.who[node][k], p.filter[node][k], p.back[node][k]
     if not are_connected(st, truth, node, who) or back == NONE or find_own(p, who, f) == NONE:
         return False
+    # `back` is the peer that sent the subscription. It must have this node as a contact, at index `place`, and must be the
+    # subscriber or have a record of its own, at index i.
     place, i = find_contact(st, back, node), find_record(p, back, who, f)
     if place == NONE or (i == NONE and back != who):
         return False
     heading = OWN if back == who else p.heading[back][i]
+    # If the sender's zones form a U, or it lies inside such a U, it may send both left and right. Either is correct.
     goes_both_ways = is_enclosed(st, back) if back == who else heading < UP and may_enclose(st, back)
     if goes_both_ways and p.heading[node][k] < UP:
         heading = p.heading[node][k]
