@@ -14,6 +14,7 @@ def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> 
     function, node = timer._function, timer._node
     name, owner = getattr(function, "__name__", type(function).__name__), getattr(function, "__self__", None)
     code = getattr(function, "__code__", None)
+    # Read the parameter names from the function's code. A bound method has an `owner`, and its `self` is skipped.
     names: Sequence[str] = () if code is None else code.co_varnames[owner is not None : code.co_argcount]
     if isinstance(owner, Recipients):
         names = arguments_of_message.get(name, ())
@@ -21,8 +22,11 @@ def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> 
     elif isinstance(owner, Protocol):
         name = f"self.{name}"
     elif owner is not None:
-        held = next((key for key, value in vars(node).items() if value is owner), None)
-        name = name if held is None else f"self.{held}.{name}"
-    given = enumerate(timer._arguments)
-    arguments = {names[k] if k < len(names) else f"argument {k + 1}": value for k, value in given}
+        # The method belongs to another object, as in `self.seen.clear`. Find the node's attribute that holds the object.
+        attribute = next((key for key, value in vars(node).items() if value is owner), None)
+        name = name if attribute is None else f"self.{attribute}.{name}"
+    numbered_arguments = enumerate(timer._arguments)
+    arguments = {
+        names[k] if k < len(names) else f"argument {k + 1}": value for k, value in numbered_arguments
+    }
     return Call(timer._fire.timer, name.strip("<>"), arguments, timer._period_s)

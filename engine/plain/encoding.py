@@ -100,6 +100,7 @@ class Declared:
 
         Raises CannotSend if a different encoder is already registered for that type, as in `list[int] | list[str]`.
         """
+        # A type that is already registered keeps its tag. Any other type gets the next free tag.
         tag, write = self.writers.get(form.types[0], (len(self.readers), form.write))
         if write is not form.write:
             raise CannotSend(f"{self.text}, which has two kinds of {form.types[0].__name__}")
@@ -115,10 +116,10 @@ class Declared:
 
     def write(self, value: Any, out: Writer) -> None:
         """Encode a value as its tag and its content. Raises Unfit if the annotation does not allow its type."""
-        if (found := self.writers.get(type(value))) is None:
+        if (tag_and_writer := self.writers.get(type(value))) is None:
             raise Unfit(value, self.text)
-        out.words.append(found[0])
-        found[1](value, out)
+        out.words.append(tag_and_writer[0])
+        tag_and_writer[1](value, out)
 
     def read(self, source: Reader) -> Any:
         """Decode the next value. Words that do not come from `write` may raise any Exception."""
@@ -136,17 +137,20 @@ class Types:
     def declared(self, hint: Any) -> Declared:
         """Return the codec for an annotation. Raises CannotSend."""
         if hint not in self._known:
-            found = self._known[hint] = Declared(hint)  # first, because a type may contain itself
+            codec = self._known[hint] = Declared(hint)  # first, because a type may contain itself
             for form in self._forms(hint):
-                found.allow(form)
+                codec.allow(form)
         return self._known[hint]
 
     def _forms(self, hint: Any) -> Iterator[Form]:
         """Yield an encoder and decoder (`Form`) for each type that the annotation allows, descending into unions."""
-        origin, given = get_origin(hint) or hint, get_args(hint)
+        origin, type_arguments = get_origin(hint) or hint, get_args(hint)
         self.has_publications |= hint is Publication
         if hint in (Any, object) or origin in (Union, UnionType, Literal):
-            choices = dict.fromkeys(map(type, given)) if origin is Literal else given or _ANYTHING
+            # A Literal allows the types of its values, a union its members, and Any or object all the built-in types.
+            choices = (
+                dict.fromkeys(map(type, type_arguments)) if origin is Literal else type_arguments or _ANYTHING
+            )
             yield from (form for choice in choices for form in self._forms(choice))
         elif hasattr(hint, "__supertype__"):  # a NewType
             yield from self._forms(hint.__supertype__)
@@ -154,13 +158,16 @@ class Types:
             yield from self._forms(hint.__value__)
         elif hint in _SIMPLE:
             yield from _SIMPLE[hint]
-        elif origin is tuple and given and given[-1] is not ...:
-            yield _record(tuple, [self.declared(part) for part in given], iter, tuple)
+        elif origin is tuple and type_arguments and type_arguments[-1] is not ...:
+            # A tuple of fixed length, such as tuple[int, str], has a codec for each position.
+            yield _record(tuple, [self.declared(part) for part in type_arguments], iter, tuple)
         elif origin in _COLLECTIONS or origin in _ABSTRACT:
-            item = self.declared(given[0] if given else Any)
+            item = self.declared(type_arguments[0] if type_arguments else Any)
+            # An abstract type, such as Sequence, allows several concrete collections.
             yield from (_collection(*_COLLECTIONS[kind], item) for kind in _ABSTRACT.get(origin, (origin,)))
         elif origin in _DICTIONARIES or origin is abc.Mapping:
-            key, value = map(self.declared, (*given, Any, Any)[:2])
+            # Key and value types that the annotation leaves out are Any.
+            key, value = map(self.declared, (*type_arguments, Any, Any)[:2])
             yield from (_dictionary(kind, key, value) for kind in _DICTIONARIES)
         else:
             yield self._own_form(hint)
@@ -173,10 +180,10 @@ class Types:
         self.records.append(kind)
         if issubclass(kind, Enum):
             return _enumeration(kind)
-        own: Any = kind
-        names = own._fields if is_tuple else [field.name for field in fields(own)]
+        record_class: Any = kind
+        names = record_class._fields if is_tuple else [field.name for field in fields(record_class)]
         hints = get_type_hints(kind, localns={kind.__name__: kind})
-        parts = [self.declared(hints.get(name, Any)) for name in names]
+        field_codecs = [self.declared(hints.get(name, Any)) for name in names]
 
         def build(values: Sequence[Any]) -> Any:
             """Create an object of the dataclass from the values of its fields."""
@@ -195,7 +202,7 @@ class Types:
                     )
             return [getattr(record, name) for name in names]
 
-        return _record(kind, parts, split, own._make if is_tuple else build)
+        return _record(kind, field_codecs, split, record_class._make if is_tuple else build)
 
 
 def _as_written(hint: Any) -> str:
@@ -309,6 +316,7 @@ def _write_int(value: int, out: Writer) -> None:
     if bits < 62:
         out.words.append(value)
     else:
+        # A large integer is written as the marker `_LONG`, the number of its bytes, and one word per byte.
         data = value.to_bytes(bits // 8 + 1, "little", signed=True)
         out.words += (_LONG, len(data), *data)
 

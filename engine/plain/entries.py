@@ -25,19 +25,20 @@ _COLLECTIONS: tuple[Any, ...] = (list, tuple, set, frozenset, deque)
 
 
 def entries_of(node: Protocol, named: Set[str], most: int) -> dict[str, int]:
-    """Return the number of entries in each attribute of a node, and in its timers. Counting stops above `most`.
+    """Return a node's memory use in entries (64-bit cells), by attribute and for its timers. Counting stops above `most`.
 
-    named: the names that are written in the protocol's code.
+    `named` has the names that are written in the protocol's code. Such an attribute is free if it holds a single value.
+    Any other attribute has a computed name, which could hide data, so each character of the name counts too.
     """
-    entered: dict[int, object] = {}
-    found = {TIMERS: _count(node._ringcast_timers.values(), entered, most)}
+    counted_objects: dict[int, object] = {}
+    counts = {TIMERS: _count(node._ringcast_timers.values(), counted_objects, most)}
     for name, value in _attributes(node).items():
-        count = _count([value], entered, most)
+        count = _count([value], counted_objects, most)
         if name not in named:  # the name itself is data
-            found["the attributes"] = found.get("the attributes", 0) + len(name) + count
+            counts["the attributes"] = counts.get("the attributes", 0) + len(name) + count
         elif count > 1:
-            found[f"self.{name}"] = count
-    return found
+            counts[f"self.{name}"] = count
+    return counts
 
 
 def _count(roots: Iterable[Any], entered: dict[int, object], most: int) -> int:
@@ -46,12 +47,13 @@ def _count(roots: Iterable[Any], entered: dict[int, object], most: int) -> int:
     `entered` has the objects that were already counted. An empty container and a further reference to an object count as
     one entry each.
     """
-    ahead, count = list(roots), 0
-    while ahead and count <= most:
-        value = ahead.pop()
+    pending, count = list(roots), 0
+    while pending and count <= most:
+        value = pending.pop()
         if isinstance(value, int):
             count += bits if (bits := value.bit_length()) > _WORD_BITS else 1  # it is then a table of flags
         elif isinstance(value, Publication):
+            # A publication has an id, a channel and a publisher.
             count += 3
         elif isinstance(value, str | bytes | bytearray):
             count += max(1, len(value))
@@ -62,7 +64,7 @@ def _count(roots: Iterable[Any], entered: dict[int, object], most: int) -> int:
                 entered[id(value)] = value
             parts = _parts(value)
             count += not parts
-            ahead += parts
+            pending += parts
     return count
 
 
@@ -72,16 +74,22 @@ def _parts(value: Any) -> list[Any]:
         return [value._function, *value._arguments]
     if isinstance(value, MethodType | BuiltinMethodType):
         return [value.__self__]
-    own = [] if type(value) is tuple else list(_attributes(value).values())
+    attribute_values = [] if type(value) is tuple else list(_attributes(value).values())
     if isinstance(value, FunctionType):
-        cells = [cell.cell_contents for cell in value.__closure__ or () if cell != type(cell)()]
-        return [*cells, *(value.__defaults__ or ()), *(value.__kwdefaults__ or {}).values(), *own]
+        # A cell that equals an empty cell is a variable without a value, and reading it would raise ValueError.
+        closure_values = [cell.cell_contents for cell in value.__closure__ or () if cell != type(cell)()]
+        return [
+            *closure_values,
+            *(value.__defaults__ or ()),
+            *(value.__kwdefaults__ or {}).values(),
+            *attribute_values,
+        ]
     if isinstance(value, dict):
-        return [*dict.keys(value), *dict.values(value), *own]
+        return [*dict.keys(value), *dict.values(value), *attribute_values]
     for kind in _COLLECTIONS:
         if isinstance(value, kind):
-            return [*kind.__iter__(value), *own]  # without sorting a set
-    return own or _hidden_parts(value)
+            return [*kind.__iter__(value), *attribute_values]  # without sorting a set
+    return attribute_values or _hidden_parts(value)
 
 
 def _attributes(value: Any) -> dict[str, Any]:
@@ -96,10 +104,12 @@ def _hidden_parts(value: Any) -> list[Any]:
 
     A buffer gives one byte per item. Other objects give what pickle would save, or else what the garbage collector sees.
     """
+    # `memoryview` raises an exception if the value is not a buffer, and the function then goes on below.
     with suppress(TypeError, ValueError), memoryview(value) as items:
         return [bytes(items.nbytes // items.itemsize)]
     if type(value).__module__ != "itertools":  # pickling these is deprecated
         with suppress(TypeError, pickle.PicklingError):
             if isinstance(saved := value.__reduce_ex__(2), tuple):
+                # The first item is the constructor. The others are its arguments, the object's state and its items.
                 return [x for x in saved[1:] if x is not None]
     return gc.get_referents(value)

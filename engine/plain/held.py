@@ -17,15 +17,15 @@ _NO_DATA = (Protocol, Recipients, ModuleType, type)
 
 def values_in(roots: Iterable[Any]) -> Iterator[tuple[Any, int]]:
     """Yield the roots and all values nested in them, each with its depth. A mutable object is expanded only once."""
-    ahead = deque((root, 0) for root in roots)
-    entered: dict[int, object] = {}
-    while ahead:
-        value, depth = ahead.popleft()
+    queue = deque((root, 0) for root in roots)
+    expanded: dict[int, object] = {}
+    while queue:
+        value, depth = queue.popleft()
         yield value, depth
-        if not (isinstance(value, _SINGLE) or id(value) in entered):
+        if not (isinstance(value, _SINGLE) or id(value) in expanded):
             if not isinstance(value, tuple | frozenset):  # whether Python shares these is an accident
-                entered[id(value)] = value
-            ahead.extend((part, depth + 1) for part in _parts(value))
+                expanded[id(value)] = value
+            queue.extend((part, depth + 1) for part in _parts(value))
 
 
 def _parts(value: Any) -> Iterable[Any]:
@@ -38,10 +38,12 @@ def _parts(value: Any) -> Iterable[Any]:
     if isinstance(value, partial):
         return (*value.args, *value.keywords.values())
     if isinstance(value, FunctionType):
+        # A cell that equals an empty cell is a variable without a value, and reading it would raise ValueError.
         filled = (cell for cell in value.__closure__ or () if cell != type(cell)())
         return (*(value.__defaults__ or ()), *(cell.cell_contents for cell in filled))
     if isinstance(value, _NO_DATA) or callable(value):
         return ()
+    # Any other object holds its attributes, in `__dict__` or in the `__slots__` of its classes.
     members = (x for base in type(value).__mro__ for x in vars(base).values())
     slots = [x.__name__ for x in members if isinstance(x, MemberDescriptorType)]
     return (

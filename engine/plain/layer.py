@@ -45,14 +45,18 @@ class Objects:
     def __init__(
         self, cls: type[Protocol], signatures: Sequence[Signature], own: OwnCode, parameters: Parameters
     ) -> None:
+        """Prepare the class `cls`. `signatures` describe its `@message` methods, and `own` has its author's code."""
         self.cls, self.functions, self.classes = cls, own.functions, own.classes
         self.metrics = _metrics_of(cls, own)
+        # The engine sends a node these messages at power-on and at a memory fault. The second needs a `corrupt` method.
         self.at_start, self.at_corruption = Start(), Corrupt() if hasattr(cls, "corrupt") else None
         self.timer_type, self._parameters = Fire, parameters
         self._arguments = {x.method.__name__: x.names for x in signatures}
+        # `self.all` and `self.to(node)` are instances of a generated class that has a sending method for each message.
         senders = {x.method.__name__: _sender(x) for x in signatures}
         self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
         self._saver = Saver(own, [self._recipients])
+        # These are the attribute names and global names that occur in the author's code.
         self._names = {name for code in own.codes for name in code.co_names}
 
     def on_start(self, st: Any, net: Any, v: int, j: int, m: Start) -> None:
@@ -77,15 +81,16 @@ class Objects:
 
         With `copied`, return copies if the node can be saved. A node that has not started is stored as 0, and has none.
         """
-        given, node = self._parameters.values(st.par), st.own.node[v]
+        configured, node = self._parameters.values(st.par), st.own.node[v]
         if copied and node != 0:
+            # Saving and restoring makes a deep copy. If the node cannot be saved, its original attributes are returned.
             with suppress(ProtocolBug):
                 node = self.restored(self._saver.saved(node), st, node._ringcast_net)
-        own = vars(node).items() if node != 0 else ()
+        attributes = vars(node).items() if node != 0 else ()
         return {
             name: x
-            for name, x in own
-            if name not in given or type(x) is not type(given[name]) or x != given[name]
+            for name, x in attributes
+            if name not in configured or type(x) is not type(configured[name]) or x != configured[name]
         }
 
     def neighbours(self, st: Any, v: int, name_of: Callable[[int], str]) -> Set[int] | None:
@@ -148,13 +153,13 @@ class Objects:
 
 def _metrics_of(cls: type[Protocol], own: OwnCode) -> list[tuple[str, Count | Mean]]:
     """Return the metrics that the class uses in its code or declares in `metrics`: counts first, each sorted by name."""
-    found: list[tuple[str, Count | Mean]] = []
+    metrics: list[tuple[str, Count | Mean]] = []
     for kind, method in ((Count, "count"), (Mean, "observe")):
         declared = {name: x for name, x in getattr(cls, "metrics", {}).items() if isinstance(x, kind)}
-        found += [
+        metrics += [
             (name, declared.get(name, kind())) for name in sorted({*own.metric_names(method), *declared})
         ]
-    return found
+    return metrics
 
 
 def layers_of(
@@ -166,6 +171,7 @@ def layers_of(
     def on_start(st: Any, net: Any, v: int, j: int, m: Start) -> None:
         objects.on_start(st, net, v, j, m)
 
+    # The engine calls a rule for each message type: the author's messages, the application's requests, and local events.
     rules: dict[type, Handler] = {x.type: _receiver(x) for x in signatures}
     rules |= {Publish: on_publish, Subscribe: on_subscribe, Unsubscribe: on_unsubscribe}
     rules |= {Start: on_start, Fire: on_timer, Corrupt: on_corrupt}
@@ -184,6 +190,7 @@ def layers_of(
         requests=REQUESTS,
         objects=objects,
     )
+    # A class that overrides a neighbour hook gets a neighbourhood layer whose rules also call those hooks.
     if cls.neighbour_up is not Protocol.neighbour_up or cls.neighbour_down is not Protocol.neighbour_down:
         return replace(NEIGHBOURHOOD, every={hello: "hello_s"}, on={Hello: on_hello}), layer
     return (NEIGHBOURHOOD, layer) if own.needs_neighbours() else (layer,)
@@ -209,8 +216,10 @@ def _sender(signature: Signature) -> Callable[..., None]:
     def send(self: Recipients, /, *values: Any, **named: Any) -> None:
         """Encode the arguments as a message, and broadcast it (`self.all`) or send it to one neighbour (`self.to`)."""
         node = self._node
+        # Keyword arguments and defaults are resolved only if the call needs that, because it is slow.
         m = pack(signature.bound(values, named) if named or len(values) != count else values)
         v, net = node._ringcast_id, node._ringcast_net
+        # The slot NONE means a broadcast. On a real node `slot_of` may return None: the message is lost, and was counted.
         if (j := NONE if self._to is None else net.slot_of(v, self._to)) is not None:
             net.unicast(v, j, m)
 
@@ -224,6 +233,7 @@ def _receiver(signature: Signature) -> Handler:
 
     def receive(st: Any, net: Any, v: int, j: int, m: Any) -> None:
         """Call the `@message` method of node v with the sender, who is in slot j, and the decoded arguments of m."""
+        # Immutable arguments come with the message as `shared_values`. Otherwise each receiver decodes its own copy.
         w, values = net.sender(v, j), m.shared_values or unpack(m, net.node_name)
         method(_node(st, net, v), node_id(w, net.node_name(w)), *values)
 
@@ -231,6 +241,7 @@ def _receiver(signature: Signature) -> Handler:
         """Call the method at all receivers of a broadcast. One or two arguments are spelt out, as `*` is slow."""
         if not receivers:
             return
+        # A receiver is a node and its slot for the sender. `values` is None if each node must decode its own copy.
         nodes, values = st.own.node, m.shared_values
         v, j = receivers[0]
         sender, count = nodes[net.sender(v, j)].id, -1 if values is None else len(values)
@@ -245,6 +256,7 @@ def _receiver(signature: Signature) -> Handler:
                 method(node, sender, *(values or unpack(m, net.node_name)))
 
     receive.__name__ = method.__name__
+    # The simulator calls `fused` once for a whole broadcast, instead of `receive` for each receiver.
     vars(receive).update(method=method, fused=receive_all)
     return receive
 
@@ -277,6 +289,7 @@ def on_unsubscribe(st: Any, net: Any, v: int, j: int, m: Unsubscribe) -> None:
 def on_timer(st: Any, net: Any, v: int, j: int, m: Fire) -> None:
     """Call the function of an expired timer unless it was cancelled, and schedule a periodic timer again."""
     node = st.own.node[v]
+    # `m[0]` is the timer's number. A cancelled timer is no longer in the node's table.
     if (timer := node._ringcast_timers.get(m[0])) is not None:
         node._ringcast_st, node._ringcast_net = st, net
         if timer._period_s is None:

@@ -33,10 +33,12 @@ class Signature:
 
     def __init__(self, method: FunctionType) -> None:
         self.method, self.types = method, Types()
+        # The first two parameters are `self` and `sender`, which are not sent.
         parameters = list(inspect.signature(method).parameters.values())[2:]
         self._signature = inspect.Signature([p.replace(annotation=p.empty) for p in parameters])
         hints = _hints(method, [p.name for p in parameters])
         self.names = tuple(p.name for p in parameters)
+        # Each argument gets a codec. The default None also allows None, and an argument without an annotation is Any.
         self.declared: list[Declared] = [
             self.types.declared(
                 hints[p.name] | None if p.default is None and p.name in hints else hints.get(p.name, Any)
@@ -44,6 +46,7 @@ class Signature:
             for p in parameters
         ]
         self.carries = self.types.has_publications
+        # These are the type tags for the fast path of `pack`, which a message that can carry publications does not take.
         self._small_tags = [{} if self.carries else declared.small_tags() for declared in self.declared]
         self.type = self._message_type()
         summary = " ".join((inspect.getdoc(method) or "").partition("\n\n")[0].split())
@@ -52,6 +55,8 @@ class Signature:
 
     def _message_type(self) -> type:
         """Create the named tuple class that the engine uses for this message (see `Packed`)."""
+        # The fields are: the first publication's id (only if the message can carry any), the number of publications, the
+        # size on the air, the number of words, and the words, which are the encoded arguments.
         numbers = ["publication"] * self.carries + ["payloads", "fields", "size"]
         hints = {**dict.fromkeys(numbers, int), "words": Ints}
         name, make = self.method.__name__, namedtuple
@@ -61,13 +66,13 @@ class Signature:
     def bound(self, values: Sequence[Any], named: Mapping[str, Any]) -> Sequence[Any]:
         """Return the arguments of a call in positional order, with defaults filled in. Raises ProtocolBug."""
         try:
-            found = self._signature.bind(*values, **named)
+            call = self._signature.bind(*values, **named)
         except TypeError as error:
             name = self.method.__name__
             remedy = f"Send it as .{name}({', '.join(self.names)}). Ringcast fills in `sender` itself"
             raise ProtocolBug(f"the message {name} cannot be sent: {error}", remedy=remedy) from None
-        found.apply_defaults()
-        return found.args
+        call.apply_defaults()
+        return call.args
 
     def pack(self, values: Sequence[Any]) -> Any:
         """Encode all arguments as a message. Raises ProtocolBug if a value does not match its annotation.
@@ -77,9 +82,11 @@ class Signature:
         words: tuple[int, ...] = ()
         for k, value in enumerate(values):  # most control messages have only small numbers and nodes
             tag = self._small_tags[k].get(type(value))
+            # The fast path writes a type tag and one word per value. The unary plus turns a bool or a node into an int.
             if tag is None or not 0 <= (word := 0 if value is None else +value) < SMALL:
                 return self._pack_any(values)
             words += (tag, word)
+        # The fields are the number of publications, the size on the air, the number of words, and the words.
         m = _new_tuple(self.type, (0, len(values), len(words), words))
         m.shared_values = values
         return m
@@ -92,10 +99,12 @@ class Signature:
                 self.declared[k].write(value, out)
             except Unfit as error:
                 raise self._wrong_argument(k, error) from None
-        carried = [p.id for p in out.publications]
-        words = (*carried, *out.words, *[p._hops for p in out.publications])
-        first = (carried[0] if carried else NONE,) if self.carries else ()
-        m = _new_tuple(self.type, (*first, len(carried), out.fields, len(words), words))
+        publication_ids = [p.id for p in out.publications]
+        # The words are the publications' ids, then the encoded arguments, and then the publications' hop counts.
+        words = (*publication_ids, *out.words, *[p._hops for p in out.publications])
+        publication_field = (publication_ids[0] if publication_ids else NONE,) if self.carries else ()
+        m = _new_tuple(self.type, (*publication_field, len(publication_ids), out.fields, len(words), words))
+        # Without containers, all receivers share the values. Each publication is replaced by its copy with one more hop.
         copies = iter(out.publications)
         m.shared_values = (
             None if out.has_containers else [next(copies) if type(x) is Publication else x for x in values]
@@ -104,6 +113,7 @@ class Signature:
 
     def unpack(self, m: Any, name_of: Callable[[int], str]) -> list[Any]:
         """Decode a message into new copies of its arguments."""
+        # The first and the last `payloads` words are the publications' ids and hop counts. The arguments lie between them.
         end = len(m.words) - m.payloads
         source = Reader(m.words[m.payloads : end], m.words[end:], name_of)
         return [declared.read(source) for declared in self.declared]
@@ -111,8 +121,8 @@ class Signature:
     def _wrong_argument(self, k: int, error: Unfit) -> ProtocolBug:
         """Return the error, with a remedy, for a value of argument k that cannot be sent."""
         name, value, kind = self.names[k], error.value, type(error.value).__name__
-        found = f"{reprlib.repr(value)} ({kind})" if value is not None else "None"
-        problem = f"the argument {name} of {self.method.__name__} has the value {found}"
+        value_text = f"{reprlib.repr(value)} ({kind})" if value is not None else "None"
+        problem = f"the argument {name} of {self.method.__name__} has the value {value_text}"
         if isinstance(value, MappingView | Iterator | range):
             return ProtocolBug(
                 f"{problem}, which cannot be sent", remedy="Turn it into a container with list(…) or set(…)"
@@ -121,6 +131,7 @@ class Signature:
             change = f"{error.declared} | None" if value is None else f"an annotation with {kind}"
             remedy = f"Send a value of that type, or declare {change} in the method {self.method.__name__}"
             return ProtocolBug(f"{problem}, but {error.declared} is declared", remedy=remedy)
+        # A dataclass, a named tuple (`_fields`) or an enum member (`_value_`) can be sent only if the annotation names it.
         if is_dataclass(value) or hasattr(value, "_fields") or hasattr(value, "_value_"):
             remedy = f"Name the type in the method, as in `{name}: {kind}` or `{name}: list[{kind}]`"
             return ProtocolBug(f"{problem}, but its annotation does not name {kind}", remedy=remedy)
@@ -129,6 +140,7 @@ class Signature:
 
 def _hints(method: FunctionType, names: Sequence[str]) -> dict[str, Any]:
     """The annotations of these arguments. Names in quotes may refer to variables of an enclosing function."""
+    # A temporary class has only these annotations, so that those of `sender` and the result are not evaluated.
     holder = type(
         "Holder", (), {"__annotations__": {k: x for k, x in method.__annotations__.items() if k in names}}
     )
@@ -187,6 +199,7 @@ def _scrambled(value: Any, stream: Stream, env: Env) -> Any:
     if kind is NodeId:
         return node_id(stream.below(env.n), "")
     if kind in (bool, int):
+        # An integer stays of a plausible size: from 0 to twice its magnitude or twice the number of nodes, if that is more.
         return kind(stream.below(2 if kind is bool else 2 * max(abs(value), env.n) + 1))
     if kind is float:
         return 2 * value * stream.uniform()
@@ -199,5 +212,6 @@ def _scrambled(value: Any, stream: Stream, env: Env) -> Any:
         for field in fields(value):  # this is the receiver's own copy
             object.__setattr__(value, field.name, _scrambled(getattr(value, field.name), stream, env))
     elif isinstance(value, list | tuple | set | frozenset):
+        # A named tuple is built with `_make`, and any other collection with its class.
         return getattr(kind, "_make", kind)([_scrambled(x, stream, env) for x in value])
     return value

@@ -22,6 +22,7 @@ class OwnCode:
     """
 
     def __init__(self, cls: type[Protocol], more: Iterable[type] = ()) -> None:
+        # The author's modules are those that define the protocol's class and its bases, apart from `Protocol` itself.
         self._modules = {base.__module__ for base in cls.__mro__ if issubclass(base, Protocol)} - {
             Protocol.__module__
         }
@@ -29,12 +30,13 @@ class OwnCode:
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
         self.markers: list[object] = []
-        ahead: list[Any] = [cls, *more]
+        queue: list[Any] = [cls, *more]
         seen: set[int] = set()
-        for thing in ahead:
+        # This is a breadth-first search: the list grows while the loop runs over it.
+        for thing in queue:
             if id(thing) not in seen:
                 seen.add(id(thing))
-                ahead += self._enter(thing)
+                queue += self._enter(thing)
 
     def _enter(self, thing: Any) -> list[Any]:
         """Record the value if it is a function, class or marker of the author, and return the values that it refers to."""
@@ -46,12 +48,13 @@ class OwnCode:
         if isinstance(thing, FunctionType):
             if thing.__name__ == "__annotate__":  # Python 3.14 makes this of a class's annotations
                 return []
-            held = [*_held_by(thing), getattr(thing, "__wrapped__", None)]
+            referenced = [*_held_by(thing), getattr(thing, "__wrapped__", None)]
             is_generated = "__create_fn__" in thing.__code__.co_qualname  # by `dataclass`
             if thing.__globals__.get("__name__", "builtins") not in self._modules or is_generated:
-                return held if is_generated else held[-1:]
+                # Of a library's function, follow only the function that it wraps, which is the last item.
+                return referenced if is_generated else referenced[-1:]
             self.functions.append(thing)
-            return held + [thing.__globals__.get(name) for name in sorted(global_names(thing.__code__))]
+            return referenced + [thing.__globals__.get(name) for name in sorted(global_names(thing.__code__))]
         if isinstance(thing, property):
             return [thing.fget, thing.fset, thing.fdel]
         if isinstance(thing, cached_property | partial):
@@ -61,6 +64,7 @@ class OwnCode:
         kind: Any = type(thing)
         is_own = kind is object or kind.__module__ in self._modules - {"builtins"}
         if is_own and not isinstance(thing, Protocol | Enum):
+            # An instance that compares by identity, such as `object()`, is a marker: a copy would not be equal to it.
             self.markers += [thing] * (kind.__eq__ is object.__eq__)
             return [kind, getattr(thing, "__dict__", {}).get("__wrapped__")]
         return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else _method_of(thing)
@@ -81,17 +85,19 @@ class OwnCode:
         `self.neighbours` in a method of the protocol always counts. Any other `x.neighbours` counts only if no helper
         class has such an attribute and no code assigns it (`is_taken`), because x may then be something else.
         """
-        own_scopes = tuple(f"{base.__qualname__}." for base in self._bases)
-        others = [cls for cls in self.classes if cls not in self._bases]
-        other_scopes = tuple(f"{cls.__qualname__}." for cls in others)
+        protocol_scopes = tuple(f"{base.__qualname__}." for base in self._bases)
+        helper_classes = [cls for cls in self.classes if cls not in self._bases]
+        helper_scopes = tuple(f"{cls.__qualname__}." for cls in helper_classes)
         is_taken = any(
-            hasattr(x, "neighbours") or "neighbours" in getattr(x, "__dataclass_fields__", ()) for x in others
+            hasattr(x, "neighbours") or "neighbours" in getattr(x, "__dataclass_fields__", ())
+            for x in helper_classes
         )
         is_read = False
         for code in self.codes:
-            is_method = code.co_qualname.startswith(own_scopes) and not code.co_qualname.startswith(
-                other_scopes
+            is_method = code.co_qualname.startswith(protocol_scopes) and not code.co_qualname.startswith(
+                helper_scopes
             )
+            # In `x.neighbours`, the instruction `load` loads x, and `step` accesses the attribute.
             for load, step in pairwise(dis.get_instructions(code)):
                 if step.argval == "neighbours" and step.opname in ("LOAD_ATTR", "LOAD_METHOD", "STORE_ATTR"):
                     if is_method and _loaded_name(load) == "self":
@@ -105,7 +111,7 @@ class OwnCode:
 
         The bytecode is searched for calls such as `self.count("retries")` and `node.count("retries")`.
         """
-        found = set()
+        names = set()
         for code in self.codes:
             steps = list(dis.get_instructions(code))
             for k, step in enumerate(steps):
@@ -114,8 +120,8 @@ class OwnCode:
                     and step.argval == method
                     and _loaded_name(steps[k - 1]) in ("self", "node")
                 ):
-                    found.update(_strings_of_call(steps[k + 1 :], step))
-        return sorted(found)
+                    names.update(_strings_of_call(steps[k + 1 :], step))
+        return sorted(names)
 
 
 def nested_codes(code: CodeType) -> Iterator[CodeType]:
@@ -156,16 +162,20 @@ def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) 
         at = step.positions or dis.Positions()
         return (at.lineno or 0, at.col_offset or 0), (at.end_lineno or 0, at.end_col_offset or 0)
 
+    # The arguments lie between the end of the method's name and the end of the first call whose source encloses that point.
     opening = span(method)[1]
     calls = (span(step) for step in following if step.opname.startswith("CALL"))
     closing = next((end for begin, end in calls if begin < opening < end), opening)
-    inside = [step for step in following if opening <= span(step)[0] and span(step)[1] < closing]
-    if any(step.opname.startswith("FORMAT") for step in inside):
+    argument_steps = [step for step in following if opening <= span(step)[0] and span(step)[1] < closing]
+    if any(step.opname.startswith("FORMAT") for step in argument_steps):
         return []
+    # An instruction directly before a binary operation or a comparison loads its operand.
     operands = {
-        step.offset for step, then in pairwise(inside) if then.opname.startswith(("BINARY", "COMPARE"))
+        step.offset
+        for step, then in pairwise(argument_steps)
+        if then.opname.startswith(("BINARY", "COMPARE"))
     }
     constants = [
-        step.argval for step in inside if step.opname == "LOAD_CONST" and step.offset not in operands
+        step.argval for step in argument_steps if step.opname == "LOAD_CONST" and step.offset not in operands
     ]
     return [value for value in constants if isinstance(value, str)]

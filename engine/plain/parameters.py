@@ -21,6 +21,7 @@ class Parameters:
     """
 
     def __init__(self, cls: type[Protocol]) -> None:
+        # Base classes come first, so that a subclass overrides their annotations. ClassVar and Final mark constants.
         hints = {
             name: _evaluated(base, name, x) for base in cls.__mro__[::-1] for name, x in _own_hints(cls, base)
         }
@@ -31,11 +32,14 @@ class Parameters:
 
     def values(self, par: Any) -> dict[str, Any]:
         """Return each parameter's value as a node sees it, converted from the numbers in the engine's `st.par`."""
-        found = {}
+        values_by_name = {}
         for p in self.declared:
             value, hint = getattr(par, p.name), _without_notes(self._hints[p.name])[0]
-            found[p.name] = p.choices[value][0] if p.choices else bool(value) if hint is bool else value
-        return found
+            # The engine stores a choice as its index, and a bool as 0 or 1.
+            values_by_name[p.name] = (
+                p.choices[value][0] if p.choices else bool(value) if hint is bool else value
+            )
+        return values_by_name
 
 
 def _own_hints(cls: type, base: type) -> list[tuple[str, Any]]:
@@ -52,6 +56,7 @@ def _evaluated(base: type, name: str, hint: Any) -> Any:
     """Return an annotation, evaluated in its module if it is a string, as with `from __future__ import annotations`."""
     if not isinstance(hint, str):
         return hint
+    # The module's namespace is taken from the first method of the class that has one.
     namespaces = (x.__globals__ for x in vars(base).values() if hasattr(x, "__globals__"))
     try:
         return eval(hint, {"Literal": Literal, "Annotated": Annotated, **next(namespaces, {})})  # noqa: S307 (the author's own code)
@@ -67,9 +72,11 @@ def _without_notes(hint: Any) -> tuple[Any, ...]:
 def _param(name: str, annotation: Any, default: Any) -> Param:
     """Return the `Param` for a class attribute. `Annotated[float, "help", (lowest, highest)]` adds help and a range."""
     hint, *notes = _without_notes(annotation)
-    words = " ".join(note for note in notes if isinstance(note, str))
+    help_text = " ".join(note for note in notes if isinstance(note, str))
     if get_origin(hint) is Literal and all(isinstance(choice, str) for choice in get_args(hint)):
-        return Param(name, default, help=words, choices=tuple((choice, choice) for choice in get_args(hint)))
+        return Param(
+            name, default, help=help_text, choices=tuple((choice, choice) for choice in get_args(hint))
+        )
     if hint not in (bool, int, float):
         raise ProtocolBug(f"the parameter {name} has a type that a form cannot set", name, remedy=_KINDS)
     if not isinstance(default, int | hint) or not abs(default) < float("inf"):
@@ -79,8 +86,10 @@ def _param(name: str, annotation: Any, default: Any) -> Param:
         raise ProtocolBug(
             f"{name} is declared as {hint.__name__}, but its default is {default!r:.40}", name, remedy=remedy
         )
-    widest = max(LARGEST, abs(default))
-    usual = (0, 1) if hint is bool else (0 if default >= 0 else -widest, widest)
-    low, high = next((note for note in notes if isinstance(note, tuple) and len(note) == 2), usual)
+    # Without a declared range, the value may be very large, but may be negative only if its default is.
+    limit = max(LARGEST, abs(default))
+    default_range = (0, 1) if hint is bool else (0 if default >= 0 else -limit, limit)
+    low, high = next((note for note in notes if isinstance(note, tuple) and len(note) == 2), default_range)
     value = float(default) if hint is float else int(default)
-    return Param(name, value, "", words, low, high, _UNITS.get(name[-2:], ""))
+    # The suffix of the name, `_s` or `_m`, gives the unit.
+    return Param(name, value, "", help_text, low, high, _UNITS.get(name[-2:], ""))

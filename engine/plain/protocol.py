@@ -72,8 +72,10 @@ class Recipients:
 
     def __getattr__(self, name: str) -> Any:
         """Raise ProtocolBug for an attempt to send something that is not a message."""
+        # Python and libraries such as pickle probe for private names, and expect AttributeError.
         if name.startswith("_"):
             raise AttributeError(name)
+        # If a base class declares this name as a message, a subclass has overridden it without `@message`.
         if any(hasattr(vars(base).get(name), "is_message") for base in type(self._node).__mro__):
             where = f"{type(self._node).__name__}.{name} replaces an inherited message"
             raise ProtocolBug(
@@ -257,8 +259,10 @@ def _start_timer(
     The expiry message of a one-shot timer names the first publication among the arguments, which is thus in transit.
     """
     node._ringcast_last_timer = number = node._ringcast_last_timer + 1
-    held = next((x.id for x in arguments if type(x) is Publication), NONE) if period_s is None else NONE
-    timer = Timer(_new_tuple(Fire, (number, held)), node, function, arguments, period_s)
+    publication_id = (
+        next((x.id for x in arguments if type(x) is Publication), NONE) if period_s is None else NONE
+    )
+    timer = Timer(_new_tuple(Fire, (number, publication_id)), node, function, arguments, period_s)
     node._ringcast_timers[number] = timer
     node._ringcast_net.after(node._ringcast_id, first_s, timer._fire)
     return timer

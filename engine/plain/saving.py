@@ -31,8 +31,10 @@ class Saver:
     """Pickles and restores the nodes of one protocol. `more` lists the classes that Ringcast has generated for it."""
 
     def __init__(self, own: OwnCode, more: Sequence[type]) -> None:
+        # A pickle refers to these objects by their index. Code is paired with its globals, which rebuilding a lambda needs.
         self._things: list[Any] = [*more, *own.classes, *own.functions, *own.markers]
         self._things += [(code, f.__globals__) for f in own.functions for code in nested_codes(f.__code__)]
+        # This maps the identity of each object, or of the code in a pair, to its index.
         self._places = {id(x[0] if isinstance(x, tuple) else x): k for k, x in enumerate(self._things)}
 
     def saved(self, node: Protocol) -> str:
@@ -80,6 +82,8 @@ class _Pickler(pickle.Pickler):
         The protocol's own classes and functions are stored by index. Nodes, lambdas, bound methods, `itertools.count`
         and closure cells are rebuilt from their parts.
         """
+        # Each result has the format of `__reduce__`: a function that rebuilds the value, its arguments, and optionally the
+        # state, two unused items, and a function that sets the state.
         if (place := self._places.get(id(value))) is not None:
             return _own, (place,)
         if isinstance(value, Protocol):
@@ -97,6 +101,7 @@ class _Pickler(pickle.Pickler):
             return count, literal_eval(repr(value).removeprefix("count").replace(")", ",)"))
         if isinstance(value, _Place):
             return _own, (int(value),)
+        # A filled cell is created empty and filled afterwards, because its contents may refer back to the closure.
         if isinstance(value, CellType) and value != CellType():
             return _cell, (), (value.cell_contents,), None, None, _fill
         return (_cell, ()) if isinstance(value, CellType) else NotImplemented

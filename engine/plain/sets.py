@@ -26,13 +26,17 @@ _CHANGES = (
 
 def in_order(items: Iterable[Any]) -> list[Any]:
     """The items in sorted order, even if Python cannot compare them with each other."""
-    found = list(items)
-    found.sort(key=None if _NUMBERS.issuperset(map(type, found)) else _rank)
-    return found
+    ordered = list(items)
+    # Integers compare directly, which is faster. Any other items need the general sort key.
+    ordered.sort(key=None if _NUMBERS.issuperset(map(type, ordered)) else _rank)
+    return ordered
 
 
 def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
-    """Return a sort key that orders values of any types: first by the kind of value, and then by content."""
+    """Return a sort key that orders values of any types: first by the kind of value, and then by content.
+
+    `depth` counts the objects that enclose the value. It limits the recursion, because objects may form a cycle.
+    """
     if value is None or isinstance(value, int | float):
         return ("",) if value is None else ("a number", value)
     if isinstance(value, str | bytes):
@@ -44,6 +48,7 @@ def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
     if isinstance(value, set | frozenset):  # sorting its items twice would double the time at each level
         items = set.__iter__(value) if isinstance(value, set) else frozenset.__iter__(value)
         return ("a set", sorted(_rank(x, depth) for x in items))
+    # Any other object is ordered by its class name, and then by the values of its fields or attributes.
     if is_dataclass(value) and not isinstance(value, type):
         parts = [getattr(value, field.name) for field in fields(value) if field.compare]
     else:
@@ -100,8 +105,8 @@ def _returning(result: type, operation: Callable[..., Any]) -> Callable[..., Any
     """Wrap a set operation so that its result has the class `result`."""
 
     def apply(*sets: Any) -> Any:
-        found = operation(*sets)
-        return found if found is NotImplemented else result(found)
+        plain_result = operation(*sets)
+        return plain_result if plain_result is NotImplemented else result(plain_result)
 
     return apply
 
