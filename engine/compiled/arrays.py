@@ -62,32 +62,35 @@ def create(
     """
     longest, carried = rows
     n, width = len(links.offset) - 1, stack.width
-    timers, most = n * len(periods), int(max(links.degree, default=0))
-    far = stack.spec.has_far_messages
+    timers, max_degree = n * len(periods), int(max(links.degree, default=0))
+    has_far_messages = stack.spec.has_far_messages
     # A rule may send several far messages to everybody that it has stored, or two about every node that it keeps state of.
-    stored = longest if far else 0
+    stored = longest if has_far_messages else 0
     by_node = n if any("node" in f.axes for _, f in columns(stack.spec)) else 0
-    need_air = 8 * most + 32 + 8 * stored + 2 * by_node
-    need_list = list_room(max(most, stored), longest)
-    need_local = 4 * timer_rows + (16 + min(2 * most, 512) if medium is None else need_air)
-    need_words = need_air * (5 + width) + need_list + most + 64
+    need_frames = 8 * max_degree + 32 + 8 * stored + 2 * by_node
+    need_list = list_room(max(max_degree, stored), longest)
+    need_local = 4 * timer_rows + (16 + min(2 * max_degree, 512) if medium is None else need_frames)
+    need_words = need_frames * (5 + width) + need_list + max_degree + 64
     # The calendar queue gets this many buckets per second, so that a bucket holds about 1.5 timers.
-    inverse = max(n * float((1 / periods).sum()) / 1.5 if len(periods) else 1.0, 1e-3)
-    frames, local = _power_of_two(max(512, 2 * need_air)), 2 * need_local
+    buckets_per_s = max(n * float((1 / periods).sum()) / 1.5 if len(periods) else 1.0, 1e-3)
+    frames, local = _power_of_two(max(512, 2 * need_frames)), 2 * need_local
     entries = timers + local
+    # `k` holds the engine's scalar counters and limits, at the indices that `kernel` names.
     k = np.zeros(kernel.NUMBERS, np.int64)
-    k[kernel.NEED_FRAMES], k[kernel.NEED_LIST] = need_air, need_list
+    k[kernel.NEED_FRAMES], k[kernel.NEED_LIST] = need_frames, need_list
     k[kernel.NEED_LOCAL], k[kernel.NEED_WORDS] = need_local, need_words
     k[kernel.OBSERVE], k[kernel.STOP_AT], k[kernel.FIRST_ENTRY] = 1, FOREVER, NONE
     k[kernel.TIMERS], k[kernel.FREE], k[kernel.LIST_ROOM] = timers, local, 4 * need_list
+    # Each node gets the key of a random stream for each purpose.
     nodes = np.arange(n, dtype=np.uint64) * np.uint64(GOLD)
     streams = [kernel.mix(np.uint64(stream_base(seed, purpose)) + nodes) for purpose in PURPOSES]
+    # Each directed link has a row. Its last column keeps the value 1, which says that the link works.
     link = np.ones((len(links.near), 4), np.int32)
     link[:, kernel.L_NODE], link[:, kernel.L_BACK] = links.near, links.back
     link[:, kernel.L_SLOT] = links.back - links.offset[links.near]
     fields: dict[str, Any] = {
         "k": k,
-        "clock": np.array([0.0, delay_s, inverse, 1.0]),
+        "clock": np.array([0.0, delay_s, buckets_per_s, 1.0]),
         "periods": periods,
         "streams": np.array(streams, np.uint64).reshape(len(PURPOSES), n),
         "drawn": np.zeros((len(PURPOSES), n), np.uint64),
@@ -101,14 +104,14 @@ def create(
         "frame_t": np.zeros(frames),
         "frame": np.zeros((frames + EXTRA_ROWS, kernel.F_FIELDS + width), np.int64),
         "lists": np.zeros(4 * need_list + carried + 1, np.int64),
-        "receivers": np.zeros((most + 1, 2), np.int32),
+        "receivers": np.zeros((max_degree + 1, 2), np.int32),
         "delayed": np.zeros((0, kernel.C_OVERTAKEN + 1), np.int64),
         "split": np.zeros(0, np.int64),
         "due": np.zeros((entries, 2)),
         "local": np.zeros((local, kernel.E_SIZE + 1 + width), np.int64),
         "next_entry": np.full(entries, NONE, np.int32),
         "heap": np.zeros((entries, kernel.H_ENTRY + 1)),
-        "bucket": np.full(_power_of_two(max(64, int(2 * inverse))), NONE, np.int32),
+        "bucket": np.full(_power_of_two(max(64, int(2 * buckets_per_s))), NONE, np.int32),
         "free": np.arange(entries - 1, timers - 1, -1, dtype=np.int32),
         "local_list": np.zeros((local, carried + 1 if any(stack.lists) else 0), np.int64),
         "counts": np.zeros(len(stack.kinds), np.int64),
@@ -129,17 +132,18 @@ def create(
         "received": np.zeros((8, n), np.int32),
         "copies": np.zeros((1, kernel.COPY_BEFORE + 1), np.int64),
         "last_copy": np.zeros((8, n if any(m.only_for for m in stack.spec.messages) else 0), np.int32),
-        "deliveries": np.zeros((2 * need_air, 3), np.int64),
-        "deliveries_t": np.zeros(2 * need_air),
-        "sends": np.zeros((2 * need_air, 4 + width), np.int64),
-        "sends_t": np.zeros(2 * need_air),
+        "deliveries": np.zeros((2 * need_frames, 3), np.int64),
+        "deliveries_t": np.zeros(2 * need_frames),
+        "sends": np.zeros((2 * need_frames, 4 + width), np.int64),
+        "sends_t": np.zeros(2 * need_frames),
         "bits": np.zeros(n, np.int64),
         "wrong": np.zeros((len(stack.judged), n), np.int64),
         "never_right": np.ones(n, np.int8),
         "sample_t": np.zeros(64),
         "sample": np.zeros((64, len(stack.judged) + len(stack.kinds)), np.int64),
     }
-    if far:
+    # These arrays hold the routes of multi-hop messages; see `engine.compiled.underlay.FIELDS`.
+    if has_far_messages:
         fields |= {
             "home": np.array(home, np.int32),
             "hops": np.zeros((n, n), np.int16),
@@ -150,7 +154,7 @@ def create(
             "best": np.zeros(n, np.int32),
             "ahead": np.zeros(underlay.BATCH, np.int64),
             "cost": np.zeros(etx * len(links.near), np.int64),
-            "wide_way": np.zeros((n if etx and most > underlay.LAST_WAY else 0, n), np.int16),
+            "wide_way": np.zeros((n if etx and max_degree > underlay.LAST_WAY else 0, n), np.int16),
             "least": np.zeros(etx * n, np.int64),
             "waiting": np.zeros(etx * (len(links.near) + 1), np.int64),
         }
@@ -178,22 +182,26 @@ def signals(links: storage.Links, medium: Medium, air: dict[str, Any]) -> dict[s
     The signals of sender v have the indices from `signals_at[v]` up to `signals_at[v + 1]`. `air` describes the
     transmissions, as for `on_air`. The arrays `link_…` are left blank, because fading is computed later.
     """
-    n, m, gain = len(links.offset) - 1, len(links.near), medium.gain
+    n, link_count, gain = len(links.offset) - 1, len(links.near), medium.gain
     sizes = np.array([len(gain[v]) if v < len(gain) else 0 for v in range(n)], np.int64)
+    # `gain[v]` lists (receiver, power in mW) for the sender v. These lists are joined into one array.
     pairs = np.fromiter(chain.from_iterable(chain.from_iterable(gain[:n])), np.float64).reshape(-1, 2)
     signals_at, signal_to, signal_mw = storage.ends(sizes), pairs[:, 0].astype(np.int32), pairs[:, 1].copy()
-    # Pairs of nodes as numbers, ascending; the last is larger than any link's.
-    heard = np.append(np.repeat(np.arange(n, dtype=np.int64), sizes) * n + signal_to, n * n)
-    linked = np.repeat(np.arange(n, dtype=np.int64), links.degree) * n + links.near
-    found = np.searchsorted(heard, linked)
+    # To find the signal of each link, a pair (v, w) is encoded as v · n + w. The sentinel n · n keeps the result of the
+    # binary search within the array. A link without a signal gets 0 mW.
+    signal_pairs = np.append(np.repeat(np.arange(n, dtype=np.int64), sizes) * n + signal_to, n * n)
+    link_pairs = np.repeat(np.arange(n, dtype=np.int64), links.degree) * n + links.near
+    signal_of_link = np.searchsorted(signal_pairs, link_pairs)
     return {
         "signals_at": signals_at,
         "signal_to": signal_to,
         "signal_mw": signal_mw,
-        "mean_mw": np.where(heard[found] == linked, np.append(signal_mw, 0.0)[found], 0.0),
-        "link_mw": np.zeros(m),
-        "link_hazard": np.zeros(m),
-        "link_period": np.full(m, NONE, np.int64),
+        "mean_mw": np.where(
+            signal_pairs[signal_of_link] == link_pairs, np.append(signal_mw, 0.0)[signal_of_link], 0.0
+        ),
+        "link_mw": np.zeros(link_count),
+        "link_hazard": np.zeros(link_count),
+        "link_period": np.full(link_count, NONE, np.int64),
         **on_air(medium, air, signals_at, signal_to),
     }
 
@@ -214,6 +222,7 @@ def _as_arrays(tables: dict[str, list[Any]]) -> dict[str, Any]:
 
 def enlarge(net: Any) -> Any:
     """Return `net` with every nearly full buffer enlarged, except the digest's buffer `words`, which the caller empties."""
+    # `k` has the fill levels of the buffers, and as NEED_… the room that each buffer must keep free.
     k = net.k
     if k[kernel.TAIL] - k[kernel.HEAD] + k[kernel.NEED_FRAMES] > len(net.frame_t):
         net = enlarge_frames(net)
@@ -227,6 +236,7 @@ def enlarge(net: Any) -> Any:
         (k[kernel.SAMPLES] + 1, ("sample", "sample_t")),
     ):
         net = doubled(net, names, int(rows))
+    # Only protocols with messages for a single subscriber log copies. `copies[0, 0]` counts the rows in use.
     if net.last_copy.size:
         net = doubled(net, ("copies",), int(net.copies[0, 0]) + len(net.receivers) + 1)
     if "mac" in net._fields and transmissions.lacks_room(net):
@@ -241,8 +251,10 @@ def enlarge_frames(net: Any) -> Any:
         raise ProtocolBug(f"more than {MAX_FRAMES // 2:,} frames in flight: this protocol floods without end")
     numbers = np.arange(k[kernel.HEAD], k[kernel.TAIL])
     frame_t, frame = np.zeros(size), np.zeros((size + EXTRA_ROWS, net.frame.shape[1]), np.int64)
-    old = numbers & (len(net.frame_t) - 1)
-    frame_t[numbers & (size - 1)], frame[numbers & (size - 1)] = net.frame_t[old], net.frame[old]
+    # A frame's row is its number modulo the size of the buffer, which is a power of two.
+    old_rows = numbers & (len(net.frame_t) - 1)
+    frame_t[numbers & (size - 1)], frame[numbers & (size - 1)] = net.frame_t[old_rows], net.frame[old_rows]
+    # The last rows are scratch rows outside the ring, and may hold a message that is being handled.
     frame[-EXTRA_ROWS:] = net.frame[-EXTRA_ROWS:]
     return net._replace(frame_t=frame_t, frame=frame)
 
@@ -254,18 +266,20 @@ def _pack_lists(net: Any) -> Any:
     """
     k, frame = net.k, net.frame
     rows = np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)
-    begins, sizes = frame[rows, kernel.F_LIST], frame[rows, kernel.F_SIZE]
+    old_starts, sizes = frame[rows, kernel.F_LIST], frame[rows, kernel.F_SIZE]
     used = int(sizes.sum())
     k[kernel.LIST_ROOM] = max(k[kernel.LIST_ROOM], 2 * (used + k[kernel.NEED_LIST] + 1))
     lists = np.zeros(int(k[kernel.LIST_ROOM]) + net.local_list.shape[1], np.int64)
-    starts = storage.ends(sizes)
-    lists[:used] = net.lists[np.arange(used) - np.repeat(starts[:-1] - begins, sizes)]
-    frame[rows, kernel.F_LIST] = starts[:-1]
+    packed_starts = storage.ends(sizes)
+    # Gather all lists in one step: each entry moves by the difference between the two starts of its list.
+    lists[:used] = net.lists[np.arange(used) - np.repeat(packed_starts[:-1] - old_starts, sizes)]
+    frame[rows, kernel.F_LIST] = packed_starts[:-1]
+    # A message from the event queue that is being handled keeps its list in the spare room behind the ring buffer.
     if k[kernel.HANDLING] == event_loop.LOCAL_ROW:
-        served = frame[-EXTRA_ROWS]
-        begin, size = int(served[kernel.F_LIST]), int(served[kernel.F_SIZE])
+        local_message = frame[-EXTRA_ROWS]
+        begin, size = int(local_message[kernel.F_LIST]), int(local_message[kernel.F_SIZE])
         lists[k[kernel.LIST_ROOM] : k[kernel.LIST_ROOM] + size] = net.lists[begin : begin + size]
-        served[kernel.F_LIST] = k[kernel.LIST_ROOM]
+        local_message[kernel.F_LIST] = k[kernel.LIST_ROOM]
     k[kernel.LIST_TAIL] = used
     return net._replace(lists=lists)
 
@@ -275,25 +289,29 @@ def _free_list_entries(net: Any) -> int:
     k = net.k
     if k[kernel.TAIL] == k[kernel.HEAD]:
         return int(k[kernel.LIST_ROOM])
-    first = int(net.frame[k[kernel.HEAD] & (len(net.frame_t) - 1), kernel.F_LIST])
-    at = int(k[kernel.LIST_TAIL])
-    return max(int(k[kernel.LIST_ROOM]) - at, first) if at >= first else first - at
+    oldest_list = int(net.frame[k[kernel.HEAD] & (len(net.frame_t) - 1), kernel.F_LIST])
+    tail = int(k[kernel.LIST_TAIL])
+    # If the used part has not wrapped around, there is a free block after it and another before it.
+    return max(int(k[kernel.LIST_ROOM]) - tail, oldest_list) if tail >= oldest_list else oldest_list - tail
 
 
 def enlarge_local(net: Any) -> Any:
     """Return `net` with twice the room in its event queue for messages that nodes send to themselves."""
-    k, had, timers = net.k, len(net.due), int(net.k[kernel.TIMERS])
-    size = 2 * had - timers
+    k, old_size, timers = net.k, len(net.due), int(net.k[kernel.TIMERS])
+    # The first entries of the queue are the timers, whose number is fixed. Only the rest doubles.
+    size = 2 * old_size - timers
+    # `free` is a stack of unused entry numbers, of which the first k[FREE] are valid.
     free = np.zeros(size - timers, np.int32)
-    fresh = np.arange(size - 1, had - 1, -1, dtype=np.int32)
+    added_entries = np.arange(size - 1, old_size - 1, -1, dtype=np.int32)
     free[: k[kernel.FREE]] = net.free[: k[kernel.FREE]]
-    free[k[kernel.FREE] : k[kernel.FREE] + len(fresh)] = fresh
-    k[kernel.FREE] += len(fresh)
+    free[k[kernel.FREE] : k[kernel.FREE] + len(added_entries)] = added_entries
+    k[kernel.FREE] += len(added_entries)
     entries = {name: longer(getattr(net, name), size) for name in ("due", "next_entry", "heap")}
     lists = np.zeros((size - timers, net.local_list.shape[1]), np.int64)
     in_use = np.flatnonzero(net.local[:, kernel.E_SIZE])  # the rest stays untouched, and so takes no memory
-    most = net.local[:, kernel.E_SIZE].max()
-    lists[in_use, :most] = net.local_list[in_use, :most]
+    longest_list = net.local[:, kernel.E_SIZE].max()
+    lists[in_use, :longest_list] = net.local_list[in_use, :longest_list]
+    # With a shared medium, radio frames use these entries too, so their arrays grow as well.
     names = ("local", *(("frames", "start_s") if "frames" in net._fields else ()))
     messages = {name: longer(getattr(net, name), size - timers) for name in names}
     return net._replace(free=free, local_list=lists, **entries, **messages)
@@ -304,6 +322,7 @@ def allow_lists(net: Any, size: int) -> Any:
     k, lists = net.k, net.local_list
     if size < max(1, lists.shape[1]):
         return net
+    # Both the buffer of lists and the digest's buffer must keep more room free for what rules send.
     need = max(k[kernel.NEED_LIST], list_room(len(net.receivers) - 1, size))
     k[kernel.NEED_WORDS] += need - k[kernel.NEED_LIST]
     k[kernel.NEED_LIST] = need

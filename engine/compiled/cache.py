@@ -147,22 +147,24 @@ def compiled(
     """
     checked, place = checked or BOUNDS, place or folder(function, checked, options)
     dispatcher = numba.njit(nogil=True, boundscheck=checked, **options)(function)
-    dispatcher._cache = files = machine_code.MachineCode(function, place)
-    compile_all = inlining.outermost(dispatcher, vectorise=vectorise).compile
+    # Replace numba's own disk cache, which does not notice damaged files.
+    dispatcher._cache = disk_cache = machine_code.MachineCode(function, place)
+    compile_unlocked = inlining.outermost(dispatcher, vectorise=vectorise).compile
 
     def compile_(signature: Any) -> Any:
         """Load or compile the function for a signature, and hold the folder's lock if it has to be compiled."""
         if place in used:
             _prepare(place)  # the cache may have been deleted since
-        with ExitStack() as held:
-            if not files.holds(signature, dispatcher.targetctx):
+        with ExitStack() as cleanup:
+            if not disk_cache.holds(signature, dispatcher.targetctx):
                 from filelock import FileLock  # takes as long as loading the code
 
                 # Without locks, two processes may do the same work.
                 with suppress(OSError, NotImplementedError):
-                    held.enter_context(FileLock(place / LOCK))
-            held.callback(checks_indices.reset, checks_indices.set(checked))
-            return compile_all(signature)
+                    cleanup.enter_context(FileLock(place / LOCK))
+            # The code generators of `memory` read this flag. It is set here and reset when compiling ends.
+            cleanup.callback(checks_indices.reset, checks_indices.set(checked))
+            return compile_unlocked(signature)
 
     dispatcher.compile = compile_
     return dispatcher

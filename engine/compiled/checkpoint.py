@@ -14,6 +14,7 @@ LEFT_OUT = {"trace", "traced", "watched", "offset", "streams", "ratio_guide"}
 
 def save(sim: CompiledSimulator) -> dict[str, Any]:
     """Return a checkpoint of a network whose nodes are static. The checkpoint shares lists with the simulator."""
+    # `words` buffers the input of the digest. Only its used part is saved.
     arrays = sim.net._asdict() | {"words": sim.net.words[: sim.k[WORDS]]}
     return {
         "alive": sim.alive,
@@ -33,6 +34,7 @@ def load(sim: CompiledSimulator, saved: dict[str, Any]) -> None:
         name: np.frombuffer(data, getattr(sim.net, name).dtype).reshape(shape).copy()
         for name, (shape, data) in saved["arrays"].items()
     }
+    # `save` has cut the digest's buffer `words` to its used part, so give it free room again.
     room = max(len(sim.net.words) - len(arrays["words"]), arrays["k"][NEED_WORDS])
     arrays["words"] = np.pad(arrays["words"], (0, room))
     sim.net, sim.structure_valid = sim.net._replace(**arrays), False

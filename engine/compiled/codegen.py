@@ -128,18 +128,22 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     Machine code is made only at the first call of `Stack.advance`.
     """
     kinds = {m.type: k for k, m in enumerate(spec.messages)}
-    names = [int_fields(m) for m in spec.message_types]
+    field_names = [int_fields(m) for m in spec.message_types]
     lists = [m._fields[-1] if has_list(m) else None for m in spec.message_types]  # type: ignore[attr-defined]
     gates, gate_fields = _gates(spec, kinds)
+    # Judges compare a layer's variables with their correct values. Either all of them are compiled, or none.
     judged = spec.judged if subset.judges(spec) else ()
     truths = {x.key: x.judge.truth for x in judged if x.judge is not None and x.judge.truth is not None}
-    width = max([len(row) for row in names] or [0])
+    width = max([len(row) for row in field_names] or [0])
+    # Only handlers that send can fill a buffer. Multi-hop messages count as well, because nodes forward them.
     sending = {k for k in range(len(spec.message_types)) if subset.sends(spec.handler(k))}
     sending |= {k for k, m in enumerate(spec.messages) if m.is_far}
+    # `net` has the arrays of the shared medium and of routing only if they are needed (a tuple times False is empty).
     more_fields = shared * frames_in_flight.FIELDS + spec.has_far_messages * underlay.FIELDS
-    stack = Stack(spec, kinds, names, lists, gates, width, judged, truths, sending, shared)
+    stack = Stack(spec, kinds, field_names, lists, gates, width, judged, truths, sending, shared)
     cache.let_compile(reachable(subset.rules(spec)), forceinline=False)
     cache.let_compile(subset.functions(spec), forceinline=True)  # judges: run for every node at every sample
+    # These are the globals of the generated module. The generators below add the protocol's rules to them.
     scope: dict[str, Any] = {
         "Any": Any,
         "at": at,
@@ -153,7 +157,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         "reference": reference,
         "is_nearly_full": sparse.is_nearly_full,
     }
-    text = [
+    source_parts = [
         f'"""The {spec.name} stack as one function: generated from its declarations; do not edit."""',
         "from collections import namedtuple",
         "import numpy as np",
@@ -180,10 +184,11 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         _copied(event_loop),
         SHARED_MEDIUM + _copied(frames_in_flight) if shared else NO_SHARED_MEDIUM,
     ]
-    stack.source = "\n".join(text)
+    stack.source = "\n".join(source_parts)
+    # The name of the cache folder is a hash of everything that affects the machine code.
     digest = spec.origin.digest if spec.origin else None
     messages = [(m.shape, m.only_for) for m in spec.messages]
-    declared = [layer.state for layer in spec.layers], truths, names, lists, messages
+    declared = [layer.state for layer in spec.layers], truths, field_names, lists, messages
     stack.place = cache.folder(stack.source, _imported(stack.source), scope, _NET_SCOPE, declared, digest)
     name = "".join(c if c.isalnum() else "_" for c in spec.name)
     module = cache.load(name, stack.source, stack.place, scope)
@@ -213,6 +218,7 @@ class _CompiledFunction:
         entry = self.ready.get(type_key)
         if entry is not None:
             return entry(*args)
+        # Named tuples are passed by address (`Argument`), because hundreds of separate arguments compile slowly.
         types = tuple(Argument(numba.typeof(x)) if isinstance(x, tuple) else numba.typeof(x) for x in args)
         try:
             self.function.compile(types)
@@ -229,29 +235,32 @@ def _explain(text: str) -> str:
     """
     text = re.sub(r"\x1b\[[\d;]*m", "", text)  # numba adds colours where colorama is installed
     lines = [line.strip() for line in text.splitlines() if line.strip()]
-    places = [i for i, line in enumerate(lines) if line.startswith('File "')]
-    written = [i for i in places if not lines[i].startswith('File "<')]  # not made up here
-    if not written:
+    file_lines = [i for i, line in enumerate(lines) if line.startswith('File "')]
+    real_file_lines = [i for i in file_lines if not lines[i].startswith('File "<')]  # not generated code
+    if not real_file_lines:
         return lines[0] if lines else "does not compile"
-    first = places[0]
-    begins = [i for i in range(first) if "Failed in nopython mode" in lines[i]]
-    what = lines[begins[-1] + 1] if begins else lines[0]
-    tried = [
+    first_file_line = file_lines[0]
+    # The innermost problem follows the last "Failed in nopython mode" before the first source location.
+    failure_lines = [i for i in range(first_file_line) if "Failed in nopython mode" in lines[i]]
+    problem = lines[failure_lines[-1] + 1] if failure_lines else lines[0]
+    # numba prefixes a call for which it has no implementation with ">>> ".
+    failed_calls = [
         line.removeprefix(">>> ")
-        for line in lines[begins[-1] if begins else 0 : first]
+        for line in lines[failure_lines[-1] if failure_lines else 0 : first_file_line]
         if line.startswith(">>> ")
     ]
-    if tried:
-        what = f"nothing compiled does {tried[-1]}"
-    if re.search(r"setitem\(.*\bint\d+.*, float64\)$", what):
-        what += ". This stores a float in a field of whole numbers: use // or int(…), or declare the field with float"
-    elif types := re.match(r"Cannot unify (\w+).* and (\w+).* for '", what):
-        what = f"a value is {types[1]} in one case and {types[2]} in another, but it must have one type. "
-        what += "Write an `if` statement, and use each value in its own branch"
-    name, line = lines[written[0]].removeprefix('File "').rstrip(":").split('", line ')
-    marked = next((i for i in range(written[0], len(lines)) if lines[i].startswith("^")), None)
-    statement = f"`{lines[marked - 1]}`: " if marked is not None else ""
-    return f"{name.rsplit('/', 1)[-1]}:{line}: {statement}{what}"
+    if failed_calls:
+        problem = f"nothing compiled does {failed_calls[-1]}"
+    # Two common type errors get advice on how to fix them.
+    if re.search(r"setitem\(.*\bint\d+.*, float64\)$", problem):
+        problem += ". This stores a float in a field of whole numbers: use // or int(…), or declare the field with float"
+    elif types := re.match(r"Cannot unify (\w+).* and (\w+).* for '", problem):
+        problem = f"a value is {types[1]} in one case and {types[2]} in another, but it must have one type. "
+        problem += "Write an `if` statement, and use each value in its own branch"
+    name, line = lines[real_file_lines[0]].removeprefix('File "').rstrip(":").split('", line ')
+    underline = next((i for i in range(real_file_lines[0], len(lines)) if lines[i].startswith("^")), None)
+    statement = f"`{lines[underline - 1]}`: " if underline is not None else ""
+    return f"{name.rsplit('/', 1)[-1]}:{line}: {statement}{problem}"
 
 
 def _copied(module: Any) -> str:
@@ -279,6 +288,7 @@ def _gates(spec: ProtocolSpec, kinds: dict[type, int]) -> tuple[list[int], list[
     gates, gate = [kernel.NONE] * len(spec.message_types), kernel.NONE
     fields: list[str] = []
     for layer in spec.layers:
+        # A layer's messages pass the nearest gate below that layer.
         for message in layer.on:
             gates[kinds[message]] = gate
         if layer.gate:
@@ -320,10 +330,12 @@ def _handle_frame(stack: Stack, scope: dict[str, Any]) -> str:
     cases = []
     for kind, message in enumerate(stack.spec.message_types):
         scope[f"on_{kind}"], scope[f"Message_{kind}"] = stack.spec.handler(kind), message
+        # The generated code rebuilds the message from the columns of the frame's row.
         arguments = [f"row[{kernel.F_FIELDS + a}]" for a in range(len(stack.fields[kind]))]
         if stack.lists[kind]:
             arguments.append("view(net.lists, row[F_LIST], row[F_LIST] + row[F_SIZE])")
         handle = f"on_{kind}(st, net, v, j, m_{kind})"
+        # A multi-hop message is forwarded instead of handled, unless this node is its destination or it has none.
         if kind < len(stack.kinds) and stack.spec.messages[kind].is_far:
             handle = _lines(
                 """
@@ -340,9 +352,10 @@ def _handle_frame(stack: Stack, scope: dict[str, Any]) -> str:
         body = "m_‹kind› = Message_‹kind›(‹arguments›)\nwhile i < count‹room›:\n" + _lines(
             f"v, j = next_receiver(net, i)\n{handle}\ni += 1", 1
         )
-        room = " and not nearly_full(net)" if kind in stack.sending else ""
-        room += " and not pools_nearly_full(st)" if _pools_nearly_full(stack.spec) else ""
-        cases.append((kind, _lines(body, kind=kind, arguments=", ".join(arguments), room=room)))
+        # The loop over the receivers pauses when a buffer is nearly full, and later resumes at k[NEXT_RECEIVER].
+        room_check = " and not nearly_full(net)" if kind in stack.sending else ""
+        room_check += " and not pools_nearly_full(st)" if _pools_nearly_full(stack.spec) else ""
+        cases.append((kind, _lines(body, kind=kind, arguments=", ".join(arguments), room=room_check)))
     text = """
         @inlined
         def handle_frame(st, net, f):
@@ -376,37 +389,43 @@ def _prefetch(stack: Stack) -> str:
     Fields with one value per slot are in one record, so prefetching one of them is enough; the same holds for fields per
     node. Messages of a layer may read rows of a slot, its timers tables of a node.
     """
-    spec, found = stack.spec, [(key, f) for key, f in columns(stack.spec)]
-    record: dict[tuple[str, ...], str] = {}
-    for key, f in found:
+    spec, state_fields = stack.spec, [(key, f) for key, f in columns(stack.spec)]
+    prefetch_by_axes: dict[tuple[str, ...], str] = {}
+    for key, f in state_fields:
+        # Fields that exist only under some condition are stored in other records, so they cannot stand for the rest.
         if not f.kind.needs:
-            record.setdefault(f.axes, f"prefetch(st.{key}.{f.name}, ‹place›)")
-    slot = record.get(("slot",), "pass").replace("‹place›", "place")
-    node = record.get((), "pass").replace("‹place›", "v")
-    near: dict[str, str] = {}  # layer: the first field of that form
-    wide: dict[str, str] = {}
-    for key, f in found:
+            prefetch_by_axes.setdefault(f.axes, f"prefetch(st.{key}.{f.name}, ‹place›)")
+    slot_code = prefetch_by_axes.get(("slot",), "pass").replace("‹place›", "place")
+    node_code = prefetch_by_axes.get((), "pass").replace("‹place›", "v")
+    slot_tables: dict[str, str] = {}  # by layer: its first table with a row per slot
+    channel_tables: dict[str, str] = {}
+    for key, f in state_fields:
         if len(f.axes) == 2 and f.axes[0] in ("slot", "channel"):
-            (near if f.axes[0] == "slot" else wide).setdefault(key, f"st.{key}.{f.name}")
-    listed = [
-        (stack.kinds[m], near[layer.key])
+            (slot_tables if f.axes[0] == "slot" else channel_tables).setdefault(key, f"st.{key}.{f.name}")
+    # Pair each kind of message that has a list with its layer's table of rows per neighbour slot.
+    list_message_tables = [
+        (stack.kinds[m], slot_tables[layer.key])
         for layer in spec.layers
-        if layer.key in near
+        if layer.key in slot_tables
         for m in layer.on
         if stack.lists[stack.kinds[m]]
     ]
-    keys = [layer.key for layer in spec.layers for _ in layer.every]
-    timers = [(i, f"prefetch_table({wide[key]}, v)") for i, key in enumerate(keys) if key in wide]
+    layer_of_timer = [layer.key for layer in spec.layers for _ in layer.every]
+    timer_cases = [
+        (i, f"prefetch_table({channel_tables[key]}, v)")
+        for i, key in enumerate(layer_of_timer)
+        if key in channel_tables
+    ]
     return (
-        f"@inlined\ndef prefetch_slot(st, kind, place):\n    {slot}\n"
-        + _if_chain("kind", [(kind, f"prefetch_inner({rows}, place)") for kind, rows in listed])
+        f"@inlined\ndef prefetch_slot(st, kind, place):\n    {slot_code}\n"
+        + _if_chain("kind", [(kind, f"prefetch_inner({rows}, place)") for kind, rows in list_message_tables])
         + "\n@inlined\ndef prefetch_slot_rows(st, kind, place):\n    pass\n"
-        + _if_chain("kind", [(kind, f"prefetch_inside({rows}, place)") for kind, rows in listed])
+        + _if_chain("kind", [(kind, f"prefetch_inside({rows}, place)") for kind, rows in list_message_tables])
         + "\n@inlined\ndef prefetch_node_offsets(st, v):\n"
-        + "".join(f"    prefetch_offsets({table}, v)\n" for table in wide.values())
+        + "".join(f"    prefetch_offsets({table}, v)\n" for table in channel_tables.values())
         + "    pass\n"
-        + f"\n@inlined\ndef prefetch_node(st, timer, v):\n    {node}\n"
-        + _if_chain("timer", timers)
+        + f"\n@inlined\ndef prefetch_node(st, timer, v):\n    {node_code}\n"
+        + _if_chain("timer", timer_cases)
     )
 
 
@@ -414,6 +433,7 @@ def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
     """Generate `take_sample`, which records each layer's number of wrong variables and the message counts so far.
 
     It calls the judges, which compare the variables with their correct values. They are added to the globals `scope`.
+    It sets bit k of `net.bits[v]` if layer k is wrong at node v, and clears `net.never_right[v]` if no bit is set.
     """
     parts = []
     for k, layer in enumerate(stack.judged):
@@ -423,6 +443,7 @@ def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
             scope[f"update_{k}"] = layer.judge.update
             parts.append(f"    update_{k}(st, truth)")
         count = f"count_{k}(st, truth, v)"
+        # A judge of the whole network fills in the counts of all nodes in one call, instead of one call per node.
         if layer.judge.at_node is None:
             text = """
                 for v in range(st.env.n):
@@ -498,11 +519,12 @@ def _size(kind: int, listed: str | None) -> str:
 
 def _details(stack: Stack, kind: int, m: str) -> tuple[str, ...]:
     """Generate expressions for a message's number of fields, its publication or 0, and its one subscriber or NONE."""
+    # `only_for` names the field that holds the subscriber, if the message is meant for a single subscriber.
     only_for = stack.spec.messages[kind].only_for
-    names, carries = stack.fields[kind], stack.spec.messages[kind].shape == "publication"
+    names, is_publication = stack.fields[kind], stack.spec.messages[kind].shape == "publication"
     return (
         str(len(names)),
-        f"{m}.publication" if carries and "publication" in names else "0",
+        f"{m}.publication" if is_publication and "publication" in names else "0",
         f"{m}.{only_for}" if only_for in names else "NONE",
     )
 
@@ -514,16 +536,17 @@ def _sending(stack: Stack, fill: list[str], details: tuple[str, ...], *, far: bo
     details: the expressions that `_details` returns.
     far: j may stand for the link between a client and its router, which is not part of a shared medium.
     """
-    numbers, publication, subscriber = details
+    field_count, publication, subscriber = details
     start, queue = "start_frame(net, v, j, kind, size)", "pass"
+    # On a shared medium, the frame goes into the sender's transmit queue. `far * text` is the text only if `far` is true.
     if stack.shared:
         start = "start_flight(net, v, j, kind, size)" + far * f" if j >= 0 else {start}"
-        queue = far * "if j >= 0: " + f"queue_frame(net, f, {numbers}, 0)"
+        queue = far * "if j >= 0: " + f"queue_frame(net, f, {field_count}, 0)"
     return [
         f"f = {start}",
         "row = net.frame[f]",
         *fill,
-        f"record_send(net, f, {numbers}, {publication}, {subscriber})",
+        f"record_send(net, f, {field_count}, {publication}, {subscriber})",
         queue,
     ]
 
@@ -536,15 +559,16 @@ def _sender(
     `net` and `m` are numba types. `args` is the parameter list, and `choose_slot` is code that sets the neighbour slot j
     if j is not a parameter. `far` is as for `_sending`. Returns None if `net` does not belong to a compiled protocol.
     """
-    found = _kind_of(net, m)
-    if found is None:
+    stack_and_kind = _kind_of(net, m)
+    if stack_and_kind is None:
         return None
-    stack, kind = found
+    stack, kind = stack_and_kind
+    # These generated lines copy the message's integer fields and its list into the frame's row.
     fill = [f"row[{kernel.F_FIELDS + a}] = m.{name}" for a, name in enumerate(stack.fields[kind])]
-    if listed := stack.lists[kind]:
-        fill.append(f"copy_list(net, row, m.{listed})")
+    if list_field := stack.lists[kind]:
+        fill.append(f"copy_list(net, row, m.{list_field})")
     sending = _sending(stack, fill, _details(stack, kind, "m"), far=far)
-    return _generate("send", args, [f"kind = {kind}", choose_slot, _size(kind, listed), *sending])
+    return _generate("send", args, [f"kind = {kind}", choose_slot, _size(kind, list_field), *sending])
 
 
 def _after(net: Any, m: Any) -> Callable[..., Any] | None:
@@ -552,19 +576,20 @@ def _after(net: Any, m: Any) -> Callable[..., Any] | None:
 
     `net` and `m` are numba types. Returns None if `net` does not belong to a compiled protocol.
     """
-    found = _kind_of(net, m)
-    if found is None:
+    stack_and_kind = _kind_of(net, m)
+    if stack_and_kind is None:
         return None
-    stack, kind = found
-    listed, names = stack.lists[kind], stack.fields[kind]
+    stack, kind = stack_and_kind
+    list_field, field_names = stack.lists[kind], stack.fields[kind]
+    # The generated code allocates a queue entry x, copies the message's fields and list into it, and queues it.
     text = """
         x = new_entry(net, v, ‹kind›, delay, size)
         place = x - net.k[TIMERS]
         """
-    body = [_size(kind, listed), _lines(text, kind=kind)]
-    body += [f"net.local[place][E_SIZE + 1 + {a}] = m.{name}" for a, name in enumerate(names)]
-    if listed:
-        body.append(f"for i in range(size):\n    net.local_list[place][i] = m.{listed}[i]")
+    body = [_size(kind, list_field), _lines(text, kind=kind)]
+    body += [f"net.local[place][E_SIZE + 1 + {a}] = m.{name}" for a, name in enumerate(field_names)]
+    if list_field:
+        body.append(f"for i in range(size):\n    net.local_list[place][i] = m.{list_field}[i]")
     return _generate("after", "net, v, delay, m", [*body, "push(net, x)"])
 
 
@@ -595,7 +620,11 @@ def _send(net: Any, v: Any, m: Any) -> Any:
 
 @overload_method(Reference, "forward", jit_options=NOT_INLINE, strict=False)
 def _forward(net: Any, v: Any, received: Any, to: Any, size: Any, details: Any) -> Any:
-    """Implement `net.forward`, which sends the frame `received` one hop further. It serves all kinds of messages."""
+    """Implement `net.forward`, which sends the frame `received` one hop further. It serves all kinds of messages.
+
+    `to` is the destination node, `size` is the length of the message's list, and `details` is (number of integer fields,
+    publication, subscriber). A message without a route is dropped.
+    """
     text = """
         kind = received[F_KIND]
         j = start_hop(net, v, kind, to)

@@ -38,15 +38,16 @@ def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> No
     `change` is applied to an interpreted copy, from which the arrays are rebuilt. Only the nodes that it touches are
     converted to lists.
     """
-    before, columns = sim.columns, {c.path: LazyRows(c.table()) for c in sim.columns}
-    other = to_interpreted(sim, columns)
-    kinds, nodes = sim.watching
-    if kinds is not None:
-        other.traced = [True] * len(kinds) if nodes else kinds
-    change(other)
-    sim.trace += other.trace
-    _from_interpreted(sim, other)
-    for old, new in zip(before, sim.columns, strict=True):
+    old_columns, columns = sim.columns, {c.path: LazyRows(c.table()) for c in sim.columns}
+    interpreted = to_interpreted(sim, columns)
+    traced_kinds, watched_nodes = sim.watching
+    # The interpreted engine filters its trace only by kind of message, so it traces all kinds if nodes are watched.
+    if traced_kinds is not None:
+        interpreted.traced = [True] * len(traced_kinds) if watched_nodes else traced_kinds
+    change(interpreted)
+    sim.trace += interpreted.trace
+    _from_interpreted(sim, interpreted)
+    for old, new in zip(old_columns, sim.columns, strict=True):
         new.fill(columns[new.path].rows, old)
 
 
@@ -82,9 +83,10 @@ def column_lists(sim: CompiledSimulator) -> dict[str, list[Any]]:
 def publication_frames(sim: CompiledSimulator) -> PublicationFrames:
     """Return (publication, hops) by sequence number for each frame in flight or delayed that carries a publication."""
     net, k = sim.net, sim.k
+    # The frames in flight are the rows from HEAD to TAIL of a ring buffer. A shared medium has a table of its own.
     rows = net.frame[np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)]
-    places = [kernel.F_SEQ, kernel.F_PUBLICATION, kernel.F_HOPS]
-    frames = rows[:, places].tolist()
+    wanted_columns = [kernel.F_SEQ, kernel.F_PUBLICATION, kernel.F_HOPS]
+    frames = rows[:, wanted_columns].tolist()
     if sim.medium is not None:
         frames += net.frames[net.frames[:, M_STATE] != UNUSED][:, [M_SEQ, M_PUBLICATION, M_HOPS]].tolist()
     return {
@@ -136,6 +138,7 @@ def _events(sim: CompiledSimulator, frame_numbers: dict[int, int]) -> list[list[
     """
     net, timers, timers_per_node = sim.net, int(sim.k[kernel.TIMERS]), len(sim.periods)
     due = [(t, int(seq)) for t, seq in net.due.tolist()]
+    # Queue entry x is a timer if x < timers, and the timers are ordered by node. The other entries hold messages.
     events: list[list[Any]] = [
         [t, seq, x // timers_per_node, kernel.TIMER, x % timers_per_node, None]
         for x, (t, seq) in enumerate(due[:timers])
@@ -146,6 +149,7 @@ def _events(sim: CompiledSimulator, frame_numbers: dict[int, int]) -> list[list[
             continue
         i = x - timers
         row = net.local[i].tolist()
+        # The slot FRAME_DUE marks a radio frame. It has no event while it waits behind other frames of its sender.
         if row[kernel.E_SLOT] != FRAME_DUE:
             message = _message(
                 sim, row[kernel.E_KIND], row[kernel.E_SIZE + 1 :], net.local_list[i], row[kernel.E_SIZE]
@@ -161,17 +165,24 @@ def _radio(sim: CompiledSimulator) -> tuple[dict[str, Any], dict[int, int]]:
 
     The state has the form of `engine.core.frames_in_flight.FramesInFlight.saved`.
     """
-    net, flight = sim.net, sim.net.frames.tolist()
+    net, frames = sim.net, sim.net.frames.tolist()
+    # The message of frame i is in row i of `local`, behind the header, and its list is in row i of `local_list`.
     messages = [
         _message(sim, frame[M_KIND], row[kernel.E_SIZE + 1 :], entries, row[kernel.E_SIZE])
-        for frame, row, entries in zip(flight, net.local.tolist(), net.local_list, strict=True)
+        for frame, row, entries in zip(frames, net.local.tolist(), net.local_list, strict=True)
     ]
-    air, stamp = frames_in_flight.plain_air(net), None if net.mac[ORDER] == FIFO else net.link_period.tolist()
-    return frames_in_flight.plain(flight, net.start_s.tolist(), messages, net.queue.tolist(), air, stamp)
+    air, link_stamps = (
+        frames_in_flight.plain_air(net),
+        None if net.mac[ORDER] == FIFO else net.link_period.tolist(),
+    )
+    return frames_in_flight.plain(
+        frames, net.start_s.tolist(), messages, net.queue.tolist(), air, link_stamps
+    )
 
 
 def _frame(sim: CompiledSimulator, number: int) -> list[Any]:
     """Return the frame in flight with this number as an event of the interpreted engine."""
+    # The row in the ring buffer is the frame's number modulo the size of the buffer.
     f = number & (len(sim.net.frame_t) - 1)
     row = sim.net.frame[f].tolist()
     entries = sim.net.lists[row[kernel.F_LIST] :]
@@ -190,15 +201,17 @@ def _message(sim: CompiledSimulator, kind: int, numbers: list[int], entries: Any
 
 def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     """Copy the network and the events from an interpreted simulator of the same run. The log of publications is kept."""
-    old, frames = sim.net, publication_frames(sim)
+    old_net, frames = sim.net, publication_frames(sim)
+    # `reach` tells which mobile nodes are in range. It is set aside until the arrays are rebuilt.
     reach, sim.reach = sim.reach, None
     sim.n, sim.peers = other.n, [list(row) for row in other.peers]
     sim.alive, sim.works = list(other.alive), [list(row) for row in other.works]
     sim.home = list(other.underlay.home)
     sim.create_state(sim.env._replace(n=other.n))
-    _keep_logs(sim, old)
+    _keep_logs(sim, old_net)
     net, k = sim.net, sim.k
-    net.clock[kernel.NOW], net.clock[kernel.SAMPLE_S] = other.now, old.clock[kernel.SAMPLE_S]
+    # Copy the clock, the counters, the positions of the random streams, and the state of nodes and links.
+    net.clock[kernel.NOW], net.clock[kernel.SAMPLE_S] = other.now, old_net.clock[kernel.SAMPLE_S]
     k[kernel.EVENTS], k[kernel.OBSERVE], k[kernel.LOSSY] = other.events, other.observing, other.lossy
     net.counts[:], net.dropped[:], net.travel.flat = other.counts, other.dropped, other.travel
     net.sent_by[:] = other.sent_by
@@ -208,9 +221,10 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     for v, row in enumerate(other.loss):
         net.loss[sim.links.offset[v] : sim.links.offset[v + 1]] = row
         sim.update_receivers(v)
-    # Where nodes are new, a new reach comes next.
+    # If nodes were added, the reach no longer fits the links, and the caller sets another.
     if reach is not None and len(reach.near) == len(sim.links.near):
         sim.set_reach(reach)
+    # The digest consists of a hash and the words that are not hashed yet.
     sim.digest, words = other.digest.value, other.digest.words
     sim.net = arrays.doubled(sim.net, ("words",), len(words) + int(k[kernel.NEED_WORDS]))
     sim.net.words[: len(words)] = words
@@ -220,12 +234,13 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
         _take_frame(sim, t, (seq, v, slot, kind, *frames.get(seq, (0, 0))), m)
     sim.net = sim.net._replace(split=np.array(sorted(other.split), np.int64))
     sim.set_delayed(other.delayed, frames)
+    # This comes last, because allocating queue entries above has used up sequence numbers.
     k[kernel.SEQ] = other.seq
 
 
 def _keep_logs(sim: CompiledSimulator, old: Any) -> None:
     """Copy the log of publications and the samples from the arrays `old` into the simulator's new arrays."""
-    numbers = [
+    log_counters = [
         kernel.PUBLICATIONS,
         kernel.DELIVERIES,
         kernel.SENDS,
@@ -234,13 +249,13 @@ def _keep_logs(sim: CompiledSimulator, old: Any) -> None:
         kernel.SAMPLING,
         kernel.EVENTS_BEFORE,
     ]
-    sim.k[numbers] = old.k[numbers]
+    sim.k[log_counters] = old.k[log_counters]
     logs = ("publication_counts", "publication_t", "deliveries", "deliveries_t", "sends", "sends_t")
     kept = {name: getattr(old, name) for name in (*logs, "copies", "sample", "sample_t")}
     for name in ("delivered", "routed", "received", "last_copy"):  # they have a column a node
-        before, now = getattr(old, name), getattr(sim.net, name)
-        kept[name] = np.zeros((len(before), now.shape[1]), now.dtype)
-        kept[name][:, : before.shape[1]] = before
+        old_array, blank_array = getattr(old, name), getattr(sim.net, name)
+        kept[name] = np.zeros((len(old_array), blank_array.shape[1]), blank_array.dtype)
+        kept[name][:, : old_array.shape[1]] = old_array
     sim.net = sim.net._replace(**kept)
 
 
@@ -248,6 +263,8 @@ def _take_events(sim: CompiledSimulator, other: Simulator, frames: PublicationFr
     """Copy the event queue of the interpreted simulator `other` into the compiled simulator."""
     number_of = {} if other.radio is None else _take_radio(sim, other.radio, frames)
     entries = []
+    # The slot tells the type of an event, and `kind` is accordingly a timer, a radio frame or a kind of message.
+    # x is the event's entry number in the compiled queue.
     for t, seq, v, slot, kind, m in other.event_queue:
         if slot == kernel.TIMER:
             x = v * len(sim.periods) + kind
@@ -270,11 +287,13 @@ def _take_radio(
             frame = radio.frames[x]
             i = sim.add_entry(frame[M_NODE], FRAME_DUE, frame[M_KIND], m) - int(sim.k[kernel.TIMERS])
             number_of[x] = i
+            # A compiled frame has two more columns: its publication and its hop count.
             sim.net.frames[i] = [*frame, *frames.get(frame[M_SEQ], (0, 0))]
             sim.net.start_s[i] = radio.start_s[x]
     assert sim.medium is not None
     air = arrays.on_air(sim.medium, frames_in_flight.plain_air(radio), sim.net.signals_at, sim.net.signal_to)
     sim.net = net = sim.net._replace(**air)
+    # The transmit queues are linked lists of frame numbers, so their links and ends must be renumbered too.
     for i in number_of.values():
         if i != NONE:
             net.frames[i, M_NEXT] = number_of[int(net.frames[i, M_NEXT])]
@@ -293,6 +312,7 @@ def _take_frame(sim: CompiledSimulator, t: float, header: tuple[int, ...], m: An
     k = sim.k
     numbers, entries = sim.split(header[kernel.F_KIND], m)
     sim.net = arrays.allow_lists(sim.net, len(entries))
+    # The buffers were empty before the conversion and have not wrapped around, so their tails are plain indices.
     if k[kernel.TAIL] + 1 >= len(sim.net.frame_t):
         sim.net = arrays.enlarge_frames(sim.net)
     begin = int(k[kernel.LIST_TAIL])

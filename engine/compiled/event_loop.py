@@ -166,6 +166,8 @@ def prefetch_frames(st: Any, net: Any) -> None:
     """
     k, mask = net.k, len(net.frame_t) - 1
     waiting = k[TAIL] - k[HEAD]
+    # Each stage reads what the stage before it has prefetched: the row of the frame four places ahead, the links of the
+    # frame three ahead, the receivers' slots two ahead, and the receivers' state and table rows one ahead.
     if waiting > 4:
         prefetch_row(net.frame, (k[HEAD] + 4) & mask)
     if waiting > 3:
@@ -176,6 +178,7 @@ def prefetch_frames(st: Any, net: Any) -> None:
         row = net.frame[(k[HEAD] + ahead) & mask]
         v, j = row[F_NODE], row[F_SLOT]
         first, last = net.offset[v], net.offset[v + 1]
+        # A unicast uses only the link in slot j, and a broadcast uses all links of v.
         if j >= 0:
             first += j
             last = first + 1
@@ -197,12 +200,14 @@ def prefetch_timers(st: Any, net: Any) -> None:
     ahead = max(k[PREFETCHED], k[FIRST_BUCKET])
     while ahead < k[FIRST_BUCKET] + 4:
         ahead += 1
+        # Two buckets further on, prefetch only the first entry. An entry x below k[TIMERS] is a timer of node x // timers.
         x = np.int64(net.bucket[(ahead + 2) & mask])
         if x >= 0:
             prefetch_row(net.due, x)
             prefetch(net.next_entry, x)
             if x < k[TIMERS]:
                 prefetch_node_offsets(st, x // timers)
+        # In this bucket, follow the linked list and prefetch what each timer will read.
         x = np.int64(net.bucket[ahead & mask])
         while x >= 0:
             prefetch_row(net.due, x)
@@ -257,30 +262,36 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
     net.clock[NOW] = net.frame_t[f]
     v, j, kind = row[F_NODE], row[F_SLOT], row[F_KIND]
     first, last = net.offset[v], net.offset[v + 1]
+    # A unicast uses only the link in slot j. A broadcast, for which j is NONE, uses all links of v.
     if j >= 0:
         first += j
         last = first + 1
     k[EVENTS] += last - first
     gate = net.gates[kind]
+    # OBSERVE says whether events are added to the digest of the run.
     if k[OBSERVE] == 1:
         add_word(net, row[F_SEQ])
     count, frame = np.int64(0), (row[F_SEQ], v, kind)
     if FAR and j < NONE:  # a frame between a client and its router uses no radio link
+        # Count one event instead of one for each link, and skip the loop over the links.
         k[EVENTS] += 1 - last + first
         last = first
         w = access_slot(j)
         count = record_outcome(net, frame, w, np.int64(NONE), NONE if net.alive[w] else DEAD_NODE, count)
     for e in range(first, last):
+        # A mobile neighbour that is out of range counts neither as a receiver nor as a drop.
         if j == NONE and net.link[e][L_WORKS] == AWAY:
             k[EVENTS] -= 1
             continue
         reason = loss_reason(net, e, v, 1)
         tries = 1
+        # The copies of a broadcast that a command has split look like unicasts, but are neither retried nor returned.
         while reason != NONE and j != NONE and tries < k[TRIES] and not is_split(net, row[F_SEQ]):
             tries += 1
             if net.alive[v]:
                 count_frame(net, v, j, kind, row[F_SIZE])
             reason = loss_reason(net, e, v, 1)
+        # A gate is a lower layer's flag that tells whether the receiver accepts messages from this neighbour.
         if reason == NONE and gate >= 0 and not gate_opens(st, gate, net.link[e][L_BACK]):
             reason = FILTERED
         count = record_outcome(net, frame, net.link[e][L_NODE], net.link[e][L_SLOT], reason, count)
@@ -319,6 +330,7 @@ def play_entry(st: Any, net: Any, x: int) -> None:
     net.clock[NOW] = t
     k[CAUSE], k[PUBLICATION] = np.int64(due[D_SEQ]), 0
     k[EVENTS] += 1
+    # The first entries are the timers, ordered by node. Each restarts with random jitter, even at a failed node.
     if x < k[TIMERS]:
         timers = len(net.periods)
         v = x // timers
@@ -336,13 +348,16 @@ def play_entry(st: Any, net: Any, x: int) -> None:
         if j == FRAME_DUE:
             end_flight(st, net, x)
             return
+        # A message that was queued before the node's latest crash is discarded.
         if net.alive[v] and k[CAUSE] >= net.crash_seq[v]:
             gate = net.gates[row[E_KIND]]
             degree = net.offset[v + 1] - net.offset[v]
+            # A message from neighbour slot j is dropped if that slot does not exist, or a lower layer blocks it.
             if j >= 0 and (j >= degree or (gate >= 0 and not gate_opens(st, gate, net.offset[v] + j))):
                 net.dropped[FILTERED] += 1
             else:
                 load_local(net, x)
+        # Return the entry to the stack of free entries.
         net.free[k[FREE]] = x
         k[FREE] += 1
 
@@ -359,11 +374,16 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
     while True:
         if nearly_full(net) or pools_nearly_full(st):
             return FULL
+        # The log of copies for single subscribers needs a free row for each possible receiver.
         if ONLY_FOR and net.copies[0][0] + len(net.receivers) >= len(net.copies):
             return FULL
         if k[HANDLING] != 0:  # run the handlers of the message that has arrived
-            last = len(net.frame_t)
-            if not handle_frame(st, net, last if k[HANDLING] == LOCAL_ROW else k[HEAD] & (last - 1)):
+            local_row = len(net.frame_t)
+            # A message from the event queue is in the row behind the ring buffer, and a frame in flight is at its head.
+            # If the handlers pause because an array is nearly full, the next iteration returns FULL.
+            if not handle_frame(
+                st, net, local_row if k[HANDLING] == LOCAL_ROW else k[HEAD] & (local_row - 1)
+            ):
                 continue
             if k[HANDLING] != LOCAL_ROW:
                 k[HEAD] += 1
@@ -374,21 +394,23 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
             t = net.due[x][D_TIME]
         if k[TAIL] > k[HEAD]:
             f = k[HEAD] & (len(net.frame_t) - 1)
-            s = net.frame_t[f]
-            if s < t or (s == t and net.frame[f][F_SEQ] < net.due[x][D_SEQ]):
-                t = s
+            arrival = net.frame_t[f]
+            # Events at the same time are ordered by their sequence numbers.
+            if arrival < t or (arrival == t and net.frame[f][F_SEQ] < net.due[x][D_SEQ]):
+                t = arrival
             else:
                 f = -1
         if k[EVENTS] >= k[STOP_AT]:
             return STOPPED  # before the samples of later moments
+        # Take the periodic samples that are due before the next event.
         if k[SAMPLING] == 1:
-            due = (k[TICKS] + 1) * net.clock[SAMPLE_S]
-            while due < t and due <= sample_until:
+            sample_time = (k[TICKS] + 1) * net.clock[SAMPLE_S]
+            while sample_time < t and sample_time <= sample_until:
                 if k[SAMPLES] == len(net.sample_t):
                     return FULL
-                take_sample(st, net, truth, due)
+                take_sample(st, net, truth, sample_time)
                 k[TICKS] += 1
-                due = (k[TICKS] + 1) * net.clock[SAMPLE_S]
+                sample_time = (k[TICKS] + 1) * net.clock[SAMPLE_S]
         if t > until or (x < 0 and f < 0):
             if k[SAMPLE_NOW] == 1:
                 if k[SAMPLES] == len(net.sample_t):

@@ -38,6 +38,7 @@ def fingerprint(*roots: object) -> str:
     """Return a hash of these values, all that they reach, and the compiler's version, as 16 hexadecimal digits."""
     seen: dict[object, int] = {}
     parts = list(_describe((_VERSIONS, roots), seen))
+    # The source text counts too, for the code generators and for each module of `_TEXTS` whose functions were reached.
     modules = {*GENERATORS, *(getattr(thing, "__module__", "") for thing in seen)}
     texts = [_TEXTS[name] for name in sorted(modules & _TEXTS.keys())]
     return blake2b(b"\0".join([ascii(parts).encode(), *texts]), digest_size=8).hexdigest()
@@ -63,6 +64,7 @@ def _describe(value: object, seen: dict[object, int]) -> Iterator[str]:
     elif callable(value):
         yield from _describe_callable(value, seen)
     else:
+        # Memory addresses differ between processes, so they are removed.
         yield re.sub(r" at 0x\w+", "", repr(value))
 
 
@@ -70,6 +72,7 @@ def _describe_callable(value: object, seen: dict[object, int]) -> Iterator[str]:
     """Yield strings that identify a function or class, including a function's code and the globals that it reads."""
     module = str(getattr(value, "__module__", ""))
     yield f"{module} {getattr(value, '__qualname__', None) or value!r}"  # the cache finds it by these names
+    # The hash already covers libraries by their versions, and the code generators by their source text.
     if not isinstance(value, type) and (module.partition(".")[0] in LIBRARIES or module in GENERATORS):
         return
     if not isinstance(value, FunctionType):  # a named tuple, an enumeration, or what numba has wrapped
@@ -94,6 +97,8 @@ def _read(scope: dict[str, object], read: list[str], within: tuple[object, ...])
         if name in scope:
             value = scope[name]
             yield name, value
-            own = isinstance(value, ModuleType) and value.__name__.partition(".")[0] not in LIBRARIES
-            if own and value not in within:
+            is_searched_module = (
+                isinstance(value, ModuleType) and value.__name__.partition(".")[0] not in LIBRARIES
+            )
+            if is_searched_module and value not in within:
                 yield from _read(vars(value), read, (*within, value))

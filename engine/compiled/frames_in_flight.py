@@ -166,13 +166,18 @@ def chance(net: Any, v: int) -> float:
 @inlined
 def fade_index(net: Any, pair: int, period: int) -> int:
     """Return a random index from 0 to 255 into the fading table, which is fixed for a pair of nodes and a period."""
+    # Hash the pair and then the period, as the random streams do, and keep the top eight bits.
     key = mix(net.fade_base[0] + np.uint64(pair) * _GOLD)
     factor: Int = np.int64(mix(key + np.uint64(period + 1) * _GOLD) >> np.uint64(56))
     return factor
 
 
 def ratio_guide(ratios: Sequence[float]) -> Any:
-    """Return a lookup table that gives, for the leading bits of a float, the index at which `ratio_index` starts."""
+    """Return a lookup table that gives, for the leading bits of a float, the index at which `ratio_index` starts.
+
+    `ratios` is sorted. Positive floats have the same order as their bits, so each value of the leading bits stands for a
+    range of floats. The table has the number of ratios below each range, from the first ratio's range to the last's.
+    """
     first, last = (
         np.array([ratios[0], ratios[-1]] if len(ratios) else [0.0, 0.0]).view(np.int64) >> GUIDE_SHIFT
     )
@@ -224,6 +229,7 @@ def call_at(net: Any, x: int, t: float) -> None:
 def count_transmission(net: Any, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
     """Count the bytes of a transmission by v, and the time for which it occupies the radios of v and its neighbours."""
     radio_s = net.radio_s
+    # The first column of `sizes` has the row of `traffic` in which this kind of message is counted.
     net.traffic[net.sizes[kind][0]][v] += bits // BYTE
     occupy(radio_s, v, now, begin, end)
     for e in range(net.offset[v], net.offset[v + 1]):
@@ -294,10 +300,12 @@ def start_flight(net: Any, v: int, j: int, kind: int, size: int) -> int:
     k, degree = net.k, net.offset[v + 1] - net.offset[v]
     if j >= degree:
         fault(net, NO_SLOT, kind, j, degree)
+    # The frame needs one free queue entry. Without FIFO order, it may need one for each neighbour's copy.
     if k[FREE] < 1 or (net.mac[ORDER] != FIFO and k[FREE] < degree):
         fault(net, TOO_MANY_LOCAL, kind, 1, 0)
     f = len(net.frame_t) + SENDING_ROW
     begin_frame(net, f, v, j, kind, size)
+    # Separately delayed copies bypass the MAC, which otherwise counts the bytes of each transmission.
     if net.mac[ORDER] != FIFO:
         count_frame(net, v, j, kind, size)
     return f
@@ -328,6 +336,7 @@ def queue_frame(net: Any, f: int, numbers: int, carries: int) -> None:
 @inlined
 def prefetch_signals(net: Any, v: int) -> None:
     """Prefetch the signals and links of a node that is about to send: those of a large network exceed the cache."""
+    # The loops take steps of 8 signals and 4 links, because that many fit into a cache line.
     for signal in range(net.signals_at[v], net.signals_at[v + 1], 8):
         prefetch(net.signal_to, signal)
         prefetch(net.signal_mw, signal)
@@ -354,6 +363,7 @@ def new_flight(net: Any, row: Any, j: int, numbers: int, carries: int) -> Any:
     `numbers` is the number of the message's integer fields. `carries` is not used.
     """
     k = net.k
+    # Take a free entry of the event queue. `local` gets the message, and `frame` gets the state of the MAC.
     k[FREE] -= 1
     entry = np.int64(net.free[k[FREE]])
     x = entry - k[TIMERS]
@@ -366,6 +376,7 @@ def new_flight(net: Any, row: Any, j: int, numbers: int, carries: int) -> Any:
     for a in range(len(frame)):
         frame[a] = 0
     frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ] = row[F_NODE], j, row[F_KIND], row[F_SEQ]
+    # The columns 1 and 2 of `sizes` are the bytes of the frame and the bytes per list entry.
     sizes = net.sizes[row[F_KIND]]
     frame[M_BITS] = BYTE * (sizes[1] + sizes[2] * size)
     frame[M_REASON], frame[M_NEXT] = NONE, NONE
@@ -412,25 +423,29 @@ def end_flight(st: Any, net: Any, x: int) -> None:
     k, t = net.k, net.clock[NOW]
     place = x - k[TIMERS]
     frame = net.frames[place]
+    # The result 0 means that no transmission has ended, so nothing is received in this step.
     if continue_frame(net, place, t) == 0:
         if frame[M_STATE] == ON_AIR:
             trace_airborne(net, place, t + bits_on_air(net, place) * net.radio[BIT_S])
         return
     v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
-    delayed, again = frame[M_STATE] == DELAYED, frame[M_RECEIVED] == 1
-    awaited = not delayed and j != NONE and net.mac[ACKS] == 1
+    # A delayed frame is a copy for one receiver that bypasses the MAC, and so has no collisions or acknowledgements.
+    delayed, already_received = frame[M_STATE] == DELAYED, frame[M_RECEIVED] == 1
+    needs_ack = not delayed and j != NONE and net.mac[ACKS] == 1
     first, last = net.offset[v], net.offset[v + 1]
+    # A unicast uses only the link in slot j. A broadcast, for which j is NONE, uses all links of v.
     if j >= 0:
         first += j
         last = first + 1
     k[EVENTS] += last - first
     gate, observe = net.gates[kind], k[OBSERVE] == 1
-    if observe and not awaited:
+    if observe and not needs_ack:
         add_word(net, seq)
     load_local(net, x)
     count, heard = np.int64(0), 0
     for e in range(first, last):
         link = net.link[e]
+        # A mobile neighbour that is out of range counts neither as a receiver nor as a drop.
         if j == NONE and link[L_WORKS] == AWAY:
             k[EVENTS] -= 1
             continue
@@ -438,9 +453,10 @@ def end_flight(st: Any, net: Any, x: int) -> None:
         reason = loss_reason(net, e, v, 1)
         if reason == NONE and not delayed:
             reason = frame_loss(net, place, np.int64(w), e, t)
-        if awaited:
+        if needs_ack:
             heard = 1 if reason == NONE else 0
-            if again or heard == 0:
+            # A lost attempt is not a drop yet, because the MAC may repeat it. Only its reason is stored.
+            if already_received or heard == 0:
                 frame[M_REASON] = reason
                 break
             if observe:

@@ -153,12 +153,12 @@ def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
     }
     with resolve_name(_LOCK):
         _set_methods(replacements)
-        collects = gc.isenabled()
+        gc_was_enabled = gc.isenabled()
         gc.disable()  # nearly all that numba makes stays alive; looking through it takes a tenth of the time
         try:
             yield
         finally:
-            if collects:
+            if gc_was_enabled:
                 if (
                     not gc.get_freeze_count()
                 ):  # makes it all old at once, or the next collection would look at it
@@ -177,10 +177,12 @@ class _NoColours:
 def _link(library: Any) -> None:
     """Link all functions that a library calls, directly or not, once. numba would copy each into every caller."""
     called = list(dict.fromkeys(library._linking_libraries))
+    # The list grows during this loop, until it has all libraries that are reached indirectly.
     for other in called:
         called += [x for x in dict.fromkeys(other._linking_libraries) if x not in called]
         library._reload_init.update(other._reload_init)
     modules, names = [other._final_module.clone() for other in called], set()
+    # With weak linkage, equal definitions merge without an error, and none is dropped before its caller is linked.
     for function in (f for module in modules for f in module.functions):
         if not function.is_declaration and function.linkage == binding.Linkage.external:
             function.linkage = "weak_odr"
@@ -253,6 +255,7 @@ def reduced(result: Any) -> Any:
     if not _ORIGINALS:
         return (library, *others)
     name, kind, (machine_code, _) = library
+    # Replace the intermediate code by a module that defines a dummy byte under each of its names.
     module, names = result.library._final_module, ir.Module()
     for symbol in (*module.functions, *module.global_variables):
         if symbol.name and not symbol.is_declaration:

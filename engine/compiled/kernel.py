@@ -142,7 +142,10 @@ def fault(net: Any, what: int, kind: int, value: int, bound: int) -> None:
 
 @inlined
 def nearly_full(net: Any) -> bool:
-    """Return whether two more rules might fill an array, so that the event loop must return to Python for more room."""
+    """Return whether two more rules might fill an array, so that the event loop must return to Python for more room.
+
+    `net.k` has the fill level of each buffer, and as NEED_… the room that two rules may need in it.
+    """
     k = net.k
     if k[TAIL] - k[HEAD] + k[NEED_FRAMES] > len(net.frame_t) or k[WORDS] + k[NEED_WORDS] > len(net.words):
         return True
@@ -153,10 +156,11 @@ def nearly_full(net: Any) -> bool:
     # `lists` is a ring buffer, and needs one contiguous free block.
     if k[TAIL] == k[HEAD]:
         return k[NEED_LIST] > k[LIST_ROOM]
-    first, at = net.frame[k[HEAD] & (len(net.frame_t) - 1)][F_LIST], k[LIST_TAIL]
-    if at >= first:
-        return max(k[LIST_ROOM] - at, first) <= k[NEED_LIST]
-    return first - at <= k[NEED_LIST]
+    oldest_list, tail = net.frame[k[HEAD] & (len(net.frame_t) - 1)][F_LIST], k[LIST_TAIL]
+    # If the used part has not wrapped around, there is a free block after it and another before it.
+    if tail >= oldest_list:
+        return max(k[LIST_ROOM] - tail, oldest_list) <= k[NEED_LIST]
+    return oldest_list - tail <= k[NEED_LIST]
 
 
 # --- the trace
@@ -174,14 +178,14 @@ def add_record(net: Any, numbers: Any, more: Int) -> Int:
 
     Room for `more` further numbers is reserved behind the record. Returns the index of that room in `net.trace`.
     """
-    at = net.k[TRACE_END]
-    if at + RECORD + more > len(net.trace):
-        fault(net, TOO_MANY_WORDS, 0, at, len(net.trace))
-    net.trace[at], net.trace[at + 1] = more, bits_of_time(net.clock[NOW])
+    start = net.k[TRACE_END]
+    if start + RECORD + more > len(net.trace):
+        fault(net, TOO_MANY_WORDS, 0, start, len(net.trace))
+    net.trace[start], net.trace[start + 1] = more, bits_of_time(net.clock[NOW])
     for i in range(len(numbers)):
-        net.trace[at + 2 + i] = numbers[i]
-    net.k[TRACE_END] = at + RECORD + more
-    return at + RECORD
+        net.trace[start + 2 + i] = numbers[i]
+    net.k[TRACE_END] = start + RECORD + more
+    return start + RECORD
 
 
 @not_inlined
@@ -216,9 +220,10 @@ def trace_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
     `frame` is (sequence number, sender, kind of message).
     """
     seq, v, kind = frame
-    is_lost = reason != NONE and reason != FILTERED
+    is_lost_in_transit = reason != NONE and reason != FILTERED
     is_watched = 0 <= w < len(net.watched) and net.watched[w] == 1  # a corrupt message may be for anybody
-    if is_watched or (net.traced[kind] and (is_lost or net.k[TRACING] == COMPLETE)):
+    # A watched node gets every record. Elsewhere, a brief trace has only the losses of the traced kinds of message.
+    if is_watched or (net.traced[kind] and (is_lost_in_transit or net.k[TRACING] == COMPLETE)):
         add_record(net, (RECV if reason == NONE else DROP, seq, w, v, kind, reason), np.int64(0))
 
 
@@ -231,6 +236,7 @@ def record_drop(net: Any, frame: Any, w: Int, reason: Int) -> None:
     net.dropped[reason] += 1
     if net.k[OBSERVE] == 1:
         add_word(net, w)
+        # The complement is negative, so the digest cannot confuse a reason with a receiver.
         add_word(net, ~reason)
     if net.k[TRACING] != OFF:
         trace_outcome(net, frame, w, np.int64(reason))
@@ -255,22 +261,24 @@ def allocate_list(net: Any, kind: int, size: int) -> int:
     The list of the oldest frame in flight marks the end of the free room. Raises Fault, naming `kind`, if it is too small.
     """
     k = net.k
-    at = k[LIST_TAIL]
+    start = k[LIST_TAIL]
+    # With no frame in flight, the whole buffer is free.
     if k[TAIL] == k[HEAD]:
-        at = 0
+        start = 0
         if size > k[LIST_ROOM]:
             fault(net, TOO_LONG_LISTS, kind, size, k[LIST_ROOM])
     else:
-        first = net.frame[k[HEAD] & (len(net.frame_t) - 1)][F_LIST]
-        if at >= first:
-            if k[LIST_ROOM] - at < size:
-                at = 0
-                if first <= size:
-                    fault(net, TOO_LONG_LISTS, kind, size, first)
-        elif first - at <= size:
-            fault(net, TOO_LONG_LISTS, kind, size, first - at)
-    k[LIST_TAIL] = at + size
-    return at
+        oldest_list = net.frame[k[HEAD] & (len(net.frame_t) - 1)][F_LIST]
+        if start >= oldest_list:
+            # A list is never split. If it does not fit before the end of the buffer, it goes to the beginning.
+            if k[LIST_ROOM] - start < size:
+                start = 0
+                if oldest_list <= size:
+                    fault(net, TOO_LONG_LISTS, kind, size, oldest_list)
+        elif oldest_list - start <= size:
+            fault(net, TOO_LONG_LISTS, kind, size, oldest_list - start)
+    k[LIST_TAIL] = start + size
+    return start
 
 
 @not_inlined
@@ -281,6 +289,7 @@ def start_frame(net: Any, v: int, j: int, kind: int, size: int) -> int:
         fault(net, NO_SLOT, kind, j, net.offset[v + 1] - net.offset[v])
     if k[TAIL] - k[HEAD] >= len(net.frame_t):
         fault(net, TOO_MANY_FRAMES, kind, k[TAIL] - k[HEAD] + 1, len(net.frame_t))
+    # The frames in flight are the rows from HEAD to TAIL of a ring buffer, whose size is a power of two.
     f = k[TAIL] & (len(net.frame_t) - 1)
     begin_frame(net, f, v, j, kind, size)
     count_frame(net, v, j, kind, size)
@@ -296,13 +305,14 @@ def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
     `kind` is the kind of message, and room is reserved for `size` list entries. The caller writes the message's fields.
     """
     k, row = net.k, net.frame[f]
+    # If the digest is being computed (OBSERVE), the whole message must fit into its buffer `words`.
     if k[OBSERVE] == 1 and k[WORDS] + size + len(row) > len(net.words):
         fault(net, TOO_MANY_WORDS, kind, k[WORDS] + size, len(net.words))
-    at = allocate_list(net, kind, size)
+    list_start = allocate_list(net, kind, size)
     net.counts[kind] += 1
     net.sent_by[v] += 1
     row[F_SEQ], row[F_NODE], row[F_SLOT], row[F_KIND], row[F_PUBLICATION] = k[SEQ], v, j, kind, 0
-    row[F_LIST], row[F_SIZE] = at, size
+    row[F_LIST], row[F_SIZE] = list_start, size
     k[SEQ] += 1
     if k[OBSERVE] == 1:
         add_word(net, np.int64(net.clock[NOW] * 1e9))
@@ -387,11 +397,13 @@ def hops_made(net: Any, v: int, publication: int, subscriber: int = NONE) -> Int
     """
     if net.k[PUBLICATION] == publication:
         return net.k[HOPS]
-    at = np.int64(net.last_copy[publication][v] if net.copies[0][0] > 0 else 0)
-    while at > 0:
-        if net.copies[at][COPY_FOR] == subscriber:
-            return net.copies[at][COPY_HOPS]
-        at = net.copies[at][COPY_BEFORE]
+    # The copies that v has received form a linked list, latest first, which ends with 0 (see `note_copy`).
+    copy_index = np.int64(net.last_copy[publication][v] if net.copies[0][0] > 0 else 0)
+    while copy_index > 0:
+        if net.copies[copy_index][COPY_FOR] == subscriber:
+            return net.copies[copy_index][COPY_HOPS]
+        copy_index = net.copies[copy_index][COPY_BEFORE]
+    # `received` stores 1 + the hops of the first reception, or 0 if there was none.
     return net.received[publication][v] - 1 if net.received[publication][v] > 0 else UNTRACED
 
 
@@ -418,6 +430,7 @@ def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
     The frame has the sequence number `seq`, the sender v and this `kind`, and has reached the first `count` nodes of
     `net.receivers`. It overtakes each older message of v to one of them. `net.delayed` is sorted by sender.
     """
+    # A binary search finds the first delayed message of v.
     low, high = 0, len(net.delayed)
     while low < high:
         middle = (low + high) // 2
@@ -432,6 +445,7 @@ def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
         if copy[C_SEQ] < seq:
             for i in range(count):
                 if net.receivers[i][0] == copy[C_RECEIVER]:
+                    # Keep the worst reordering so far. The row has its grade for each kind of overtaking message.
                     copy[C_OVERTAKEN] = max(copy[C_OVERTAKEN], copy[C_DISORDER + kind])
 
 
@@ -452,6 +466,7 @@ def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: in
     if publication > 0:
         for i in range(count):
             v = net.receivers[i][0]
+            # `received` stores 1 + the hops of the first reception, so that 0 means none.
             if net.received[publication][v] == 0:
                 net.received[publication][v] = hops + 1
             if depth >= FOR_ONE:
@@ -472,6 +487,7 @@ def log_send(net: Any, f: int, v: int, j: int, publication: int, subscriber: int
     subscriber that the message is meant for, or NONE.
     """
     k = net.k
+    # To save a column, the upper bits of the hop count hold subscriber + 1, or 0 if there is no single subscriber.
     hops = hops_made(net, v, publication, subscriber) + 1 + max(subscriber + 1, 0) * FOR_ONE
     net.frame[f][F_PUBLICATION], net.frame[f][F_HOPS] = publication, hops
     net.publication_counts[publication][MESSAGES] += 1
@@ -479,6 +495,7 @@ def log_send(net: Any, f: int, v: int, j: int, publication: int, subscriber: int
     if net.publication_counts[publication][MESSAGES] <= KEPT_SENDS:
         if k[SENDS] == len(net.sends_t):
             fault(net, TOO_MANY_FRAMES, net.frame[f][F_KIND], k[SENDS] + 1, k[SENDS])
+        # A row of the log is (publication, sender, receiver, kind of message), followed by the message's fields.
         row = net.sends[k[SENDS]]
         row[0], row[1], row[2], row[3] = publication, v, receiver(net, v, j), net.frame[f][F_KIND]
         for a in range(len(net.frame[0]) - F_FIELDS):
@@ -494,6 +511,7 @@ def deliver(net: Any, v: int, channel: int, publication: int) -> None:
     A repeated delivery counts as a duplicate. `net.delivered` has one bit for each publication and node.
     """
     k = net.k
+    # A delivery needs one row in the log and six words in the digest's buffer.
     if k[DELIVERIES] == len(net.deliveries_t) or k[WORDS] + 6 > len(net.words):
         fault(net, TOO_MANY_DELIVERIES, 0, publication, k[NEED_FRAMES])
     if k[OBSERVE] == 1:
@@ -505,6 +523,7 @@ def deliver(net: Any, v: int, channel: int, publication: int) -> None:
         add_word(net, publication)
     if k[TRACING] != OFF:
         add_record(net, (DELIVER, k[CAUSE], v, np.int64(channel), np.int64(publication), 0), np.int64(0))
+    # A corrupt message may have a number that was never published.
     if publication < 1 or publication > k[PUBLICATIONS]:
         return
     net.publication_t[publication] = net.clock[NOW]
@@ -513,6 +532,7 @@ def deliver(net: Any, v: int, channel: int, publication: int) -> None:
         net.publication_counts[publication][DUPLICATES] += 1
         return
     net.delivered[publication][v >> 3] |= bit
+    # A row of the log is (publication, node, hops).
     row = net.deliveries[k[DELIVERIES]]
     row[0], row[1] = publication, v
     row[2] = hops_made(net, v, publication, v)
@@ -532,6 +552,7 @@ def count_routed(net: Any, v: int, publication: int) -> None:
 @not_inlined
 def return_message(net: Any, v: int, j: int, kind: int, fields: Any, entries: Any) -> None:
     """Queue an unacknowledged message for its sender v, which had sent it to slot j with these fields and list entries."""
+    # The message comes back without delay, under the kind that `net.returned` assigns to it.
     x = new_entry(net, v, net.returned[kind], 0.0, len(entries))
     place = x - net.k[TIMERS]
     net.local[place][E_SLOT] = j
@@ -566,6 +587,7 @@ def copy_row(to: Any, row: Any) -> None:
 @inlined
 def bucket_at(net: Any, t: float) -> Int:
     """The number of the bucket that time t falls into, counted from time 0."""
+    # INVERSE is the number of buckets per second. The limit keeps very late times within a 64-bit integer.
     return np.int64(min(t * net.clock[INVERSE], 4e18))
 
 
@@ -580,17 +602,19 @@ def push(net: Any, x: int) -> None:
     """Add the event with the entry number x to the event queue, which is either a binary heap or a calendar queue."""
     k = net.k
     if k[IS_HEAP] == 1:
-        heap, due, at = net.heap, net.due[x], k[QUEUED]
-        while at > 0 and is_before(due, heap[(at - 1) >> 1]):
-            copy_row(heap[at], heap[(at - 1) >> 1])
-            at = (at - 1) >> 1
-        heap[at][D_TIME], heap[at][D_SEQ], heap[at][H_ENTRY] = due[D_TIME], due[D_SEQ], x
+        heap, due, position = net.heap, net.due[x], k[QUEUED]
+        # Move parents down until the entry's position in the heap is found.
+        while position > 0 and is_before(due, heap[(position - 1) >> 1]):
+            copy_row(heap[position], heap[(position - 1) >> 1])
+            position = (position - 1) >> 1
+        heap[position][D_TIME], heap[position][D_SEQ], heap[position][H_ENTRY] = due[D_TIME], due[D_SEQ], x
     else:
-        number = bucket_of(net, x)
-        b = number & (len(net.bucket) - 1)
-        net.next_entry[x] = net.bucket[b]
-        net.bucket[b] = x
-        k[FIRST_BUCKET] = min(k[FIRST_BUCKET], number)
+        # Prepend x to the linked list of its time bucket, and update the cached earliest bucket and entry.
+        bucket_number = bucket_of(net, x)
+        list_index = bucket_number & (len(net.bucket) - 1)
+        net.next_entry[x] = net.bucket[list_index]
+        net.bucket[list_index] = x
+        k[FIRST_BUCKET] = min(k[FIRST_BUCKET], bucket_number)
         if k[FIRST_ENTRY] >= 0 and earlier(net, x, k[FIRST_ENTRY]):
             k[FIRST_ENTRY] = x
     k[QUEUED] += 1
@@ -616,29 +640,30 @@ def find_first_entry(net: Any) -> None:
     Buckets whose numbers are equal modulo the size of the calendar share one linked list.
     """
     k, mask = net.k, len(net.bucket) - 1
-    best: Int = NONE
-    number, empty = k[FIRST_BUCKET], 0
-    while best < 0:
-        x = np.int64(net.bucket[number & mask])
+    earliest: Int = NONE
+    bucket_number, empty_buckets = k[FIRST_BUCKET], 0
+    # Try one bucket after another. SEARCH_STEPS counts the work, from which `remove_first` decides to use a heap.
+    while earliest < 0:
+        x = np.int64(net.bucket[bucket_number & mask])
         while x >= 0:
             k[SEARCH_STEPS] += 1
-            if bucket_of(net, x) == number and (best < 0 or earlier(net, x, best)):
-                best = x
+            if bucket_of(net, x) == bucket_number and (earliest < 0 or earlier(net, x, earliest)):
+                earliest = x
             x = np.int64(net.next_entry[x])
-        if best < 0:
-            number += 1
-            empty += 1
-            if empty > mask:  # all lists searched: look for the smallest bucket number
-                k[SEARCH_STEPS] += 2 * empty
-                empty = 0
-                number = np.int64(0x7FFFFFFFFFFFFFFF)
+        if earliest < 0:
+            bucket_number += 1
+            empty_buckets += 1
+            if empty_buckets > mask:  # all lists searched: look for the smallest bucket number
+                k[SEARCH_STEPS] += 2 * empty_buckets
+                empty_buckets = 0
+                bucket_number = np.int64(0x7FFFFFFFFFFFFFFF)
                 for b in range(mask + 1):
                     x = np.int64(net.bucket[b])
                     while x >= 0:
-                        number = min(number, bucket_of(net, x))
+                        bucket_number = min(bucket_number, bucket_of(net, x))
                         x = np.int64(net.next_entry[x])
-    k[SEARCH_STEPS] += empty
-    k[FIRST_BUCKET], k[FIRST_ENTRY] = number, best
+    k[SEARCH_STEPS] += empty_buckets
+    k[FIRST_BUCKET], k[FIRST_ENTRY] = bucket_number, earliest
 
 
 @inlined
@@ -652,16 +677,18 @@ def remove_first(net: Any, x: int) -> None:
     if k[IS_HEAP] == 1:
         sift_down(net)
         return
-    b = k[FIRST_BUCKET] & (len(net.bucket) - 1)
-    if net.bucket[b] == x:
-        net.bucket[b] = net.next_entry[x]
+    # Unlink x from the linked list of the earliest bucket.
+    list_index = k[FIRST_BUCKET] & (len(net.bucket) - 1)
+    if net.bucket[list_index] == x:
+        net.bucket[list_index] = net.next_entry[x]
     else:
-        y = np.int64(net.bucket[b])
-        while net.next_entry[y] != x:
-            y = np.int64(net.next_entry[y])
-        net.next_entry[y] = net.next_entry[x]
+        previous = np.int64(net.bucket[list_index])
+        while net.next_entry[previous] != x:
+            previous = np.int64(net.next_entry[previous])
+        net.next_entry[previous] = net.next_entry[x]
     k[FIRST_ENTRY] = NONE
     k[REMOVED] += 1
+    # The search steps are counted over windows of HEAP_AFTER removals, with a limit of HEAP_WORK steps per removal.
     if k[SEARCH_STEPS] > HEAP_WORK * HEAP_AFTER:
         to_heap(net)
     elif k[REMOVED] == HEAP_AFTER:
@@ -703,12 +730,14 @@ def to_heap(net: Any) -> None:
 def new_entry(net: Any, v: int, kind: int, delay: float, size: int) -> Int:
     """Allocate and return a queue entry for a message of v to itself. The caller fills in its fields and queues it."""
     k = net.k
+    # This form of the test also rejects NaN.
     if not delay >= 0.0:
         fault(net, NEGATIVE_DELAY, kind, 0, 0)
     if k[FREE] == 0:
         fault(net, TOO_MANY_LOCAL, kind, 1, 0)
     if size > len(net.local_list[0]):
         fault(net, TOO_LONG_LISTS, kind, size, len(net.local_list[0]))
+    # Take an entry from the stack of free entries. `local` has no rows for the timers, which are the first entries.
     k[FREE] -= 1
     x = np.int64(net.free[k[FREE]])
     net.due[x][D_TIME], net.due[x][D_SEQ] = net.clock[NOW] + delay, k[SEQ]

@@ -15,19 +15,20 @@ from engine.layers.truth import Truth, work_out
 
 def blank(links: Links) -> Truth:
     """Allocate a zeroed `Truth`, in which `work_out` stores the correct tree and ring of a network with these links."""
-    n, m = len(links.offset) - 1, len(links.near)
-    positions = ends(np.maximum(1, links.degree))
-    columns = {name: np.zeros(n, np.int64) for name in Truth._fields}
-    made: dict[str, Any] = {
+    n, link_count = len(links.offset) - 1, len(links.near)
+    # A node has at most one ring position for each link, and room for at least one.
+    position_offsets = ends(np.maximum(1, links.degree))
+    per_node = {name: np.zeros(n, np.int64) for name in Truth._fields}
+    other_shapes: dict[str, Any] = {
         "peer": Ragged(links.near, links.offset),
         "back": Ragged(links.back - links.offset[links.near], links.offset),
-        "works": Ragged(np.zeros(m, np.int8), links.offset),
+        "works": Ragged(np.zeros(link_count, np.int8), links.offset),
         "alive": np.zeros(n, np.int8),
-        "up": Ragged(np.zeros(m, np.int8), links.offset),
-        "pos": Ragged(np.zeros(int(positions[-1]), np.int64), positions),
+        "up": Ragged(np.zeros(link_count, np.int8), links.offset),
+        "pos": Ragged(np.zeros(int(position_offsets[-1]), np.int64), position_offsets),
         **{name: np.zeros(2 * n + 1, np.int64) for name in ("owner", "visit", "spare")},
     }
-    return Truth(**{**columns, **made})
+    return Truth(**{**per_node, **other_shapes})
 
 
 @cache
@@ -38,6 +39,7 @@ def kernel() -> Any:
     """
     let_compile(reachable([work_out]))
     function = compiled(_work_out, vectorise=False, _nrt=False)
+    # A network of two nodes serves as the example from which numba derives the types.
     types = Argument(numba.typeof(blank(Links.of([[1], [0]])))), numba.int64, numba.int64
     function.compile(types)
     return function.get_overload(types)

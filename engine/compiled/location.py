@@ -33,6 +33,7 @@ def _temporary() -> Path:
         with suppress(OSError):
             base.mkdir(mode=0o700, exist_ok=True)
             status = base.lstat()
+            # Reuse the folder only if it is not a symbolic link, belongs to this user, and group and others cannot write.
             if stat.S_ISDIR(status.st_mode) and status.st_uid == os.getuid() and not status.st_mode & 0o022:
                 return base
     return Path(tempfile.mkdtemp(prefix="ringcast-"))

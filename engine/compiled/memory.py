@@ -203,6 +203,7 @@ def _only(access: Any, what: Any) -> Any:
     This is metadata for LLVM's type-based alias analysis (TBAA), which then need not reload other memory after a store.
     """
     module = access.module
+    # LLVM expects a type node (name, root, offset) and an access tag (base type, access type, offset).
     kind = module.add_metadata([str(what), module.add_metadata(["ringcast"]), WORD(0)])
     access.set_metadata("tbaa", module.add_metadata([kind, kind, WORD(0)]))
     return access
@@ -227,13 +228,14 @@ def _read(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 def _write(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     """Generate code for `row[i] = value`, which raises OverflowError if the value does not fit the stored type."""
     kind = sig.args[0]
-    place = _pointer(context, builder, kind, new(context, builder, kind, args[0]), args[1])
+    pointer = _pointer(context, builder, kind, new(context, builder, kind, args[0]), args[1])
     stored = context.cast(builder, args[2], kind.value, kind.entry)
+    # The stored type is narrower than 64 bits. The value fits if widening it again gives the same number.
     if kind.entry != kind.value:
-        back = context.cast(builder, stored, kind.entry, kind.value)
-        lost = builder.icmp_signed("!=", back, args[2])
-        _check(context, builder, lost, OverflowError, "beyond its declared domain", always=True)
-    _only(builder.store(stored, place), kind.entry)
+        widened = context.cast(builder, stored, kind.entry, kind.value)
+        overflows = builder.icmp_signed("!=", widened, args[2])
+        _check(context, builder, overflows, OverflowError, "beyond its declared domain", always=True)
+    _only(builder.store(stored, pointer), kind.entry)
     return context.get_dummy_value()
 
 
@@ -316,6 +318,7 @@ def view(typing: Any, row: Any, begin: Any, end: Any) -> Any:
         result.size = builder.sub(args[2], args[1])
         return result.whole
 
+    # An intrinsic returns its signature, written as result type(argument types), and its code generator.
     return row(row, types.intp, types.intp), build
 
 
@@ -330,14 +333,16 @@ def at(typing: Any, memory: Any, i: Any) -> Any:
         stored = builder.load(builder.bitcast(place, context.get_data_type(kind.entry).as_pointer()))
         return context.cast(builder, stored, kind.entry, kind.value)
 
+    # An intrinsic returns its signature, written as result type(argument types), and its code generator.
     return memory.value(memory, types.intp), build
 
 
 def _prefetch(builder: Any, address: Any) -> None:
     """Generate an instruction that prefetches the cache line at this address for writing."""
     flag = ir.IntType(32)
-    taking = ir.FunctionType(ir.VoidType(), [BYTE, flag, flag, flag])
-    prefetch_line = cgutils.get_or_insert_function(builder.module, taking, "llvm.prefetch.p0")
+    function_type = ir.FunctionType(ir.VoidType(), [BYTE, flag, flag, flag])
+    prefetch_line = cgutils.get_or_insert_function(builder.module, function_type, "llvm.prefetch.p0")
+    # The flags mean: for writing (1), keep in all cache levels (3), and data instead of instructions (1).
     builder.call(prefetch_line, [address, flag(1), flag(3), flag(1)])
 
 
@@ -564,8 +569,9 @@ def _unbox_argument(kind: Argument, box: Any, c: Any) -> Any:
 def _storing(c: Any, kind: Any, pointer: Any) -> Any:
     """Return the LLVM function that stores a Python object of this type at an address. All entry types share it."""
     name = f"store {type(kind).__name__ if isinstance(kind, Memory) else kind}"
-    taking = ir.FunctionType(ir.VoidType(), [c.pyapi.pyobj, pointer])
-    function = cgutils.get_or_insert_function(c.builder.module, taking, name)
+    function_type = ir.FunctionType(ir.VoidType(), [c.pyapi.pyobj, pointer])
+    function = cgutils.get_or_insert_function(c.builder.module, function_type, name)
+    # The function has no body yet at the first request in this module, so generate it.
     if function.is_declaration:
         function.linkage = "internal"
         function.attributes.add("noinline")
@@ -604,6 +610,7 @@ def _converted(context: Any, builder: Any, kind: Any, value: Any) -> Any:
         )
     if inside is kind:
         return value
+    # What remains is a numpy array, of which only the address and the shape are kept.
     array, result = context.make_array(kind)(context, builder, value), new(context, builder, inside)
     result.data = builder.bitcast(array.data, BYTE)
     sizes = cgutils.unpack_tuple(builder, array.shape, kind.ndim)
@@ -619,6 +626,7 @@ def reference(typing: Any, value: Any) -> Any:
 
     Only for functions compiled with `_nrt=False`: otherwise numba would release the tuple's arrays.
     """
+    # An `Argument` is already an address, so only its type changes.
     if isinstance(value, Argument):
         return Reference(value.inner)(value), lambda context, builder, sig, args: args[0]
 

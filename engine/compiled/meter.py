@@ -18,9 +18,11 @@ def settle(net: Any, v: int) -> None:
 def settle_all(net: Any) -> None:
     """Add the bytes that each node has sent since the last call to the received bytes of its neighbours."""
     traffic = net.traffic
-    new = traffic[UPKEEP] + traffic[PUBLISHED] - traffic[SETTLED]
-    if new.any():
-        traffic[SETTLED] += new
+    # `traffic` has a column for each node. Its rows count control bytes, publication bytes, and bytes already credited.
+    unsettled = traffic[UPKEEP] + traffic[PUBLISHED] - traffic[SETTLED]
+    if unsettled.any():
+        traffic[SETTLED] += unsettled
         working = np.flatnonzero(net.link[:, L_WORKS] == WORKS)
-        receivers = np.diff(np.searchsorted(working, net.offset))
-        np.add.at(traffic[HEARD], net.link[working, L_NODE], np.repeat(new, receivers))
+        # Links are ordered by sender, so the senders' offsets divide `working` into one run for each sender.
+        receiver_counts = np.diff(np.searchsorted(working, net.offset))
+        np.add.at(traffic[HEARD], net.link[working, L_NODE], np.repeat(unsettled, receiver_counts))

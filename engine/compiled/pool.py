@@ -21,6 +21,7 @@ def runs(begins: Ints, sizes: Ints) -> Ints:
 
 def _cells_for(sizes: Ints) -> Ints:
     """Return the capacity that is reserved for each of these numbers of cells: a power of two, or 0 for no cells."""
+    # The exponent that `frexp` returns for size - 1 is its bit length, so the shift rounds up to a power of two.
     room: Ints = np.maximum(sparse.LEAST_CELLS, 1 << np.frexp(sizes - 1)[1].astype(np.int64)) * (sizes > 0)
     return room
 
@@ -41,6 +42,7 @@ class Pool:
 
     def make_room(self, records: int = 0, cells: int = 0) -> None:
         """Enlarge the arrays if needed, for this many more records and index cells, and for what two rules may write."""
+        # An array that is too small grows to 1.5 times the size that is needed.
         end = int(self.index[END])
         cells += end + sparse.SPARE_CELLS * (self.width + sparse.LEAST_CELLS)
         if cells > len(self.index):
@@ -48,6 +50,7 @@ class Pool:
         records += self.used + sparse.SPARE_ROWS * self.width
         if records > len(self.records):
             as_bytes = self.records.view(f"V{self.records.itemsize}")  # much faster than field by field
+            # Unused records must hold the initial values, so they are copies of record 0.
             larger = np.repeat(as_bytes[:1], records + records // 2)
             larger[: len(as_bytes)] = as_bytes
             self.records = larger.view(self.records.dtype)
@@ -60,22 +63,26 @@ class Pool:
 
     def stored(self, nodes: Ints) -> tuple[Ints, Ints, Ints]:
         """Return how many records each of these nodes has, and the row positions and numbers of these records, in order."""
+        # The index has two numbers for each node: where its cells begin, and how many there are. A cell packs a row
+        # position (upper bits) and a record number (lower bits).
         sizes = self.index[HEADS + 2 * nodes + 1]
         cells = self.index[runs(self.index[HEADS + 2 * nodes], sizes)]
         return sizes, cells >> PLACE_SHIFT, cells & RECORD_MASK
 
     def records_for(self, nodes: Ints, places: Ints) -> Ints:
         """Return the record number for each pair of a node and a row position. Missing records are added."""
-        whose, wanted = np.unique(nodes), nodes * self.width + places
-        sizes, had, records = self.stored(whose)
-        had += np.repeat(whose * self.width, sizes)
-        codes = np.sort(np.concatenate((had, wanted)), kind="stable")
+        # Each pair is encoded as node · width + position. `codes` becomes the sorted union of existing and wanted pairs.
+        distinct_nodes, wanted = np.unique(nodes), nodes * self.width + places
+        sizes, existing, records = self.stored(distinct_nodes)
+        existing += np.repeat(distinct_nodes * self.width, sizes)
+        codes = np.sort(np.concatenate((existing, wanted)), kind="stable")
         codes = codes[np.diff(codes, prepend=-1) != 0]
-        if len(codes) > len(had):
-            old, records = records, np.zeros(len(codes), np.int64)
-            records[np.searchsorted(codes, had)] = old
-            records[records == 0] = self.used + np.arange(len(codes) - len(had))
-            self._replace_cells(whose, sizes, codes, records)
+        if len(codes) > len(existing):
+            # Existing pairs keep their records, and the other pairs get the next unused record numbers.
+            existing_records, records = records, np.zeros(len(codes), np.int64)
+            records[np.searchsorted(codes, existing)] = existing_records
+            records[records == 0] = self.used + np.arange(len(codes) - len(existing))
+            self._replace_cells(distinct_nodes, sizes, codes, records)
         return records[np.searchsorted(codes, wanted)]
 
     def _replace_cells(self, nodes: Ints, before: Ints, codes: Ints, records: Ints) -> None:
@@ -88,6 +95,7 @@ class Pool:
         room, added = _cells_for(sizes), int((sizes - before).sum())
         room[room == _cells_for(before)] = 0  # these stay where they are
         self.make_room(added, int(room.sum()))
+        # `index[heads]` is where each node's cells begin, and `index[heads + 1]` is their number.
         index, heads = self.index, HEADS + 2 * nodes
         index[heads] = np.where(room > 0, index[END] + np.cumsum(room) - room, index[heads])
         index[heads + 1] = sizes
@@ -160,12 +168,14 @@ class PooledRow:
     def __setitem__(self, i: int | slice, value: Any) -> None:
         """Set an entry or a slice. A position gets a record only for a value other than the initial value."""
         table, pool = self._table, self._table.pool
+        # This gives a range for a slice, and a checked, non-negative position for an integer.
         places = range(len(self))[i]
         if isinstance(places, range):
             for place, x in zip(places, np.broadcast_to(value, len(places)).tolist(), strict=True):
                 self[place] = x
         elif record := sparse.record_of(pool.index, self._v, places):
             table.data[record] = value
+        # Record 0 holds the initial value.
         elif value != table.data[0]:
             table.data[sparse.add_record(pool.index, self._v, places)] = value
             if pool.index[sparse.NEARLY_FULL]:

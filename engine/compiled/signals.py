@@ -85,9 +85,11 @@ def _update_links(near: Any, works: Any, alive: Any, link: Any, offset: Any, tra
         state, before = works[e] & alive[link[e, L_NODE]] if near[e] else AWAY, link[e, L_WORKS]
         if state != before:
             link[e, L_WORKS] = state
+            # Advance v to the sender of link e. The links are ordered by sender.
             while offset[v + 1] <= e:
                 v += 1
             unsettled = traffic[UPKEEP, v] + traffic[PUBLISHED, v] - traffic[SETTLED, v]
+            # A receiver that leaves is credited with these bytes. A receiver that joins has them subtracted in advance.
             traffic[HEARD, link[e, L_NODE]] += unsettled * (int(before == WORKS) - int(state == WORKS))
 
 
@@ -107,15 +109,18 @@ def _hear(signals: Any, positions: Any, keys: Any, mw: Any, linked: Any) -> None
     for v in range(n):
         for w in range(v + 1, n):
             dx, dy, dz = x[v] - x[w], y[v] - y[w], z[v] - z[w]
-            squared = dx * dx + dy * dy + dz * dz
-            if squared <= signals.farthest_m2:
-                bits = np.float64(max(squared, 1.0)).view(np.int64)
-                step, share = (bits >> STEP) - FIRST, (bits & ((1 << STEP) - 1)) * UNIT_OF_STEP
+            distance_m2 = dx * dx + dy * dy + dz * dz
+            if distance_m2 <= signals.farthest_m2:
+                # The upper bits of the float select a step of the table, and the lower bits the fraction within it.
+                bits = np.float64(max(distance_m2, 1.0)).view(np.int64)
+                step, fraction = (bits >> STEP) - FIRST, (bits & ((1 << STEP) - 1)) * UNIT_OF_STEP
+                # The cells are ordered, so that both directions get the same shadowing.
                 first, second = min(cell[v], cell[w]), max(cell[v], cell[w])
-                word = mix((key[v] if cell[v] == first else key[w]) + (second + np.uint64(1)) * _GOLD)
-                level = power[step] + (power[step + 1] - power[step]) * share
-                level *= signals.shadowing[word >> _SHIFT]
-                heard = level if level >= signals.weakest_mw else 0.0
+                pair_hash = mix((key[v] if cell[v] == first else key[w]) + (second + np.uint64(1)) * _GOLD)
+                level_mw = power[step] + (power[step + 1] - power[step]) * fraction
+                level_mw *= signals.shadowing[pair_hash >> _SHIFT]
+                heard_mw = level_mw if level_mw >= signals.weakest_mw else 0.0
+                # The results have n - 1 entries for each sender, because the sender itself is left out.
                 there, back = v * (n - 1) + w - 1, w * (n - 1) + v
-                mw[there] = mw[back] = heard
-                linked[there] = linked[back] = heard >= signals.least_mw
+                mw[there] = mw[back] = heard_mw
+                linked[there] = linked[back] = heard_mw >= signals.least_mw

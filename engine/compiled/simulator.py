@@ -93,35 +93,37 @@ class CompiledSimulator:
 
         These are the variables of the nodes (`st`), their correct values (`truth`), and the queues and counters (`net`).
         """
+        # `crowded` tells whether a node has more neighbours than its table holds.
         self.env = env = env._replace(
             crowded=crowded(self.spec, self.par, max(map(len, self.peers), default=0))
         )
         self.links = storage.Links.of(self.peers)
         self.columns = storage.make(list(columns(self.spec)), env, self.links, self.par)
         par = self.stack.par(*(float(x) if isinstance(x, float) else int(x) for x in self.par))
-        given = {"content": self._content_arrays()} if self.spec.by_content else {}
+        content_field = {"content": self._content_arrays()} if self.spec.by_content else {}
         self.st = self.stack.state(
             env=env,
             par=par,
-            **given,
+            **content_field,
             **storage.tables({x.key: x.state for x in self.spec.layers}, self.columns),
         )
-        own = self.stack.truths
-        declared = [(key, field) for key, shape in own.items() for field in fields(shape)]
+        truth_types = self.stack.truths
+        declared = [(key, field) for key, shape in truth_types.items() for field in fields(shape)]
         self._truth_columns = storage.make(declared, env, self.links, self.par, sparse=False)
         self._structure, self._whole = legitimacy.blank(self.links), legitimacy.blank(self.links)
-        self.truth = self.stack.truth(*self._structure, **storage.tables(own, self._truth_columns))
+        self.truth = self.stack.truth(*self._structure, **storage.tables(truth_types, self._truth_columns))
         self._most = int(getattr(self.par, self.spec.name_of(Role.MOST_NEIGHBOURS), self.n))
         self.structure_valid = False  # whether `truth` fits the present network
-        kinds = [(c.data.dtype.str, c.data.strides) for c in (*self.columns, *self._truth_columns)]
+        column_layouts = [(c.data.dtype.str, c.data.strides) for c in (*self.columns, *self._truth_columns)]
         # The types of the arguments of compiled code depend on this alone.
-        self.type_key = (tuple(type(x) for x in par), tuple(kinds))
-        every = [name for layer in self.spec.layers for name in layer.every.values()]
-        self.periods = np.array([float(getattr(par, name)) for name in every])
-        least = max(int(max(self.links.degree, default=0)), env.channels)
-        longest = max([least, *(c.longest for c in self.columns)])
-        carried = max([least, *(c.longest for c in self.columns if not c.field.is_sparse)])
-        cubes = [c.field.axes[0] for c in self.columns if len(c.field.axes) == 2]
+        self.type_key = (tuple(type(x) for x in par), tuple(column_layouts))
+        period_names = [name for layer in self.spec.layers for name in layer.every.values()]
+        self.periods = np.array([float(getattr(par, name)) for name in period_names])
+        # The buffers are sized by the longest row of the state, and by the longest row that a message can carry.
+        least_row = max(int(max(self.links.degree, default=0)), env.channels)
+        longest = max([least_row, *(c.longest for c in self.columns)])
+        carried = max([least_row, *(c.longest for c in self.columns if not c.field.is_sparse)])
+        outer_axes = [c.field.axes[0] for c in self.columns if len(c.field.axes) == 2]
         self.net = arrays.create(
             self.stack,
             self.links,
@@ -131,7 +133,7 @@ class CompiledSimulator:
             self.delay_s,
             self.medium,
             self.home,
-            timer_rows=max((int(getattr(par, axis, 0)) for axis in cubes), default=0),
+            timer_rows=max((int(getattr(par, axis, 0)) for axis in outer_axes), default=0),
             etx=self._etx,
         )
         self.k[kernel.TRIES] = self.tries
@@ -153,10 +155,10 @@ class CompiledSimulator:
 
     def _content_has_grown(self) -> bool:
         """Return whether the tables of content filters and published contents have outgrown their array copies in `st`."""
-        held, keys = self.st.content, self.content.keys
-        if held.matches.shape != (len(self.content.filter_keys), len(keys)):
+        array_copies, keys = self.st.content, self.content.keys
+        if array_copies.matches.shape != (len(self.content.filter_keys), len(keys)):
             return True
-        return bool(keys) and bool(held.keys.shape[1] != len(keys[0]))
+        return bool(keys) and bool(array_copies.keys.shape[1] != len(keys[0]))
 
     def _content_arrays(self) -> Content:
         """Return the tables that match content filters with published contents as arrays, for compiled rules.
@@ -164,13 +166,17 @@ class CompiledSimulator:
         The tables may grow between calls of `run`, and must then be converted again.
         """
         matches, filter_keys, keys, covered_by = self.content
-        most = max(map(len, covered_by), default=0) + 1
+        # The rows of `covered_by` differ in length, so they are padded, and each ends with at least one NONE.
+        padded_width = max(map(len, covered_by), default=0) + 1
         rows = [np.frombuffer(bytes(row), np.int8) for row in matches]
+        # numpy cannot infer the width (-1) of an empty table, which therefore gets the width 1.
         return Content(
             np.array(rows, np.int8).reshape(len(filter_keys), len(keys)),
             np.array(filter_keys, np.int64).reshape(len(filter_keys), -1 if filter_keys else 1),
             np.array(keys, np.int64).reshape(len(keys), -1 if keys else 1),
-            np.array([row + [NONE] * (most - len(row)) for row in covered_by], np.int64).reshape(-1, most),
+            np.array([row + [NONE] * (padded_width - len(row)) for row in covered_by], np.int64).reshape(
+                -1, padded_width
+            ),
         )
 
     @property
@@ -181,15 +187,16 @@ class CompiledSimulator:
 
     def _start_timers(self) -> None:
         """Start every timer at a random point of its first period."""
-        net, count = self.net, len(self.periods)
-        if not count or not self.n:
+        net, timers_per_node = self.net, len(self.periods)
+        if not timers_per_node or not self.n:
             return
-        steps = np.arange(1, count + 1, dtype=np.uint64) * np.uint64(GOLD)
+        # Draw the first numbers of every node's timer stream at once, as `kernel.uniform` would draw them one by one.
+        steps = np.arange(1, timers_per_node + 1, dtype=np.uint64) * np.uint64(GOLD)
         draws = kernel.mix(net.streams[P_TIMER][:, None] + steps[None, :])
-        u = (draws >> np.uint64(11)).astype(np.float64) * UNIT
-        net.drawn[P_TIMER] = count
-        timers = self.n * count
-        net.due[:timers, kernel.D_TIME] = (self.periods[None, :] * u).ravel()
+        fractions = (draws >> np.uint64(11)).astype(np.float64) * UNIT
+        net.drawn[P_TIMER] = timers_per_node
+        timers = self.n * timers_per_node
+        net.due[:timers, kernel.D_TIME] = (self.periods[None, :] * fractions).ravel()
         net.due[:timers, kernel.D_SEQ] = np.arange(timers)
         self.k[kernel.SEQ] = timers
         self.fill_queue(np.arange(timers))
@@ -200,12 +207,14 @@ class CompiledSimulator:
         They are sorted by bucket, and the entries of each bucket are chained through `next_entry`.
         """
         net = self.net
+        # This is `kernel.bucket_at` for all entries at once.
         numbers = np.minimum(net.due[entries, kernel.D_TIME] * net.clock[kernel.INVERSE], 4e18).astype(
             np.int64
         )
         buckets = numbers & (len(net.bucket) - 1)
         order = np.argsort(buckets, kind="stable")
         entries, buckets = entries[order], buckets[order]
+        # Each entry points to the next one if that is in the same bucket. The first entry of a bucket is its head.
         net.next_entry[entries] = np.where(np.diff(buckets, append=NONE) == 0, np.roll(entries, -1), NONE)
         starts = np.diff(buckets, prepend=NONE) != 0
         net.bucket[buckets[starts]] = entries[starts]
@@ -286,6 +295,8 @@ class CompiledSimulator:
         self._delayed = list(copies)
         self.delayed_publications = {c.seq: publications[c.seq] for c in copies if c.seq in publications}
         kinds = range(len(self.spec.message_types))
+        # Compiled code marks overtaken copies in a table that is sorted by sender. Each row ends with the grade of
+        # reordering (`disorder`) for each kind of message that might overtake the copy.
         self._copy_at = sorted(range(len(copies)), key=lambda k: copies[k].sender)
         rows = [
             (c.seq, c.sender, c.receiver, c.overtaken, *(disorder(self.spec, c.kind, k) for k in kinds))
@@ -320,12 +331,14 @@ class CompiledSimulator:
         """
         self.k[kernel.STOP_AT] = arrays.FOREVER if budget is None else self.k[kernel.EVENTS] + budget
         next_sample = (self.k[kernel.TICKS] + 1) * self.net.clock[kernel.SAMPLE_S]
+        # A sample compares the state with the ground truth, which must therefore be up to date.
         if self.k[kernel.SAMPLE_NOW] or (self.k[kernel.SAMPLING] and next_sample <= sample_until):
             self.legitimate_structure()
         if self.spec.by_content and self._content_has_grown():
             self.st = self.st._replace(content=self._content_arrays())
         if self._etx:
             update_costs(self.net, self.medium)
+        # Compiled code cannot allocate. It returns when an array is nearly full, and continues after `make_room`.
         while True:
             reason = self._advance(float(until), float(sample_until))
             if self.k[kernel.TRACE_END]:
@@ -378,6 +391,7 @@ class CompiledSimulator:
         """Return a phrase that names the rule that has failed, its node and the time."""
         net, k = self.net, self.k
         if k[kernel.HANDLING]:
+            # A handler was running. Its message is behind the ring buffer if it came from the queue, or else at the head.
             f = (
                 len(net.frame_t)
                 if k[kernel.HANDLING] == event_loop.LOCAL_ROW
@@ -386,6 +400,7 @@ class CompiledSimulator:
             rule: Callable[..., None] = self.spec.handler(int(net.frame[f, kernel.F_KIND]))
             v = net.receivers[min(int(k[kernel.NEXT_RECEIVER]), len(net.receivers) - 1), 0]
         else:
+            # A timer was running. Its queue entry has the sequence number k[CAUSE], and the entries are ordered by node.
             rules = [f for layer in self.spec.layers for f in layer.every]
             x = int(np.flatnonzero(net.due[: k[kernel.TIMERS], kernel.D_SEQ] == k[kernel.CAUSE])[0])
             rule, v = rules[x % len(rules)], x // len(rules)
@@ -434,6 +449,7 @@ class CompiledSimulator:
         if not self.structure_valid or (self.follows_nodes and not np.array_equal(works, self._judged)):
             self.structure_valid, self._judged = True, works
             self._work_out(self._structure, works, self.env.root, self._most)
+            # The further ground truth that layers declare for themselves is reset to its initial values.
             for column in self._truth_columns:
                 column.data[:] = column.field.kind.initial(self.env, 0)
         return self._structure
@@ -482,12 +498,13 @@ class CompiledSimulator:
         `engine.layers.truth.completed` chooses them. It is plain Python, and is therefore called only after a change.
         """
         offset = self.links.offset
+        # If no node has more working links than its table holds, all working links count.
         if np.diff(storage.ends(works.astype(np.int64))[offset]).max() <= self._most:
             return works
-        if (given := (works.tobytes(), used.tobytes(), self.net.alive.tobytes())) != self._chosen_from:
+        if (inputs := (works.tobytes(), used.tobytes(), self.net.alive.tobytes())) != self._chosen_from:
             open_rows, used_rows = (Ragged(x, offset).lists() for x in (works, used))
             chosen = completed(self.peers, open_rows, self.alive, used_rows, self._most)
-            self._chosen_from, self._chosen = given, np.fromiter(chain(*chosen), np.int8, len(works))
+            self._chosen_from, self._chosen = inputs, np.fromiter(chain(*chosen), np.int8, len(works))
         return self._chosen
 
     def count_wrong(self) -> tuple[int, ...]:
@@ -495,6 +512,7 @@ class CompiledSimulator:
         self.k[kernel.SAMPLE_NOW] = 1
         self.run(-1.0)  # simulates nothing, not even the rest of this moment
         self.k[kernel.SAMPLE_NOW] = 0
+        # Remove this sample from the log of periodic samples again. Its row can still be read.
         self.k[kernel.SAMPLES] -= 1
         return tuple(self.net.sample[self.k[kernel.SAMPLES], : len(self.stack.judged)].tolist())
 
@@ -512,6 +530,7 @@ class CompiledSimulator:
         """Add the next publication, which has this number and publisher, to the log of publications."""
         rows = ("publication_t", "publication_counts", "delivered", "routed", "received", "last_copy")
         self.net = arrays.doubled(self.net, rows, number + 1)
+        # `received` stores 1 + the hops, and the publisher has the publication after 0 hops.
         self.net.received[number, publisher] = 1
         self.k[kernel.PUBLICATIONS] = number
 
@@ -533,11 +552,13 @@ class CompiledSimulator:
 
     def last_sent(self, nodes: Sequence[int]) -> dict[int, int]:
         """The publication that each of these nodes has sent last, if any."""
+        # The log's rows begin with (publication, sender) and are in order of time, so a node's last row wins.
         sends = self.net.sends[: self.k[kernel.SENDS]]
         return {v: number for number, v in sends[np.isin(sends[:, 1], nodes), :2].tolist()}
 
     def publication_sends(self, numbers: list[int]) -> list[tuple[int, float, int, int, Any]]:
         """Return (publication, time, from, to, message) of each message that carried these publications, in order."""
+        # A row of the log is (publication, sender, receiver, kind of message), followed by the message's fields.
         chosen = np.flatnonzero(np.isin(self.net.sends[: self.k[kernel.SENDS], 0], numbers))
         rows, times = self.net.sends[chosen].tolist(), self.net.sends_t[chosen].tolist()
         return [
@@ -649,6 +670,7 @@ class CompiledSimulator:
             self.net = arrays.enlarge_local(self.net)
         self._hash_if_full()
         x = int(kernel.new_entry(self.net, v, kind, 0.0, len(entries)))
+        # The message arrays have no rows for the timers, which are the first entries. The fields follow the row's header.
         i = x - self.k[kernel.TIMERS]
         row = self.net.local[i]
         row[kernel.E_SLOT] = slot
@@ -671,6 +693,7 @@ class CompiledSimulator:
         net, self.reach = self.net, reach
         signals.update_links(reach, net)
         self._network_changed()
+        # Only FIFO order simulates signals. What was computed from the signals before the move is invalidated.
         if self.medium is not None and self.medium.mac.order == FIFO:
             net.mean_mw[:], net.signal_mw[:] = reach.mean_mw, reach.signal_mw
             net.link_period[:] = NONE
@@ -682,13 +705,15 @@ class CompiledSimulator:
         Each change is (node, slot, new neighbour, that neighbour's slot for the node). Pending frames for a replaced
         neighbour are redirected to the node's last slot.
         """
-        net, links, left = self.net, self.links, []
+        net, links, replaced_links = self.net, self.links, []
         for v, j, w, back in changes:
             e = links.offset[v] + j
+            # Credit the bytes that v has sent so far to its neighbours, before one of them is replaced.
             if net.link[e, kernel.L_WORKS] == kernel.WORKS:
                 settle(net, v)
+            # An unused slot holds the node itself.
             if self.peers[v][j] != v:
-                left.append(e)
+                replaced_links.append(e)
             self.peers[v][j] = links.near[e] = w
             links.back[e] = links.offset[w] + back
             net.link[e, : kernel.L_WORKS] = w, links.back[e], back
@@ -696,13 +721,16 @@ class CompiledSimulator:
                 structure.back.data[e] = back  # type: ignore[attr-defined]
         nodes, slots, _, _ = np.array(changes).T
         storage.reset_slots(self.columns, self.env, nodes, slots)
+        # These are the tables of pending messages, each with its columns for the node and the slot.
         tables = [(net.frame, kernel.F_NODE, kernel.F_SLOT), (net.local, kernel.E_NODE, kernel.E_SLOT)]
         if self.medium is not None:
             tables.append((net.frames, M_NODE, M_SLOT))
-        for rows, node, slot in tables:
-            begins = links.offset[rows[:, node]]
-            gone = (rows[:, slot] >= 0) & np.isin(begins + rows[:, slot], left)
-            rows[gone, slot] = links.degree[rows[gone, node]] - 1
+        for rows, node_column, slot_column in tables:
+            begins = links.offset[rows[:, node_column]]
+            is_redirected = (rows[:, slot_column] >= 0) & np.isin(
+                begins + rows[:, slot_column], replaced_links
+            )
+            rows[is_redirected, slot_column] = links.degree[rows[is_redirected, node_column]] - 1
 
     def set_parameter(self, name: str, value: int) -> None:
         """Change a protocol parameter during the run, both in `par` and in the copy that compiled rules read."""

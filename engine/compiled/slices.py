@@ -33,6 +33,7 @@ def _end_of_run(row: Any, begin: int, end: int) -> int:
 def _move_entries(row: Any, begin: int, to: int, count: int) -> None:
     """Move `count` entries within a row from index `begin` to index `to`. The two ranges may overlap."""
     for i in range(count):
+        # When moving to the right, copy from the end, so that no entry is overwritten before it is read.
         k = i if to < begin else count - 1 - i
         row[to + k] = row[begin + k]
 

@@ -36,6 +36,7 @@ def first_cell(index: Any, v: int, i: int) -> int:
     A cell packs a row position (upper 32 bits) and the number of its record. A node's cells are sorted, so this is a
     binary search, unless the row is full.
     """
+    # The index has two numbers for each node: where its cells begin, and how many there are.
     low, size = index[HEADS + 2 * v], index[HEADS + 2 * v + 1]
     if size == index[WIDTH]:
         return low + i
@@ -50,6 +51,7 @@ def first_cell(index: Any, v: int, i: int) -> int:
 def record_of(index: Any, v: int, i: int) -> int:
     """Return the number of node v's record for row position i, or 0 if it has none."""
     cell = first_cell(index, v, i)
+    # There is no record if the search ends behind v's last cell, or at a cell for a later position (its upper bits).
     if cell == index[HEADS + 2 * v] + index[HEADS + 2 * v + 1] or index[cell] >> PLACE_SHIFT != i:
         return 0
     return index[cell] & RECORD_MASK
@@ -64,17 +66,19 @@ def add_record(index: Any, v: int, i: int) -> int:
     begin, size, record = index[HEADS + 2 * v], index[HEADS + 2 * v + 1], index[RECORDS]
     if not 0 <= i < index[WIDTH]:
         raise IndexError("index out of range")
+    # The spare room suffices for whatever rules write to their own node's rows.
     if record == index[RECORD_ROOM] or index[END] + 2 * size + LEAST_CELLS > index[LENGTH]:
         raise IndexError("a rule writes to the sparse rows of other nodes")
-    before = first_cell(index, v, i) - begin
+    cells_before = first_cell(index, v, i) - begin
+    # The capacity is a power of two, and at least LEAST_CELLS. So the cells are full if their number is such a power.
     if size == 0 or (size >= LEAST_CELLS and size & (size - 1) == 0):
         for k in range(size):
             index[index[END] + k] = index[begin + k]
         begin = index[HEADS + 2 * v] = index[END]
         index[END] += max(LEAST_CELLS, 2 * size)
-    for cell in range(begin + size, begin + before, -1):
+    for cell in range(begin + size, begin + cells_before, -1):
         index[cell] = index[cell - 1]
-    index[begin + before] = i << PLACE_SHIFT | record
+    index[begin + cells_before] = i << PLACE_SHIFT | record
     index[HEADS + 2 * v + 1], index[RECORDS] = size + 1, record + 1
     has_records = index[RECORDS] + SPARE_ROWS * index[WIDTH] <= index[RECORD_ROOM]
     has_cells = index[END] + SPARE_CELLS * (index[WIDTH] + LEAST_CELLS) <= index[LENGTH]
@@ -95,6 +99,7 @@ def _next_in_records(index: Any, records: Any, v: int, value: Any, equal: bool, 
         while i < end and (records[record_of(index, v, i)] == value) != equal:
             i += 1
         return i
+    # The initial value in record 0 does not match, so only the positions that have a record need to be searched.
     for cell in range(first_cell(index, v, i), index[HEADS + 2 * v] + index[HEADS + 2 * v + 1]):
         if (records[index[cell] & RECORD_MASK] == value) == equal:
             return index[cell] >> PLACE_SHIFT
@@ -234,10 +239,11 @@ def _provide(loop: type[where], equal: bool) -> None:
         """Generate code that creates the iterator, with its range clipped to the row."""
         search = new(context, builder, sig.return_type)
         size = new(context, builder, sig.args[0], args[0]).size
-        given = [
+        bounds = [
             context.cast(builder, x, kind, types.intp) for x, kind in zip(args[2:], sig.args[2:], strict=True)
         ]
-        begin, end = *given, *(WORD(0), size)[len(given) :]
+        # Bounds that the caller has omitted default to 0 and the size of the row.
+        begin, end = *bounds, *(WORD(0), size)[len(bounds) :]
         begin = builder.select(builder.icmp_signed("<", begin, WORD(0)), WORD(0), begin)
         search.row, search.begin = args[0], cgutils.alloca_once_value(builder, begin)
         search.end = builder.select(builder.icmp_signed("<", end, size), end, size)
@@ -254,19 +260,21 @@ _provide(where_not, False)
 def _next(context: Any, builder: Any, sig: Any, args: Any, result: Any) -> None:
     """Generate code that advances a `Search` iterator to the next matching index."""
     kind, search = sig.args[0], new(context, builder, sig.args[0], args[0])
-    given: list[tuple[Any, Any]] = [(kind.row, search.row)]
-    function: Any = _next_in_row
+    # Choose the search function for a dense or a sparse row, and collect its arguments as (numba type, LLVM value).
+    typed_arguments: list[tuple[Any, Any]] = [(kind.row, search.row)]
+    find_next: Any = _next_in_row
     if isinstance(kind.row, SparseRow):
-        row, function = _Parts(context, builder, kind.row, search.row), _next_in_records
-        given = [(INDEX, row.index), (row.kind, row.records), (types.intp, row.struct.v)]
-    given += [
+        row, find_next = _Parts(context, builder, kind.row, search.row), _next_in_records
+        typed_arguments = [(INDEX, row.index), (row.kind, row.records), (types.intp, row.struct.v)]
+    typed_arguments += [
         (kind.value, search.value),
         (types.boolean, context.get_constant(types.boolean, kind.equal)),
         (types.intp, builder.load(search.begin)),
         (types.intp, search.end),
     ]
-    argument_types, arguments = zip(*given, strict=True)
-    i = context.compile_internal(builder, function, types.intp(*argument_types), arguments)
+    argument_types, arguments = zip(*typed_arguments, strict=True)
+    i = context.compile_internal(builder, find_next, types.intp(*argument_types), arguments)
+    # The next search begins after the match. The iteration ends when the index reaches the end of the range.
     builder.store(builder.add(i, WORD(1)), search.begin)
     result.set_valid(builder.icmp_signed("<", i, search.end))
     result.yield_(i)

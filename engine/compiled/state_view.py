@@ -78,14 +78,16 @@ class _CopiedColumn:
         differs = self._was != data
         if not differs.any():
             return False
-        where = differs.nonzero()[0]
-        self._was[where] = data[where]
+        changed_entries = differs.nonzero()[0]
+        self._was[changed_entries] = data[changed_entries]
+        # A column without offsets has one value per node, and is copied whole.
         if not self._column.offsets:
             self.lists[:] = data.tolist()
             return True
-        row_of = self._column.offsets[-1]
-        table = Ragged(data, row_of)
-        for row in np.unique(np.searchsorted(row_of, where, side="right") - 1).tolist():
+        row_offsets = self._column.offsets[-1]
+        table = Ragged(data, row_offsets)
+        # A binary search in the offsets finds the row of each changed entry.
+        for row in np.unique(np.searchsorted(row_offsets, changed_entries, side="right") - 1).tolist():
             self._rows[row][:] = table[row].tolist()
         return True
 
@@ -101,12 +103,14 @@ class _CopiedRecords:
         """Copy the entries that have changed, and return whether any has."""
         pool = self._column.pool
         data = self._column.data[: pool.used].copy()
+        # Records that were added since the snapshot are compared with the initial value, which record 0 holds.
         differs = np.append(self._was, np.full(len(data) - len(self._was), data[0])) != data
         self._was = data
         if not differs.any():
             return False
         nodes = np.arange(pool.n)
         sizes, places, records = pool.stored(nodes)
+        # These are the nodes, the row positions and the values of the records that differ.
         changed = (x[differs[records]].tolist() for x in (np.repeat(nodes, sizes), places, data[records]))
         for v, i, value in zip(*changed, strict=True):
             self.lists[v][i] = value

@@ -101,6 +101,7 @@ def shape(axes: tuple[str, ...], needs: str, links: Links, env: Env, par: Any) -
     outer = _width(axes[0], links, env, par)
     if len(axes) == 1:
         return (ends(outer),)
+    # With the axis "near", the row of a slot has an entry for each link of that neighbour, and at least one.
     if axes[1] == "near":
         inner = np.maximum(1, links.degree)[links.near]
     else:
@@ -115,6 +116,7 @@ def entry(kind: Kind, env: Env) -> Any:
     """
     if isinstance(kind, Seconds) or isinstance(kind.start, float):
         return np.float64
+    # The upper bound `hi` is either a number or the name of a size, such as the number of nodes or of pairs of nodes.
     if kind.hi in ("n", "node", "ring", "channel"):
         return np.int16 if env.n <= LARGE else np.int32
     if kind.hi == "pairs":
@@ -123,9 +125,14 @@ def entry(kind: Kind, env: Env) -> Any:
         return np.int64
     if isinstance(kind, Slot):
         return np.int16 if env.n <= LARGE else np.int32
-    most = max(-kind.lo, kind.hi)
+    # Each limit is a quarter of the type's positive range, which leaves room for values beyond the declared domain.
+    magnitude = max(-kind.lo, kind.hi)
     return next(
-        (t for t, limit in ((np.int8, 1 << 5), (np.int16, 1 << 13), (np.int32, 1 << 29)) if most < limit),
+        (
+            t
+            for t, limit in ((np.int8, 1 << 5), (np.int16, 1 << 13), (np.int32, 1 << 29))
+            if magnitude < limit
+        ),
         np.int64,
     )
 
@@ -167,6 +174,7 @@ class Column:
         if not self.offsets:
             return nodes, np.ones(len(nodes), np.int64)
         first, last = self.offsets[0][nodes], self.offsets[0][nodes + 1]
+        # With two axes, the outer offsets give a node's rows, and the inner offsets give the entries of these rows.
         if len(self.offsets) == 2:
             first, last = self.offsets[1][first], self.offsets[1][last]
         sizes = (last - first).astype(np.int64)
@@ -223,8 +231,8 @@ class SparseColumn(Column):
         """Fill a new field from `rows` and `old` like `Column.fill`, but do not store initial values."""
         if isinstance(old, SparseColumn):
             self._table.write(*old._table.written(np.setdiff1d(np.arange(old.pool.n), list(rows))))
-        start = self.data[0].item()
-        written = [(v, i, row[i]) for v, row in rows.items() for i in where_not(row, start)]
+        initial = self.data[0].item()
+        written = [(v, i, row[i]) for v, row in rows.items() for i in where_not(row, initial)]
         if written:
             nodes, places, values = zip(*written, strict=True)
             self._table.write(np.array(nodes), np.array(places), values)
@@ -256,14 +264,16 @@ def make(
     """
     groups: dict[tuple[Any, ...], list[tuple[str, Field]]] = {}
     for key, field in declared:
-        alone = (key, field.name) if len(field.axes) == 2 else None  # read field by field
-        groups.setdefault((field.axes, field.kind.needs, sparse and field.is_sparse, alone), []).append(
+        own_group = (key, field.name) if len(field.axes) == 2 else None  # read field by field
+        groups.setdefault((field.axes, field.kind.needs, sparse and field.is_sparse, own_group), []).append(
             (key, field)
         )
     created: dict[tuple[str, str], Column] = {}
-    same = {links.offset.tobytes(): links.offset}  # equal offsets are stored once: rules read them often
+    # Equal offsets are stored once, because rules read them often.
+    shared_offsets = {links.offset.tobytes(): links.offset}
     for (axes, needs, is_sparse, _), members in groups.items():
         types = [entry(field.kind, env) for _, field in members]
+        # The sparse fields of a group share a pool, whose first record holds their initial values.
         if is_sparse:
             blank = _records(types, 1)
             for i, (_, field) in enumerate(members):
@@ -272,14 +282,18 @@ def make(
             for i, (key, field) in enumerate(members):
                 created[key, field.name] = SparseColumn(key, field, Pooled(pool, f"f{i}"))
             continue
-        offsets = tuple(same.setdefault(x.tobytes(), x) for x in shape(axes, needs, links, env, par))
+        offsets = tuple(
+            shared_offsets.setdefault(x.tobytes(), x) for x in shape(axes, needs, links, env, par)
+        )
         records = _records(types, int(offsets[-1][-1]) if offsets else env.n)
         for i, (key, field) in enumerate(members):
             data = records[f"f{i}"]
+            # Such a field starts with the number of its own node.
             if field.kind.start == "self":
                 data[:] = owners(offsets) if offsets else np.arange(env.n)
             else:
                 data[:] = field.kind.initial(env, 0)
+            # The number of axes, from zero to two, selects the class of the table.
             created[key, field.name] = Column(
                 key, field, (Flat, Ragged, Ragged3)[len(offsets)](data, *offsets)
             )
@@ -297,9 +311,11 @@ def _records(types: list[Any], count: int) -> NDArray[Any]:
 
     So a handler reads as few cache lines as possible for a slot. In large networks that determines its speed.
     """
+    # With the widest fields first, every field is aligned without padding.
     order = sorted(range(len(types)), key=lambda i: -np.dtype(types[i]).itemsize)
     sizes = [np.dtype(types[i]).itemsize for i in order]
     total = sum(sizes)
+    # Round the record's size up to a power of two if it fits into a cache line, and else to a multiple of 8 bytes.
     size = 1 << (total - 1).bit_length() if total <= LINE else -(-total // 8) * 8
     layout = np.dtype(
         {
@@ -309,6 +325,7 @@ def _records(types: list[Any], count: int) -> NDArray[Any]:
             "itemsize": size,
         }
     )
+    # Allocate one cache line more than needed, so that the records can begin at a line's boundary.
     raw = np.zeros(count * size + LINE, np.uint8)
     begin = -raw.ctypes.data % LINE
     return raw[begin : begin + count * size].view(layout)
@@ -336,18 +353,21 @@ def reset_slots(held: list[Column], env: Env, nodes: Ints, slots: Ints) -> None:
     """
     for column in held:
         kind, offsets = column.field.kind, column.offsets
+        # Inputs are not reset, and a table without entries has nothing to reset.
         if isinstance(kind, Input) or (offsets and not offsets[0][-1]):
             continue
-        start = nodes if kind.start == "self" else np.full(len(nodes), kind.initial(env, 0))
+        initial = nodes if kind.start == "self" else np.full(len(nodes), kind.initial(env, 0))
+        # The values of this field are slot numbers.
         if isinstance(kind, Slot):
             places, sizes = column.stored(nodes)
             column.data[places[column.data[places] == np.repeat(slots, sizes)]] = NONE
+        # This table is indexed by slot. It has one entry for each slot, or a whole row if it has two axes.
         if column.field.axes[:1] == ("slot",):
             rows = offsets[0][nodes] + slots
             begins, sizes = rows, np.ones(len(rows), np.int64)
             if len(offsets) == 2:
                 begins, sizes = offsets[1][rows], offsets[1][rows + 1] - offsets[1][rows]
-            column.data[runs(begins, sizes)] = np.repeat(start, sizes)
+            column.data[runs(begins, sizes)] = np.repeat(initial, sizes)
 
 
 def corrupt(
@@ -364,16 +384,18 @@ def corrupt(
     now: float = 0.0,
 ) -> None:
     """Write random values or `value` into the state of these nodes, exactly as `engine.core.storage.corrupt` does."""
-    names = {part.key: part.name for part in spec.layers}
+    layer_names = {part.key: part.name for part in spec.layers}
+    # The order of the fields determines their random numbers. Fields that are needed only if a node has more neighbours
+    # than its table holds (CROWDED) come last.
     for column in sorted(held, key=lambda column: column.field.kind.needs == CROWDED):
         field = column.field
-        if isinstance(field.kind, Input) or (layer is not None and names[column.layer] != layer):
+        if isinstance(field.kind, Input) or (layer is not None and layer_names[column.layer] != layer):
             continue
         if field.kind.is_dormant(env) or (field_name is not None and field.name != field_name):
             continue
-        where, sizes = column.entries(np.array(nodes, np.int64))
-        if (written := written_by_fault(field.kind, value, now)) is not None:
-            column.data[where] = written
+        indices, sizes = column.entries(np.array(nodes, np.int64))
+        if (fixed_value := written_by_fault(field.kind, value, now)) is not None:
+            column.data[indices] = fixed_value
             continue
-        whose = np.repeat(np.array(nodes, np.int64), sizes)
-        column.data[where] = draw(field.kind, stream, env, links.degree[whose])
+        node_of_entry = np.repeat(np.array(nodes, np.int64), sizes)
+        column.data[indices] = draw(field.kind, stream, env, links.degree[node_of_entry])

@@ -58,10 +58,13 @@ def rules(spec: ProtocolSpec) -> list[Callable[..., Any]]:
 
 def judges(spec: ProtocolSpec) -> list[Callable[..., Any]]:
     """Return the functions that compare the protocol's layers with the ground truth, or [] unless all can be compiled."""
-    given = [layer.judge for layer in spec.layers if layer.judge is not None]
-    found = [f for x in given for f in (x.at_node, x.everywhere, x.update) if f is not None]
-    inside = all(x.truth is None or hasattr(x.truth, "_fields") for x in given) and not _outside(found)
-    return found if inside else []
+    layer_judges = [layer.judge for layer in spec.layers if layer.judge is not None]
+    judge_functions = [f for x in layer_judges for f in (x.at_node, x.everywhere, x.update) if f is not None]
+    # A judge's own type of ground truth must be a named tuple, and its functions must stay within the subset.
+    compilable = all(x.truth is None or hasattr(x.truth, "_fields") for x in layer_judges) and not _outside(
+        judge_functions
+    )
+    return judge_functions if compilable else []
 
 
 def functions(spec: ProtocolSpec) -> list[FunctionType]:
@@ -107,6 +110,7 @@ def _violations_in(f: FunctionType) -> list[str]:
 def _violations(tree: ast.AST, f: FunctionType) -> Iterator[tuple[int, str]]:
     """Yield (line, problem) for each construct in a function's syntax tree that cannot be compiled."""
     for node in ast.walk(tree):
+        # The function's own `def` is allowed. An operator has no line number, so it is checked with its expression.
         if node is tree or isinstance(node, ast.operator):
             continue
         problem = _OUTSIDE.get(type(node)) or _OUTSIDE.get(type(getattr(node, "op", None)))

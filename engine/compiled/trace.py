@@ -28,16 +28,19 @@ def take(stack: Stack, net: Any) -> Iterator[Record]:
     """Yield the records that were written since the last call, and empty the trace array."""
     written = net.trace[: net.k[TRACE_END]]
     net.k[TRACE_END] = 0
-    numbers, time_at, at = written.tolist(), written.view(np.float64).item, 0
-    while at < len(numbers):
-        more, _, code, *rest = numbers[at : at + RECORD]
+    # Times are stored as the bits of floats, so `time_at(i)` reads entry i of the same memory as a float.
+    numbers, time_at, start = written.tolist(), written.view(np.float64).item, 0
+    # A record is RECORD integers (message length, time, code and five values), followed by its message.
+    while start < len(numbers):
+        message_length, _, code, *rest = numbers[start : start + RECORD]
         if code in (SEND, AIRBORNE):
             seq, cause, v, to, kind = rest
-            m = message(stack, kind, numbers[at + RECORD : at + RECORD + more])
-            yield code, time_at(at + 1), seq, cause if code == SEND else time_at(at + 4), v, to, kind, m
+            m = message(stack, kind, numbers[start + RECORD : start + RECORD + message_length])
+            # In place of the cause, an AIRBORNE record has the time at which the transmission ends.
+            yield code, time_at(start + 1), seq, cause if code == SEND else time_at(start + 4), v, to, kind, m
         else:
-            yield code, time_at(at + 1), *rest[: NUMBERS[code]]
-        at += RECORD + more
+            yield code, time_at(start + 1), *rest[: NUMBERS[code]]
+        start += RECORD + message_length
 
 
 def message(stack: Stack, kind: int, numbers: Sequence[int]) -> Any:

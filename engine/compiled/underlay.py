@@ -60,12 +60,14 @@ register_jitable(_nrt=False)(access_slot)
 
 def update_costs(net: Any, medium: Medium | None) -> None:
     """Compute the ETX cost of all links exactly as `link_cost` does. This runs between calls of the compiled code."""
+    # `cost` is empty unless routes use ETX. The last flag of `known` says that the costs are up to date.
     if len(net.cost) == 0 or net.known[-1]:
         return
     ratios = 1.0 - net.loss
     if medium is not None and medium.qualities is not None:
         working = net.link[:, L_WORKS] == WORKS
         ratios[working] *= medium.qualities(net.mean_mw[working])
+    # ETX is 1 / (delivery ratio · delivery ratio of the reverse link). Adding 0.5 rounds to the nearest integer.
     net.cost[:] = PERFECT_COST / np.maximum(ratios * ratios[net.link[:, L_BACK]], LEAST_RATIO) + 0.5
     net.known[-1] = 1
 
@@ -87,6 +89,7 @@ def find_usable(net: Any) -> None:
         for e in range(net.offset[v], net.offset[v + 1]):
             w, slot = net.link[e][L_NODE], min(net.link[e][L_SLOT], LAST_WAY)
             net.usable[e] = (w if net.alive[w] and works(net, e) else v) << SLOT_BITS | slot
+    # The flag behind those of the n nodes says that `usable` is up to date.
     net.known[len(net.alive)] = 1
 
 
@@ -99,24 +102,27 @@ def find_routes(net: Any, goal: Int) -> None:
     best, order, usable, n = net.best, net.order, net.usable, len(net.alive)
     if net.known[n] == 0:
         find_usable(net)
+    # Links have costs only if routes minimise ETX instead of hops.
     if len(net.cost) > 0:
         find_cheapest(net, goal)
         return
     for v in range(n):
         best[v] = UNSEEN
-    found, i = 0, 0
+    queued, i = 0, 0
     if net.alive[goal]:
-        best[goal], order[0], found = 0, goal, 1
-    while i < found:
+        best[goal], order[0], queued = 0, goal, 1
+    while i < queued:
         v = order[i]
         i += 1
-        prefetch(usable, net.offset[order[min(i + 3, found - 1)]])
-        farther = (best[v] | LAST_WAY) + 1
+        prefetch(usable, net.offset[order[min(i + 3, queued - 1)]])
+        # Add one to the hop count in the upper bits, and clear the slot in the lower bits (mask LAST_WAY).
+        one_hop_more = (best[v] | LAST_WAY) + 1
         for e in range(net.offset[v], net.offset[v + 1]):
             w = usable[e] >> SLOT_BITS
-            before = best[w]
-            best[w], order[found] = min(before, farther | (usable[e] & LAST_WAY)), w
-            found += before == UNSEEN
+            previous_best = best[w]
+            # w is always written to the end of the queue `order`, but stays there only if it was unseen.
+            best[w], order[queued] = min(previous_best, one_hop_more | (usable[e] & LAST_WAY)), w
+            queued += previous_best == UNSEEN
     hops, way = net.hops[goal], net.way[goal]
     for v in range(n):
         hops[v] = NONE if best[v] == UNSEEN else best[v] >> SLOT_BITS
@@ -126,36 +132,43 @@ def find_routes(net: Any, goal: Int) -> None:
 
 @not_inlined
 def find_cheapest(net: Any, goal: Int) -> None:
-    """Find the routes to `goal` with the least ETX cost (Dijkstra). `waiting` is a binary heap of cost · n + router."""
-    least, slot, waiting, n = net.least, net.best, net.waiting, len(net.alive)
+    """Find the routes from every router to `goal` with the least ETX cost, by Dijkstra's algorithm.
+
+    The hop counts go into `net.hops[goal]`, and the first neighbour slots into `net.way[goal]`. Among equal costs, the
+    lowest slot wins. `waiting` is a binary heap of cost · n + router.
+    """
+    least_cost, slot, waiting, n = net.least, net.best, net.waiting, len(net.alive)
     hops, way = net.hops[goal], net.way[goal]
     for v in range(n):
-        least[v], hops[v], way[v] = UNREACHED, NONE, NONE
-    least[goal], waiting[0], size = 0, goal, np.int64(net.alive[goal])
-    while size > 0:
+        least_cost[v], hops[v], way[v] = UNREACHED, NONE, NONE
+    least_cost[goal], waiting[0], heap_size = 0, goal, np.int64(net.alive[goal])
+    while heap_size > 0:
         total, v = waiting[0] // n, waiting[0] % n
-        size -= 1
-        remove_least(waiting, size)
-        if total > least[v]:
+        heap_size -= 1
+        remove_least(waiting, heap_size)
+        # This heap entry is outdated, because a cheaper route to v was found after it was added.
+        if total > least_cost[v]:
             continue
         hops[v] = 0
         if v != goal:
             hops[v] = hops[net.link[net.offset[v] + slot[v]][L_NODE]] + 1
             way[v] = min(slot[v], LAST_WAY)
+            # `way` has only eight bits, so large slots are stored in a second table.
             if slot[v] >= LAST_WAY:
                 net.wide_way[goal][v] = slot[v]
         for e in range(net.offset[v], net.offset[v + 1]):
             w, cost = net.usable[e] >> SLOT_BITS, total + net.cost[e]
-            if cost == least[w]:
+            if cost == least_cost[w]:
                 slot[w] = min(slot[w], net.link[e][L_SLOT])
-            elif cost < least[w]:
-                least[w], slot[w] = cost, net.link[e][L_SLOT]
-                at = size
-                while at > 0 and waiting[(at - 1) >> 1] > cost * n + w:
-                    waiting[at] = waiting[(at - 1) >> 1]
-                    at = (at - 1) >> 1
-                waiting[at] = cost * n + w
-                size += 1
+            elif cost < least_cost[w]:
+                least_cost[w], slot[w] = cost, net.link[e][L_SLOT]
+                # Insert w into the heap.
+                position = heap_size
+                while position > 0 and waiting[(position - 1) >> 1] > cost * n + w:
+                    waiting[position] = waiting[(position - 1) >> 1]
+                    position = (position - 1) >> 1
+                waiting[position] = cost * n + w
+                heap_size += 1
     net.known[goal] = 1
 
 
@@ -198,6 +211,7 @@ def next_slot(net: Any, v: Int, w: Int) -> Int:
     home = net.home
     if w < 0 or w >= len(net.alive):
         return np.int64(NONE)
+    # `home` has each node's router. A router reaches its clients directly, and a client sends everything to its router.
     if v == w or home[w] == v:
         return np.int64(access_slot(w))
     if home[v] != v:
@@ -206,6 +220,8 @@ def next_slot(net: Any, v: Int, w: Int) -> Int:
     if net.known[goal] == 0:
         find_routes(net, goal)
     j, first = net.way[goal][v], net.offset[v]
+    # `way` stores this value for all slots from LAST_WAY on. With ETX, `wide_way` has the real slot. Otherwise it is the
+    # first such slot whose neighbour is one hop closer to the goal.
     if j == LAST_WAY:
         if len(net.cost) > 0:
             return np.int64(net.wide_way[goal][v])
@@ -223,11 +239,14 @@ def prefetch_hops(net: Any) -> None:
     field of a message; if not, this is only useless.
     """
     head, mask = net.k[HEAD], len(net.frame_t) - 1
+    # Run once for each batch of frames, and only if more than two batches are in flight.
     if head % BATCH != 0 or net.k[TAIL] - head <= 2 * BATCH:
         return
     for i in range(BATCH):
         row = net.frame[(head + BATCH + 1 + i) & mask]
         prefetch_row(net.link, net.offset[row[F_NODE]] + max(row[F_SLOT], 0))
+    # The loop above prefetched the links of the batch after next. For the next batch, prefetch each receiver's state,
+    # and collect in `ahead` the index of its route in the flattened table `way`.
     count = 0
     for i in range(BATCH):
         row = net.frame[(head + 1 + i) & mask]

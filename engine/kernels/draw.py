@@ -31,6 +31,7 @@ def word(draw: Draw) -> Any:
 @not_inlined
 def below(draw: Draw, n: int) -> Any:
     """Return a random integer below n, as the upper 64 bits of word · n. n must be below 2^32."""
+    # There is no 128-bit product, so the two 32-bit halves of the word are multiplied separately.
     drawn, times, half = word(draw), np.uint64(n), np.uint64(32)
     low = (drawn & np.uint64(0xFFFFFFFF)) * times
     return np.int64(((drawn >> half) * times + (low >> half)) >> half)
@@ -47,6 +48,7 @@ def gnp(g: Graph, p: float, draw: Draw) -> int:
         for k in range(len(g.seen)):
             near[v][k] = NO_BITS
     per_skip = 0.0 if p >= 1.0 else 1.0 / math.log1p(-p)
+    # The pairs (v, w) with w < v are visited row by row. A skip past the end of a row continues in the next rows.
     v, w = 1, -1
     while v < n:
         w += 1 if p >= 1.0 else 1 + int(math.log(1.0 - unit(word(draw))) * per_skip)
@@ -63,16 +65,21 @@ def gnp(g: Graph, p: float, draw: Draw) -> int:
 @not_inlined
 def workload(g: Graph, draw: Draw) -> None:
     """Choose the subscribers and publishers of `g` like `engine.kernels.studies.workload`, but leave them unsorted."""
-    n, people, many = len(g.near), g.people, len(g.subscribers)
+    n, shuffled, subscriber_count = len(g.near), g.people, len(g.subscribers)
     for v in range(n):
-        people[v], g.subscribed[v] = v, 0
-    for i in range(many):
+        shuffled[v], g.subscribed[v] = v, 0
+    # A partial Fisher-Yates shuffle moves the subscribers to the front. Publishers come from the rest, if there is any.
+    for i in range(subscriber_count):
         j = i + below(draw, n - i)
-        people[i], people[j] = people[j], people[i]
-        g.subscribers[i] = people[i]
-        g.subscribed[people[i]] = 1
+        shuffled[i], shuffled[j] = shuffled[j], shuffled[i]
+        g.subscribers[i] = shuffled[i]
+        g.subscribed[shuffled[i]] = 1
     for i in range(len(g.publishers)):
-        g.publishers[i] = people[many + below(draw, n - many)] if many < n else below(draw, n)
+        g.publishers[i] = (
+            shuffled[subscriber_count + below(draw, n - subscriber_count)]
+            if subscriber_count < n
+            else below(draw, n)
+        )
 
 
 @not_inlined
@@ -82,25 +89,27 @@ def centre(g: Graph) -> int:
     Breadth-first searches find two nodes that are far apart. Of up to `CANDIDATES` nodes halfway between them, the node
     whose farthest node is nearest is chosen.
     """
+    # `search` returns the greatest distance, and fills row d of its last argument with the bit set of nodes d hops away.
     length = search(g, 0, g.from_b)
     a = _first(g.from_b[length])
     length = search(g, a, g.from_a)
     search(g, _first(g.from_a[length]), g.from_b)
     middle, halves = g.level[0], (length // 2, (length + 1) // 2)
-    many = 0
+    middle_count = 0
     for k in range(len(middle)):
         middle[k] = NO_BITS
         for half in halves:
             middle[k] |= g.from_a[half][k] & g.from_b[length - half][k]
-        many += count(middle[k])
-    step, i = (many + CANDIDATES - 1) // CANDIDATES, 0
-    best, reach = NONE, len(g.near)
+        middle_count += count(middle[k])
+    # Only every step-th node of `middle` is tried.
+    step, i = (middle_count + CANDIDATES - 1) // CANDIDATES, 0
+    best, least_eccentricity = NONE, len(g.near)
     for v in range(len(g.near)):
         if has(middle, v):
-            if i % step == 0 and reach > halves[1]:  # no node reaches all others in fewer hops
+            if i % step == 0 and least_eccentricity > halves[1]:  # no node reaches all others in fewer hops
                 farthest = search(g, v, g.from_a)
-                if farthest < reach:
-                    best, reach = v, farthest
+                if farthest < least_eccentricity:
+                    best, least_eccentricity = v, farthest
             i += 1
     return best
 

@@ -27,6 +27,7 @@ def routes(
     """
     stream = Stream(seed, "routes")
     root = stream.below(n)
+    # Shuffle the nodes. The first nodes of this order subscribe.
     order = sorted(range(n), key=lambda v: stream.word())
     publishers = order[subscribers:] or order
     columns = messages(n, links, root, order[:subscribers], publishers, ways)

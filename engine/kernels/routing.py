@@ -30,6 +30,7 @@ def in_open(x: int, left: int, right: int, length: int) -> bool:
 def farthest(row: Any, goal: int) -> int:
     """Return the last ring position in the bit set `row` that is at or before `goal`, wrapping around the ring."""
     k = goal >> 6
+    # In the 64-bit word that contains `goal`, mask out the bits above it. Then search the words backwards.
     rest = row[k] & (ALL_BITS >> np.uint64(63 - (goal & 63)))
     while rest == NO_BITS:
         k = k - 1 if k > 0 else len(row) - 1
@@ -48,26 +49,28 @@ def psvr(g: Graph, length: int, publisher: int, rows: Any) -> tuple[int, int]:
     first, pos, owner, hops, subscribed, stack = g.first, g.pos, g.owner, g.hops, g.subscribed, g.stack
     for v in range(len(hops)):
         hops[v] = NONE
-    messages, duplicates, depth = 0, 0, 1
+    messages, duplicates, stack_size = 0, 0, 1
+    # The first message begins and ends at the publisher's first position, and so serves the whole ring.
     stack[0] = stack[1] = pos[first[publisher]]
     stack[2] = 0
-    while depth > 0:
-        depth -= 1
-        cur, ep, h = stack[3 * depth], stack[3 * depth + 1], stack[3 * depth + 2]
+    while stack_size > 0:
+        stack_size -= 1
+        cur, ep, h = stack[3 * stack_size], stack[3 * stack_size + 1], stack[3 * stack_size + 2]
         v = owner[cur]
         if h > 0 and subscribed[v] == 1:
             duplicates += hops[v] != NONE
             hops[v] = h if hops[v] == NONE else min(hops[v], h)
         for k in range(first[v], first[v + 1]):
-            p, after = pos[k], pos[k + 1 if k + 1 < first[v + 1] else first[v]]
+            p, next_own_position = pos[k], pos[k + 1 if k + 1 < first[v + 1] else first[v]]
+            # If position p is in the section, its part ends at v's next position or at `ep`, whichever comes first.
             if cur == ep or p == cur or in_open(p, cur, ep, length):
-                new_ep = after if p == ep or in_open(after, p, ep, length) else ep
+                new_ep = next_own_position if p == ep or in_open(next_own_position, p, ep, length) else ep
                 ns = g.next[p]
                 if ns != NONE and in_open(ns, p, new_ep, length):
-                    at = 3 * depth
-                    stack[at], stack[at + 1], stack[at + 2] = farthest(rows[v], ns), new_ep, h + 1
+                    top = 3 * stack_size
+                    stack[top], stack[top + 1], stack[top + 2] = farthest(rows[v], ns), new_ep, h + 1
                     messages += 1
-                    depth += 1
+                    stack_size += 1
     return messages, duplicates
 
 
@@ -78,12 +81,13 @@ def ring_walk(g: Graph, length: int, publisher: int) -> int:
     The publication goes around the ring from subscriber to subscriber, until the next hop would reach or pass its start
     (PSVR §4.2, Fig. 6). Where no other subscriber is known, the next hop is the next position.
     """
-    p, gone, messages = g.pos[g.first[publisher]], 0, 0
+    p, travelled, messages = g.pos[g.first[publisher]], 0, 0
     while length > 0:
-        ns = g.next[p] if g.next[p] != NONE else (p + 1) % length
-        goal = farthest(g.jumps[g.owner[p]], ns)
-        gone += goal - p if goal > p else goal - p + length
-        if gone >= length:
+        next_subscriber = g.next[p] if g.next[p] != NONE else (p + 1) % length
+        # Take the longest shortcut that does not pass the next subscriber.
+        goal = farthest(g.jumps[g.owner[p]], next_subscriber)
+        travelled += goal - p if goal > p else goal - p + length
+        if travelled >= length:
             break
         p = goal
         messages += 1
@@ -96,22 +100,25 @@ def pruned(g: Graph, level: Any, depth: int, publisher: int) -> int:
 
     `level` has the nodes of the breadth-first tree by their depth.
     """
-    held, size, ends, links = g.seen, len(g.seen), 0, 0
-    for k in range(size):
-        held[k] = NO_BITS
-    put(held, publisher)
+    # `marked` is a bit set of the subtree's nodes. Each end point starts a branch, which grows towards the root.
+    marked, word_count, branches, links = g.seen, len(g.seen), 0, 0
+    for k in range(word_count):
+        marked[k] = NO_BITS
+    put(marked, publisher)
     for i in range(len(g.subscribers)):
-        put(held, g.subscribers[i])
-    for k in range(size):
-        ends += count(held[k])
-    while ends > 1:  # replace the deepest nodes by their parents until all have met
-        for k in range(size):
-            rest = held[k] & level[depth][k]
-            while rest != NO_BITS and ends > 1:
-                u = first_common(g.near[64 * k + lowest(rest)], level[depth - 1])
-                rest &= rest - ONE
+        put(marked, g.subscribers[i])
+    for k in range(word_count):
+        branches += count(marked[k])
+    while branches > 1:  # replace the deepest nodes by their parents until all have met
+        for k in range(word_count):
+            remaining = marked[k] & level[depth][k]
+            while remaining != NO_BITS and branches > 1:
+                parent = first_common(g.near[64 * k + lowest(remaining)], level[depth - 1])
+                # Clear the lowest bit, which is the node that was just taken.
+                remaining &= remaining - ONE
                 links += 1
-                ends -= has(held, u)
-                put(held, u)
+                # A branch that reaches a marked node merges with that node's branch.
+                branches -= has(marked, parent)
+                put(marked, parent)
         depth -= 1
     return links

@@ -89,30 +89,32 @@ def search(g: Graph, start: int, level: Any) -> int:
 
     Returns the greatest distance, or NONE if some node is not reached.
     """
-    near, seen, size = g.near, g.seen, len(g.seen)
-    for k in range(size):
+    near, seen, word_count = g.near, g.seen, len(g.seen)
+    for k in range(word_count):
         seen[k] = level[0][k] = NO_BITS
     put(seen, start)
     put(level[0], start)
-    d, found = 0, 1
+    d, reached = 0, 1
     while True:
-        for k in range(size):
+        for k in range(word_count):
             level[d + 1][k] = NO_BITS
-        for k in range(size):
+        for k in range(word_count):
+            # The next level is the union of the neighbours of all nodes in this level, without the nodes already seen.
             rest = level[d][k]
             while rest != NO_BITS:
                 row = near[64 * k + lowest(rest)]
+                # Clear the lowest bit, which is the node that was just taken.
                 rest &= rest - ONE
-                for i in range(size):
+                for i in range(word_count):
                     level[d + 1][i] |= row[i]
-        new = 0
-        for k in range(size):
+        level_size = 0
+        for k in range(word_count):
             level[d + 1][k] &= ~seen[k]
             seen[k] |= level[d + 1][k]
-            new += count(level[d + 1][k])
-        if new == 0:
-            return d if found == len(near) else NONE
-        found += new
+            level_size += count(level[d + 1][k])
+        if level_size == 0:
+            return d if reached == len(near) else NONE
+        reached += level_size
         d += 1
 
 
@@ -132,49 +134,51 @@ def ring(g: Graph, root: int, depth: int) -> int:
     Ties between parents are broken by node order. A node whose subtrees have c1, c2, … nodes gets the ring positions
     p, p+2c1, p+2(c1+c2), …
     """
-    level, parent, below, first, pos, owner = g.level, g.parent, g.below, g.first, g.pos, g.owner
-    n, size, at, filled = len(parent), len(g.seen), g.spare, g.people
+    level, parent, subtree_size, first, pos, owner = g.level, g.parent, g.below, g.first, g.pos, g.owner
+    n, word_count, next_position, next_index = len(parent), len(g.seen), g.spare, g.people
     for v in range(n):
-        below[v], first[v + 1] = 1, 1
+        subtree_size[v], first[v + 1] = 1, 1
     first[0], first[root + 1], parent[root] = 0, 0, NONE
-    # From the leaves up: choose the parents, and count the subtree sizes and each node's positions.
+    # From the leaves up: choose the parents, and count the subtree sizes and, in `first[v + 1]`, the positions of v.
+    # Each level is a bit set, whose nodes are taken by reading and clearing the lowest bit.
     for d in range(depth, 0, -1):
-        for k in range(size):
+        for k in range(word_count):
             rest = level[d][k]
             while rest != NO_BITS:
                 v = 64 * k + lowest(rest)
                 rest &= rest - ONE
                 u = first_common(g.near[v], level[d - 1])
                 parent[v] = u
-                below[u] += below[v]
+                subtree_size[u] += subtree_size[v]
                 first[u + 1] += 1
     for v in range(n):
-        filled[v] = first[v]
+        next_index[v] = first[v]
         first[v + 1] += first[v]
-    # From the root down: a node gets one position before each child's subtree. `at[v]` is v's next position.
-    at[root] = 0
+    # From the root down: a node gets one position before each child's subtree.
+    next_position[root] = 0
     for d in range(1, depth + 1):
-        for k in range(size):
+        for k in range(word_count):
             rest = level[d][k]
             while rest != NO_BITS:
                 v = 64 * k + lowest(rest)
                 rest &= rest - ONE
                 u = parent[v]
-                pos[filled[u]], owner[at[u]] = at[u], u
-                filled[u] += 1
-                at[v] = at[u] + 1
-                at[u] += 2 * below[v]
+                pos[next_index[u]], owner[next_position[u]] = next_position[u], u
+                next_index[u] += 1
+                next_position[v] = next_position[u] + 1
+                next_position[u] += 2 * subtree_size[v]
     for v in range(n):
         if v != root:  # its last position, before the ring returns to its parent
-            pos[filled[v]], owner[at[v]] = at[v], v
+            pos[next_index[v]], owner[next_position[v]] = next_position[v], v
     return 2 * (n - 1)
 
 
 @not_inlined
 def shortcuts(g: Graph, length: int, rows: Any, non_tree: bool) -> None:
-    """Fill `rows` with the ring positions to which each node can send. With `non_tree`, tree links lead only to p + 1.
+    """Fill the bit set `rows[v]` with the ring positions to which node v can send, which are all those of its neighbours.
 
-    From position p only those up to the node's own next position count, so that p + 1 for every own p does no harm.
+    `length` is the length of the ring. With `non_tree`, a tree link leads only from a position p to p + 1. The set then has
+    p + 1 for every position p of v. That does no harm, because PSVR never sends from p beyond v's next position.
     """
     near, parent, first, pos = g.near, g.parent, g.first, g.pos
     for v in range(len(near)):
@@ -184,6 +188,7 @@ def shortcuts(g: Graph, length: int, rows: Any, non_tree: bool) -> None:
         if non_tree:
             for i in range(first[v], first[v + 1]):
                 put(row, pos[i] + 1 if pos[i] + 1 < length else 0)
+    # Add the positions of each node w to the set of each neighbour v. `near[w]` is the bit set of these neighbours.
     for w in range(len(near)):
         for k in range(len(g.seen)):
             rest = near[w][k]

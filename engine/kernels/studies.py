@@ -66,19 +66,19 @@ def gains(
     """
     if n < 2 or not 1 <= subscribers <= n or publications < 1:
         raise ScenarioError("subscribers", subscribers, f"1 to n = {n}, n at least 2", "no such study")
-    found = np.zeros((len(seeds), len(COLUMNS)), np.int64)
+    counts = np.zeros((len(seeds), len(COLUMNS)), np.int64)
     links = np.zeros(len(seeds), np.int64)
-    bases = np.array([stream_base(seed, "gnp") for seed in seeds], np.uint64)
-    works = np.array([stream_key(seed, PURPOSE) for seed in seeds], np.uint64)
+    network_keys = np.array([stream_base(seed, "gnp") for seed in seeds], np.uint64)
+    workload_keys = np.array([stream_key(seed, PURPOSE) for seed in seeds], np.uint64)
     p = min(1.0, mean_degree / (n - 1))
     graph = structure.blank(n, subscribers, publications)
-    at = kernel(_gains)(p, bases, works, _mask(ways), graph, links, found)
-    if at >= 0:
+    failed_row = kernel(_gains)(p, network_keys, workload_keys, _mask(ways), graph, links, counts)
+    if failed_row >= 0:
         problem = f"no connected network in {ATTEMPTS} draws"
         raise ScenarioError(
-            "mean_degree", mean_degree, f"a larger one, or another seed than {seeds[at]}", problem
+            "mean_degree", mean_degree, f"a larger one, or another seed than {seeds[failed_row]}", problem
         )
-    return {"links": links.tolist(), **_columns(ways, found)}
+    return {"links": links.tolist(), **_columns(ways, counts)}
 
 
 def messages(
@@ -102,11 +102,11 @@ def messages(
     graph.subscribers[:] = subscribers
     graph.subscribed[list(subscribers)] = 1
     graph.publishers[:] = publishers
-    found = np.zeros((len(publishers), len(COLUMNS)), np.int64)
-    ends = np.array(links, np.int64).reshape(-1, 2)
-    if not kernel(_messages)(ends, root, _mask(ways), graph, found):
+    counts = np.zeros((len(publishers), len(COLUMNS)), np.int64)
+    link_ends = np.array(links, np.int64).reshape(-1, 2)
+    if not kernel(_messages)(link_ends, root, _mask(ways), graph, counts):
         raise ScenarioError("links", len(links), "a connected network", "some nodes cannot be reached")
-    return _columns(ways, found)
+    return _columns(ways, counts)
 
 
 @cache
@@ -125,6 +125,7 @@ def _mask(ways: Sequence[str]) -> int:
 
 def _columns(ways: Sequence[str], found: Any) -> Columns:
     """Convert the result array into lists by column name, keeping only the columns of the requested methods."""
+    # A PSVR method also has a column of hops: "psvr_non_tree" has "hops_non_tree".
     asked = {*ways, *(f"hops_{way.removeprefix('psvr_')}" for way in ways), "duplicates", "missed"}
     return {name: column.tolist() for name, column in zip(COLUMNS, found.T, strict=True) if name in asked}
 
@@ -143,6 +144,7 @@ def _gains(p: float, bases: Any, works: Any, mask: int, graph: Graph, links: Any
     g: Any = by_reference(graph)
     for row in range(len(bases)):
         connected = False
+        # Each attempt draws from a random stream of its own, whose counter `g.drawn` starts at zero.
         for k in range(ATTEMPTS):
             g.drawn[0] = NO_BITS
             links[row] = draw.gnp(g, p, Draw(mix(bases[row] + np.uint64(k) * np.uint64(GOLD)), g.drawn))
@@ -178,6 +180,7 @@ def _publications(g: Any, root: int, mask: int, found: Any) -> None:
     depth = structure.search(g, root, g.level)
     length = structure.ring(g, root, depth)
     find_next(g.owner, 0, length, g.subscribed, 0, g.next)
+    # `mask` has a bit for each requested delivery method. Only the shortcuts that these methods use are computed.
     if mask & (1 << ALL_LINKS | 1 << RINGPS):
         structure.shortcuts(g, length, g.jumps, False)
     if mask & 1 << NON_TREE:
@@ -203,9 +206,9 @@ def _publish(g: Any, length: int, publisher: int, rows: Any, row: Any, way: int)
     `length` is the length of the ring, `rows` has the ring positions to which each node can send, and `way` is the column
     of this variant of PSVR.
     """
-    sent, again = routing.psvr(g, length, publisher, rows)
+    sent, duplicates = routing.psvr(g, length, publisher, rows)
     row[way] += sent
-    row[DUPLICATES] += again
+    row[DUPLICATES] += duplicates
     for i in range(len(g.subscribers)):
         v = g.subscribers[i]
         if g.hops[v] != NONE:
