@@ -72,30 +72,32 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
 
     A plug-in for an earlier version declares its own state, and lacks what these functions have started to use since.
     """
-    spec, used = _with_variables(spec), _functions(spec.rules)
-    read = {name for f in used if is_built_in(f) for name in names(f.__code__)}
+    spec, functions = _with_variables(spec), _functions(spec.rules)
+    names_used = {name for f in functions if is_built_in(f) for name in names(f.__code__)}
     layers, declared = [], {p.name for p in spec.all_params()}
     for layer in spec.layers:
         hints = _hints(layer.state)
         # Add the bookkeeping fields of this layer's tables, if a built-in function reads them.
         kinds = {name: kind for table, x in STATISTICS.items() if table in hints for name, kind in x.items()}
-        added = tuple(
-            (k, Annotated[Table[int], "1", x] if x.needs else Annotated[Column[int], x])
-            for k, x in kinds.items()
-            if k in read and k not in hints
+        # A field that exists only under a condition (`needs`) must have an axis, so it becomes a table of length 1.
+        added_fields = tuple(
+            (field_name, Annotated[Table[int], "1", x] if x.needs else Annotated[Column[int], x])
+            for field_name, x in kinds.items()
+            if field_name in names_used and field_name not in hints
         )
-        if layer.key == NEIGHBOURHOOD.key and "heard_group" in read:
+        # The built-in neighbourhood rules also need the fields for nodes with more neighbours than they may use.
+        if layer.key == NEIGHBOURHOOD.key and "heard_group" in names_used:
             missing = (f.name for f in fields_of(Hood) if f.kind.needs == CROWDED and f.name not in hints)
-            added += tuple((name, _hints(Hood)[name]) for name in missing)
+            added_fields += tuple((name, _hints(Hood)[name]) for name in missing)
         # A parameter is needed if it is the size of a table. Those that functions read go to the top layer.
         needed = {axis for f in fields_of(layer.state) for axis in f.axes} | (
-            read if layer is spec.layers[-1] else set()
+            names_used if layer is spec.layers[-1] else set()
         )
         params = tuple(p for p in LIMITS if p.name in needed - declared)
         declared |= {p.name for p in params}
-        state = _extended(layer.state, _home(layer, used), added) if added else layer.state
+        state = _extended(layer.state, _home(layer, functions), added_fields) if added_fields else layer.state
         layers.append(
-            replace(layer, state=state, params=(*layer.params, *params)) if added or params else layer
+            replace(layer, state=state, params=(*layer.params, *params)) if added_fields or params else layer
         )
     return replace(spec, layers=tuple(layers))
 
@@ -105,63 +107,69 @@ def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
 
     `ADDED` lists them for each built-in module. A DeprecationWarning names whatever the plug-in had not declared.
     """
-    used, timed = _functions(spec.rules), _functions(timer for x in spec.layers for timer in x.every)
-    own_names = {name for f in used if not is_built_in(f) for name in names(f.__code__)}
-    for module, (model, added) in ADDED.items():
-        read = {name for f in used if f.__module__ == module.__name__ for name in names_read(f)}
-        layer = next((x for x in spec.layers if x.key == model.key), None)
-        if layer is None or read.isdisjoint(added):
+    functions, timer_functions = (
+        _functions(spec.rules),
+        _functions(timer for x in spec.layers for timer in x.every),
+    )
+    own_names = {name for f in functions if not is_built_in(f) for name in names(f.__code__)}
+    for module, (built_in_layer, gained_names) in ADDED.items():
+        names_used = {name for f in functions if f.__module__ == module.__name__ for name in names_read(f)}
+        layer = next((x for x in spec.layers if x.key == built_in_layer.key), None)
+        if layer is None or names_used.isdisjoint(gained_names):
             continue
         # A counter that neither the plug-in nor an imported timer resets must never reach its limit.
-        is_reset = own_names.union(*(names_read(timer) for timer in model.every if timer in timed))
-        needed, hints = [name for name in added if name in read], _hints(model.state)
+        maybe_reset = own_names.union(
+            *(names_read(timer) for timer in built_in_layer.every if timer in timer_functions)
+        )
+        needed, hints = [name for name in gained_names if name in names_used], _hints(built_in_layer.state)
+        # Add the needed fields that the layer lacks, and redeclare such counters as unlimited.
         fields = {
             name: UNLIMITED if is_unlimited else hints[name]
             for name in needed
-            if (is_unlimited := name in COUNTERS and name not in is_reset)
+            if (is_unlimited := name in COUNTERS and name not in maybe_reset)
             or (name in hints and name not in _hints(layer.state))
         }
         declared = {p.name for p in spec.all_params()}
-        params = tuple(p for p in model.params if p.name in needed and p.name not in declared)
+        params = tuple(p for p in built_in_layer.params if p.name in needed and p.name not in declared)
         if fields or params:
             missing = ", ".join([*fields, *(p.name for p in params)])
             deprecated(
                 f"Importing functions of {module.__name__} without {missing}", "them as that module does"
             )
-            home = _home(layer, used)
+            home = _home(layer, functions)
             state = _extended(layer.state, home, tuple(fields.items())) if fields else layer.state
-            new = replace(layer, state=state, params=(*layer.params, *params))
-            spec = replace(spec, layers=tuple(new if x is layer else x for x in spec.layers))
+            extended_layer = replace(layer, state=state, params=(*layer.params, *params))
+            spec = replace(spec, layers=tuple(extended_layer if x is layer else x for x in spec.layers))
     return spec
 
 
 def _home(layer: Layer, used: set[FunctionType]) -> str:
     """Return the module for an extended state class. Only classes in the plug-in's own modules are sent to workers."""
-    own = sorted({thing.__module__ for thing in used if not is_built_in(thing)})
+    plugin_modules = sorted({thing.__module__ for thing in used if not is_built_in(thing)})
     home = layer.state.__module__
-    return own[0] if own and home.startswith("engine.") else home
+    return plugin_modules[0] if plugin_modules and home.startswith("engine.") else home
 
 
 def _functions(rules: Iterable[Any]) -> set[FunctionType]:
     """Return the rules and all functions that they call, also through a module attribute or a closure."""
-    found: set[FunctionType] = set()
-    ahead = list(rules)
-    while ahead:
-        new = set(reachable(f.func if isinstance(f, partial) else f for f in ahead)) - found
-        found |= new
-        ahead = [thing for f in new if not is_built_in(f) for thing in _held_by(f)]
-    return found
+    functions: set[FunctionType] = set()
+    unvisited = list(rules)
+    while unvisited:
+        discovered = set(reachable(f.func if isinstance(f, partial) else f for f in unvisited)) - functions
+        functions |= discovered
+        unvisited = [thing for f in discovered if not is_built_in(f) for thing in _held_by(f)]
+    return functions
 
 
 def _held_by(f: FunctionType) -> Iterator[object]:
     """Yield the values that a function may use: its globals, defaults, closure, and attributes of modules among these."""
-    read = names(f.__code__)
-    held = [*(f.__globals__.get(name) for name in read), *(f.__defaults__ or ())]
+    names_used = names(f.__code__)
+    values = [*(f.__globals__.get(name) for name in names_used), *(f.__defaults__ or ())]
     for cell in f.__closure__ or ():
         with suppress(ValueError):  # the variable has no value yet
-            held.append(cell.cell_contents)
-    for thing in held:
-        yield from map(vars(thing).get, read) if isinstance(thing, ModuleType) else (thing,)
+            values.append(cell.cell_contents)
+    for thing in values:
+        yield from map(vars(thing).get, names_used) if isinstance(thing, ModuleType) else (thing,)
 
 
 def _hints(state: type) -> dict[str, Any]:
@@ -172,12 +180,14 @@ def _hints(state: type) -> dict[str, Any]:
 @cache
 def _extended(state: type, module: str, fields: tuple[tuple[str, Any], ...]) -> type:
     """Return the state class with further fields. They come last, so corruption draws the same values for the others."""
+    # The name lists the added fields, so that different extensions of one class get different names.
     name = "_".join([state.__name__, *(field + "_unlimited" * (hint is UNLIMITED) for field, hint in fields)])
     make: Any = NamedTuple
     extended: type = make(name, list((_hints(state) | dict(fields)).items()))
     extended.__module__, extended.__doc__ = module, state.__doc__
     defaults = getattr(state, "_field_defaults", {})
     extended._field_defaults = {key: defaults[key] for key in defaults.keys() - dict(fields).keys()}  # type: ignore[attr-defined]
+    # Keep the public methods of the original class.
     for key, method in vars(state).items():
         if isinstance(method, FunctionType) and not key.startswith("_"):
             setattr(extended, key, method)

@@ -44,10 +44,16 @@ LISTENERS: list[Callable[[PluginError], None]] = []
 
 def while_loading(error: BaseException, path: str, text: str = "") -> PluginError:
     """Return the PluginError for an exception that was raised while loading the file `path`, which has this text."""
-    at = _innermost(error, {path})
-    line = error.lineno if isinstance(error, SyntaxError) and error.filename == path else at and at.tb_lineno
+    innermost_call = _innermost(error, {path})
+    # A syntax error in the file carries its own line. Any other error takes the line from its traceback.
+    line = (
+        error.lineno
+        if isinstance(error, SyntaxError) and error.filename == path
+        else innermost_call and innermost_call.tb_lineno
+    )
+    # The file did not load, so its text must show whether it declares layers or defines the protocol as a class.
     is_declared = re.search(r"ProtocolSpec|psvr_with|Layer\(", text) or not re.search(r"\bself\b", text)
-    return _explained(error, (PurePath(path).name, line or 1), at=at, is_class=not is_declared)
+    return _explained(error, (PurePath(path).name, line or 1), at=innermost_call, is_class=not is_declared)
 
 
 def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
@@ -60,8 +66,9 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
         return mistake
     if spec.objects is not None:
         return told(_explained(error, places.of(spec.origin), spec=spec))
-    named = re.findall(r"`(\w+)`", str(error))
-    rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
+    # The traceback has no line of the plug-in, so look for a rule whose name the message quotes in backticks.
+    quoted_names = re.findall(r"`(\w+)`", str(error))
+    rule = next((f for f in own_functions(spec) if f.__name__ in quoted_names), None)
     remedy = "Change that rule, or a function that it calls. Unless the index is negative, such as NONE,"
     remedy += " the interpreted engine names the line"
     return told(_explained(error, places.of(spec.origin, rule), remedy if rule else "", spec=spec))
@@ -70,13 +77,15 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
 def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
     """Return the PluginError for an exception from the code or a timer of one of these plug-ins, or else None."""
     plugins = [spec for spec in specs if spec.origin]
-    paths = {f.__code__.co_filename: spec for spec in plugins for f in own_functions(spec)}
-    if (at := _innermost(error, paths)) is None:
+    spec_by_path = {f.__code__.co_filename: spec for spec in plugins for f in own_functions(spec)}
+    if (call := _innermost(error, spec_by_path)) is None:
         return _in_timer(error, plugins)
-    path = at.tb_frame.f_code.co_filename
-    if isinstance(error, RecursionError) and paths[path].objects is not None:
-        at = _most_repeated(error, path)
-    return told(_explained(error, (PurePath(path).name, at.tb_lineno or 1), at=at, spec=paths[path]))
+    path = call.tb_frame.f_code.co_filename
+    if isinstance(error, RecursionError) and spec_by_path[path].objects is not None:
+        call = _most_repeated(error, path)
+    return told(
+        _explained(error, (PurePath(path).name, call.tb_lineno or 1), at=call, spec=spec_by_path[path])
+    )
 
 
 def _in_timer(error: BaseException, specs: list[ProtocolSpec]) -> PluginError | None:
@@ -117,12 +126,12 @@ def _most_repeated(error: BaseException, path: str) -> TracebackType:
 
 def _calls(error: BaseException, paths: Collection[str]) -> list[TracebackType]:
     """Return the traceback entries in these files, from the outermost to the innermost."""
-    found, call = [], error.__traceback__
+    calls, call = [], error.__traceback__
     while call is not None:
         if call.tb_frame.f_code.co_filename in paths:
-            found.append(call)
+            calls.append(call)
         call = call.tb_next
-    return found
+    return calls
 
 
 def _explained(
@@ -142,20 +151,21 @@ def _explained(
         problem = str(error)
     else:
         lines = traceback.format_exception_only(error)
+        # Take the line "Type: message". Indented lines only quote the source of a SyntaxError.
         problem = about_net(next(line for line in lines if not line.startswith(" ")).strip())
         if isinstance(error, ImportError) and error.path:
             problem = problem.removesuffix(f" ({error.path})")
-    usual = next(text for kind, text in REMEDIES if isinstance(error, kind))
+    default_remedy = next(text for kind, text in REMEDIES if isinstance(error, kind))
     remedy = remedy or getattr(error, "remedy", "")
     if is_class or (spec is not None and spec.objects is not None):
-        words = class_words.in_class_words(error, at, spec.objects if spec else None)
-        remedy = words.remedy or remedy or class_words.usual_remedy(error) or usual
+        explanation = class_words.in_class_words(error, at, spec.objects if spec else None)
+        remedy = explanation.remedy or remedy or class_words.usual_remedy(error) or default_remedy
     else:
-        words = in_plain_words(error, at, spec)
-        remedy = remedy or words.remedy or usual
+        explanation = in_plain_words(error, at, spec)
+        remedy = remedy or explanation.remedy or default_remedy
     if spec is not None and spec.origin is not None and spec.origin.in_editor:
         remedy = for_editor(remedy)
     where = f" (at node {name})" if (name := acting_node(error.__traceback__)) else ""
     return PluginError(
-        *place, problem.removesuffix(".") + where, remedy, words.problem and words.problem + where
+        *place, problem.removesuffix(".") + where, remedy, explanation.problem and explanation.problem + where
     )

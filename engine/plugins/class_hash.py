@@ -42,8 +42,10 @@ class _Description:
         """Return whether this class, function or module is the protocol author's, and not Ringcast's or a library's."""
         module = thing.__name__ if isinstance(thing, ModuleType) else getattr(thing, "__module__", None)
         file = getattr(sys.modules.get(str(module)), "__file__", None) or ""
-        named = type("Named", (), {"__module__": module})
-        return module in self._modules or (self._is_foreign(named) and "-packages" not in file)
+        # `_is_foreign` reads only `__module__`, which a module lacks, so it is given a stand-in class.
+        stand_in = type("Named", (), {"__module__": module})
+        # Installed libraries are in the folders site-packages or dist-packages.
+        return module in self._modules or (self._is_foreign(stand_in) and "-packages" not in file)
 
     def of(self, value: Any) -> Iterator[str]:
         """Yield the lines that describe any value. An object that was already described is referred to by its number."""
@@ -72,13 +74,17 @@ class _Description:
         elif isinstance(value, FunctionType) and self._is_own(value):
             yield from self._function(value)
         elif self._is_own(type(value)) or is_dataclass(value):
-            named = [x.name for x in fields(value)] if is_dataclass(value) else getattr(value, "__dict__", ())
-            named = ["name", "value"] if isinstance(value, Enum) else named
-            yield from self.of((type(value), {name: getattr(value, name, None) for name in named}))
+            attribute_names = (
+                [x.name for x in fields(value)] if is_dataclass(value) else getattr(value, "__dict__", ())
+            )
+            attribute_names = ["name", "value"] if isinstance(value, Enum) else attribute_names
+            yield from self.of((type(value), {name: getattr(value, name, None) for name in attribute_names}))
+        # A wrapper, such as a property, a bound method or a `partial`, is described by what it wraps.
         elif parts := [getattr(value, name) for name in _WRAPPED if hasattr(value, name)]:
             yield from self.of(parts)
         else:
             shown = value.tolist() if hasattr(value, "tolist") else value  # numpy shortens a long array
+            # Memory addresses differ between processes, so they are removed.
             yield re.sub(r" at 0x\w+", "", repr(shown))
 
     def _class(self, cls: type) -> Iterator[str]:
@@ -95,10 +101,15 @@ class _Description:
             code = getattr(
                 inspect.unwrap(member) if isinstance(member, FunctionType) else member, "__code__", None
             )
-            is_written = code is not None and not re.search("__create_fn__|__annotate__", code.co_qualname)
+            # Python generates the methods of a dataclass and the function `__annotate__`; the author did not write them.
+            is_authors_function = code is not None and not re.search(
+                "__create_fn__|__annotate__", code.co_qualname
+            )
             # Python keeps its own notes under such names, and some of them change while a class is used.
-            is_note = name == "_abc_impl" or name[0] == name[-1] == "_" or inspect.ismemberdescriptor(member)
-            if is_written or not is_note:
+            is_internal = (
+                name == "_abc_impl" or name[0] == name[-1] == "_" or inspect.ismemberdescriptor(member)
+            )
+            if is_authors_function or not is_internal:
                 yield from self.of((name, member))
 
     def _hints(self, cls: type) -> dict[str, Any]:

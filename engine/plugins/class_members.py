@@ -89,18 +89,24 @@ def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mist
             f"{name} cannot wait with yield or await",
             "End the method, and continue with self.after(seconds, …)",
         )
-    steps = (step for code in nested_codes(method.__code__) for step in dis.get_instructions(code))
-    if any(step.opname == "LOAD_GLOBAL" and step.argval == "self" for step in steps):
-        given = ", ".join(["self", *(p.name for p in parameters)])
-        yield name, f"{name} lacks the argument self", f"Write def {name}({_ARGUMENTS.get(name, given)})"
+    # A method that reads `self` as a global variable has no such parameter.
+    instructions = (step for code in nested_codes(method.__code__) for step in dis.get_instructions(code))
+    if any(step.opname == "LOAD_GLOBAL" and step.argval == "self" for step in instructions):
+        parameter_list = ", ".join(["self", *(p.name for p in parameters)])
+        yield (
+            name,
+            f"{name} lacks the argument self",
+            f"Write def {name}({_ARGUMENTS.get(name, parameter_list)})",
+        )
     if is_message(method):
+        # The parameter after `self` must be the sender, so it cannot be a publication.
         second = parameters[1] if len(parameters) > 1 else None
         if second is None or "Publication" in str(second.annotation):
-            given = "".join(f", {p.name}" for p in parameters[1:])
+            parameter_list = "".join(f", {p.name}" for p in parameters[1:])
             yield (
                 name,
                 f"the message {name} has no argument for its sender",
-                f"Write def {name}(self, sender{given})",
+                f"Write def {name}(self, sender{parameter_list})",
             )
         if any(p.kind not in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD) for p in parameters):
             yield (
@@ -113,16 +119,16 @@ def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mist
             yield name, f"{name} has the wrong arguments", f"Write def {name}({_ARGUMENTS[name]})"
     elif not name.startswith("_"):
         # A method such as `on_start` is a misspelt hook if it fits an undefined hook, and nothing calls it.
-        spelt = re.sub(r"^(on|handle)_?", "", name.lower())
-        meant = get_close_matches(_HOOK_MEANT.get(spelt, spelt), HOOKS, 1, 0.85)
+        bare_name = re.sub(r"^(on|handle)_?", "", name.lower())
+        similar_hooks = get_close_matches(_HOOK_MEANT.get(bare_name, bare_name), HOOKS, 1, 0.85)
         if (
-            meant
-            and _fits(method, meant[0])
+            similar_hooks
+            and _fits(method, similar_hooks[0])
             and not any(isinstance(x, ast.Return) and x.value for x in ast.walk(statements_of(method)))
-            and getattr(cls, meant[0], None) is getattr(Protocol, meant[0], None)
+            and getattr(cls, similar_hooks[0], None) is getattr(Protocol, similar_hooks[0], None)
             and not OwnCode(cls).reads(name)
         ):
-            yield name, f"{name} is never called", f"The name of that hook is {meant[0]}"
+            yield name, f"{name} is never called", f"The name of that hook is {similar_hooks[0]}"
 
 
 def _fits(method: FunctionType, hook: str) -> bool:

@@ -25,6 +25,7 @@ def statements_of(function: FunctionType) -> ast.Module:
     try:
         lines, first = inspect.getsourcelines(function.__code__)
         is_indented = lines[0][0].isspace()  # `dedent` fails if a long string in a method is not indented
+        # An indented function is parsed as the body of an `if`, whose extra line is subtracted below.
         tree = ast.parse("if 1:\n" * is_indented + "".join(lines))
     except (OSError, SyntaxError, IndexError):  # typed at a prompt, or a lambda within a longer statement
         return ast.Module([], [])
@@ -43,8 +44,8 @@ def check_statements(cls: type) -> None:
     """Raise PluginError for the first line in a method that cannot be meant as written, such as a call without `()`."""
     methods = [x for base in cls.__mro__ if base not in Protocol.__mro__ for x in vars(base).values()]
     nodes = _nodes(x for x in methods if isinstance(x, FunctionType))
-    found = ((*place, *mistake) for place, x in nodes if (mistake := _mistake(x, cls)))
-    if first := min(found, default=None):
+    mistakes = ((*place, *mistake) for place, x in nodes if (mistake := _mistake(x, cls)))
+    if first := min(mistakes, default=None):
         raise PluginError(*first)
 
 
@@ -82,13 +83,15 @@ def assigned_attributes(functions: Iterable[FunctionType]) -> set[str]:
 def place_of_timer(objects: NodeObjects, function: Any, arguments: int) -> Place | None:
     """Return the file and source line that most likely set a timer for this function with this many arguments."""
     name, code = getattr(function, "__name__", ""), getattr(function, "__code__", None)
-    fitting = [
+    # Prefer a call `after(seconds, function, …)` that names the function, with as many arguments after the first two.
+    candidates = [
         (len(x.args) - 2 != arguments, place)
         for place, x in _nodes(objects.functions)
         if _sets_timer(x) and getattr(x.args[1], "attr", getattr(x.args[1], "id", None)) == name
     ]
-    if fitting:
-        return min(fitting)[1]
+    if candidates:
+        return min(candidates)[1]
+    # Otherwise, use the function's own definition, or else the first line that sets any timer.
     if code is not None and any(code.co_filename == f.__code__.co_filename for f in objects.functions):
         return PurePath(code.co_filename).name, code.co_firstlineno
     return min((place for place, x in _nodes(objects.functions) if _sets_timer(x)), default=None)
@@ -112,6 +115,7 @@ def place_of_unsaved(objects: NodeObjects, attribute: str) -> Place | None:
                 pass
             case _:
                 continue
+        # False sorts first, so prefer a line with a generator or similar value, then a line with a call, then the earliest.
         is_computed = any(isinstance(value, ast.Call) for value in values)
         ranked.append((not any(map(_is_lazy, values)), not is_computed, place))
     return min(ranked)[-1] if ranked else None

@@ -108,12 +108,15 @@ def in_class_words(error: BaseException, at: TracebackType | None, objects: Node
 
 def _without_sender(error: ProtocolBug, objects: NodeObjects | None) -> Words:
     """Explain a send with too many arguments if the method seems to lack `sender`, as in `def flood(self, p)`."""
-    if objects is not None and (found := re.match(r"the message (\w+) cannot be sent: too many", str(error))):
-        _, *names = inspect.signature(getattr(objects.cls, found[1])).parameters
-        if not re.search("send|^_|^src|^source|^from|^peer|^neighbo", names[0]):
-            fixed = f"def {found[1]}(self, sender, {', '.join(names)})"
+    if objects is not None and (
+        send_error := re.match(r"the message (\w+) cannot be sent: too many", str(error))
+    ):
+        _, *parameters = inspect.signature(getattr(objects.cls, send_error[1])).parameters
+        # The parameter after `self` may well be the sender if its name suggests that.
+        if not re.search("send|^_|^src|^source|^from|^peer|^neighbo", parameters[0]):
+            corrected_header = f"def {send_error[1]}(self, sender, {', '.join(parameters)})"
             return Words(
-                remedy=f"The second argument of a message's method is always the sender. Write {fixed}"
+                remedy=f"The second argument of a message's method is always the sender. Write {corrected_header}"
             )
     return Words()
 
@@ -128,13 +131,13 @@ def _of_timer(error: BaseException) -> Words:
     ):
         return Words()
     function, count = timer._function, len(timer._arguments)
-    if lacking := _lacks_self(function):
-        return lacking
+    if missing_self := _lacks_self(function):
+        return missing_self
     name, names = function.__name__, list(inspect.signature(function).parameters)
-    shown = f"self.{name}" if isinstance(function, MethodType) else name.replace("<lambda>", "function")
-    example = (
-        f"self.{'after' if timer._period_s is None else 'every'}({', '.join(['seconds', shown, *names])})"
+    function_text = (
+        f"self.{name}" if isinstance(function, MethodType) else name.replace("<lambda>", "function")
     )
+    example = f"self.{'after' if timer._period_s is None else 'every'}({', '.join(['seconds', function_text, *names])})"
     problem = f"the timer calls {name}({', '.join(names)}) with {count} argument{'s' * (count != 1)}"
     return Words(problem, f"Pass the function and then each of its arguments: {example}")
 
@@ -151,22 +154,23 @@ def _lacks_self(function: Any) -> Words | None:
 
 
 def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects | None) -> Words:
-    """Explain an exception that a method has raised, according to its type."""
-    text, failed = str(error), failed_expression(at)
-    changed = at.tb_next and at.tb_next.tb_frame.f_code.co_name == "__setattr__" and at.tb_next.tb_frame
-    if changed and isinstance(changed.f_locals.get("self"), Publication):
+    """Explain an exception that a method has raised, by its type. `at` is the innermost call in the author's code."""
+    text, expression = str(error), failed_expression(at)
+    # An assignment to a field of a publication fails in its `__setattr__`, one frame below the author's line.
+    setattr_frame = at.tb_next and at.tb_next.tb_frame.f_code.co_name == "__setattr__" and at.tb_next.tb_frame
+    if setattr_frame and isinstance(setattr_frame.f_locals.get("self"), Publication):
         return Words("a publication cannot be changed", _MORE_DATA)
     match error:
         case NameError():
             return _name(error, at, objects)
         case AttributeError() if error.name:
-            owner = ast.unparse(failed.value) if isinstance(failed, ast.Attribute) else "this value"
+            owner = ast.unparse(expression.value) if isinstance(expression, ast.Attribute) else "this value"
             return _attribute(owner, error.obj, error.name, objects)
         case KeyError():
             return Words(
                 f"there is no entry {text}", "Test first with `if key in …`, or use get(key) or discard(key)"
             )
-        case IndexError() if isinstance(failed, ast.Subscript):
+        case IndexError() if isinstance(expression, ast.Subscript):
             return in_plain_words(error, at)
         case RuntimeError() if "during iteration" in text:
             return Words(
@@ -177,7 +181,7 @@ def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects |
             remedy += "later, pass it without parentheses: self.after(1.0, self.tick)"
             return Words("this call repeats itself, and never returns", remedy)
         case TypeError():
-            return (isinstance(failed, ast.Call) and _call(text, failed, at)) or _type(text)
+            return (isinstance(expression, ast.Call) and _call(text, expression, at)) or _type(text)
     return Words()
 
 
@@ -211,19 +215,23 @@ def _name(error: NameError, at: TracebackType, objects: NodeObjects | None) -> W
 
 
 def _attribute(owner: str, value: Any, name: str, objects: NodeObjects | None) -> Words:
-    """Explain that `value`, which the source calls `owner`, has no attribute `name`."""
-    problem, known = f"{owner} has no {name}", public(dir(value))
-    guess = nearest(name, known, cutoff=0.75)
+    """Explain that `value`, which the source calls `owner`, has no attribute `name`. The remedy depends on its type."""
+    problem, attributes = f"{owner} has no {name}", public(dir(value))
+    guess = nearest(name, attributes, cutoff=0.75)
     match value:
         case Protocol() if objects is not None:
-            create = f"Create it in `start`, as self.{name} = …"
+            create_advice = f"Create it in `start`, as self.{name} = …"
             if name in assigned_attributes(objects.functions):
-                return Words(f"{owner}.{name} has no value yet", f"{create}, before any line that uses it")
+                return Words(
+                    f"{owner}.{name} has no value yet", f"{create_advice}, before any line that uses it"
+                )
             return Words(
                 problem,
                 _EXPECTED.get(
                     name,
-                    f"Write self.{guess}, if you mean that. Otherwise c{create[1:]}" if guess else create,
+                    f"Write self.{guess}, if you mean that. Otherwise c{create_advice[1:]}"
+                    if guess
+                    else create_advice,
                 ),
             )
         case Publication():
@@ -246,12 +254,15 @@ def _attribute(owner: str, value: Any, name: str, objects: NodeObjects | None) -
             return Words(problem, "{} is an empty dictionary. Create an empty set with set()")
         case set() | list():
             guess = {"append": "add", "add": "append", "push": "append"}.get(name, guess)
-    hint = f"Write {guess}, if you mean that. " if guess in known else ""
-    return Words(problem, f"{hint}It has the type {type(value).__name__}, with {listed(known, 12)}")
+    hint = f"Write {guess}, if you mean that. " if guess in attributes else ""
+    return Words(problem, f"{hint}It has the type {type(value).__name__}, with {listed(attributes, 12)}")
 
 
 def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
-    """Explain a TypeError from calling a non-function, or a method with wrong arguments; None for other errors."""
+    """Explain a TypeError from calling a non-function, or a method with wrong arguments; None for other errors.
+
+    `text` is the error's message, `call` is the failing call, and `at` is its traceback entry.
+    """
     written, called = ast.unparse(call.func), value_again(call.func, at.tb_frame)
     if text.endswith("is not callable") and called is not None and not isinstance(called, Recipients):
         name = written.removeprefix("self.")
@@ -264,19 +275,25 @@ def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
             f"{written} is not a function",
             _EXPECTED["random"] if name == "random" else "Leave out the parentheses",
         )
-    wrong = WRONG_CALL.match(text)
-    if not wrong or not isinstance(called, MethodType) or not wrong[1].endswith(called.__name__):
+    argument_error = WRONG_CALL.match(text)
+    # The error must be about the method that this line calls, and not about a call within that method.
+    if (
+        not argument_error
+        or not isinstance(called, MethodType)
+        or not argument_error[1].endswith(called.__name__)
+    ):
         return None
-    if lacking := _lacks_self(called):
-        return lacking
-    names = [
+    if missing_self := _lacks_self(called):
+        return missing_self
+    parameters = [
         "*" * (p.kind is p.VAR_POSITIONAL) + p.name for p in inspect.signature(called).parameters.values()
     ]
-    remedy = f"Write {written}({', '.join(names)})"
+    remedy = f"Write {written}({', '.join(parameters)})"
     if hasattr(called, "is_message"):
-        sent = ", ".join(names[1:])
+        # A message's method takes the sender first, which the author does not pass when sending.
+        sent = ", ".join(parameters[1:])
         remedy = f"To send it, write self.all.{called.__name__}({sent}) or self.to(node).{called.__name__}({sent}). "
         remedy += (
-            f"To handle it at this node, pass a sender too: {written}({', '.join(['None', *names[1:]])})"
+            f"To handle it at this node, pass a sender too: {written}({', '.join(['None', *parameters[1:]])})"
         )
     return Words(f"{written} is given the wrong arguments", _SEND if written == "self.to" else remedy)

@@ -67,6 +67,7 @@ def is_only_a_base(cls: type[Protocol], others: Iterable[type]) -> bool:
 
 def name_of(cls: type) -> str:
     """The name of the protocol: `MyFlood` gives my-flood, and `MyMPL` gives my-mpl."""
+    # A hyphen replaces underscores, and goes before each capital that begins a word.
     words = re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|_+", "-", cls.__name__)
     name: str = vars(cls).get("name", words.strip("-").lower())
     return name
@@ -93,6 +94,7 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
     name, title = name_of(cls), vars(cls).get("title", cls.__name__)
     objects = _Objects(cls, signatures, code, parameters)
     layers = layers_of(name, title, objects, signatures, code)
+    # A second layer is the neighbourhood layer, whose own message would clash with a message named `hello`.
     if len(layers) > 1 and is_message(own.get("hello")):
         problem = "the neighbourhood layer behind self.neighbours already has a message HELLO"
         raise PluginError(*place_of(cls, "hello"), problem, "Rename this message, for example to beacon")
@@ -167,19 +169,20 @@ def place_of(cls: type, attribute: str = "") -> tuple[str, int]:
 
 def source_place(cls: type, attribute: str = "") -> tuple[str, int]:
     """Return the full path and source line of the first assignment to `attribute` in a class, or else of the class."""
+    # The class's first method shows its file, and tells it apart from other classes of the same name in that file.
     codes = [x.__code__ for x in vars(cls).values() if isinstance(x, FunctionType)]
     module = inspect.getmodule(cls)
     path = codes[0].co_filename if codes else getattr(module, "__file__", None)
     if path is None:
         return places.of_caller()
-    first = codes[0].co_firstlineno if codes else 1
+    first_line = codes[0].co_firstlineno if codes else 1
     try:
         tree = ast.parse("".join(linecache.getlines(path)))
     except SyntaxError:  # a notebook's cell may hold more than Python
-        return path, first
-    named = [x for x in ast.walk(tree) if isinstance(x, ast.ClassDef) and x.name == cls.__name__]
-    for definition in [x for x in named if x.lineno <= first <= (x.end_lineno or 0)] or named:
-        stored = (x for x in ast.walk(definition) if isinstance(getattr(x, "ctx", None), ast.Store))
-        lines = [x.lineno for x in stored if getattr(x, "id", getattr(x, "attr", None)) == attribute]  # type: ignore[attr-defined]
+        return path, first_line
+    namesakes = [x for x in ast.walk(tree) if isinstance(x, ast.ClassDef) and x.name == cls.__name__]
+    for definition in [x for x in namesakes if x.lineno <= first_line <= (x.end_lineno or 0)] or namesakes:
+        targets = (x for x in ast.walk(definition) if isinstance(getattr(x, "ctx", None), ast.Store))
+        lines = [x.lineno for x in targets if getattr(x, "id", getattr(x, "attr", None)) == attribute]  # type: ignore[attr-defined]
         return path, min(lines, default=definition.lineno)
-    return path, first
+    return path, first_line

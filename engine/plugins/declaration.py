@@ -43,6 +43,7 @@ def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
         remedy = f"Compare its arguments and their types with docs/{guide}.md"
         mistake = Mistake(f"the declaration cannot be read: {error}", remedy)
     if mistake is not None and spec.objects is not None:
+        # For a protocol that is written as a class, point at the class attribute from which the faulty part came.
         attribute = "promises" if mistake.field else "name" if mistake.at == spec.name else str(mistake.at)
         raise PluginError(*classes.place_of(spec.objects.cls, attribute), mistake.problem, mistake.remedy)
     if mistake is not None:
@@ -61,12 +62,13 @@ def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
         yield Mistake(
             "`promises` is not a Promises", "Write promises=Promises({Promise.BURST: 'the reason'})"
         )
-    lists: list[tuple[str, Any, type, Any]] = [
+    # Each item is (argument name, its value, required type of its items, name of its layer or None).
+    tuple_arguments: list[tuple[str, Any, type, Any]] = [
         ("params", spec.params, Param, None),
         ("requests", spec.requests, Message, None),
     ]
     for layer in spec.layers:
-        lists += [
+        tuple_arguments += [
             ("params", layer.params, Param, layer.name),
             ("messages", layer.messages, Message, layer.name),
         ]
@@ -74,10 +76,10 @@ def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
             if not isinstance(getattr(layer, name), Mapping):
                 remedy = 'Write on={MessageClass: rule} and every={rule: "name_of_its_period"}'
                 yield Mistake(f"`{name}` of layer {layer.name} is not a dictionary", remedy, layer.name)
-    for name, given, kind, at in lists:
-        if not (isinstance(given, tuple) and all(isinstance(x, kind) for x in given)):
+    for name, value, kind, layer_name in tuple_arguments:
+        if not (isinstance(value, tuple) and all(isinstance(x, kind) for x in value)):
             remedy = f"Write {name}=({kind.__name__}(…),), with a comma even after a single item"
-            yield Mistake(f"`{name}` is not a tuple of {kind.__name__}", remedy, at)
+            yield Mistake(f"`{name}` is not a tuple of {kind.__name__}", remedy, layer_name)
 
 
 def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
@@ -86,30 +88,30 @@ def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
     def mistake(field: str, expected: str, remedy: str) -> Mistake:
         return Mistake(f"`{field}` of the promises is not {expected}", remedy, field=field)
 
-    given: Any = spec.promised
+    promises: Any = spec.promised
     remedy = 'Import Assumption from ringcast.declare, and write assumptions={Assumption.FIFO: "the reason"}'
-    if not isinstance(given.assumptions, Mapping):
+    if not isinstance(promises.assumptions, Mapping):
         yield mistake("assumptions", "a dictionary", remedy)
-    for assumption, reason in given.assumptions.items():
+    for assumption, reason in promises.assumptions.items():
         if assumption not in list(Assumption):
             yield Mistake(f"{assumption!r} is not an assumption", remedy, field="assumptions")
         if not (isinstance(reason, str) and reason.strip()):
             yield Mistake(f"the assumption {assumption} has no reason", remedy, field="assumptions")
-    if given.subscribe_s is not None and not _is_amount(given.subscribe_s, Real):
+    if promises.subscribe_s is not None and not _is_amount(promises.subscribe_s, Real):
         remedy = (
             "Give the seconds until a new subscription is served, such as subscribe_s=2.0, or leave it out"
         )
         yield mistake("subscribe_s", "a number of seconds from 0 on", remedy)
-    if not _is_amount(given.stores, Integral):
+    if not _is_amount(promises.stores, Integral):
         remedy = (
             "Give the number of publications that are kept for a disconnected subscriber, such as stores=16"
         )
         yield mistake("stores", "a whole number from 0 on", remedy)
-    if not isinstance(given.reconstructed, tuple):
+    if not isinstance(promises.reconstructed, tuple):
         remedy = "Write reconstructed=(Promise.CHURN,), with a comma even after a single item"
         yield mistake("reconstructed", "a tuple", remedy)
-    for promise in given.reconstructed:
-        if promise not in list(given.weaknesses):
+    for promise in promises.reconstructed:
+        if promise not in list(promises.weaknesses):
             problem = f"`reconstructed` lists {str(promise)!r}, which is not one of the weaknesses"
             remedy = "List only promises that are keys of the first argument of Promises(…)"
             yield Mistake(problem, remedy, field="reconstructed")
@@ -126,15 +128,16 @@ def _names(spec: ProtocolSpec) -> Iterator[Mistake]:
     for name in (*keys, *params):
         if not name.isidentifier() or iskeyword(name) or name.startswith("_"):
             yield Mistake(f"{name!r} is not a valid Python name", "Use letters, digits and _", name)
-    names = [layer.name for layer in spec.layers]
-    for what, all_names in (
+    layer_names = [layer.name for layer in spec.layers]
+    # The state reserves the keys "env", "par" and "content".
+    for category, all_names in (
         ("key", ["env", "par", "content", *keys]),
-        ("layer", names),
+        ("layer", layer_names),
         ("parameter", params),
     ):
         for name, count in Counter(all_names).items():
             if count > 1:
-                yield Mistake(f"the {what} {name!r} is taken", "Rename it, or declare it only once", name)
+                yield Mistake(f"the {category} {name!r} is taken", "Rename it, or declare it only once", name)
 
 
 def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
@@ -162,42 +165,52 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 def _types(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
     """Yield errors in the state and message classes: their fields, axes, gates and shapes."""
-    sizes = [p.name for p in (*spec.all_params(), *LIMITS) if p.kind == "int"]
+    size_parameters = [p.name for p in (*spec.all_params(), *LIMITS) if p.kind == "int"]
     for layer in spec.layers:
-        for declared in (layer.state, *layer.on, *layer.back, *(m.type for m in layer.messages)):
+        for declared in (layer.state, *layer.on, *layer.back, *(message.type for message in layer.messages)):
             yield from _readable(declared, layer)
         hints = get_type_hints(layer.state)
-        for f in fields(layer.state):
-            for axis in f.axes:
-                if not (type(axis) is str and (axis.isdigit() or axis in (*AXES, SLOTS_AND_TRAILER, *sizes))):
+        for state_field in fields(layer.state):
+            for axis in state_field.axes:
+                if not (
+                    type(axis) is str
+                    and (axis.isdigit() or axis in (*AXES, SLOTS_AND_TRAILER, *size_parameters))
+                ):
                     remedy = f'Write in quotes {", ".join(AXES)}, a number such as "16", or an int parameter'
-                    yield Mistake(f"{axis!r} is not an axis", remedy, layer.state, f.name)
-            if _depth(hints[f.name]) != len(f.axes) + 1 or len(f.axes) > 2:
-                problem = f"the type of {f.name} does not fit its axes"
+                    yield Mistake(f"{axis!r} is not an axis", remedy, layer.state, state_field.name)
+            # A field has one level of lists for the nodes, and one for each of its at most two axes.
+            if _depth(hints[state_field.name]) != len(state_field.axes) + 1 or len(state_field.axes) > 2:
+                problem = f"the type of {state_field.name} does not fit its axes"
                 remedy = f"Write {CONTAINERS[0]} for one number per node, {CONTAINERS[1]} for a row, or {CONTAINERS[2]}"
-                yield Mistake(problem, remedy, layer.state, f.name)
+                yield Mistake(problem, remedy, layer.state, state_field.name)
         if layer.gate and layer.gate not in hints:
             yield Mistake(f"the gate {layer.gate!r} is not a field", "Name a flag of this layer", layer.gate)
-    for m in spec.messages:
-        if m.shape not in SHAPES:
-            yield Mistake(f"{m.shape!r} is not a message shape", f"Use {', '.join(SHAPES)}", m.shape)
-        hints = get_type_hints(m.type)
+    for message in spec.messages:
+        if message.shape not in SHAPES:
+            yield Mistake(
+                f"{message.shape!r} is not a message shape", f"Use {', '.join(SHAPES)}", message.shape
+            )
+        hints = get_type_hints(message.type)
         for name, hint in hints.items():
             if hint is not int and not (hint == Ints and name == list(hints)[-1] and "size" in hints):
                 remedy = "Declare it as int. Only the last field may be a list: Ints, after a field `size`"
-                yield Mistake(f"{m.type.__name__}.{name} is not a whole number", remedy, m.type, name)
+                yield Mistake(
+                    f"{message.type.__name__}.{name} is not a whole number", remedy, message.type, name
+                )
 
 
 def _metrics(spec: ProtocolSpec) -> Iterator[Mistake]:
     """Yield errors in the protocol's own metrics: a name that two layers use, and a title or unit that is not text."""
-    columns = Counter(metric.column(name) for name, metric in spec.own_metrics)
+    column_counts = Counter(metric.column(name) for name, metric in spec.own_metrics)
     for name, metric in spec.own_metrics:
-        at = name if spec.objects is None else "metrics"
-        if columns[metric.column(name)] > 1:
-            yield Mistake(f"two layers have the metric {metric.column(name)}", "Rename one of the fields", at)
+        location = name if spec.objects is None else "metrics"
+        if column_counts[metric.column(name)] > 1:
+            yield Mistake(
+                f"two layers have the metric {metric.column(name)}", "Rename one of the fields", location
+            )
         if metric.lo != 0 or not all(isinstance(text, str) for text in (metric.label, metric.unit)):
             remedy = f'Write {type(metric).__name__}("its title", unit="its unit")'
-            yield Mistake(f"the metric {name} has wrong arguments", remedy, at)
+            yield Mistake(f"the metric {name} has wrong arguments", remedy, location)
 
 
 def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
@@ -215,6 +228,8 @@ def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
     try:
         fields(declared)
     except (NameError, TypeError, ProtocolBug) as error:
+        # If the error's message begins with "Class.field", it names the faulty field. The caller reports only the first
+        # mistake, so the more specific remedies are yielded first.
         remedy, field = "Correct the annotation of that field", str(error).partition(" ")[0].partition(".")[2]
         if isinstance(error, ProtocolBug) and error.remedy:
             yield Mistake(str(error), error.remedy, declared, field)
@@ -250,7 +265,7 @@ def _depth(hint: Any) -> int:
 def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
     """Yield errors in the rules: wrong arguments, invalid periods, and messages without exactly one handler."""
     periods = [p.name for p in spec.all_params() if p.kind in ("int", "float") and p.lo > 0]
-    handled = Counter(m for layer in spec.layers for m in layer.on)
+    handler_counts = Counter(m for layer in spec.layers for m in layer.on)
     for layer in spec.layers:
         for rule in (*layer.on.values(), *layer.back.values()):
             yield from _takes(rule, "st, net, v, j, m", layer)
@@ -260,19 +275,20 @@ def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
                 remedy = 'Write every={rule: "tick_s"} and params=(Period("tick_s", 1.0),)'
                 yield Mistake(f"the period {period!r} is not a parameter above 0", remedy, layer.name)
         for message in layer.back:
-            if message not in handled:
+            if message not in handler_counts:
                 remedy = f"Add {message.__name__} to `on`"
                 yield Mistake(f"{message.__name__} comes back, but never arrives", remedy, message)
     for m in spec.messages:
         name = m.type.__name__
-        if handled[m.type] > 1:
+        if handler_counts[m.type] > 1:
             layers = " and ".join(repr(layer.name) for layer in spec.layers if m.type in layer.on)
-            problem = f"{name} has {handled[m.type]} rules, in the layers {layers}"
+            problem = f"{name} has {handler_counts[m.type]} rules, in the layers {layers}"
             remedy = f"Remove {name} from `on` in all but one of these layers"
             yield Mistake(problem, remedy, m.type)
-        elif not handled[m.type]:
+        elif not handler_counts[m.type]:
             problem = f"{name} has no rules"
             yield Mistake(problem, f"Give one layer a rule for it: on={{{name}: on_{name.lower()}}}", m.type)
+        # These two modules define the application's requests, which arrive only if the protocol lists them as requests.
         if m not in spec.requests and m.type.__module__ in (
             "engine.layers.application",
             "engine.layers.by_content",
@@ -288,7 +304,9 @@ def _takes(rule: Any, arguments: str, layer: Layer) -> Iterator[Mistake]:
         inspect.signature(rule).bind(*arguments.split(", "))
     except (TypeError, ValueError):
         name = getattr(rule, "__name__", repr(rule))
-        at = rule if hasattr(rule, "__code__") else layer.name
+        location = rule if hasattr(rule, "__code__") else layer.name
         yield Mistake(
-            f"{name} cannot be called as a rule", f"Give a function with the arguments ({arguments})", at
+            f"{name} cannot be called as a rule",
+            f"Give a function with the arguments ({arguments})",
+            location,
         )

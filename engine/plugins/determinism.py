@@ -63,24 +63,26 @@ def check_determinism(spec: ProtocolSpec) -> None:
     rules: list[Any] = [*spec.rules, *(objects.functions[::-1] if objects else ())]
     owners = _owners(objects.classes if objects else ())
     assigned = assigned_attributes(objects.functions if objects else ())
-    ahead: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(rules))
-    done: dict[tuple[Any, ...], Shared] = {}  # it keeps the values alive, so their ids stay theirs
-    while ahead:
-        f, given = ahead.popleft()
-        key = (f, *((name, id(value)) for name, value in given.items()))
-        if key in done or not is_foreign(f):
+    # Follow the calls from the rules. A function is checked once for each combination of shared values that it is passed.
+    queue: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(rules))
+    checked: dict[tuple[Any, ...], Shared] = {}  # it keeps the values alive, so their ids stay theirs
+    while queue:
+        f, shared_arguments = queue.popleft()
+        key = (f, *((name, id(value)) for name, value in shared_arguments.items()))
+        if key in checked or not is_foreign(f):
             continue
-        done[key] = given
+        checked[key] = shared_arguments
         tree = statements_of(f)
-        scope = Scope(f, tree, given, owners.get(f), assigned)
+        scope = Scope(f, tree, shared_arguments, owners.get(f), assigned)
         for line, problem, remedy in _faults(tree, f, scope, None if objects else layer_of(f.__code__, spec)):
             raise PluginError(PurePath(f.__code__.co_filename).name, line, problem, remedy)
-        ahead += scope.calls()
+        queue += scope.calls()
 
 
 def _owners(classes: Sequence[type]) -> dict[FunctionType, type]:
     """Map each method to the first of these classes that defines or inherits it."""
     members = ((x, cls) for cls in classes[::-1] for base in cls.__mro__ for x in vars(base).values())
+    # Unwrap class methods and static methods (`__func__`), and properties (`fget`).
     functions = ((getattr(x, "__func__", getattr(x, "fget", x)), cls) for x, cls in members)
     return {f: cls for f, cls in functions if isinstance(f, FunctionType)}
 
@@ -110,18 +112,21 @@ def _faults(
                 if x in style.modules
             )
         elif isinstance(node, ast.Name | ast.Attribute) and (remedy := _remedy(scope.value_of(node), style)):
-            waits = layer is None and (remedy == _WAITING or ast.unparse(node).endswith("sleep"))
-            problem = "does not work in simulated time" if waits else "differs from run to run"
-            yield node.lineno, f"{ast.unparse(node)} {problem}", _WAITING if waits else remedy
-        if (changed := _changed(node, scope, in_class=layer is None)) is not None:
-            name, remedy = ast.unparse(changed), style.state
-            if layer is not None and (container := container_named(type(scope.value_of(changed)).__name__)):
+            is_waiting = layer is None and (remedy == _WAITING or ast.unparse(node).endswith("sleep"))
+            problem = "does not work in simulated time" if is_waiting else "differs from run to run"
+            yield node.lineno, f"{ast.unparse(node)} {problem}", _WAITING if is_waiting else remedy
+        # Finally, report a modification of an object that all nodes share, such as a global list or a default argument.
+        if (shared_object := _changed(node, scope, in_class=layer is None)) is not None:
+            name, remedy = ast.unparse(shared_object), style.state
+            if layer is not None and (
+                container := container_named(type(scope.value_of(shared_object)).__name__)
+            ):
                 remedy = instead_of(container, layer.key, name, has_state=layer.state is not NoState)
             elif layer is None and name in f.__code__.co_varnames[: f.__code__.co_argcount]:
                 remedy = (
                     f"Change a copy. A default value exists only once, so make None the default. {remedy}"
                 )
-            yield changed.lineno, f"{name} {SHARED}", remedy
+            yield shared_object.lineno, f"{name} {SHARED}", remedy
 
 
 def _harmless(tree: ast.AST) -> set[ast.AST]:
@@ -138,11 +143,15 @@ def _remedy(value: Any, style: _Style) -> str:
     """Return the remedy if the value is a forbidden module or comes from such a module, and otherwise ""."""
     if isinstance(value, ModuleType):
         return style.modules.get(value.__name__, "")
-    homes = (getattr(value, "__module__", None), type(getattr(value, "__self__", None)).__module__)
-    found = (
-        text for name, text in style.modules.items() for home in homes if f"{home}.".startswith(f"{name}.")
+    # A function or class names its module. A bound method, such as `random.random`, comes from the module of its object.
+    source_modules = (getattr(value, "__module__", None), type(getattr(value, "__self__", None)).__module__)
+    remedies = (
+        text
+        for name, text in style.modules.items()
+        for module in source_modules
+        if f"{module}.".startswith(f"{name}.")
     )
-    return next(found, "")
+    return next(remedies, "")
 
 
 def _changed(node: ast.AST, scope: Scope, *, in_class: bool) -> ast.expr | None:
@@ -165,6 +174,7 @@ def _changed(node: ast.AST, scope: Scope, *, in_class: bool) -> ast.expr | None:
             target = owner
         case _:
             return None
+    # For `table[k].append(x)`, remove indices from the end until the expression is a known shared container.
     while isinstance(target, ast.Subscript) and not is_container(scope.value_of(target)):
         target = target.value
     return target if is_container(scope.value_of(target)) else None

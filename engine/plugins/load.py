@@ -92,6 +92,7 @@ def from_source(
     sys.modules[module.__name__] = module
     remember_source(path, text)
     try:
+        # Rewrite the source so that `print` shows nodes by name and, if requested, so that loops count their iterations.
         source = node_names.naming(ast.parse(text, path))
         vars(module)[node_names.NAMED] = node_names.name_in_print
         if stop_loops:
@@ -111,6 +112,7 @@ def from_source(
             raise
         raise blame.while_loading(error, path, text) from error
     if not specs:
+        # A class that was probably meant as a protocol gets a more specific error.
         for value in vars(module).values():
             if isinstance(value, type) and value.__module__ == module.__name__:
                 classes.refuse_lookalike(value)
@@ -141,18 +143,21 @@ def protocols_in(module: ModuleType, imported: Collection[ProtocolSpec]) -> dict
 
     A class counts if the module defines it, unless it lacks `publish` and only serves as a base. Raises PluginError.
     """
-    found: dict[str, ProtocolSpec] = {}
-    own = [
+    protocols: dict[str, ProtocolSpec] = {}
+    defined_classes = [
         x for x in vars(module).values() if classes.is_protocol_class(x) and x.__module__ == module.__name__
     ]
     for name, value in list(vars(module).items()):
-        if isinstance(value, ProtocolSpec) and not any(value is x for x in (*imported, *found.values())):
-            found[name] = value
+        if isinstance(value, ProtocolSpec) and not any(value is x for x in (*imported, *protocols.values())):
+            protocols[name] = value
+        # Comparing the names skips a second variable that refers to the same class.
         elif (
-            any(value is x for x in own) and name == value.__name__ and not classes.is_only_a_base(value, own)
+            any(value is x for x in defined_classes)
+            and name == value.__name__
+            and not classes.is_only_a_base(value, defined_classes)
         ):
-            found[name] = classes.spec_of(value)
-    return found
+            protocols[name] = classes.spec_of(value)
+    return protocols
 
 
 def from_object(spec: ProtocolSpec | type[Protocol]) -> ProtocolSpec:
@@ -163,6 +168,7 @@ def from_object(spec: ProtocolSpec | type[Protocol]) -> ProtocolSpec:
         return with_origin(spec, Origin(*classes.source_place(spec.objects.cls), ""))
     path, line = places.of_caller()
     spec = with_origin(spec, Origin(path, line, ""))
+    # Point at the plug-in's own code if it has any, and not at the line that registered it.
     if rules := own_functions(spec):
         assert spec.origin is not None
         code = rules[0].__code__

@@ -56,22 +56,25 @@ def counted(tree: ast.Module, text: str = "") -> ast.Module:
     """Insert calls of `COUNTER` or `FOR_CALLER` into the tree's loops and recursions. `text` is the tree's source."""
     lines = text.split("\n")
     for statement in tree.body:
+        # In a definition that is copied unchanged from a built-in protocol, the `for` loops are known to end. So they count
+        # only towards a caller's limit.
         source = "\n".join(["", *lines[statement.lineno - 1 : statement.end_lineno], ""])
         is_copy = (
             isinstance(statement, ast.FunctionDef | ast.ClassDef) and text and source in _built_in_source()
         )
-        finite = FOR_CALLER if is_copy else COUNTER
+        for_loop_counter = FOR_CALLER if is_copy else COUNTER
         for node in list(ast.walk(statement)):
             if _is_over_a_dictionary(node):
                 continue
             if isinstance(node, ast.For | ast.While):
-                name = finite if isinstance(node, ast.For) else COUNTER
+                name = for_loop_counter if isinstance(node, ast.For) else COUNTER
                 node.body.insert(0, _placed(ast.Expr(_call(name)), node))
             elif isinstance(node, ast.comprehension):
-                node.ifs.insert(0, _placed(_call(finite), node.iter))
+                node.ifs.insert(0, _placed(_call(for_loop_counter), node.iter))
             elif isinstance(node, ast.FunctionDef) and _calls_itself(node):
-                first = int(ast.get_docstring(node) is not None)
-                node.body.insert(first, _placed(ast.Expr(_call(COUNTER)), node.body[first]))
+                # The call goes after the docstring, which must remain the first statement.
+                insert_at = int(ast.get_docstring(node) is not None)
+                node.body.insert(insert_at, _placed(ast.Expr(_call(COUNTER)), node.body[insert_at]))
     return tree
 
 
@@ -143,34 +146,38 @@ class _Watch:
         Iterations add up while the outermost call with a loop stays the same. Past the limit, each iteration is checked
         for a while, to find the outermost loop that still runs. ProtocolBug is then raised in that loop.
         """
+        # Collect the frames with counted loops, innermost first, up to the simulator's call of the rule.
         stack = (above for above, _ in walk_stack(frame))
         in_event = takewhile(lambda above: above.f_globals.get("__name__") != "engine.core.simulator", stack)
-        looping = [above for above in in_event if COUNTER in above.f_code.co_names]
-        if not looping:
+        looping_frames = [above for above in in_event if COUNTER in above.f_code.co_names]
+        if not looping_frames:
             return STRIDE
-        call = looping[-1]
+        outermost_call = looping_frames[-1]
+        # A comprehension may have a frame of its own, so find the function that contains it.
         function = next(
-            (above for above, _ in walk_stack(call) if above.f_code.co_name not in _COMPREHENSIONS), call
+            (above for above, _ in walk_stack(outermost_call) if above.f_code.co_name not in _COMPREHENSIONS),
+            outermost_call,
         )
-        if is_new := call is not self._call:
-            self._call, self._rounds, self._outermost = call, 0, (sys.maxsize, 0)
-            self._held = _entries(call)  # only once, because an endless loop may add entries
+        if is_new := outermost_call is not self._call:
+            self._call, self._rounds, self._outermost = outermost_call, 0, (sys.maxsize, 0)
+            self._held = _entries(outermost_call)  # only once, because an endless loop may add entries
         is_rule = "net" in function.f_code.co_varnames or self._held is not None
         if is_new:
             self._most = limit(0, is_rule=is_rule)
         # Only when the basic limit is reached is it raised to fit the network and the node's state.
         if self._rounds == self._most:
-            self._most = max(limit(_nodes(call), is_rule=is_rule), 20 * (self._held or 0))
+            self._most = max(limit(_nodes(outermost_call), is_rule=is_rule), 20 * (self._held or 0))
         most = self._most
         if self._rounds < most:
             self._rounds = min(most, self._rounds + STRIDE)
             return STRIDE
         self._rounds += 1
-        if frame is not looping[0]:  # an unchanged function is never blamed
+        if frame is not looping_frames[0]:  # an unchanged function is never blamed
             return 1
-        here = len(looping), frame.f_lineno
-        self._outermost = min(self._outermost, here)
-        if self._rounds > most + (STRIDE if here == self._outermost else 2 * STRIDE):
+        # Raise in the outermost running loop after STRIDE further iterations, or in any loop after twice as many.
+        depth_and_line = len(looping_frames), frame.f_lineno
+        self._outermost = min(self._outermost, depth_and_line)
+        if self._rounds > most + (STRIDE if depth_and_line == self._outermost else 2 * STRIDE):
             problem = (
                 f"this loop exceeded {most:,} iterations, and was stopped because it probably does not end"
             )
@@ -193,10 +200,11 @@ def _nodes(call: FrameType) -> int:
         return int(node._ringcast_st.env.n)
     for frame, _ in walk_stack(call):
         for name in frame.f_code.co_varnames[: frame.f_code.co_argcount]:
-            given: Any = frame.f_locals.get(name)
+            # The state `st` is recognised as a named tuple with a field `env`, whose `n` is the number of nodes.
+            argument: Any = frame.f_locals.get(name)
             if (
-                "env" in getattr(type(given), "_fields", ())
-                and type(n := getattr(given.env, "n", None)) is int
+                "env" in getattr(type(argument), "_fields", ())
+                and type(n := getattr(argument.env, "n", None)) is int
             ):
                 return n
     return 0

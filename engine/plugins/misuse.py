@@ -43,8 +43,8 @@ def check_use(spec: ProtocolSpec) -> None:
     nodes = list(ast.walk(ast.parse(spec.origin.text)))
     shrinks = any(map(_may_shorten, nodes))
     functions = _functions(nodes, declared)
-    if found := min((x for f in functions for x in f.mistakes(shrinks=shrinks)), default=None):
-        raise PluginError(spec.origin.file, *found)
+    if first_mistake := min((x for f in functions for x in f.mistakes(shrinks=shrinks)), default=None):
+        raise PluginError(spec.origin.file, *first_mistake)
 
 
 def with_warning(spec: ProtocolSpec) -> ProtocolSpec:
@@ -65,26 +65,26 @@ def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> 
     defined = [x for x in nodes if isinstance(x, ast.FunctionDef)]
     uses = Counter(x.id for x in nodes if isinstance(x, ast.Name))
     uses.update(x.name for x in defined)
-    passed: dict[str, dict[str, str]] = {}
+    parameter_meanings: dict[str, dict[str, str]] = {}
     while True:  # each iteration reaches the helpers one call further from the rules
-        functions = [_Function(x, declared, passed.get(x.name)) for x in defined]
+        functions = [_Function(x, declared, parameter_meanings.get(x.name)) for x in defined]
         calls: defaultdict[str, list[tuple[_Function, ast.Call]]] = defaultdict(list)
         for caller in functions:
             for name, call in caller.calls():
                 calls[name].append((caller, call))
-        before = len(passed)
+        known_count = len(parameter_meanings)
         for x in defined:
             # The name has no other use than its definition and these calls, which all come from rules.
             if uses[x.name] == 1 + len(calls[x.name]) > 1 and all(f.is_known for f, _ in calls[x.name]):
-                passed[x.name] = _agreed([f.arguments(call, x) for f, call in calls[x.name]])
-        if len(passed) == before:
-            return [_Function(x, declared, passed.get(x.name)) for x in defined]
+                parameter_meanings[x.name] = _agreed([f.arguments(call, x) for f, call in calls[x.name]])
+        if len(parameter_meanings) == known_count:
+            return [_Function(x, declared, parameter_meanings.get(x.name)) for x in defined]
 
 
 def _agreed(calls: list[dict[str, str]]) -> dict[str, str]:
     """Return what each parameter stands for (node, slot or number) if all calls agree. Passing NONE does not count."""
-    kinds = {name: {call.get(name, "") for call in calls} - {"NONE"} for name in calls[0]}
-    return {name: found.pop() for name, found in kinds.items() if len(found) == 1}
+    meanings_by_name = {name: {call.get(name, "") for call in calls} - {"NONE"} for name in calls[0]}
+    return {name: candidates.pop() for name, candidates in meanings_by_name.items() if len(candidates) == 1}
 
 
 def _may_shorten(x: ast.AST) -> bool:
@@ -100,28 +100,35 @@ class _Function:
     def __init__(
         self, function: ast.FunctionDef, declared: dict[tuple[str, str], Field], passed: dict[str, str] | None
     ) -> None:
+        """Infer which variables of the function are nodes, slots or loop counters, and which are assigned only once.
+
+        `declared` has the state's fields by (layer key, field name).
+        """
         self._nodes, self._declared = list(ast.walk(function)), declared
-        names = [argument.arg for argument in function.args.args]
+        parameters = [argument.arg for argument in function.args.args]
         # Only in the parameters of a rule is v certain to be a node, and j certain to be a slot.
-        is_rule = names[1:3] == ["net", "v"] and "j" not in (names[0], *names[4:])
+        is_rule = parameters[1:3] == ["net", "v"] and "j" not in (parameters[0], *parameters[4:])
         known = ({"v": NODE, "j": SLOT} if is_rule else {}) | {k: x for k, x in (passed or {}).items() if x}
         self.is_known = is_rule or passed is not None
         self._meanings = meanings(function, known) if self.is_known else {}
-        stores = Counter(x.id for x in self._nodes if isinstance(x, ast.Name) and type(x.ctx) is ast.Store)
-        stores.update(x.arg for x in self._nodes if isinstance(x, ast.arg))
+        assignment_counts = Counter(
+            x.id for x in self._nodes if isinstance(x, ast.Name) and type(x.ctx) is ast.Store
+        )
+        assignment_counts.update(x.arg for x in self._nodes if isinstance(x, ast.arg))
         self._counters: set[str] = set()  # the variables of loops over a range
         self._values: dict[str, ast.expr] = {}  # of the local variables that are assigned only once
         for x in self._nodes:
             match x:
-                case ast.Assign([ast.Name(name)], value) if stores[name] == 1:
+                case ast.Assign([ast.Name(name)], value) if assignment_counts[name] == 1:
                     self._values[name] = value
                 case ast.For(
                     ast.Name(name), ast.Call(ast.Name("range" | "own")) as items
                 ) | ast.comprehension(ast.Name(name), ast.Call(ast.Name("range" | "own")) as items) if (
                     self.is_known
                 ):
+                    # A loop such as `range(st.env.n)` visits the nodes, so its variable is not a plain counter.
                     is_over_nodes = any(getattr(y, "attr", "") == "n" for y in ast.walk(items))
-                    if stores[name] == 1 and not is_over_nodes and not self._meanings.get(name):
+                    if assignment_counts[name] == 1 and not is_over_nodes and not self._meanings.get(name):
                         self._counters.add(name)
 
     def calls(self) -> Iterator[tuple[str, ast.Call]]:
@@ -176,14 +183,16 @@ class _Function:
 
     def _without_node(self, field: ast.expr, index: ast.expr) -> Iterator[Mistake]:
         """Yield an error if `field` is a state field, whose first index must be the node, and `index` is not a node."""
+        # `part` is ((layer key, field name), number of indices).
         if (part := self._part(field)) and part[1] == 0:
-            name, first = ast.unparse(field), ast.unparse(index)
-            own = f"{name}[v][{first}]" if self._declared[part[0]].axes else f"{name}[v]"
-            problem = f"the first index of {name} must be the node v, but is {first}"
-            yield field.lineno, problem, f"Each node has its own part of the state. Write {own}"
+            name, index_text = ast.unparse(field), ast.unparse(index)
+            corrected = f"{name}[v][{index_text}]" if self._declared[part[0]].axes else f"{name}[v]"
+            problem = f"the first index of {name} must be the node v, but is {index_text}"
+            yield field.lineno, problem, f"Each node has its own part of the state. Write {corrected}"
 
     def _whole_row(self, row: ast.expr) -> Iterator[Mistake]:
         """Yield an error if `row`, to which a number is assigned, is a whole row of the state."""
+        # `part` is ((layer key, field name), number of indices). A single entry has one index more than the field has axes.
         part = self._part(row) if isinstance(row, ast.Subscript) else None
         if part and part[1] <= len(self._declared[part[0]].axes) and self._begins_with_node(row):
             name = ast.unparse(row)
@@ -224,31 +233,34 @@ class _Function:
 
     def _unlike(self, left: ast.expr, right: ast.expr) -> Iterator[Mistake]:
         """Yield an error if a comparison of `left` and `right` compares a node with a slot or with a string."""
+        # In `x in (a, b)`, x is compared with each item.
         for pair in product([left], getattr(right, "elts", [right])):
-            sides = {self._meaning(x): ast.unparse(x) for x in pair}
-            if sides.keys() == {SLOT, NODE}:
-                problem = f"{sides[SLOT]} is a slot, but it is compared with the node {sides[NODE]}"
+            text_by_meaning = {self._meaning(x): ast.unparse(x) for x in pair}
+            if text_by_meaning.keys() == {SLOT, NODE}:
+                problem = f"{text_by_meaning[SLOT]} is a slot, but it is compared with the node {text_by_meaning[NODE]}"
                 yield left.lineno, problem, COMPARE_ALIKE
-            elif NODE in sides and any(
+            elif NODE in text_by_meaning and any(
                 isinstance(x, ast.Constant) and isinstance(x.value, str) for x in pair
             ):
-                problem = f"{sides[NODE]} is the number of a node, so it never equals a text"
+                problem = f"{text_by_meaning[NODE]} is the number of a node, so it never equals a text"
                 yield (
                     left.lineno,
                     problem,
-                    f"`print` shows the name of a node. For its number, print int({sides[NODE]})",
+                    f"`print` shows the name of a node. For its number, print int({text_by_meaning[NODE]})",
                 )
 
     def _meaning(self, x: ast.expr) -> str:
         """Return what an expression stands for: NODE, SLOT, NUMBER, or "" if that is unknown."""
         if self._is_node(x):
             return NODE
+        # For a part of the state, `part[0]` is (layer key, field name), and the field's declaration decides.
         if part := self._part(x):
             return SLOT if self._declared[part[0]].kind.name == SLOT else ""
         return self._meanings.get(x.id, "") if isinstance(x, ast.Name) else ""
 
     def _growing(self, row: ast.expr) -> Iterator[Mistake]:
         """Yield an error if `row`, which the code appends to, is a row of the state and so has a fixed size."""
+        # `part` is ((layer key, field name), number of indices). A row has the node's index, but lacks the last index.
         if (part := self._part(row)) and 0 < part[1] <= len(self._declared[part[0]].axes):
             problem = f"{ast.unparse(row)} has a fixed number of entries, and cannot grow"
             yield row.lineno, problem, instead_of("list", *part[0], has_state=True)
@@ -259,6 +271,7 @@ class _Function:
 
     def _part(self, x: ast.expr) -> tuple[tuple[str, str], int] | None:
         """Return ((KEY, FIELD), number of indices) for an expression `st.KEY.FIELD[…]…`; None for anything else."""
+        # Remove one index in each iteration. A field has at most three: the node and two axes.
         for indices in range(4):
             match self._value(x):
                 case ast.Subscript(outer, index) if not isinstance(index, ast.Slice):

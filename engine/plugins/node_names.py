@@ -45,23 +45,25 @@ def meanings(function: ast.FunctionDef, known: dict[str, str] | None = None) -> 
     known: what the parameters stand for. By default, their names tell.
     """
     parameters = [argument.arg for argument in function.args.args]
-    acting = parameters[2] if parameters[1:2] == ["net"] and len(parameters) > 2 else "v"
-    known = {acting: NODE, "j": SLOT} if known is None else known
-    given = {name: {known.get(name, "")} for name in parameters}
+    # A rule has the parameters (st, net, v, j, m): the acting node comes after `net`, and j is a neighbour slot.
+    node_parameter = parameters[2] if parameters[1:2] == ["net"] and len(parameters) > 2 else "v"
+    known = {node_parameter: NODE, "j": SLOT} if known is None else known
+    meanings_by_name = {name: {known.get(name, "")} for name in parameters}
     assigned = {x.id for x in ast.walk(function) if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store)}
     unchanged = {name: meaning for name, meaning in known.items() if name not in assigned}
-    sources: dict[ast.expr, str] = {}
+    target_meanings: dict[ast.expr, str] = {}
+    # `ast.walk` visits a statement before its target, so the target's meaning is known when its name is reached.
     for x in ast.walk(function):
         match x:
             case ast.For(target, items) | ast.comprehension(target, items):
-                sources[target] = _meaning_of_items(items)
+                target_meanings[target] = _meaning_of_items(items)
             case ast.Assign([ast.Tuple([target, *_])], ast.Call() as call) if _called(call) == "closest":
-                sources[target] = SLOT
+                target_meanings[target] = SLOT
             case ast.Assign([target], value):
-                sources[target] = _meaning(value, unchanged)
+                target_meanings[target] = _meaning(value, unchanged)
             case ast.Name(name, ast.Store()):
-                given.setdefault(name, set()).add(sources.get(x, ""))
-    return {name: next(iter(kinds)) for name, kinds in given.items() if len(kinds) == 1}
+                meanings_by_name.setdefault(name, set()).add(target_meanings.get(x, ""))
+    return {name: next(iter(kinds)) for name, kinds in meanings_by_name.items() if len(kinds) == 1}
 
 
 def _meaning_of_items(items: ast.expr) -> str:
@@ -84,6 +86,7 @@ def _meaning(x: ast.expr, variables: dict[str, str]) -> str:
         case ast.Subscript(ast.Attribute(ast.Attribute(ast.Name("st"), key), field)):
             return f"{key}.{field}"
         case ast.Subscript(row):
+            # An entry of a row has the meaning of its state field. Only the meanings of such fields contain a dot.
             return meaning if "." in (meaning := _meaning(row, variables)) else ""
     return ""
 
@@ -101,17 +104,18 @@ class _Arguments(ast.NodeTransformer):
         """
         if not isinstance(getattr(node, "ctx", ast.Load()), ast.Load):
             return node
-        more: list[ast.expr] = []
+        extra_arguments: list[ast.expr] = []
         meaning = _meaning(node, self._variables)
+        # In `m.field`, the meaning depends on the type of m, so m is passed along and examined at run time.
         if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name):
-            meaning, more = node.attr, [node.value]
+            meaning, extra_arguments = node.attr, [node.value]
         if meaning or isinstance(node, ast.Name):
-            call = ast.Call(ast.Name(NAMED, ast.Load()), [node, ast.Constant(meaning), *more], [])
+            call = ast.Call(ast.Name(NAMED, ast.Load()), [node, ast.Constant(meaning), *extra_arguments], [])
             return ast.copy_location(call, node)
         if isinstance(node, ast.Call) and _called(node) in _FORMATTING:
             node.args = [self.visit(argument) for argument in node.args]
-        stops = ast.Call | ast.Subscript | ast.Attribute | ast.Lambda | ast.NamedExpr
-        return node if isinstance(node, stops) else self.generic_visit(node)
+        opaque_types = ast.Call | ast.Subscript | ast.Attribute | ast.Lambda | ast.NamedExpr
+        return node if isinstance(node, opaque_types) else self.generic_visit(node)
 
 
 class _Named(int):
@@ -134,6 +138,7 @@ def _named(value: Any, meaning: str, message: Any = None) -> Any:
 
     `meaning` is what the value stands for. With a `message`, it is the name of the message's field that has this value.
     """
+    # Find the simulator and the acting node on the call stack. Outside a rule, the value stays as it is.
     acting = next(_rules(walk_stack(sys._getframe(1))), None)
     if acting is None or acting[0].spec.objects is not None:  # its nodes print their names themselves
         return value
@@ -156,6 +161,7 @@ def _named(value: Any, meaning: str, message: Any = None) -> Any:
             named.name = _name(sim, value) if meaning == NODE else str(value)
         return named
 
+    # Resolve the name of a message's field, or `KEY.FIELD` of the state, to NODE, SLOT or "" by its declaration.
     if message is not None:
         declared = fields(message.__class__) if type(message) in sim.kinds else ()
         meaning = next((_of_field(f) for f in declared if f.name == meaning), "")
@@ -178,8 +184,8 @@ def acting_node(call: TracebackType | None) -> str:
 
 def node_in(frames: Iterable[tuple[FrameType, int]]) -> Protocol | None:
     """The node's object, if these calls belong to a run of a protocol in ordinary Python."""
-    found = (frame.f_locals.get(name) for frame, _ in frames for name in ("node", "self"))
-    return next((x for x in found if isinstance(x, Protocol) and hasattr(x, "_ringcast_id")), None)
+    candidates = (frame.f_locals.get(name) for frame, _ in frames for name in ("node", "self"))
+    return next((x for x in candidates if isinstance(x, Protocol) and hasattr(x, "_ringcast_id")), None)
 
 
 def _of_field(f: Field) -> str:
@@ -197,9 +203,11 @@ def _rules(frames: Iterator[tuple[FrameType, int]]) -> Iterator[tuple[SimulatorS
     for frame, _ in frames:
         if frame.f_code.co_argcount >= 3:
             _, net, node = frame.f_code.co_varnames[:3]
+            # A frame counts as a rule's frame if its second argument, `net`, leads to the simulator.
             sim = getattr(frame.f_locals.get(net), "_sim", None)
             is_fused = node.startswith("receivers")  # see engine.core.loop_fusion
             v = frame.f_locals.get("v" if is_fused else node)
+            # A fused rule handles all receivers of a broadcast in one loop, whose variable is v.
             if v is None and is_fused:  # before the loop, on behalf of the first receiver
                 v = next((receiver for receiver, _ in frame.f_locals[node]), None)
             if isinstance(sim, SimulatorState) and type(v) is int and 0 <= v < sim.n:

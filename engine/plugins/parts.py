@@ -26,25 +26,29 @@ def is_built_in(rule: object) -> bool:
 
 def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
     """The rules, judges and other functions that the plug-in brings, with all that they call."""
-    given: list[Any] = [*spec.rules, spec.check, *(spec.objects.functions[::-1] if spec.objects else ())]
+    entry_points: list[Any] = [
+        *spec.rules,
+        spec.check,
+        *(spec.objects.functions[::-1] if spec.objects else ()),
+    ]
     for layer in spec.layers:
-        given += [layer.place, layer.facts, layer.table, layer.check]
-        given += vars(layer.judge).values() if layer.judge else ()
-    return [f for f in reachable(given[::-1]) if is_foreign(f)]
+        entry_points += [layer.place, layer.facts, layer.table, layer.check]
+        entry_points += vars(layer.judge).values() if layer.judge else ()
+    return [f for f in reachable(entry_points[::-1]) if is_foreign(f)]
 
 
 def layer_of(code: CodeType, spec: ProtocolSpec) -> Layer:
     """The highest layer whose rules call this code of the plug-in; the top layer if none does."""
-    own = [
+    layer_codes = [
         (layer, f.__code__)
         for layer in reversed(spec.layers)
         for f in reachable([*layer.every, *layer.on.values(), *layer.back.values()])
         if is_foreign(f)
     ]
-    same = [layer for layer, other in own if other is code]
+    layers_with_code = [layer for layer, other in layer_codes if other is code]
     # A fused rule is a copy that has only the name of its original.
-    named = [layer for layer, other in own if other.co_name == code.co_name]
-    return (same or named or [spec.layers[-1]])[0]
+    layers_with_name = [layer for layer, other in layer_codes if other.co_name == code.co_name]
+    return (layers_with_code or layers_with_name or [spec.layers[-1]])[0]
 
 
 def own_classes(spec: ProtocolSpec) -> list[type]:
@@ -75,11 +79,11 @@ def _function(f: FunctionType) -> Iterator[str]:
     except OSError:  # typed at a prompt that keeps no source
         yield f"{f.__code__.co_code.hex()} {f.__code__.co_names} {_plain(f.__code__.co_consts)}"
     yield _plain([f.__defaults__, *(cell.cell_contents for cell in f.__closure__ or ())])
-    read = sorted(filter(str.isidentifier, names(f.__code__)))  # without the counter of loops
-    for name in read:
+    names_used = sorted(filter(str.isidentifier, names(f.__code__)))  # without the counter of loops
+    for name in names_used:
         value = f.__globals__.get(name)
         if isinstance(value, ModuleType):
-            yield _plain([vars(value).get(attribute) for attribute in read])
+            yield _plain([vars(value).get(attribute) for attribute in names_used])
         else:
             yield _plain(value)
 

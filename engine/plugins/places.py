@@ -41,8 +41,10 @@ def of(origin: Origin, thing: Any = None, field: str = "") -> tuple[str, int]:
     # A name is declared by the call whose first argument it is, as in Param("buffer", 16).
     for node in [*(x.args[0] for x in nodes if isinstance(x, ast.Call) and x.args), *nodes]:
         if isinstance(thing, type) and isinstance(node, ast.ClassDef) and node.name == thing.__name__:
-            own = (x for x in node.body if isinstance(x, ast.AnnAssign) and ast.unparse(x.target) == field)
-            return origin.file, next(own, node).lineno
+            field_definitions = (
+                x for x in node.body if isinstance(x, ast.AnnAssign) and ast.unparse(x.target) == field
+            )
+            return origin.file, next(field_definitions, node).lineno
         if isinstance(thing, str) and isinstance(node, ast.Constant) and node.value == thing:
             return origin.file, node.lineno
         if thing is None and isinstance(node, ast.keyword) and node.arg == field:

@@ -103,11 +103,12 @@ def in_plain_words(error: BaseException, at: TracebackType | None, spec: Protoco
 def _syntax(error: SyntaxError) -> Words:
     """Explain a SyntaxError, including the use of another language's operators such as `&&`."""
     words = words_for(SYNTAX, error.msg) or Words(f"Python cannot read this line: {error.msg}")
+    # Ignore a comment, and the valid operator `!=`, which would be mistaken for `!`.
     code = (error.text or "").partition("#")[0].replace("!=", "")
     if error.msg.startswith(("invalid syntax", "expected ':'")):
-        for foreign, own in OTHER_LANGUAGES.items():
-            if foreign in code:
-                return Words(f"Python has no {foreign}", f"Write `{own}`")
+        for foreign_operator, python_operator in OTHER_LANGUAGES.items():
+            if foreign_operator in code:
+                return Words(f"Python has no {foreign_operator}", f"Write `{python_operator}`")
     return words
 
 
@@ -117,8 +118,9 @@ def words_for(table: tuple[tuple[str, str, str], ...], text: str) -> Words | Non
 
 
 def _at_run_time(error: BaseException, at: TracebackType) -> Words:  # noqa: C901
-    """Explain an exception that running code has raised, according to its type."""
+    """Explain an exception that running code has raised, by its type. `at` is the innermost call in the plug-in."""
     frame, text = at.tb_frame, str(error)
+    # Python's message quotes the name that it is about.
     quoted = next(iter(re.findall(r"'([\w.]+)'", text)), "")
     match error:
         case UnboundLocalError():
@@ -173,23 +175,32 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
     """
     line = linecache.getline(at.tb_frame.f_code.co_filename, at.tb_lineno)
     layers, text = {layer.key: layer for layer in spec.layers}, str(error)
-    missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
+    missing_attributes = (
+        re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
+    )
     without_layer = 0  # as in `st.seen`
-    if missing and not nearest(missing[0], [*layers, "env", "par"]):
-        own = layer_of(at.tb_frame.f_code, spec)
-        line, without_layer = re.subn(rf"\bst\.(?={missing[0]}\b)", f"st.{own.key}.", line)
-    for key, name, after in re.findall(r"\bst\.(\w+)\.(\w+)(?=(.*))", line):
+    # An unknown attribute of `st` that resembles no layer's key is taken for a field of the failing rule's layer.
+    if missing_attributes and not nearest(missing_attributes[0], [*layers, "env", "par"]):
+        rule_layer = layer_of(at.tb_frame.f_code, spec)
+        line, without_layer = re.subn(rf"\bst\.(?={missing_attributes[0]}\b)", f"st.{rule_layer.key}.", line)
+    for key, name, rest_of_line in re.findall(r"\bst\.(\w+)\.(\w+)(?=(.*))", line):
         if key not in layers:
             continue
         state, problem = layers[key].state, words.problem
-        method = next(iter(re.findall(r"^(?:\[\w+\])?\.(\w+)\(", after)), "")
-        declared = getattr(state, "_fields", ())
-        if name in declared and without_layer:
+        method = next(iter(re.findall(r"^(?:\[\w+\])?\.(\w+)\(", rest_of_line)), "")
+        declared_fields = getattr(state, "_fields", ())
+        if name in declared_fields and without_layer:
             return Words(f"st has no {name}", f"Name the layer too: st.{key}.{name}[v]")
-        if name in declared:
+        if name in declared_fields:
+            # The field is declared, so the method that was called on it, or a test with `in`, shows the intended container.
             is_searched = " in " in line and re.search("not iterable|not a container", text)
-            container = container_with(method) if [method] == missing else "list" if is_searched else ""
-        elif [name] != missing or (not hasattr(state, name) and nearest(name, list(declared))):
+            container = (
+                container_with(method) if [method] == missing_attributes else "list" if is_searched else ""
+            )
+        # Skip a field that the error is not about, or that is merely a misspelling of a declared field.
+        elif [name] != missing_attributes or (
+            not hasattr(state, name) and nearest(name, list(declared_fields))
+        ):
             continue
         elif hasattr(state, name):
             problem = f"{name} is assigned in class {state.__name__}, but state must be declared with a type"
@@ -199,9 +210,12 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
                 )
         else:
             problem = f"st has no {name}" if without_layer else f"st.{key} has no {name}"
-            made = next(iter(re.findall(r"^(?:\[\w+\])? *= *(\{|\[|\w+\()", after)), "")
-            container = container_with(method) or {"{": "dict", "[": "list"}.get(made, container_named(made))
-            container = container or ("" if declared or without_layer else "set")
+            # The field does not exist, so the method called on it, or the value assigned to it, shows the container.
+            value_text = next(iter(re.findall(r"^(?:\[\w+\])? *= *(\{|\[|\w+\()", rest_of_line)), "")
+            container = container_with(method) or {"{": "dict", "[": "list"}.get(
+                value_text, container_named(value_text)
+            )
+            container = container or ("" if declared_fields or without_layer else "set")
         if container:
             return Words(problem, instead_of(container, key, name, has_state=state is not NoState))
     return None
@@ -215,11 +229,16 @@ def public(names: list[str]) -> list[str]:
 def failed_expression(at: TracebackType) -> ast.expr | None:
     """Return the expression that raised the exception, or None if it spans several lines or cannot be parsed."""
     code = at.tb_frame.f_code
-    first, last, begin, end = next(islice(code.co_positions(), at.tb_lasti // 2, None))
-    if first is None or first != last:
+    # `tb_lasti` is a byte offset, and there is one source position for every two bytes of bytecode.
+    first_line, last_line, begin_column, end_column = next(
+        islice(code.co_positions(), at.tb_lasti // 2, None)
+    )
+    if first_line is None or first_line != last_line:
         return None
     try:
-        return ast.parse(linecache.getline(code.co_filename, first).encode()[begin:end], mode="eval").body
+        return ast.parse(
+            linecache.getline(code.co_filename, first_line).encode()[begin_column:end_column], mode="eval"
+        ).body
     except SyntaxError:
         return None
 
@@ -231,6 +250,7 @@ def _wrong_argument(error: Exception, at: TracebackType) -> Words | None:
     code = at.tb_next.tb_frame.f_code
     if not is_built_in(at.tb_frame.f_globals.get(code.co_name)):
         return None
+    # The function has read the state of a layer that the protocol does not include.
     if type(getattr(error, "obj", None)).__name__ == "State" and (
         layer := LAYERS.get(getattr(error, "name", ""))
     ):
@@ -242,20 +262,23 @@ def _wrong_argument(error: Exception, at: TracebackType) -> Words | None:
 
 def _attribute(error: AttributeError, at: TracebackType) -> Words:
     """Explain an AttributeError, and suggest the names that the object has."""
-    failed = failed_expression(at)
-    while isinstance(failed, ast.Attribute) and error.name not in (None, failed.attr):
-        failed = failed.value  # a fused rule reads st.KEY.FIELD in one step
-    owner = ast.unparse(failed.value) if isinstance(failed, ast.Attribute) else "this"
+    expression = failed_expression(at)
+    while isinstance(expression, ast.Attribute) and error.name not in (None, expression.attr):
+        expression = expression.value  # a fused rule reads st.KEY.FIELD in one step
+    owner = ast.unparse(expression.value) if isinstance(expression, ast.Attribute) else "this"
     if re.search("can't set attribute|has no setter|read-only", str(error)):
         return Words(f"the fields of {owner} cannot be changed", "" if owner == "net" else CHANGED_COPY)
     if not error.name:
         return Words()
-    things = Port if isinstance(error.obj, Port) else error.obj
-    known = list(getattr(things, "_fields", ())) or public(dir(things))
+    # For `net`, list only the names of the class Port, which is its interface.
+    inspected = Port if isinstance(error.obj, Port) else error.obj
+    known_names = list(getattr(inspected, "_fields", ())) or public(dir(inspected))
     problem = f"{owner} has no {error.name}"
     if error.name in EXPECTED_NAMES:
-        declared = f"It has: {listed(known, 12)}. " if hasattr(things, "_fields") and owner != "st" else ""
-        return Words(problem, declared + EXPECTED_NAMES[error.name])
+        field_list = (
+            f"It has: {listed(known_names, 12)}. " if hasattr(inspected, "_fields") and owner != "st" else ""
+        )
+        return Words(problem, field_list + EXPECTED_NAMES[error.name])
     if isinstance(error.obj, int | float):
         return Words(f"{owner} is a number, which has no {error.name}", PLAIN_NUMBERS)
     if isinstance(error.obj, range):
@@ -264,9 +287,9 @@ def _attribute(error: AttributeError, at: TracebackType) -> Words:
         problem = f"{owner} is a list, which has no {error.name}"
         if owner.startswith("st."):
             return Words(problem, "State is numbers in rows: read and assign them")
-    if guess := nearest(error.name, known):
-        return Words(problem, f"Write {guess}, if you mean that. It has: {listed(known, 12)}")
-    return Words(problem, f"Use one of the declared names: {listed(known, 12)}")
+    if guess := nearest(error.name, known_names):
+        return Words(problem, f"Write {guess}, if you mean that. It has: {listed(known_names, 12)}")
+    return Words(problem, f"Use one of the declared names: {listed(known_names, 12)}")
 
 
 def _index(failed: ast.expr | None, at: TracebackType) -> Words:
@@ -294,8 +317,12 @@ def value_again(expression: ast.expr, frame: FrameType) -> Any:
 
 def _is_for_another_node(at: TracebackType) -> bool:
     """Whether a rule has passed a value other than its own `v` to a method of `net`."""
-    own, called = at.tb_frame.f_locals.get("v"), at.tb_next
-    return own is not None and called is not None and called.tb_frame.f_locals.get("v", own) != own
+    acting_node, called = at.tb_frame.f_locals.get("v"), at.tb_next
+    return (
+        acting_node is not None
+        and called is not None
+        and called.tb_frame.f_locals.get("v", acting_node) != acting_node
+    )
 
 
 def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
@@ -304,7 +331,7 @@ def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
     is_net = bool(owner) and hasattr(Port, name)
     parameters = inspect.signature(getattr(Port, name) if is_net else frame.f_globals[name]).parameters
     name, arguments = f"net.{name}" if is_net else name, ", ".join(p for p in parameters if p != "self")
-    wrong = {"missing": "too few arguments", "takes": "too many arguments"}.get(
+    problem = {"missing": "too few arguments", "takes": "too many arguments"}.get(
         how, "an argument with a wrong name"
     )
     remedy = f"Write {name}({arguments})"
@@ -314,12 +341,13 @@ def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
         remedy = "Write net.unicast(v, k, m), where v is this node and k is the slot of the receiver"
     elif name == "net.broadcast" and how != "missing":
         remedy = f"{remedy} to reach all neighbours. {TO_A_NEIGHBOUR}"
-    return Words(f"{name} is given {wrong}", remedy)
+    return Words(f"{name} is given {problem}", remedy)
 
 
 def about_net(problem: str) -> str:
     """Rewrite Python's error message so that it says `net` instead of `Port`, and does not count `self`."""
-    problem, found = re.subn(rf"\b{NET_CLASS}\.(?=\w+\(\) )", "net.", problem)
-    if found:
+    problem, replacements = re.subn(rf"\b{NET_CLASS}\.(?=\w+\(\) )", "net.", problem)
+    if replacements:
+        # Python counts `self` in "takes 4 positional arguments but 5 were given", so both numbers are reduced by 1.
         return re.sub(r"(?<=takes )\d+|\d+(?= were given)", lambda count: str(int(count[0]) - 1), problem)
     return re.sub(rf"'{NET_CLASS}' object", "net", problem)

@@ -42,27 +42,32 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
     """
     text = "".join(linecache.getlines(path, functions[0].__globals__))
     try:
-        written = _codes(ast.parse(text, path), path)
+        original_codes = _codes(ast.parse(text, path), path)
     except SyntaxError:
         return functions
     tree = ast.parse(text, path)
-    rewritten = _codes(ast.fix_missing_locations(loops.counted(_SortedSets().visit(tree))), path)
+    rewritten_codes = _codes(ast.fix_missing_locations(loops.counted(_SortedSets().visit(tree))), path)
     missing = []
     for function in functions:
-        old, namespace = function.__code__, function.__globals__
+        old_code, namespace = function.__code__, function.__globals__
         # The loader has compiled a plug-in file with changes of its own, and has kept the text.
-        places = [
+        matching_indices = [
             k
-            for k, code in enumerate(written[_key(old)])
-            if node_names.NAMED in namespace or _same(code, old)
+            for k, code in enumerate(original_codes[_key(old_code)])
+            if node_names.NAMED in namespace or _same(code, old_code)
         ]
-        if len(places) > 1:  # several lambdas in a line
-            places = [k for k in places if _columns(written[_key(old)][k]) >= _columns(old)]
-        if not places:
+        if len(matching_indices) > 1:  # several lambdas in a line
+            matching_indices = [
+                k
+                for k in matching_indices
+                if _columns(original_codes[_key(old_code)][k]) >= _columns(old_code)
+            ]
+        if not matching_indices:
             missing.append(function)
             continue
-        new = rewritten[_key(old)][places[0]]
-        function.__code__ = new.replace(co_consts=(*new.co_consts, _REWRITTEN))
+        new_code = rewritten_codes[_key(old_code)][matching_indices[0]]
+        # The marker constant prevents a second rewriting. The rewritten code needs the globals that are added here.
+        function.__code__ = new_code.replace(co_consts=(*new_code.co_consts, _REWRITTEN))
         namespace |= _GLOBALS
         namespace.setdefault(loops.COUNTER, loops.counter())
     return missing
@@ -109,11 +114,13 @@ def _sort_constants(own: OwnCode) -> None:
         )
     for cls in own.classes:
         for name, value in list(vars(cls).items()):
-            is_pythons = name.endswith("_") or issubclass(cls, Enum)
-            if not is_pythons and (new := _sorted(value)) is not value:
-                setattr(cls, name, new)
-    for holder in (*own.functions, *(vars(cls).get("__init__") for cls in own.classes)):
-        for cell in getattr(holder, "__closure__", None) or ():
+            # Python's own attributes, such as `__slots__`, and the members of an Enum must not be replaced.
+            is_reserved = name.endswith("_") or issubclass(cls, Enum)
+            if not is_reserved and (sorted_value := _sorted(value)) is not value:
+                setattr(cls, name, sorted_value)
+    # A dataclass keeps its default factories in the closure of its generated `__init__`.
+    for closure_owner in (*own.functions, *(vars(cls).get("__init__") for cls in own.classes)):
+        for cell in getattr(closure_owner, "__closure__", None) or ():
             with suppress(ValueError):  # an empty cell
                 cell.cell_contents = _sorted(sorted_kind(cell.cell_contents))
 

@@ -37,21 +37,25 @@ class Scope:
         """Collect the names in f that refer to shared values: globals, closures, defaults, `given`, and their aliases."""
         self._owner, self._assigned = owner, assigned
         self._nodes = nodes = list(ast.walk(tree))
+        # Count how often each name is bound in the function. An operator such as `+=` keeps the object, and does not count.
         in_place = {node.target for node in nodes if isinstance(node, ast.AugAssign)}
         written = (x for x in nodes if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store))
         bindings = Counter(x.id for x in written if x not in in_place)
         bindings.update(x.arg for x in nodes if isinstance(x, ast.arg))
         bindings.update(x.name for x in nodes if isinstance(x, ast.MatchAs) and x.name)
+        # Globals and closure variables are shared, unless a local variable hides them.
         self._values = {name: value for name, value in f.__globals__.items() if name not in bindings}
         for name, cell in zip(f.__code__.co_freevars, f.__closure__ or (), strict=True):
             with suppress(ValueError):  # an empty cell
                 self._values[name] = None if name in bindings else cell.cell_contents
+        # So are default arguments, the values in `given`, and the class that a class method receives.
         parameters = inspect.signature(f, follow_wrapped=False).parameters.values()
         passed = {p.name: p.default for p in parameters if p.default is not p.empty} | given
         if owner is not None and isinstance(inspect.getattr_static(owner, f.__name__, None), classmethod):
             passed |= {} if f.__name__.startswith("__") else dict.fromkeys(f.__code__.co_varnames[:1], owner)
         # A name that is bound twice may hold a copy.
         self._values |= {name: value for name, value in passed.items() if bindings[name] == 1}
+        # A variable that is assigned only once is an alias of its value.
         for node in nodes:
             match node:
                 case ast.Assign(targets=[ast.Name(id=name)], value=value) if bindings[name] == 1:
@@ -67,9 +71,11 @@ class Scope:
             ) if self._owner:
                 return self._owner
             case ast.Attribute(ast.Name("self"), name) if self._owner and self._values.get("self") is None:
+                # `self.name` is shared only if it is a class attribute that no method assigns.
                 value = None if name in self._assigned else inspect.getattr_static(self._owner, name, None)
                 if isinstance(value, FunctionType):
                     return MethodType(value, object())  # the object itself is not shared
+                # The value of a property or another descriptor cannot be known without running it.
                 return None if hasattr(value, "__get__") else value
             case ast.Attribute(value=inner, attr=name) if (owner := self.value_of(inner)) is not None:
                 if isinstance(owner, ModuleType | type | FunctionType):
@@ -79,6 +85,7 @@ class Scope:
                     return getattr(owner, name, None)
                 return MethodType(value, owner) if isinstance(value, FunctionType) else value
             case ast.Subscript(value=inner, slice=index) if not isinstance(index, ast.Slice):
+                # The index is not known, so one entry represents all entries.
                 return _entry_of(self.value_of(inner))
         return None
 
@@ -86,15 +93,20 @@ class Scope:
         """Yield each function or method that this function calls, with the shared values that the call passes."""
         for node in self._nodes:
             if isinstance(node, ast.Call):
-                called, values = self.value_of(node.func), list(map(self.value_of, node.args))
-                if isinstance(called, MethodType):
-                    values, called = [called.__self__, *values], called.__func__
-                if isinstance(called, FunctionType):
-                    given = dict(
-                        zip(called.__code__.co_varnames[: called.__code__.co_argcount], values, strict=False)
+                callee, positional_values = self.value_of(node.func), list(map(self.value_of, node.args))
+                # A bound method receives its object as the first argument.
+                if isinstance(callee, MethodType):
+                    positional_values, callee = [callee.__self__, *positional_values], callee.__func__
+                if isinstance(callee, FunctionType):
+                    arguments_by_name = dict(
+                        zip(
+                            callee.__code__.co_varnames[: callee.__code__.co_argcount],
+                            positional_values,
+                            strict=False,
+                        )
                     )
-                    given |= {x.arg: self.value_of(x.value) for x in node.keywords if x.arg}
-                    yield called, {name: x for name, x in given.items() if _can_change(x)}
+                    arguments_by_name |= {x.arg: self.value_of(x.value) for x in node.keywords if x.arg}
+                    yield callee, {name: x for name, x in arguments_by_name.items() if _can_change(x)}
 
 
 def _can_change(value: Any) -> bool:

@@ -28,10 +28,15 @@ def template(name: str = "my-flood") -> StartingPoint:
 
 def plain_template(name: str = "my-flood") -> StartingPoint:
     """Return the template of a protocol in ordinary Python. It sets `name` if the class name does not imply it."""
-    words = "".join(word[:1].upper() + word[1:] for word in re.split("[-_]", name))
-    own = f"My{words}" if words in ("Protocol", "Publication", "None", "True", "False") else words
-    text = PLAIN_TEMPLATE.read_text("utf-8").replace("MyFlood", own)
-    if own != words or not re.fullmatch(r"[a-z][a-z0-9]+(-[a-z][a-z0-9]+)*", name):
+    camel_case = "".join(word[:1].upper() + word[1:] for word in re.split("[-_]", name))
+    # The class name must not be a keyword or hide a name that the template imports.
+    class_name = (
+        f"My{camel_case}"
+        if camel_case in ("Protocol", "Publication", "None", "True", "False")
+        else camel_case
+    )
+    text = PLAIN_TEMPLATE.read_text("utf-8").replace("MyFlood", class_name)
+    if class_name != camel_case or not re.fullmatch(r"[a-z][a-z0-9]+(-[a-z][a-z0-9]+)*", name):
         text = text.replace("    def start(", f'    name = "{name}"\n\n    def start(')
     return StartingPoint(f"{name}.py", text)
 
@@ -47,11 +52,12 @@ def copy_of(spec: ProtocolSpec) -> StartingPoint:
     else:
         text = spec.origin.text
     own_name = f"my-{spec.name}"[:40]
-    find = _in_declaration if spec.objects is None else _in_class
-    if not (changes := find(text, spec, own_name)):
+    find_edits = _in_declaration if spec.objects is None else _in_class
+    if not (changes := find_edits(text, spec, own_name)):
         allowed = "a built-in protocol, or a plug-in file that has the name of its protocol in quotes"
         raise ScenarioError("protocol", spec.name, allowed, "this protocol cannot be copied")
     lines = text.encode().split(b"\n")  # columns count bytes
+    # Apply the edits from the end, so that the columns of the remaining edits stay valid.
     for line, begin, end, code in sorted(changes, reverse=True):
         lines[line - 1] = lines[line - 1][:begin] + code.encode() + lines[line - 1][end:]
     return StartingPoint(f"{own_name}.py", b"\n".join(lines).decode())
@@ -92,24 +98,29 @@ def _in_class(text: str, spec: ProtocolSpec, own_name: str) -> list[_Change]:
     )
     if definition is None:
         return []
-    wanted, stated = {"name": own_name, "title": f"My {spec.title}"}, {}
+    # Replace the string literals that the class assigns to `name` and `title`.
+    replacements, literal_edits = {"name": own_name, "title": f"My {spec.title}"}, {}
     for statement in definition.body:
         match statement:
             case ast.Assign([ast.Name(key)], ast.Constant() as x) | ast.AnnAssign(
                 ast.Name(key), _, ast.Constant() as x
             ):
-                if key in wanted and x.lineno == x.end_lineno:
-                    stated[key] = _quoted(x, wanted[key])
+                if key in replacements and x.lineno == x.end_lineno:
+                    literal_edits[key] = _quoted(x, replacements[key])
     if "name" in vars(cls):
-        return list(stated.values()) if "name" in stated else []
-    old = cls.__name__.encode()
-    head = text.encode().split(b"\n")[definition.lineno - 1]
-    places = [(definition.lineno, head.find(old, definition.col_offset + len("class")))]
-    places += [
+        return list(literal_edits.values()) if "name" in literal_edits else []
+    # The protocol's name follows from the class name, so insert a prefix in the definition and at each use of the class.
+    class_name = cls.__name__.encode()
+    class_line = text.encode().split(b"\n")[definition.lineno - 1]
+    name_positions = [(definition.lineno, class_line.find(class_name, definition.col_offset + len("class")))]
+    name_positions += [
         (x.lineno, x.col_offset) for x in ast.walk(tree) if isinstance(x, ast.Name) and x.id == cls.__name__
     ]
-    prefix = "My" if old[:1].isupper() else "My_"
-    return [*stated.values(), *(_Change(line, column, column, prefix) for line, column in places)]
+    prefix = "My" if class_name[:1].isupper() else "My_"
+    return [
+        *literal_edits.values(),
+        *(_Change(line, column, column, prefix) for line, column in name_positions),
+    ]
 
 
 def _argument(calls: list[ast.Call], place: int, keyword: str, value: str) -> ast.Constant | None:

@@ -30,33 +30,40 @@ class ObjectState:
         if (objects := simulation.spec.objects) is None:
             return {}, {}
         st, wants = simulation.sim.st, (simulation.overlay("subscriptions", "wants") or [])[v]
+        # `wants` is a bit mask, in which bit c is set if the node subscribes to channel c.
         channels = {c for c in range(wants.bit_length()) if wants >> c & 1}
-        found = {**objects.variables(st, v, copied=copied), "subscriptions": channels}
+        attributes = {**objects.variables(st, v, copied=copied), "subscriptions": channels}
         if (neighbours := objects.neighbours(st, v, lambda w: views.node_name(simulation, w))) is not None:
-            found["neighbours"] = neighbours
-        return {f"self.{name}": value for name, value in found.items()}, objects.timers(st, v)
+            attributes["neighbours"] = neighbours
+        return {f"self.{name}": value for name, value in attributes.items()}, objects.timers(st, v)
 
     def effects(self, handled: Any) -> tuple[list[dict[str, str]], list[dict[str, Any]]]:
         """Return the changes since the snapshot, and the tables of attributes and timers, as JSON data.
 
-        `handled` is the message that the rule handled, which may belong to a timer.
+        `handled` is the message that the rule handled. If it belongs to a one-shot timer, that timer has fired, and is
+        not reported as cancelled.
         """
         if (objects := self._simulation.spec.objects) is None:
             return [], []
         (new, timers), old = self._read(copied=False), self._old
-        pairs = {name: (old.get(name, _MISSING), new.get(name, _MISSING)) for name in new | old}
-        by_name = {name: list(_differences(name, *pair, 0, objects.cls)) for name, pair in pairs.items()}
-        changes = [change for own in by_name.values() for change in own]
-        for m, call in self._old_timers.items():
-            if m not in timers and not (type(m) is type(handled) and m == handled and call.period_s is None):
+        old_and_new = {name: (old.get(name, _MISSING), new.get(name, _MISSING)) for name in new | old}
+        changes_by_name = {
+            name: list(_differences(name, *pair, 0, objects.cls)) for name, pair in old_and_new.items()
+        }
+        changes = [change for attribute_changes in changes_by_name.values() for change in attribute_changes]
+        # A timer that is no longer pending was cancelled, unless it is the one-shot timer that has just fired.
+        for timer_message, call in self._old_timers.items():
+            if timer_message not in timers and not (
+                type(timer_message) is type(handled) and timer_message == handled and call.period_s is None
+            ):
                 changes.append(
                     {"name": f"timer {call.number}", "label": str(call), "old": "pending", "new": "cancelled"}
                 )
         # The rows keep their order from event to event, unless a changed attribute would be cut off.
-        names = list(pairs)
-        if any(by_name[name] for name in names[MOST_ROWS:]):
-            names.sort(key=lambda name: not by_name[name])
-        rows = ((name, [_cell(*pairs[name], is_changed=bool(by_name[name]))]) for name in names)
+        names = list(old_and_new)
+        if any(changes_by_name[name] for name in names[MOST_ROWS:]):
+            names.sort(key=lambda name: not changes_by_name[name])
+        rows = ((name, [_cell(*old_and_new[name], is_changed=bool(changes_by_name[name]))]) for name in names)
         tables = [_table(self._simulation.spec.title, "attribute", ["value"], rows, len(names))]
         if pending := views.pending_timers(self._simulation, self._v):
             rows = (
@@ -99,9 +106,10 @@ def _differences(name: str, old: Any, new: Any, depth: int, node: type) -> Itera
     """
     if _is_equal(old, new):
         return
+    # Values of the same type are compared part by part. All other values are compared as a whole.
     if depth < DEEPEST and type(old) is type(new) is not node and (parts := _parts(old, new)) is not None:
-        for step, pair in parts.items():
-            yield from _differences(name + step, *pair, depth + 1, node)
+        for selector, pair in parts.items():
+            yield from _differences(name + selector, *pair, depth + 1, node)
     elif (label := _membership(old, new)) or _text(old, _WHOLE) != _text(new, _WHOLE):
         yield {
             "name": name,
@@ -129,32 +137,43 @@ def _parts(old: Any, new: Any) -> dict[str, tuple[Any, Any]] | None:
     if isinstance(new, dict):
         # A key may be an object that does not equal its own copy, so the rest is matched by text.
         before, after = (
-            {f"[{text_of(key)}]": x for key, x in a.items() if not _is_equal(x, b.get(key, _MISSING))}
-            for a, b in ((old, new), (new, old))
+            {
+                f"[{text_of(key)}]": x
+                for key, x in dictionary.items()
+                if not _is_equal(x, other.get(key, _MISSING))
+            }
+            for dictionary, other in ((old, new), (new, old))
         )
     elif hasattr(new, "__dict__") and attributes_of(new) is not None:
         before, after = ({f".{key}": x for key, x in vars(value).items()} for value in (old, new))
     else:
         return None
-    return {step: (before.get(step, _MISSING), after.get(step, _MISSING)) for step in before | after}
+    return {
+        selector: (before.get(selector, _MISSING), after.get(selector, _MISSING))
+        for selector in before | after
+    }
 
 
 def _membership(old: Any, new: Any) -> str:
-    """Describe the items that a set or list has gained and lost, because its shortened text may hide the difference."""
+    """Describe the items that a set has gained and lost, or that were appended to a list, as in "added 3, 4; removed 1".
+
+    The shortened text of the whole container may hide the difference. Return "" for any other change.
+    """
     gained, lost = [], []
     if isinstance(old, set | frozenset) and isinstance(new, set | frozenset):
         gained, lost = ([text_of(x) for x in a if x not in b] for a, b in ((new, old), (old, new)))
-        same = set(gained) & set(lost)
-        gained, lost = ([x for x in texts if x not in same] for texts in (gained, lost))
+        # An object may not equal its own copy, so items with the same text count as unchanged.
+        unchanged = set(gained) & set(lost)
+        gained, lost = ([x for x in texts if x not in unchanged] for texts in (gained, lost))
     elif (
         isinstance(old, list | deque)
         and type(old) is type(new)
         and _is_equal(list(new)[: len(old)], list(old))
     ):
         gained = [text_of(x) for x in list(new)[len(old) :]]
-    words = (
-        f"{did} {', '.join(texts[:3])}" + f" and {len(texts) - 3:,} more" * (len(texts) > 3)
-        for did, texts in (("added", gained), ("removed", lost))
+    phrases = (
+        f"{verb} {', '.join(texts[:3])}" + f" and {len(texts) - 3:,} more" * (len(texts) > 3)
+        for verb, texts in (("added", gained), ("removed", lost))
         if texts
     )
-    return "; ".join(words)
+    return "; ".join(phrases)

@@ -36,10 +36,11 @@ class Files:
         self._plugin = spec.origin if plugin and spec.origin and spec.origin.text else None
         if self._plugin is not None:
             self.texts[self._plugin.file] = self._plugin.text
+        # Show each built-in module that defines the protocol, or a rule, state class, helper or message type of it.
         rules = [rule for rule in reversed(spec.rules) if isinstance(rule, FunctionType)]
-        used: list[Any] = [*rules, *(layer.state for layer in reversed(spec.layers))]
-        used += [*_called(rules), *spec.message_types]
-        for module in (*_homes(spec), *(str(thing.__module__) for thing in used)):
+        definitions: list[Any] = [*rules, *(layer.state for layer in reversed(spec.layers))]
+        definitions += [*_called(rules), *spec.message_types]
+        for module in (*_homes(spec), *(str(thing.__module__) for thing in definitions)):
             if module.startswith(PACKAGES):
                 self._modules[module] = file = file_of_module(module)
                 self.texts[file] = text_of_module(module)
@@ -71,12 +72,15 @@ class Files:
 
     def of_layer(self, layer: Layer) -> list[str]:
         """Return the names of the source files that define a layer's state, timer rules or message handlers."""
-        places = map(self.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
-        found = {place.file for place in places if place} | {self._modules.get(layer.state.__module__)}
-        path = getattr(sys.modules.get(layer.state.__module__), "__file__", None)
-        if self._plugin is not None and (layer.objects is not None or path == self._plugin.path):
-            found.add(self._plugin.file)
-        return [file for file in self.texts if file in found]
+        rule_places = map(self.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
+        layer_files = {place.file for place in rule_places if place} | {
+            self._modules.get(layer.state.__module__)
+        }
+        state_path = getattr(sys.modules.get(layer.state.__module__), "__file__", None)
+        # The plug-in's file also counts if the layer is a protocol's class, or if the file defines the layer's state.
+        if self._plugin is not None and (layer.objects is not None or state_path == self._plugin.path):
+            layer_files.add(self._plugin.file)
+        return [file for file in self.texts if file in layer_files]
 
 
 def file_of_module(module: str) -> str:
@@ -99,17 +103,19 @@ def _homes(spec: ProtocolSpec) -> Iterator[str]:
 
 def _called(rules: list[FunctionType]) -> list[FunctionType]:
     """Return the rules and the functions that they may call through globals, modules or closures, breadth first."""
-    found, seen = list(rules), set(rules)
-    for function in found:
-        read = sorted(names(function.__code__))
-        values = [function.__globals__.get(name) for name in read]
+    functions, seen = list(rules), set(rules)
+    # The list grows while the loop runs, so it serves as the queue of the search.
+    for function in functions:
+        names_used = sorted(names(function.__code__))
+        values = [function.__globals__.get(name) for name in names_used]
         values += [cell.cell_contents for cell in function.__closure__ or ()]
-        values += [vars(x).get(name) for x in values if isinstance(x, ModuleType) for name in read]
+        # A function may also be called as an attribute of a module, as in `module.helper()`.
+        values += [vars(x).get(name) for x in values if isinstance(x, ModuleType) for name in names_used]
         for value in values:
             if isinstance(value, FunctionType) and value not in seen and _may_be_shown(value, function):
                 seen.add(value)
-                found.append(value)
-    return found
+                functions.append(value)
+    return functions
 
 
 def _may_be_shown(function: FunctionType, caller: FunctionType) -> bool:

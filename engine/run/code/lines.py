@@ -21,15 +21,15 @@ def recorded(
 
     `on_first` is called at the start of the first frame that has a file, and `on_event` for each event of such frames.
     """
-    found: dict[str, set[int]] = {}
+    lines_by_file: dict[str, set[int]] = {}
 
     def enter(frame: FrameType, event: str, arg: Any) -> Any:
         """Start to trace a new stack frame, if it has a file."""
         if (file := file_of(frame)) is None:
             return None
-        if not found:
+        if not lines_by_file:
             on_first(frame)
-        lines = found.setdefault(file, set())
+        lines = lines_by_file.setdefault(file, set())
 
         def note(frame: FrameType, event: str, arg: Any) -> Any:
             """Record one trace event of the frame."""
@@ -41,12 +41,12 @@ def recorded(
 
         return note(frame, event, arg)
 
-    before = sys.gettrace()
+    previous_tracer = sys.gettrace()
     sys.settrace(enter)
     try:
-        yield found
+        yield lines_by_file
     finally:
-        sys.settrace(before)
+        sys.settrace(previous_tracer)
 
 
 @contextmanager
@@ -71,16 +71,16 @@ def whole_statements(text: str, lines: Iterable[int]) -> list[int]:
 @lru_cache(maxsize=64)
 def _statements(text: str) -> dict[int, range]:
     """Map each line number to the lines of its statement. For an `if` or a loop, only the header counts."""
-    found, lines = {}, text.split("\n")
+    spans, lines = {}, text.split("\n")
     for node in ast.walk(ast.parse(text)):
         if isinstance(node, ast.If | ast.While | ast.For):
-            last = (node.iter if isinstance(node, ast.For) else node.test).end_lineno or node.lineno
+            last_line = (node.iter if isinstance(node, ast.For) else node.test).end_lineno or node.lineno
             # Include a closing parenthesis that is on a line of its own.
-            last += last < len(lines) and lines[last].lstrip().startswith(")")
+            last_line += last_line < len(lines) and lines[last_line].lstrip().startswith(")")
         elif isinstance(node, ast.stmt) and not hasattr(node, "body") and not isinstance(node, ast.Match):
-            last = node.end_lineno or node.lineno
+            last_line = node.end_lineno or node.lineno
         else:
             continue
-        span = range(node.lineno, last + 1)
-        found.update(dict.fromkeys(span, span))
-    return found
+        span = range(node.lineno, last_line + 1)
+        spans.update(dict.fromkeys(span, span))
+    return spans

@@ -24,16 +24,17 @@ _DEGREE = "number of slots"
 
 def declared_meanings(spec: ProtocolSpec, st: Any) -> Declared:
     """Return what each field stands for, such as "node" or "slot", by state or message type and field name."""
-    found: Declared = {}
+    meanings: Declared = {}
     for message in spec.message_types:
-        found[message] = {f.name: words.stands_for(f.name, f.kind) for f in fields(message)}
+        meanings[message] = {f.name: words.stands_for(f.name, f.kind) for f in fields(message)}
     for layer in spec.layers:
-        own = found[type(getattr(st, layer.key))] = {
+        state_meanings = meanings[type(getattr(st, layer.key))] = {
             f.name: words.stands_for("", f.kind) for f in fields(layer.state)
         }
+        # The degree in the neighbourhood layer is marked, because a loop over `range(degree)` gives neighbour slots.
         if layer.key == "hood":
-            own["degree"] = _DEGREE
-    return found
+            state_meanings["degree"] = _DEGREE
+    return meanings
 
 
 class Meanings:

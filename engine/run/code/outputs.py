@@ -47,7 +47,11 @@ class WatchedNet:
         return getattr(self._net, name)
 
     def _note(self, v: int, how: str, to: int, m: Any, seq: int) -> None:
-        """Report a call with its source line. `seq` is the engine's next sequence number before the call."""
+        """Report to `on_output` that node v has called the method `how` of `net` with message m for the node `to`.
+
+        `seq` is the engine's next sequence number before the call. If it has not advanced, no message was scheduled.
+        """
+        # Skip this method and the proxy method, and take the nearest caller that is in one of the protocol's files.
         callers = islice(walk_stack(sys._getframe(2)), NEAREST_CALLERS)
         place = next(filter(None, (self._files.place_of_frame(frame) for frame, _ in callers)), None)
         self._on_output(Output(how, to, m, seq if self._sim.seq > seq else NONE, place, v))
@@ -58,6 +62,7 @@ class WatchedNet:
         self._note(v, "broadcast", NONE, m, seq)
 
     def unicast(self, v: int, j: int, m: Any) -> None:
+        """Send m through neighbour slot j, and report the call. A slot below NONE links a client and its router."""
         seq = self._sim.seq
         self._net.unicast(v, j, m)
         to = self._sim.peers[v][j] if j >= 0 else access_slot(j)  # slot NONE makes it a broadcast

@@ -26,7 +26,10 @@ _OPERATORS: dict[type, Callable[[int, int], int]] = {ast.Add: operator.add, ast.
 
 
 def look_up(path: ast.expr, variables: Mapping[str, Any], keys: list[Any]) -> Any:
-    """The value of an expression such as `self.seen[p.id]`, or MISSING. Its indices are appended to `keys`."""
+    """Evaluate an expression such as `self.seen[p.id]` with these variables, without running any of the protocol's code.
+
+    Return MISSING if that is not possible. The value of each index in the expression is appended to `keys`.
+    """
     match path:
         case ast.Name(name):
             return variables.get(name, MISSING)
@@ -62,6 +65,7 @@ def _entry(container: Any, key: Any) -> Any:
     """Return `container[key]`, or MISSING if the entry does not exist or the container overrides `__getitem__`."""
     kind = type(container)
     base = next((x for x in (dict, LongRow, *_SEQUENCES) if issubclass(kind, x)), None)
+    # A `__getitem__` that is written in Python could have side effects. Only that of the engine's LongRow is trusted.
     if base is None or (kind.__getitem__.__class__ is FunctionType and kind is not LongRow):
         return MISSING
     try:
@@ -72,30 +76,38 @@ def _entry(container: Any, key: Any) -> Any:
 
 def _attributes(value: Any) -> dict[str, Any]:
     """Return the stored attributes of an object or a named tuple by name, without evaluating properties."""
-    found: dict[str, Any] = {}
+    attributes: dict[str, Any] = {}
     for base in type(value).__mro__[:-1]:
         members = vars(base)
         if issubclass(base, tuple) and type(names := members.get("_fields")) is tuple:
             return dict(zip(names, tuple.__iter__(value), strict=False))
+        # Read `__dict__` and each slot through its built-in descriptor, which bypasses a custom `__getattribute__`.
         for name in ("__dict__", *(members if "__slots__" in members else ())):
-            member: Any = members.get(name)
-            if type(member) in (GetSetDescriptorType, MemberDescriptorType) and name != "__weakref__":
+            descriptor: Any = members.get(name)
+            if type(descriptor) in (GetSetDescriptorType, MemberDescriptorType) and name != "__weakref__":
                 try:
-                    held = member.__get__(value)
+                    stored = descriptor.__get__(value)
                 except AttributeError:  # an empty slot
                     continue
-                found.update(held if name == "__dict__" else {name: held})
-    return found
+                attributes.update(stored if name == "__dict__" else {name: stored})
+    return attributes
 
 
 def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, depth: int = 0) -> str:  # noqa: C901
-    """Format a value in about `room` characters. `number` formats each integer, also inside containers."""
+    """Format any value in about `room` characters, like `repr`, but without calling methods that the protocol defines.
+
+    `number` formats each integer, also inside containers. `depth` is the level of nesting; from DEEPEST on, the items
+    of a container are only counted.
+    """
 
     def inner(entry: Any, free: int = room) -> str:
         return describe(entry, number, free, depth + 1)
 
     def listed(left: str, items: Iterable[Any], count: int, right: str, text: Any = inner) -> str:
-        """Join as many items as fit between the brackets `left` and `right`, and add the number of omitted items."""
+        """Join as many of the `count` items as fit between the brackets `left` and `right`, and count the omitted items.
+
+        `text` formats an item, given the number of characters that are still free.
+        """
         shown, free = list[str](), room
         for item in items if depth < DEEPEST else ():
             if free <= 0 and count - len(shown) > 1:
@@ -109,6 +121,7 @@ def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, d
         return text
     if kind.__module__ == "numpy" and hasattr(kind, "tolist"):
         return inner(value.item()) if value.ndim == 0 else listed("[", value, len(value), "]")
+    # Containers are read through the methods of their built-in base class, because a subclass may override them.
     if issubclass(kind, dict):
         pairs = value.items() if kind.__module__ == "collections" else dict.items(value)
         return listed("{", pairs, dict.__len__(value), "}", lambda x, n: f"{inner(x[0])}: {inner(x[1], n)}")
@@ -123,32 +136,45 @@ def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, d
         return listed("{", sorted(map(inner, items), key=lambda x: (len(x), x)), count, "}", lambda x, _: x)
     if kind is LongRow:
         return listed("[", value, len(value), "]")
-    held = _attributes(value)
+    attributes = _attributes(value)
+    # A tuple with attributes is a named tuple, which is formatted below like an object.
     for base in _SEQUENCES:
-        if issubclass(kind, base) and not (base is tuple and held):
+        if issubclass(kind, base) and not (base is tuple and attributes):
             count = base.__len__(value)
             left, right = ("(", ",)" if count == 1 else ")") if base is tuple else "[]"
             return listed(left, base.__iter__(value), count, right)
     if issubclass(kind, BaseException):
         arguments = vars(BaseException)["args"].__get__(value)
         return listed(f"{kind.__name__}(", arguments, len(arguments), ")")
-    if not held or is_node_object(value) or issubclass(kind, type) or kind.__module__ == "builtins":
+    if not attributes or is_node_object(value) or issubclass(kind, type) or kind.__module__ == "builtins":
         return f"<{kind.__name__}>"
-    named = [pair for pair in held.items() if type(pair[0]) is str]
-    return listed(f"{kind.__name__}(", named, len(named), ")", lambda x, n: f"{x[0][:ROOM]}={inner(x[1], n)}")
+    named_attributes = [pair for pair in attributes.items() if type(pair[0]) is str]
+    return listed(
+        f"{kind.__name__}(",
+        named_attributes,
+        len(named_attributes),
+        ")",
+        lambda x, n: f"{x[0][:ROOM]}={inner(x[1], n)}",
+    )
 
 
 def _single(value: Any, number: Callable[[int], str], room: int) -> str | None:
-    """Format a value that is not a container. Return None for any other value."""
-    kind, given = type(value), given_as(value)
+    """Format a value that is not a container, or return None for any other value.
+
+    `number` formats an integer, and a string is cut to `room` characters.
+    """
+    kind, ringcast_kind = type(value), given_as(value)
     if issubclass(kind, Enum):
+        # The member's name is formatted as a string, so its quotes, `chr(39)`, are removed.
         return f"{kind.__name__}.{describe(_attributes(value).get('_name_')).strip(chr(39))}"
-    if value is None or kind is bool or given is Given.NODE:
+    if value is None or kind is bool or ringcast_kind is Given.NODE:
         return repr(value)
     if issubclass(kind, int):
-        whole = int.__index__(value)
+        integer = int.__index__(value)
         return (
-            number(whole) if whole.bit_length() <= MOST_BITS else f"a number of {whole.bit_length():,} bits"
+            number(integer)
+            if integer.bit_length() <= MOST_BITS
+            else f"a number of {integer.bit_length():,} bits"
         )
     if issubclass(kind, float):
         real = float.__float__(value)
@@ -156,9 +182,10 @@ def _single(value: Any, number: Callable[[int], str], room: int) -> str | None:
     if kind in (str, bytes, bytearray):
         return repr(value[:room]) + f"… {len(value) - room:,} more" * (len(value) > room)
     if kind is range:
+        # As in Python's `repr`, a step of 1 is left out.
         return f"range({', '.join(map(describe, (value.start, value.stop, value.step)[: 2 + (value.step != 1)]))})"
-    if given is Given.PUBLICATION:
+    if ringcast_kind is Given.PUBLICATION:
         return f"p{describe(value.id)}"
-    if given is Given.TIMER:
+    if ringcast_kind is Given.TIMER:
         return "<pending timer>" if value.is_pending else "<ended timer>"
     return f"<function {value.__name__}>" if kind is FunctionType else None

@@ -77,9 +77,10 @@ class Search:
         """Find the first step after `here`, up to the time `until`, that reaches the breakpoint. Raises ScenarioError."""
         reached = here.t
         try:
-            for step, hit in self._steps(here.t, until):
+            for step, hit_event in self._steps(here.t, until):
                 reached = step.t
-                if hit < inf and step > here:
+                # `hit_event` is infinite for a step that does not reach the breakpoint.
+                if hit_event < inf and step > here:
                     return Outcome(step, reached)
         except _OutOfTime:
             return Outcome(None, reached, cut_short=True)
@@ -97,18 +98,20 @@ class Search:
     def backwards(self, here: Position, events_per_s: float, *, partly: bool = False) -> Outcome:
         """Find the last step that reaches the breakpoint and ends at or before `here`. Raises ScenarioError.
 
+        Windows of the past are replayed, each earlier than the last and twice as long, until one has a hit or begins at 0.
+        `events_per_s` estimates the rate of events, from which the length of the first window follows.
         `partly`: a step also counts if only its hit lies before `here`. A live command can begin within a step, because
         a replay makes one step of all commands of an instant.
         """
-        so_far = here.events / max(1.0, here.t)  # `events_per_s` knows only declared timers
-        end, window_s = here.t, WINDOW_EVENTS / max(1.0, events_per_s, so_far)
+        observed_events_per_s = here.events / max(1.0, here.t)  # `events_per_s` knows only declared timers
+        end, window_s = here.t, WINDOW_EVENTS / max(1.0, events_per_s, observed_events_per_s)
         while True:
             begin = max(0.0, end - window_s)
             hits = []
             try:
                 with suppress(_RuleFailed):  # the steps before the error remain
-                    for step, hit in self._steps(begin, end):
-                        if (hit < inf and step <= here) or (partly and hit < here.events):
+                    for step, hit_event in self._steps(begin, end):
+                        if (hit_event < inf and step <= here) or (partly and hit_event < here.events):
                             hits.append(step)
             except _OutOfTime:
                 return Outcome(None, end, cut_short=True)
@@ -121,10 +124,12 @@ class Search:
 
         `hit` is the engine's event count when a rule of that step first reached the breakpoint, or infinity if none did.
         """
+        # Advance untraced to just before `begin`, in slices, so that the time limit is checked in between.
         before = nextafter(begin, -inf)
         run = self.start(before)
         while run.now < before and not run.advance(before, SLICE_EVENTS):
             self._check_time()
+        # Only the interpreted engine can be traced.
         run.leave_compiled(judged=False)
         watch = _Watch(run, self.files, self.target)
         with unfused(watch.sim):
@@ -134,6 +139,7 @@ class Search:
                 try:
                     run.step_event()
                 except ScenarioError:
+                    # An error in a plug-in's rule stops the run, and thus ends the search at this time.
                     if has_stopped(run):
                         raise _RuleFailed(run.now) from None
                     raise
@@ -159,6 +165,7 @@ class _Watch:
     """
 
     def __init__(self, run: Run, files: Files, target: Target) -> None:
+        """Wrap all timer rules and message handlers of the run, so that they test for the breakpoint `target`."""
         self.first_hit = inf
         self.sim = sim = run.simulation.interpreted().sim
         self._run, self._files, self._node = run, files, target.node
@@ -170,6 +177,7 @@ class _Watch:
         ]
         sim.timers[:] = map(self._watched, sim.timers)
         sim.handlers[:] = map(self._watched, sim.handlers)
+        # The wrappers have no fused form, which would handle all receivers of a broadcast in one call.
         sim.fused.update(dict.fromkeys(sim.handlers))
 
     def _sent(self) -> int:
@@ -183,13 +191,14 @@ class _Watch:
             if self._node is not None and self._run.network.ids[v] != self._node:
                 rule(st, net, v, *received)
                 return
-            sent, events = self._sent(), self.sim.events
-            with recorded(self._files.of_frame) as ran:
+            sent_before, events_before = self._sent(), self.sim.events
+            with recorded(self._files.of_frame) as executed_lines:
                 rule(st, net, v, *received)
-            if self._sent() > sent or any(
-                file in ran and (not lines or not lines.isdisjoint(ran[file]))
+            # The rule hits if it sent a watched message or ran a watched line. A file without lines matches any line.
+            if self._sent() > sent_before or any(
+                file in executed_lines and (not lines or not lines.isdisjoint(executed_lines[file]))
                 for file, lines in self._lines.items()
             ):
-                self.first_hit = min(self.first_hit, events)
+                self.first_hit = min(self.first_hit, events_before)
 
         return call

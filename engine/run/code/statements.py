@@ -48,23 +48,30 @@ class Statement:
         `is_certain` says that the node runs whenever its line does, unlike the body of a one-line `if`.
         """
         parts = list(_own_parts(node))
-        optional = [x.target for x in parts if isinstance(x, ast.NamedExpr)]
-        for x in parts:
-            if isinstance(x, _PATHS) and not isinstance(x.ctx, ast.Load):
-                is_assigned = is_certain and isinstance(x.ctx, ast.Store) and x not in optional
-                if isinstance(x.ctx, ast.Store):
-                    (self.assigned if is_assigned else self.watched)[label_of(x)] = x
-                if isinstance(x, ast.Name) and not is_assigned:
-                    self.rebound.add(x.id)
-                if isinstance(x, ast.Subscript):  # in case the entry is deleted, or cannot be looked up
-                    self.watched[label_of(x.value)] = x.value
-            elif isinstance(x, ast.Call):
-                self.calls.append(x)
-                given = [getattr(x.func, "value", None), *x.args, *(named.value for named in x.keywords)]
-                self.watched |= {label_of(path): path for path in given if isinstance(path, _PATHS)}
-            elif isinstance(x, ast.ExceptHandler | ast.MatchAs | ast.MatchStar) and x.name:
-                (self.assigned if is_certain else self.watched)[x.name] = ast.Name(x.name, ast.Load())
-        self.yields |= any(isinstance(x, ast.Yield | ast.YieldFrom | ast.Await) for x in parts)
+        # An assignment with `:=` may be skipped, for example after `and`.
+        walrus_targets = [part.target for part in parts if isinstance(part, ast.NamedExpr)]
+        for part in parts:
+            # A variable, attribute or entry that is assigned or deleted.
+            if isinstance(part, _PATHS) and not isinstance(part.ctx, ast.Load):
+                is_assigned = is_certain and isinstance(part.ctx, ast.Store) and part not in walrus_targets
+                if isinstance(part.ctx, ast.Store):
+                    (self.assigned if is_assigned else self.watched)[label_of(part)] = part
+                if isinstance(part, ast.Name) and not is_assigned:
+                    self.rebound.add(part.id)
+                if isinstance(part, ast.Subscript):  # in case the entry is deleted, or cannot be looked up
+                    self.watched[label_of(part.value)] = part.value
+            elif isinstance(part, ast.Call):
+                self.calls.append(part)
+                # A call may change the object whose method it calls, and each of its arguments.
+                operands = [
+                    getattr(part.func, "value", None),
+                    *part.args,
+                    *(keyword.value for keyword in part.keywords),
+                ]
+                self.watched |= {label_of(path): path for path in operands if isinstance(path, _PATHS)}
+            elif isinstance(part, ast.ExceptHandler | ast.MatchAs | ast.MatchStar) and part.name:
+                (self.assigned if is_certain else self.watched)[part.name] = ast.Name(part.name, ast.Load())
+        self.yields |= any(isinstance(part, ast.Yield | ast.YieldFrom | ast.Await) for part in parts)
 
 
 @dataclass
@@ -86,8 +93,14 @@ def function_at(text: str, first_line: int) -> Function | None:
     """Parse the function whose `def` or first decorator is on this line of the source, or return None."""
     if (node := _definitions(text).get(first_line)) is None:
         return None
-    given = node.args
-    parameters = [*given.posonlyargs, *given.args, given.vararg, *given.kwonlyargs, given.kwarg]
+    arguments = node.args
+    parameters = [
+        *arguments.posonlyargs,
+        *arguments.args,
+        arguments.vararg,
+        *arguments.kwonlyargs,
+        arguments.kwarg,
+    ]
     statements: dict[int, Statement] = {}
     _add_block(node.body, statements)
     return Function(node.lineno, [x.arg for x in parameters if x], statements)
@@ -103,6 +116,7 @@ def _add_block(block: list[Any], found: dict[int, Statement]) -> None:
     """Add the statements of a block and its nested blocks to `found`, by line number."""
     block = _with_code(block)
     for node, following in zip(block, [*block[1:], None], strict=False):
+        # The line `try:` computes nothing, so only its blocks are added.
         if not isinstance(node, ast.Try | ast.TryStar):
             _add(node, following, found)
         for name in () if isinstance(node, _SCOPES) else ("body", "cases", "handlers", "orelse", "finalbody"):
@@ -112,17 +126,21 @@ def _add_block(block: list[Any], found: dict[int, Statement]) -> None:
 def _add(node: Any, following: Any, found: dict[int, Statement]) -> None:
     """Add one statement to `found` under each line of its header. `following` is the next statement in its block."""
     lines = _lines(node)
-    inner = [] if isinstance(node, _SCOPES) else getattr(node, "body", getattr(node, "cases", []))
-    if inner:
-        ends = (getattr(x, "end_lineno", 0) for child in _own_children(node) for x in ast.walk(child))
-        lines = range(lines.start, max(lines.start, _lines(inner[0]).start - 1, *ends) + 1)
+    nested_block = [] if isinstance(node, _SCOPES) else getattr(node, "body", getattr(node, "cases", []))
+    # A compound statement keeps only the lines of its header, which ends before its first nested statement.
+    if nested_block:
+        header_ends = (getattr(x, "end_lineno", 0) for child in _own_children(node) for x in ast.walk(child))
+        lines = range(lines.start, max(lines.start, _lines(nested_block[0]).start - 1, *header_ends) + 1)
+    # Statements that share a line are merged into the first of them.
     is_first = lines.start not in found
     statement = found.get(lines.start) or Statement(node, lines.start)
-    if (body := _with_code(inner)) and _lines(body[0]).start not in lines:
+    # Record which lines tell whether the body was entered: those of the body, or, if the body is a jump in the line of
+    # its `if`, those of the following statement.
+    if (body := _with_code(nested_block)) and _lines(body[0]).start not in lines:
         statement.body = range(_lines(body[0]).start, _lines(body[-1]).stop)
     elif body and isinstance(node, ast.If) and isinstance(body[-1], _JUMPS) and following and not node.orelse:
         statement.otherwise = _lines(following)
-    statement.include(node, is_certain=is_first and (not inner or statement.body is not None))
+    statement.include(node, is_certain=is_first and (not nested_block or statement.body is not None))
     found.update(dict.fromkeys(lines, statement))
 
 

@@ -58,24 +58,26 @@ def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[
     run = _before(start, step)
     begin = step.begin or run.progress
     _step_to(run, step.t, begin.events)
+    # From here on, each call of a rule is recorded. `unfused` gives each receiver of a broadcast its own call.
     calls = _Calls(run, files, begin.events)
     with unfused(calls.sim):
         _step_to(run, step.t, step.end.events)
         if run.progress != step.end:
             run.advance(step.t)  # commands run after all other events of the same time
     commands = (run.event(index)[1].do for index in run.applied[begin.commands : step.end.commands])
-    found = {"commands": list(dict.fromkeys(commands)), "calls": calls.found, "more_calls": calls.more}
-    return step.untraced() | found
+    traced = {"commands": list(dict.fromkeys(commands)), "calls": calls.found, "more_calls": calls.more}
+    return step.untraced() | traced
 
 
 def trace_failure(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any] | None:
     """Trace the rule call whose error stopped the run. Return None if the replay does not fail. Raises ScenarioError."""
     run = _before(start, step)
-    if (since := _events_before_error(run, step.t)) is None:
+    # A first replay finds the event that raises, so that a second replay needs to trace only that event.
+    if (events_before_error := _events_before_error(run, step.t)) is None:
         return None
     run = _before(start, step)
-    _step_to(run, step.t, since)
-    calls = _Calls(run, files, since)
+    _step_to(run, step.t, events_before_error)
+    calls = _Calls(run, files, events_before_error)
     with unfused(calls.sim):
         _events_before_error(run, step.t)
     return step.untraced() | {"calls": calls.found[-1:]} if calls.has_failed else None
@@ -108,7 +110,9 @@ def _events_before_error(run: Run, t: float) -> int | None:
 
 def _step_to(run: Run, t: float, events: int) -> None:
     """Step the run until it has simulated `events` events in total, or no event is left up to time t."""
-    while run.events < events and (due := run.simulation.sim.next_time()) is not None and due <= t:
+    while (
+        run.events < events and (next_time := run.simulation.sim.next_time()) is not None and next_time <= t
+    ):
         run.step_event()
 
 
@@ -116,6 +120,7 @@ class _Calls:
     """Wraps the rules of a run, and records each call in `found` once the run has simulated `since` events."""
 
     def __init__(self, run: Run, files: Files, since: int) -> None:
+        """Wrap each timer rule and message handler of the run, with the cause under which its calls are reported."""
         self.found: list[dict[str, Any]] = []
         self.more = 0
         self.has_failed = False
@@ -129,12 +134,14 @@ class _Calls:
         watch_outputs(sim, files, self._note)
         sim.timers[:] = [self._watched(rule, rule, "timer") for rule in sim.timers]
         spec = run.protocol
+        # A message type may also stand for a command, a node's start or a timer, and not for a received message.
         causes = {m.type: "command" for m in spec.requests}
         self._for_object = {m for layer in spec.layers if layer.objects is not None for m in layer.on}
         if (objects := spec.objects) is not None:
             causes |= {type(objects.at_start): "start", type(objects.at_corruption): "command"}
             causes[objects.timer_type] = "timer"
         for kind, message in enumerate(spec.message_types):
+            # The kinds after the declared messages are those of messages that are returned to their sender.
             cause = "returned" if kind >= len(spec.messages) else causes.get(message, "message")
             sim.handlers[kind] = self._watched(sim.handlers[kind], spec.handler(kind), cause)
             sim.fused[sim.handlers[kind]] = None
@@ -163,9 +170,10 @@ class _Calls:
             m = received[-1] if received else None
             timer = self._call_of(v, m)
             is_cancelled = cause == "timer" and m is not None and timer is None
-            counts = self.sim.events >= self._since and not is_cancelled
-            if not counts or len(self.found) >= MOST_CALLS:
-                self.more += counts
+            # Earlier events and cancelled timers are not reported. Calls beyond MOST_CALLS are only counted.
+            is_reportable = self.sim.events >= self._since and not is_cancelled
+            if not is_reportable or len(self.found) >= MOST_CALLS:
+                self.more += is_reportable
                 handler(st, net, v, *received)
                 return
             call: dict[str, Any] = {
@@ -177,8 +185,9 @@ class _Calls:
             }
             call["neighbours"] = [self._id(w) for w in self.sim.peers[v]]
             call |= self._received(v, cause, received[0], timer or m) if received else {}
+            # A protocol that is written as a class does not see neighbour slots.
             call |= {"slot": None, "neighbours": []} if type(m) in self._for_object else {}
-            before = NodeState(self.sim, v), ObjectState(self.simulation, v)
+            snapshots = NodeState(self.sim, v), ObjectState(self.simulation, v)
             entered: list[Place | None] = []
             values = LineValues(self.simulation, self._files, v, rule)
 
@@ -186,6 +195,7 @@ class _Calls:
                 """Remember the source line at which the call first enters one of the protocol's files."""
                 entered.append(self._files.place_of_frame(frame))
 
+            # This flag stays set if the handler raises.
             self.has_failed = True
             try:
                 with recorded(self._files.of_frame, enter, values.trace) as lines:
@@ -196,12 +206,15 @@ class _Calls:
                 if lines and self._for_object:  # Ringcast's own rules call the hooks and timers of an object
                     place = place or entered[0]
                 call |= {"rule": _plain(place), **values.as_plain()}
-                self.found.append(call | self._effects(v, m, lines, *before))
+                self.found.append(call | self._effects(v, m, lines, *snapshots))
 
         return handle
 
     def _received(self, v: int, cause: str, j: int, m: Any) -> dict[str, Any]:
-        """Return the cause, sender, neighbour slot and fields of the message m that node v handles, as JSON data."""
+        """Return the cause, sender, neighbour slot and fields of the message m that node v handles, as JSON data.
+
+        `j` is the sender's neighbour slot, and is negative if the message did not come through a slot.
+        """
         sim = self.sim
         sender = sim.peers[v][j] if j >= 0 else self._access_senders.get(sim.cause, NONE)
         if sender == NONE and cause == "message":
@@ -212,15 +225,22 @@ class _Calls:
     def _effects(
         self, v: int, m: Any, lines: dict[str, set[int]], state: NodeState, own: ObjectState
     ) -> dict[str, Any]:
-        """Return the executed lines, outputs, changed variables and tables of the finished call, as JSON data."""
+        """Return the executed lines, outputs, changed variables and tables of the finished call at node v, as JSON data.
+
+        `m` is the handled message, and `lines` has the executed lines by file. `state` and `own` are snapshots from before
+        the call: of the node's declared variables, and of the attributes of its object.
+        """
         texts, outputs, changes = self._files.texts, self._outputs, list(state.changes())
-        own_changes, own_tables = own.effects(m)
-        for table in own_tables:
+        object_changes, object_tables = own.effects(m)
+        for table in object_tables:
             table["files"] = self._files.of_layer(self.simulation.spec.layers[-1])
-        listed = [words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]] + own_changes
+        all_changes = [
+            words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]
+        ] + object_changes
         return {
             "lines": [
-                {"file": file, "lines": whole_statements(texts[file], ran)} for file, ran in lines.items()
+                {"file": file, "lines": whole_statements(texts[file], line_numbers)}
+                for file, line_numbers in lines.items()
             ],
             "outputs": [
                 {
@@ -232,9 +252,9 @@ class _Calls:
                 for output in outputs[:MOST_LISTED]
             ],
             "more_outputs": len(outputs[MOST_LISTED:]),
-            "changes": listed[:MOST_LISTED],
-            "more_changes": max(0, len(changes) + len(own_changes) - MOST_LISTED),
-            "tables": changed_first(own_tables + tables(self.simulation, v, changes, self._files)),
+            "changes": all_changes[:MOST_LISTED],
+            "more_changes": max(0, len(changes) + len(object_changes) - MOST_LISTED),
+            "tables": changed_first(object_tables + tables(self.simulation, v, changes, self._files)),
         }
 
     def _id(self, v: int) -> str | None:

@@ -28,19 +28,23 @@ def tables(
     simulation: Simulation, v: int, changes: Sequence[Change], files: Files | None = None
 ) -> list[dict[str, Any]]:
     """Return node v's declared tables as JSON data: the changed tables first, then the layers from the top down."""
-    found = []
+    all_tables = []
     for layer in reversed(simulation.spec.layers):
+        # Variables with the same axes share a table. An axis of length 1 does not count.
         groups: defaultdict[tuple[str, ...], list[Field]] = defaultdict(list)
         for field in fields(layer.state) if layer.objects is None else ():
             if not field.kind.is_dormant(simulation.sim.st.env):
                 groups[tuple(axis for axis in field.axes if axis != "1")].append(field)
-        own = [change for change in changes if change.key == layer.key]
+        layer_changes = [change for change in changes if change.key == layer.key]
         for axes, group in groups.items():
-            table = _table(simulation, v, layer.key, axes, group, own)
+            table = _table(simulation, v, layer.key, axes, group, layer_changes)
+            # A table whose rows are all unused is shown only for the top layer or a plug-in's layer.
             is_studied = layer is simulation.spec.layers[-1] or is_foreign(layer.state)
             if table["rows"] or (table["has_unused"] and is_studied):
-                found.append({"title": layer.title, "files": files.of_layer(layer) if files else [], **table})
-    return changed_first(found)
+                all_tables.append(
+                    {"title": layer.title, "files": files.of_layer(layer) if files else [], **table}
+                )
+    return changed_first(all_tables)
 
 
 def changed_first(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -51,31 +55,48 @@ def changed_first(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
 def _table(
     simulation: Simulation, v: int, key: str, axes: tuple[str, ...], group: list[Field], changes: list[Change]
 ) -> dict[str, Any]:
-    """Return one table as JSON data, for the variables in `group`, which belong to the layer `key` and share `axes`."""
+    """Return one table as JSON data, for node v's variables in `group`, which belong to the layer `key` and share `axes`.
+
+    Each variable is a column, and each tuple of indices is a row. A cell that is among `changes` also has its old value.
+    """
     state = getattr(simulation.sim.st, key)
     values = {field.name: getattr(state, field.name)[v] for field in group}
     group = [field for field in group if not field.axes or values[field.name] != []]
-    old = {(c.field.name, _row_of(c.field, c.indices)): c.old for c in changes if c.field in group}
-    starts = {field.name: field.kind.initial(simulation.sim.st.env, v) for field in group}
+    old_values = {
+        (change.field.name, _row_of(change.field, change.indices)): change.old
+        for change in changes
+        if change.field in group
+    }
+    initial_values = {field.name: field.kind.initial(simulation.sim.st.env, v) for field in group}
     # A store, such as a message buffer, shows only the rows that differ from their initial values.
     is_store, has_unused = not MEANINGFUL.issuperset(axes), False
-    entries: list[Indices] = []
+    rows_in_use: list[Indices] = []
     for at in _indices(simulation, v, group[0].axes, values[group[0].name]) if group else ():
         row = _row_of(group[0], at)
-        if is_store and all(_read(field, values[field.name], row) == starts[field.name] for field in group):
+        if is_store and all(
+            _read(field, values[field.name], row) == initial_values[field.name] for field in group
+        ):
             has_unused = True
-        elif len(entries) <= MOST_ROWS:
-            entries.append(row)
+        # One row more than MOST_ROWS is collected, which shows that the table has further rows.
+        elif len(rows_in_use) <= MOST_ROWS:
+            rows_in_use.append(row)
         else:
             break
     # Changed rows take priority when the table is cut to MOST_ROWS.
-    changed = (at for _, at in old if len(at) == len(axes))
-    rows = list(dict.fromkeys([*islice(changed, MOST_ROWS), *entries]))
+    changed_rows = (at for _, at in old_values if len(at) == len(axes))
+    rows = list(dict.fromkeys([*islice(changed_rows, MOST_ROWS), *rows_in_use]))
 
     def cell(field: Field, at: Indices) -> dict[str, str | None]:
         """Return the text of a variable's entry in the row `at`, and its old text if the rule has changed the entry."""
-        was = words.entry(simulation, v, field, old[field.name, at]) if (field.name, at) in old else None
-        return {"value": words.entry(simulation, v, field, _read(field, values[field.name], at)), "old": was}
+        old_text = (
+            words.entry(simulation, v, field, old_values[field.name, at])
+            if (field.name, at) in old_values
+            else None
+        )
+        return {
+            "value": words.entry(simulation, v, field, _read(field, values[field.name], at)),
+            "old": old_text,
+        }
 
     return {
         "index": ", ".join(

@@ -85,6 +85,7 @@ class LineValues:
 
     def trace(self, frame: FrameType, event: str, arg: Any) -> None:
         """Handle one trace event, with the arguments of a trace function of `sys.settrace`."""
+        # Once MOST_STATEMENTS have been recorded, further lines are only counted.
         if self._left < 0:
             self._skipped += event == "line"
             return
@@ -100,6 +101,7 @@ class LineValues:
     def _enter(self, frame: FrameType) -> None:
         """Start to follow a function call, and record the values of its parameters."""
         code, file = frame.f_code, self._files.of_frame(frame)
+        # Lambdas and comprehensions, whose names begin with "<", count as part of their statement.
         if file is None or code.co_name.startswith("<"):
             return
         if (function := function_at(self._files.texts[file], code.co_firstlineno)) is None:
@@ -108,15 +110,20 @@ class LineValues:
             return
         call = _Call(file, function, Meanings(self._declared), self._site_of(frame))
         # Infer which parameters are nodes or slots: from a rule's signature (st, net, v, j), or from the caller.
-        given: list[Meaning] = ["", "", "node", "slot"] if code is self._rule and not self._calls else []
+        parameter_meanings: list[Meaning] = (
+            ["", "", "node", "slot"] if code is self._rule and not self._calls else []
+        )
         if call.site and frame.f_back and isinstance(call.site[1].func, ast.Name):
-            caller, arguments, outer = call.site[0], call.site[1].args, frame.f_back.f_locals
+            caller, arguments, caller_variables = call.site[0], call.site[1].args, frame.f_back.f_locals
             if not any(isinstance(x, ast.Starred) for x in arguments):
-                given = [caller.meanings.of(x, outer) for x in arguments]
-        call.meanings.of_names.update(zip(function.parameters[: code.co_argcount], given, strict=False))
+                parameter_meanings = [caller.meanings.of(x, caller_variables) for x in arguments]
+        call.meanings.of_names.update(
+            zip(function.parameters[: code.co_argcount], parameter_meanings, strict=False)
+        )
         self._calls[frame], variables = call, frame.f_locals
         for name in function.parameters:
             paths: dict[str, ast.expr] = {name: ast.Name(name, ast.Load())}
+            # A declared message is shown field by field, as in `m.channel`.
             if type(m := variables.get(name)) in self._messages and not isinstance(m, Packed):
                 paths = {
                     f"{name}.{x}": ast.Attribute(paths[name], x, ast.Load()) for x in self._declared[type(m)]
@@ -136,7 +143,11 @@ class LineValues:
         return (caller, calls[0]) if len(calls) == 1 else None
 
     def _follow(self, call: _Call, frame: FrameType, event: str, arg: Any) -> None:
-        """Handle a `line`, `exception` or `return` event in a function call that is being followed."""
+        """Handle a `line`, `exception` or `return` event of `sys.settrace` in a function call that is being followed.
+
+        A line of another statement completes the current statement. An exception or a returned value is recorded at the
+        line of the current statement. `arg` is the exception's (type, value, traceback), or the returned value.
+        """
         statement = call.statement
         if event == "line":
             following = call.function.statements.get(frame.f_lineno)
@@ -144,12 +155,14 @@ class LineValues:
                 self._finish(call, frame.f_locals, frame.f_lineno)
                 self._begin(call, following, frame.f_locals)
         elif event == "exception" and statement is not None:
+            # A StopIteration that merely ends a loop is not shown.
             if not (issubclass(arg[0], StopIteration) and _instruction(frame) in _ITERATING):
                 call.has_raised = True
                 self._note(
                     call, statement.line, "raised", None if arg[0] is GeneratorExit else arg[0].__name__
                 )
         elif event == "return" and statement is not None:
+            # Python also reports "return" when a generator yields or an exception leaves the function.
             has_returned = _instruction(frame).startswith("RETURN")
             if statement.yields and not has_returned:
                 return
@@ -158,12 +171,14 @@ class LineValues:
             meaning = call.meanings.of(result, frame.f_locals)
             if has_returned and result is not None and not isinstance(result, ast.Constant):
                 self._note(call, statement.line, "returned", self._text(arg, meaning))
+            # Tell the caller what the result stands for, such as a node.
             if call.site:
                 call.site[0].meanings.of_results[call.site[1]] = meaning
             del self._calls[frame]
 
     def _begin(self, call: _Call, statement: Statement | None, variables: Mapping[str, Any]) -> None:
         """Make `statement` the current statement, and remember the values that it may change."""
+        # `_left` is the number of statements that may still be recorded.
         self._left -= 1
         self._skipped += self._left < 0
         call.statement, call.has_raised, call.before = statement, False, {}
@@ -172,7 +187,11 @@ class LineValues:
             call.before = {label: self._read(call, path, variables) for label, path in paths.items()}
 
     def _finish(self, call: _Call, variables: Mapping[str, Any], next_line: int | None) -> None:
-        """Record the outcome of the current statement: its condition, its assignments and the values that it changed."""
+        """Record the outcome of the current statement: its condition, its assignments and the values that it changed.
+
+        `next_line` is the line that runs next, or None at a return. It tells whether the body of an `if` or a loop is
+        entered.
+        """
         if (statement := call.statement) is None or call.has_raised:
             return
         node, line, enters = statement.node, statement.line, statement.enters(next_line)
@@ -182,13 +201,20 @@ class LineValues:
             and not isinstance(node.test, ast.Constant)
         ):
             self._note(call, line, "", str(enters))
+        # A loop whose body is not entered has not assigned its variable.
         assigned = {} if enters is False else statement.assigned
-        given = call.meanings.given_by(node, variables) if assigned else {}
+        # Update what each variable stands for, such as a node. After an uncertain assignment, that is unknown.
+        assigned_meanings = call.meanings.given_by(node, variables) if assigned else {}
         for label in [*assigned, *statement.rebound]:
-            call.meanings.of_names[label] = "" if label in statement.rebound else given.get(label, "")
-        shown = [label for label, path in assigned.items() if self._show(call, line, label, path, variables)]
+            call.meanings.of_names[label] = (
+                "" if label in statement.rebound else assigned_meanings.get(label, "")
+            )
+        shown_labels = [
+            label for label, path in assigned.items() if self._show(call, line, label, path, variables)
+        ]
+        # Show the other values that have changed, except a container whose assigned entry is already shown.
         for label, path in statement.watched.items():
-            is_covered = label in assigned or any(x.startswith(f"{label}[") for x in shown)
+            is_covered = label in assigned or any(x.startswith(f"{label}[") for x in shown_labels)
             if label in call.before and not is_covered:
                 self._show(call, line, label, path, variables, unless=call.before[label][1])
         self._note(call, line, "not delivered", self._refusal(node, variables))
@@ -231,7 +257,10 @@ class LineValues:
         return keys, self._text(value, call.meanings.of(path, variables))
 
     def _text(self, value: Any, meaning: Meaning) -> str | None:
-        """Format a value. Return None for a missing value, and for engine objects such as `st` and `net`."""
+        """Format a value, or return None for a missing value and for engine objects such as `st` and `net`.
+
+        `meaning` says what the value's integers stand for, such as "node". For a tuple, it may have one meaning per entry.
+        """
         if value is MISSING or issubclass(type(value), self._hidden) or is_node_object(value):
             return None
         if isinstance(meaning, tuple) and type(value) is tuple and len(value) == len(meaning) > 1:

@@ -36,8 +36,8 @@ class NodeState:
     def changes(self) -> Iterator[Change]:
         """Yield the entries that have changed since the snapshot, in the order of their declarations."""
         for key, field, old in self._copies:
-            for found in _differences(old, self._read(key, field), ()):
-                yield Change(key, field, *found)
+            for difference in _differences(old, self._read(key, field), ()):
+                yield Change(key, field, *difference)
 
 
 def _copy(value: Any) -> Any:

@@ -27,6 +27,7 @@ def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
         texts = _arguments(simulation, m, MOST_LETTERS)
     else:
         values = m._asdict()
+        # A message may end with a list, of which only the first `size` entries are in use.
         if "size" in values and isinstance(m[-1], list | tuple):
             values[m._fields[-1]] = m[-1][: m.size]
         texts = {f.name: _value(simulation, v, f.name, f.kind, values[f.name]) for f in fields(m.__class__)}
@@ -43,21 +44,23 @@ def brief(simulation: Simulation, v: int, m: Any, shown: Sequence[str]) -> dict[
     """Return the fields `shown` of a message that node v sends, with names instead of node, slot and topic numbers."""
     if isinstance(m, Packed):
         return _arguments(simulation, m, BRIEF_LETTERS)
-    kinds, found = {f.name: f.kind for f in fields(m.__class__)}, {}
+    kinds, values = {f.name: f.kind for f in fields(m.__class__)}, {}
     for name in shown:
-        value = found[name] = getattr(m, name)
+        value = values[name] = getattr(m, name)
         if isinstance(value, Integral) and name in kinds:
-            found[name] = _meaning(simulation, v, stands_for(name, kinds[name]), int(value)) or value
-    return found
+            values[name] = _meaning(simulation, v, stands_for(name, kinds[name]), int(value)) or value
+    return values
 
 
 def change(simulation: Simulation, v: int, found: Change) -> dict[str, str]:
     """Return the name, label, old value and new value of a changed entry at node v, as text."""
     field = found.field
-    about = (_meaning(simulation, v, axis, k) for axis, k in zip(field.axes, found.indices, strict=False))
+    index_names = (
+        _meaning(simulation, v, axis, k) for axis, k in zip(field.axes, found.indices, strict=False)
+    )
     return {
         "name": f"st.{found.key}.{field.name}[v]" + "".join(f"[{k}]" for k in found.indices),
-        "label": ", ".join(filter(None, (field.kind.label, *about))),
+        "label": ", ".join(filter(None, (field.kind.label, *index_names))),
         "old": _value(simulation, v, "", field.kind, found.old),
         "new": _value(simulation, v, "", field.kind, found.new),
     }
@@ -109,9 +112,10 @@ def _meaning(simulation: Simulation, v: int, kind: str, number: int) -> str:
     if kind == "filter" and (tables := simulation.topics.tables) is not None:
         return simulation.topics.filter_name(number) if 0 <= number < len(tables.filter_keys) else ""
     if kind == "slot":
-        known = [names[w] for w in simulation.sim.peers[v]]
+        names_by_number = [names[w] for w in simulation.sim.peers[v]]
+    # In a protocol that routes by content, a publication's topic is called an event instead of a channel.
     elif kind == ("event" if simulation.spec.by_content else "channel"):
-        known = simulation.topics.names
+        names_by_number = simulation.topics.names
     else:
-        known = names if kind == "node" else []
-    return known[number] if 0 <= number < len(known) else ""
+        names_by_number = names if kind == "node" else []
+    return names_by_number[number] if 0 <= number < len(names_by_number) else ""

@@ -73,6 +73,7 @@ class Answer:
         reason = self.reasons[v]
         if reason.hop != NONE or reason.entry is None:
             return self.story.way(reason.hop)
+        # The reason names only a table entry, so the route ends with the hop that reached the node with that table.
         look = reason.entry[0]
         return self.story.way(self.story.received.get((look.event, look.node), NONE))
 
@@ -84,10 +85,11 @@ def why(
     waiting: Mapping[int, DeliveryState] | None = None,
     files: Files | None = None,
 ) -> Answer:
-    """Explain the fate of a publication in a run that is at time `now`. Raises ScenarioError if the replay is too long.
+    """Explain, by replaying the run, why each subscriber that lacks a publication at time `now` has not received it.
 
-    `waiting` has the publication's pending deliveries at that time; if it is None, a replay finds them. `files` has the
-    source files whose lines may be named; None means all files of the protocol.
+    `start` returns a copy of the run at or before a time. `waiting` has the publication's pending deliveries at `now`; if
+    it is None, a replay finds them. `files` has the source files whose lines may be named; None means all files of the
+    protocol. Raises ScenarioError if the replay is too long.
     """
     before = nextafter(publication.t, 0.0)  # a snapshot at time t may already include the first sends
     run = start(before)
@@ -96,27 +98,29 @@ def why(
     sent_at, unroutable = _watch_sends(run, publication.number, files or Files(run.protocol))
     run.watch("publications")
     # Replay up to the publication, and record the tree, the failures and the network at that moment.
-    events = run.events
+    events_at_start = run.events
     if not _advance(run, publication.t, MOST_EVENTS):
         problem = "the run would have to be replayed for too long"
         raise ScenarioError("publication", publication.id, "a later one", problem)
     parents = None
     if run.simulation.overlay("tree", "parent") is not None:
         parents = run.simulation.parents(range(run.simulation.sim.n))
-    off = tuple(v for v, alive in enumerate(run.simulation.sim.alive) if not alive)
-    cut = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
+    failed_nodes = tuple(v for v, alive in enumerate(run.simulation.sim.alive) if not alive)
+    failed_links = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
     network = NetworkMap.of(run.simulation)
     records = run.drain()
     # Replay the publication's spread, and collect the evidence from its trace.
-    left = _replay_publication(
-        run, publication, now, events + MOST_EVENTS, records, missed - set(waiting or ())
+    departures = _replay_publication(
+        run, publication, now, events_at_start + MOST_EVENTS, records, missed - set(waiting or ())
     )
     if waiting is None:
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
     story = read(records, kinds, publication.number)
     next_column = next((k for k, (_, kind) in enumerate(watch.columns) if kind == "position"), None)
-    fields = [run.protocol.messages[kind].type.__annotations__ for kind in kinds]
+    message_fields = [run.protocol.messages[kind].type.__annotations__ for kind in kinds]
+    # The fields of the publication's messages show how the protocol routes: with an end point `ep`, copies branch on the
+    # ring, and with a `key`, they go to a node that lists the subscribers. `Case` describes each argument.
     case = Case(
         story,
         publication.node,
@@ -125,15 +129,15 @@ def why(
         _originator_finder(start, watch, publication, run.now),
         parents,
         next_column,
-        any("ep" in names for names in fields),
-        left,
+        any("ep" in names for names in message_fields),
+        departures,
         {},
         set(publication.routed) if run.protocol.counts_routed else None,
         waiting,
-        run.events >= events + MOST_EVENTS and (run.now < publication.last or story.under_way()),
+        run.events >= events_at_start + MOST_EVENTS and (run.now < publication.last or story.under_way()),
         {m.type: m.only_for for m in run.protocol.messages if m.only_for},
         network,
-        watch.columns[:1] == (("subscriber", "node"),) and any("key" in names for names in fields),
+        watch.columns[:1] == (("subscriber", "node"),) and any("key" in names for names in message_fields),
         unroutable,
         run.protocol.overlays.get("store", {}).keys() == {"publication"},
     )
@@ -141,14 +145,23 @@ def why(
     if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
-    unexplained = [v for v, found in reasons.items() if found.kind in NOTHING_CAME]
+    unexplained = [v for v, explanation in reasons.items() if explanation.kind in NOTHING_CAME]
     if unexplained and any(hop.outcome in BY_CHANCE for hop in story.hops):
         # The radio may have lost further messages in that replay, so another replay saves these too.
         rescued = _with_lost_messages(start(before), publication, story, run.now, further=True)
         case.rescued |= {v: rescued[v] for v in unexplained if v in rescued}
         reasons |= {v: reason(case, v) for v in unexplained}
     return Answer(
-        publication, run.now, story, reasons, case, watch.columns, run.simulation, sent_at, off, cut
+        publication,
+        run.now,
+        story,
+        reasons,
+        case,
+        watch.columns,
+        run.simulation,
+        sent_at,
+        failed_nodes,
+        failed_links,
     )
 
 
@@ -171,6 +184,7 @@ def _watch_sends(run: Run, number: int, files: Files) -> tuple[dict[int, Place],
             return
         if output.place is not None:
             places[output.seq] = output.place
+        # A routed message gets no sequence number if there is no route to its target.
         if output.how in ("send", "forward") and output.seq == NONE:
             is_off = 0 <= output.to < sim.n and not sim.alive[output.to]
             m = output.message
@@ -196,11 +210,12 @@ def _replay_publication(
 ) -> Departures:
     """Simulate until the publication stops spreading or `now` is reached, and append the trace to `records`.
 
-    The replay continues while a copy may still reach a subscriber in `missed`. Return the departures during that time.
+    The replay continues while a copy may still reach a subscriber in `missed`, but at most until the run has simulated
+    `last_event` events. Return the failures and unsubscriptions of nodes during that time.
     """
-    left, replayed = Departures(), run.publications[publication.number - 1]
+    departures, replayed = Departures(), run.publications[publication.number - 1]
     kinds, end = run.simulation.deliveries.kinds, min(now, publication.last)
-    left.note(run.simulation, publication, missed)
+    departures.note(run.simulation, publication, missed)
 
     def advance(t: float) -> bool:
         """Simulate until time t within the remaining event budget. Return False if the budget ran out."""
@@ -211,21 +226,23 @@ def _replay_publication(
         return missed & pending(run, replayed).keys() if missed else set()
 
     while run.events < last_event:
-        due = run.schedule.due
-        if due is None or due > end:
+        next_command_t = run.schedule.due
+        if next_command_t is None or next_command_t > end:
             advance(end)
-        elif advance(nextafter(due, 0.0)):
-            before = waiting()
-            advance(due)
-            left.note(run.simulation, publication, before)
+        # Stop just before the next command, to see which deliveries were still pending when it took effect.
+        elif advance(nextafter(next_command_t, 0.0)):
+            pending_before = waiting()
+            advance(next_command_t)
+            departures.note(run.simulation, publication, pending_before)
         records += run.drain()
         if has_stopped(run):
             break
+        # Extend the replay in short steps while a delivery is pending or a message is in flight.
         if run.now >= end:
             if end >= now or not (waiting() or read(records, kinds, publication.number).under_way()):
                 break
             end = min(now, end + SETTLE_S)
-    return left
+    return departures
 
 
 def _originator_finder(
@@ -239,18 +256,18 @@ def _originator_finder(
         assert watch.layer is not None
         run = start(max(0.0, publication.t - LOOK_BACK_S))
         nodes = {look.node for look in watch.looks.values() if look.wrong}
-        found = ChangeWatch(run, nodes, entries(watch.layer, publication.channel, publication.t))
-        done = _advance(run, until, MOST_EVENTS)
-        found.take_records()
-        return found if done else None
+        change_watch = ChangeWatch(run, nodes, entries(watch.layer, publication.channel, publication.t))
+        is_complete = _advance(run, until, MOST_EVENTS)
+        change_watch.take_records()
+        return change_watch if is_complete else None
 
     def told_by(look: Look, entry: int) -> int:
         """Return the node that started the chain of messages that last changed this table entry, or NONE if unknown."""
-        found = replayed()
-        change = found and found.latest(look.node, entry, (look.t, look.event))
-        if not found or not change:
+        change_watch = replayed()
+        change = change_watch and change_watch.latest(look.node, entry, (look.t, look.event))
+        if not change_watch or not change:
             return NONE
-        messages, _ = found.causes(change.event, look.node)
+        messages, _ = change_watch.causes(change.event, look.node)
         return messages[-1].sender if messages else NONE
 
     return told_by
@@ -273,15 +290,16 @@ def _with_lost_messages(  # noqa: C901
     messages are also delivered if the radio loses them.
     """
     sim, number, kinds = run.simulation.sim, publication.number, run.simulation.deliveries.kinds
-    by_event: dict[int, int] = {}  # the lost hop that a message follows from; NONE: from none
-    by_node: dict[int, int] = {}  # the same for what a node sends later, such as after a message to itself
-    found: dict[int, int] = {}
+    lost_hop_by_seq: dict[int, int] = {}  # the lost hop that a message follows from; NONE: from none
+    # The same is kept by node, for what a node sends later, such as after a message to itself.
+    lost_hop_by_node: dict[int, int] = {}
+    rescued: dict[int, int] = {}
 
     messages: dict[int, object] = {}
 
     def save(k: int, node: int, to: int, message: object) -> None:
         """Deliver a lost message from `node` to `to`, and attribute its consequences to the lost hop k."""
-        by_event[sim.seq] = by_node[to] = k
+        lost_hop_by_seq[sim.seq] = lost_hop_by_node[to] = k
         peers = sim.peers[to]
         sim.inject(to, message, peers.index(node) if node in peers else LOCAL)
 
@@ -289,22 +307,29 @@ def _with_lost_messages(  # noqa: C901
         """Simulate up to time t. Return True if a further lost message was injected, which has yet to be handled."""
         run.advance(t)
         has_saved = False
+        # The records are (SEND, t, seq, cause, sender, to, kind, message), (DROP, t, seq, receiver, sender, kind, reason),
+        # (RECV, t, seq, receiver, …) and (DELIVER, t, cause, node, channel, publication).
         for record in run.drain():
             if record[0] == SEND and record[6] in kinds and number in publications_in(record[7]):
-                by_event[record[2]] = by_event.get(record[3], by_node.get(record[4], NONE))
+                lost_hop_by_seq[record[2]] = lost_hop_by_seq.get(
+                    record[3], lost_hop_by_node.get(record[4], NONE)
+                )
                 messages[record[2]] = record[7]
             elif record[0] == DROP and further and record[2] in messages:
-                if by_event[record[2]] != NONE and REASONS[record[6]] in BY_CHANCE:
-                    save(by_event[record[2]], record[4], record[3], messages[record[2]])
+                if lost_hop_by_seq[record[2]] != NONE and REASONS[record[6]] in BY_CHANCE:
+                    save(lost_hop_by_seq[record[2]], record[4], record[3], messages[record[2]])
                     has_saved = True
-            elif record[0] == RECV and by_event.get(record[2], NONE) != NONE:
-                by_node[record[3]] = by_event[record[2]]
+            elif record[0] == RECV and lost_hop_by_seq.get(record[2], NONE) != NONE:
+                lost_hop_by_node[record[3]] = lost_hop_by_seq[record[2]]
             elif record[0] == DELIVER and record[5] == number:
-                found.setdefault(record[3], by_event.get(record[2], by_node.get(record[3], NONE)))
+                rescued.setdefault(
+                    record[3], lost_hop_by_seq.get(record[2], lost_hop_by_node.get(record[3], NONE))
+                )
         return has_saved
 
     run.watch("publications")
     with suppress(ScenarioError):  # a later command may not fit this other course of the run
+        # Deliver each lost message at the time of its loss.
         for k, hop in enumerate(story.hops):
             if _can_be_saved(hop) and hop.end is not None:
                 play(hop.end)
@@ -313,6 +338,7 @@ def _with_lost_messages(  # noqa: C901
                 save(k, hop.node, hop.to, hop.message)
         has_saved = play(until)
         last_event, replayed = run.events + MOST_EVENTS, run.publications[number - 1]
+        # Continue while a subscriber lacks the publication and copies are still travelling.
         while replayed.missing() and run.events < last_event and (has_saved or is_travelling(run, replayed)):
             has_saved = play(run.now + SETTLE_S)
-    return {v: k for v, k in found.items() if k != NONE}
+    return {v: k for v, k in rescued.items() if k != NONE}

@@ -101,12 +101,14 @@ def addressee(case: Case, hop: Hop) -> int:
 
 def decided_by(case: Case, hop: Hop) -> tuple[Look, int] | None:
     """Return the sender's routing table at a hop, and the key of the entry that it followed; None if that is unclear."""
-    look = case.looks.get((hop.cause, hop.node))
-    if look is None or hasattr(hop.message, "to") or isinstance(hop.message, Flood):
+    snapshot = case.looks.get((hop.cause, hop.node))
+    # A message with a final destination `to`, or a flooded message, is not attributed to a table entry.
+    if snapshot is None or hasattr(hop.message, "to") or isinstance(hop.message, Flood):
         return None
+    # An entry belongs to the ring position from which the message left, or else to the neighbour that received it.
     place = getattr(hop.message, "from_pos", hop.to)
-    found = [key for key, entry in look.entries.items() if entry.place == place]
-    return (look, found[0]) if len(found) == 1 else None
+    matching_keys = [key for key, entry in snapshot.entries.items() if entry.place == place]
+    return (snapshot, matching_keys[0]) if len(matching_keys) == 1 else None
 
 
 def positions_of_receiver(case: Case, hop: Hop) -> list[int]:
@@ -125,7 +127,7 @@ def lost(case: Case, v: int, k: int, entry: tuple[Look, int] | None = None) -> R
 
 
 def how_lost(case: Case, hop: Hop) -> str:
-    """Where and why a hop was lost, in words."""
+    """Return two sentences that say between which nodes a hop was lost, and why."""
     node, to = case.names[hop.node], case.names[hop.to]
     link = (min(hop.node, hop.to), max(hop.node, hop.to))
     if hop.outcome == "dead-link" and case.network is not None and link not in case.network.links:

@@ -60,6 +60,7 @@ class ChangeWatch:
     """
 
     def __init__(self, run: Run, nodes: Collection[int], read: Read, key: Any = None) -> None:
+        """Wrap the run's rules and watch its commands, so that the values that `read` returns are compared after each."""
         run.leave_compiled(judged=False)
         self.acted_on: dict[int, int] = {}
         self._key = key
@@ -74,30 +75,33 @@ class ChangeWatch:
         self._sim = sim = run.simulation.interpreted().sim
         for k, rule in enumerate(sim.timers):
             sim.timers[k] = self._watched(rule, Beginning(every_s=sim.periods[k]))
+        # A chain of messages begins with a timer, as above, or with a request of the application.
         requests = {m.type: m.name for m in run.protocol.requests}
         for kind, message in enumerate(run.protocol.message_types):
             rule, name = sim.handlers[kind], requests.get(message)
-            one = self._watched(rule, Beginning(name) if name else None)
-            sim.handlers[kind] = one
-            sim.fused[one] = self._together(one, sim.fused[rule])
+            watched_handler = self._watched(rule, Beginning(name) if name else None)
+            sim.handlers[kind] = watched_handler
+            sim.fused[watched_handler] = self._together(watched_handler, sim.fused[rule])
         sim.on_record = self._watch_commands
 
     def _watched(self, rule: Callable[..., None], beginning: Beginning | None) -> Callable[..., None]:
         """Wrap a rule so that it records its trigger, and compares a watched node's values after each call."""
-        sim, shown, moves = self._sim, self._shown, self._run.scenario.mobility.moves
+        sim, values_by_node, nodes_move = self._sim, self._shown, self._run.scenario.mobility.moves
 
         def handle(st: Any, net: Any, v: int, *rest: Any) -> None:
             """Call the rule at node v, and record any change of its watched values. `rest` is empty for a timer."""
             if beginning is not None:
                 self._beginnings[sim.cause] = beginning
-            if v not in shown:
+            if v not in values_by_node:
                 rule(st, net, v, *rest)
                 return
-            if moves:
+            # A movement since the last comparison may have changed the values. That must not be attributed to this rule.
+            if nodes_move:
                 self._compare(v, NONE)
+            # Record the call, so that it can be replayed to find the message on which a timer acted.
             if self._memories is not None:
                 self._memories.note(sim.cause, rule, *rest)
-            before = shown[v]
+            before = values_by_node[v]
             rule(st, net, v, *rest)
             self._compare(v, sim.cause)
             if self._memories is not None and not rest:
@@ -146,6 +150,7 @@ class ChangeWatch:
 
     def take_records(self) -> None:
         """Store the sends and receptions that the run has traced since the last call."""
+        # The records are (SEND, t, seq, …) and (RECV, t, seq, receiver, …).
         for record in self._run.drain():
             if record[0] == SEND:
                 self._sent[record[2]] = record
@@ -161,9 +166,10 @@ class ChangeWatch:
 
     def causes(self, event: int, v: int) -> tuple[list[Carried], Beginning | None]:
         """Return the messages that led to an event at node v, the latest first, and their trigger (None if unknown)."""
-        found, messages = list[Carried](), self._run.protocol.messages
+        chain, messages = list[Carried](), self._run.protocol.messages
+        # Walk backwards: the event that handles a message has that message's sequence number.
         while (record := self._sent.get(event)) is not None and (event, v) in self._received:
-            _, sent, _, cause, sender, _, kind, _ = record
-            found.append(Carried(messages[kind].name, sender, v, sent, self._received[event, v]))
+            _, sent_t, _, cause, sender, _, kind, _ = record
+            chain.append(Carried(messages[kind].name, sender, v, sent_t, self._received[event, v]))
             event, v = cause, sender
-        return found, self._beginnings.get(event)
+        return chain, self._beginnings.get(event)

@@ -42,32 +42,36 @@ class Departures:
         return next((removed for since, removed in reversed(self._removals) if since <= t), Removed())
 
     def note(self, simulation: Simulation, publication: Publication, waiting: Collection[int]) -> None:
-        """Record the departures caused by the latest commands. `waiting`: the subscribers pending before them."""
+        """Record the removals, failures and unsubscriptions that the latest commands have caused.
+
+        `waiting` has the subscribers whose deliveries were pending before these commands. For each of them, record if it
+        failed or unsubscribed, or if a node failed that held its copy of the publication.
+        """
         now, alive = simulation.sim.now, simulation.sim.alive
         after_s, subscribers = now - publication.t, simulation.topics.matching(publication.channel)
         removed = Removed(frozenset(simulation.network.removed_nodes), frozenset(simulation.network.removed))
         if removed != self.removed_at(now):
             self._removals.append((now, removed))
-        went_off = [w for w, is_on in enumerate(alive) if not is_on and w not in self._seen_off]
+        just_failed = [w for w, is_on in enumerate(alive) if not is_on and w not in self._seen_off]
         self._seen_off = {w for w, is_on in enumerate(alive) if not is_on}
         for v in waiting:
             if not alive[v]:
                 self.off.setdefault(v, Departure(v, now, after_s))
             if v not in subscribers:
                 self.unsubscribed.setdefault(v, Departure(v, now, after_s))
-        for w in went_off:
+        for w in just_failed:
             for v in _held_for(simulation, w, publication.number).intersection(waiting):
                 self.holder[v] = Departure(w, now, after_s)
 
 
 def _held_for(simulation: Simulation, w: int, number: int) -> set[int]:
     """The subscribers for which node w has the publication in its queue or store. A node that is off keeps its state."""
-    found = set[int]()
+    subscribers = set[int]()
     for name in ("queue", "store"):
-        numbers, owed = simulation.overlay(name, "publication"), simulation.overlay(name, "kept_for")
-        if numbers is not None and owed is not None:
-            found |= _owed(numbers[w], owed[w], number)
-    return found
+        publications, kept_for = simulation.overlay(name, "publication"), simulation.overlay(name, "kept_for")
+        if publications is not None and kept_for is not None:
+            subscribers |= _owed(publications[w], kept_for[w], number)
+    return subscribers
 
 
 def _owed(numbers: Any, owed: Any, number: int) -> set[int]:

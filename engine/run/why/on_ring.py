@@ -13,43 +13,53 @@ from engine.run.why.table_watch import Look
 def old_number(case: Case, v: int) -> Reason | None:
     """Explain the miss if a message went towards a ring position that v had announced but no longer had."""
     for k, hop in enumerate(case.story.hops):
-        found = decided_by(case, hop)
-        if found is None or case.next_column is None:
+        decision = decided_by(case, hop)
+        if decision is None or case.next_column is None:
             continue
-        look, key = found
-        entry = look.entries[key]
-        p, now = entry.cells[case.next_column], look.others.get(v, [])
-        if key in look.wrong and p != NONE and now and p not in now and case.told_by(look, key) == v:
+        snapshot, key = decision
+        entry = snapshot.entries[key]
+        stored_position, current_positions = entry.cells[case.next_column], snapshot.others.get(v, [])
+        # The hop followed a wrong entry that v itself had caused, and that names a position which v no longer has.
+        if (
+            key in snapshot.wrong
+            and stored_position != NONE
+            and current_positions
+            and stored_position not in current_positions
+            and case.told_by(snapshot, key) == v
+        ):
             name = case.names[v]
-            text = f"The message went to its old number, {p}."
-            holder = case.story.hops[k].to
-            if hop.end is not None and not hop.lost and p in positions_of_receiver(case, hop):
-                text = f"The message went to its old number, {p}, which was {case.names[holder]} by then."
-            return Reason("old-number", f"{name} had a new number.", text, (hop.node,), k, found)
+            text = f"The message went to its old number, {stored_position}."
+            receiver = case.story.hops[k].to
+            if hop.end is not None and not hop.lost and stored_position in positions_of_receiver(case, hop):
+                text = f"The message went to its old number, {stored_position}, which was {case.names[receiver]} by then."
+            return Reason("old-number", f"{name} had a new number.", text, (hop.node,), k, decision)
     return None
 
 
 def next_subscriber(case: Case, v: int) -> Reason | None:
-    """Explain the miss from the table of the node that was responsible for v's part of the ring."""
-    looks = [look for look in case.looks.values() if look.length and look.others.get(v)]
-    if case.next_column is None or not looks:
+    """Explain why subscriber v missed the publication, from the table of the node that served v's part of the ring.
+
+    Either no node served that part, or the node's message was lost or ended early, or the node sent nothing. Return None
+    if the protocol has no table of next subscribers, or if v had no position on the ring.
+    """
+    snapshots = [snapshot for snapshot in case.looks.values() if snapshot.length and snapshot.others.get(v)]
+    if case.next_column is None or not snapshots:
         return None
-    name, found = case.names[v], responsible(looks, v, case.branches)
-    if found is None:
-        q = looks[-1].others[v][0]
-        text = f"Numbers were changing, and no node looked for subscribers at position {q}."
+    name, responsible_entry = case.names[v], responsible(snapshots, v, case.branches)
+    if responsible_entry is None:
+        v_position = snapshots[-1].others[v][0]
+        text = f"Numbers were changing, and no node looked for subscribers at position {v_position}."
         return Reason("between", f"{name} was passed over.", text)
-    look, key, q = found
-    entry, node = look.entries[key], case.names[look.node]
-    sent = [k for k, hop in enumerate(case.story.hops) if decided_by(case, hop) == (look, key)]
-    if sent:
-        hop = case.story.hops[sent[-1]]
+    snapshot, key, v_position = responsible_entry
+    entry, node = snapshot.entries[key], case.names[snapshot.node]
+    sent_hops = [k for k, hop in enumerate(case.story.hops) if decided_by(case, hop) == (snapshot, key)]
+    # The node did send a message for this table entry, so that message was lost or ended too early.
+    if sent_hops:
+        hop = case.story.hops[sent_hops[-1]]
         if hop.lost:
-            return lost(case, v, sent[-1], (look, key))
+            return lost(case, v, sent_hops[-1], (snapshot, key))
         to = case.names[hop.to]
-        text = (
-            f"{node} sent it to {to}, which did not look for a subscriber at position {q}, where {name} was."
-        )
+        text = f"{node} sent it to {to}, which did not look for a subscriber at position {v_position}, where {name} was."
         goal = getattr(hop.message, "goal", None)
         if hop.end is not None and goal is not None and goal not in positions_of_receiver(case, hop):
             text = f"{node} sent it to position {goal}, which {to} did not have any more."
@@ -57,19 +67,26 @@ def next_subscriber(case: Case, v: int) -> Reason | None:
             "ended",
             f"The message for {name} ended on its way.",
             text,
-            (look.node, hop.to),
-            sent[-1],
-            (look, key),
+            (snapshot.node, hop.to),
+            sent_hops[-1],
+            (snapshot, key),
         )
-    following = entry.cells[case.next_column]
-    table = f"Its table had no subscriber after position {entry.place}"
-    if following != NONE:
-        table = f"Its table had position {following} as the next subscriber after position {entry.place}"
-    if following == q or (following != NONE and in_open(following, entry.place, q, look.length)):
-        text = f"{table}, but it sent nothing there."
-        return Reason("not-sent-on", f"{node} did not send it on.", text, (look.node,), entry=(look, key))
-    text = f"{table}, but {name} was at position {q}."
-    return Reason("unknown", f"{node} did not know of {name}.", text, (look.node,), entry=(look, key))
+    next_position = entry.cells[case.next_column]
+    table_text = f"Its table had no subscriber after position {entry.place}"
+    if next_position != NONE:
+        table_text = (
+            f"Its table had position {next_position} as the next subscriber after position {entry.place}"
+        )
+    # The node sent nothing. Its entry was usable if it named v's position, or a position on the way there.
+    if next_position == v_position or (
+        next_position != NONE and in_open(next_position, entry.place, v_position, snapshot.length)
+    ):
+        text = f"{table_text}, but it sent nothing there."
+        return Reason(
+            "not-sent-on", f"{node} did not send it on.", text, (snapshot.node,), entry=(snapshot, key)
+        )
+    text = f"{table_text}, but {name} was at position {v_position}."
+    return Reason("unknown", f"{node} did not know of {name}.", text, (snapshot.node,), entry=(snapshot, key))
 
 
 def responsible(looks: Sequence[Look], v: int, branches: bool) -> tuple[Look, int, int] | None:
@@ -77,15 +94,17 @@ def responsible(looks: Sequence[Look], v: int, branches: bool) -> tuple[Look, in
 
     If several entries qualify, choose the entry that is closest before that position.
     """
-    fewest, found = 0, None
+    fewest_steps, closest = 0, None
     for look in looks:
-        for key, end in duties(look, branches).items():
-            for q in look.others[v]:
-                p = look.entries[key].place
-                steps = (q - p) % look.length
-                if in_open(q, p, end, look.length) and (found is None or steps <= fewest):
-                    fewest, found = steps, (look, key, q)
-    return found
+        for key, segment_end in duties(look, branches).items():
+            for subscriber_position in look.others[v]:
+                entry_position = look.entries[key].place
+                steps = (subscriber_position - entry_position) % look.length
+                if in_open(subscriber_position, entry_position, segment_end, look.length) and (
+                    closest is None or steps <= fewest_steps
+                ):
+                    fewest_steps, closest = steps, (look, key, subscriber_position)
+    return closest
 
 
 def duties(look: Look, branches: bool) -> dict[int, int]:
@@ -95,16 +114,22 @@ def duties(look: Look, branches: bool) -> dict[int, int]:
     each of its ring positions between the message's `goal` and its end point `ep`. Otherwise a single copy goes around the
     ring from `start` to `start`. Both begin at the publisher's first position.
     """
-    m, places = look.message, {key: entry.place for key, entry in look.entries.items()}
-    keys = list(places)
+    m, positions = look.message, {key: entry.place for key, entry in look.entries.items()}
+    keys = list(positions)
     if not keys:
         return {}
-    goal = getattr(m, "goal", places[keys[0]])
+    goal = getattr(m, "goal", positions[keys[0]])
     if not branches:
-        return {key: getattr(m, "start", goal) for key in keys if places[key] == goal}
-    end, found = getattr(m, "ep", goal), {}
-    for key, after in zip(keys, keys[1:] + keys[:1], strict=True):
-        p, following = places[key], places[after]
-        if goal == end or p == goal or in_open(p, goal, end, look.length):
-            found[key] = following if p == end or in_open(following, p, end, look.length) else end
-    return found
+        return {key: getattr(m, "start", goal) for key in keys if positions[key] == goal}
+    # A message whose `goal` equals its end point covers the whole ring. Each segment ends at the node's following
+    # position, or at the end point if that comes first.
+    end, segment_ends = getattr(m, "ep", goal), {}
+    for key, next_key in zip(keys, keys[1:] + keys[:1], strict=True):
+        position, next_position = positions[key], positions[next_key]
+        if goal == end or position == goal or in_open(position, goal, end, look.length):
+            segment_ends[key] = (
+                next_position
+                if position == end or in_open(next_position, position, end, look.length)
+                else end
+            )
+    return segment_ends

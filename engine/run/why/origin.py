@@ -51,35 +51,44 @@ class Origin:
 
 
 def origin(start: Start, read: Read, v: int, key: Any, at: float) -> Origin:
-    """Find when and why node v's value under `key` got the value that it has at time `at`. Raises ScenarioError."""
+    """Find when and why node v's value under `key` got the value that it has at time `at`. Raises ScenarioError.
+
+    `start` returns a copy of the run at or before a time, and `read` returns a node's values by key.
+    """
     run = start(at)
     run.advance(at)
-    shown = read(run.simulation, v)
-    if key not in shown:
+    values = read(run.simulation, v)
+    if key not in values:
         raise ScenarioError(
             "shown", str(key), "something that the node shows", "the node shows no such thing"
         )
 
     def same(run: Run) -> bool:
         """Return whether the value in this copy of the run equals the value at time `at`."""
-        return bool(read(run.simulation, v).get(key) == shown[key])
+        return bool(read(run.simulation, v).get(key) == values[key])
 
-    age, since = FIRST_S, at
+    # Go back in ever larger steps, until a snapshot has another value.
+    age, same_since = FIRST_S, at
     while same(run := start(max(0.0, at - age))):
         if run.now <= 0.0:
             return Origin(v, 0.0, [])
-        age, since = age * FURTHER, run.now
-    before = run.now
-    while since - before > SHORT_S and (run := start((before + since) / 2)).now > before:
+        age, same_since = age * FURTHER, run.now
+    different_at = run.now
+    # Bisect the interval in which the value changed, as long as there is a snapshot within it.
+    while (
+        same_since - different_at > SHORT_S
+        and (run := start((different_at + same_since) / 2)).now > different_at
+    ):
         if same(run):
-            since = run.now
+            same_since = run.now
         else:
-            before = run.now
-    run = start(max(0.0, before - CAUSES_S))
+            different_at = run.now
+    # Replay the remaining interval, and watch for the change.
+    run = start(max(0.0, different_at - CAUSES_S))
     watch = ChangeWatch(run, [v], read, key)
-    run.advance(since)
+    run.advance(same_since)
     watch.take_records()
-    return latest(watch, run, v, key, (inf, NONE)) or Origin(v, since, [])
+    return latest(watch, run, v, key, (inf, NONE)) or Origin(v, same_since, [])
 
 
 def latest(watch: ChangeWatch, run: Run, v: int, key: Any, until: tuple[float, int]) -> Origin | None:
@@ -89,9 +98,10 @@ def latest(watch: ChangeWatch, run: Run, v: int, key: Any, until: tuple[float, i
         return None
     if change.command is not None:
         return Origin(v, change.t, [], command=run.event(change.command)[1].title)
-    message = watch.acted_on.get(change.event)
-    event = change.event if message is None else message
-    return Origin(v, change.t, *watch.causes(event, v), on_timer=message is not None)
+    # If a timer set the value because of an earlier message, report the chain that led to that message.
+    decisive_event = watch.acted_on.get(change.event)
+    event = change.event if decisive_event is None else decisive_event
+    return Origin(v, change.t, *watch.causes(event, v), on_timer=decisive_event is not None)
 
 
 # --- functions that read the values of a node
@@ -119,13 +129,14 @@ def entries(layer: Layer, channel: int, now: float) -> Read:
         """Return the cells that affect routing in each row of node v's table, by row key; {} without a table or node."""
         if layer.table is None or v >= simulation.sim.n:
             return {}
-        found = layer.table(simulation.state(), v, channel, now)
-        kinds = [kind for _, kind in found["columns"]]
-        decides = [
+        table = layer.table(simulation.state(), v, channel, now)
+        kinds = [kind for _, kind in table["columns"]]
+        # Of the columns with ring positions, only the first affects routing.
+        affects_routing = [
             kind != "count" and (kind != "position" or "position" not in kinds[:i])
             for i, kind in enumerate(kinds)
         ]
-        return {entry: tuple(compress(cells, decides)) for entry, _, cells in found["rows"]}
+        return {entry: tuple(compress(cells, affects_routing)) for entry, _, cells in table["rows"]}
 
     return read
 
@@ -140,8 +151,9 @@ def in_words(origin: Origin, names: Sequence[str]) -> str:
         return f"the command “{origin.command}” set this."
     if not origin.messages and beginning is None:
         return "a movement set this." if origin.t > 0.0 else "It has been so since the start."
-    text, sent = f"{names[origin.node]} set this itself", ""
+    text, verb = f"{names[origin.node]} set this itself", ""
     if origin.messages:
+        # The messages are listed latest first: `last` reached this node, and `first` began the chain.
         last, first = origin.messages[0], origin.messages[-1]
         sender = names[last.sender]
         text += f", because of {last.name} from {sender}"
@@ -150,9 +162,9 @@ def in_words(origin: Origin, names: Sequence[str]) -> str:
         if first is not last:
             text += f". {capitalised(names[first.sender])} had begun it"
         else:
-            sent = "sent "
+            verb = "sent "
     if beginning is None:
         return f"{text}."
     if beginning.request:
-        return f"{text}, {sent}when asked to {beginning.request}."
-    return f"{text}, {sent}on a timer that runs every {beginning.every_s:g} s."
+        return f"{text}, {verb}when asked to {beginning.request}."
+    return f"{text}, {verb}on a timer that runs every {beginning.every_s:g} s."

@@ -21,7 +21,7 @@ def as_plain(answer: Answer) -> dict[str, Any]:
 
     There is one row for each subscriber: missed deliveries first, then pending deliveries, then the rest, slowest first.
     """
-    p, ids, hops = answer.publication, answer.simulation.network.ids, answer.story.hops
+    publication, ids, hops = answer.publication, answer.simulation.network.ids, answer.story.hops
     rows: list[dict[str, Any]] = [
         {
             "node": ids[v],
@@ -36,31 +36,35 @@ def as_plain(answer: Answer) -> dict[str, Any]:
         }
         for v, reason in answer.reasons.items()
     ]
-    reached = {v: (t - p.t, answer.story.arrivals.get(v, NONE)) for v, (t, _) in p.delivered.items()}
+    delay_and_hop = {
+        v: (t - publication.t, answer.story.arrivals.get(v, NONE))
+        for v, (t, _) in publication.delivered.items()
+    }
     rows += [
         {"node": ids[v], "state": DeliveryState.ARRIVED.value, "t": t, "way": answer.story.way(hop)}
-        for v, (t, hop) in sorted(reached.items(), key=lambda pair: (-pair[1][0], pair[0]))
+        for v, (t, hop) in sorted(delay_and_hop.items(), key=lambda pair: (-pair[1][0], pair[0]))
     ]
-    listed = list(range(len(hops)))
+    # With too many hops, keep only those on the rows' routes ("way"), and renumber the routes to match.
+    listed_hops = list(range(len(hops)))
     if len(hops) > MOST_HOPS:
-        listed = sorted({hop for row in rows for hop in row["way"]})
-    place = {hop: k for k, hop in enumerate(listed)}
+        listed_hops = sorted({hop for row in rows for hop in row["way"]})
+    output_index = {hop: k for k, hop in enumerate(listed_hops)}
     for row in rows:
-        row["way"] = [place[hop] for hop in row["way"]]
+        row["way"] = [output_index[hop] for hop in row["way"]]
     return {
-        "id": p.id,
-        "channel": answer.simulation.topics.names[p.channel],
-        "t": p.t,
-        "node": ids[p.node],
+        "id": publication.id,
+        "channel": answer.simulation.topics.names[publication.channel],
+        "t": publication.t,
+        "node": ids[publication.node],
         "until": answer.until,
-        "expected": len(p.expected),
-        "out_of_reach": len(p.out_of_reach),
+        "expected": len(publication.expected),
+        "out_of_reach": len(publication.out_of_reach),
         "ring": max((look.length for look in answer.case.looks.values()), default=0) or None,
         "failed_nodes": [ids[v] for v in answer.failed_nodes],
         "failed_links": [[ids[a], ids[b]] for a, b in answer.failed_links],
         "network": _network(answer),
         "rows": rows,
-        "hops": [_hop(answer, k, place) for k in listed],
+        "hops": [_hop(answer, k, output_index) for k in listed_hops],
     }
 
 

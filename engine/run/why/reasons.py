@@ -25,24 +25,25 @@ NOTHING_CAME = ("not-reached", "not-sent")
 def reason(case: Case, v: int) -> Reason:
     """Return the first explanation that applies to why subscriber v does not have the publication."""
     for rule in RULES:
-        found = rule(case, v)
-        if found is not None:
+        explanation = rule(case, v)
+        if explanation is not None:
             break
     else:
-        found = _cause_unknown(case, v)
-    return replace(found, title=capitalised(found.title), text=capitalised(found.text))
+        explanation = _cause_unknown(case, v)
+    return replace(explanation, title=capitalised(explanation.title), text=capitalised(explanation.text))
 
 
 def _cause_unknown(case: Case, v: int) -> Reason:
     """Describe the miss when no cause was found, and mention a lost message that may have been for v."""
     name, hops = case.names[v], case.story.hops
-    gone = [hop for hop in hops if hop.lost and type(hop.message) not in case.only_for]
-    text = f"A message was lost, perhaps one for others: {how_lost(case, gone[0])}" if gone else ""
-    came = [hop for hop in hops if hop.to == v and hop.end is not None and not hop.lost]
-    if came and all(addressee(case, hop) not in (v, NONE) for hop in came):
+    # The types in `only_for` serve a single subscriber, so their loss is not offered as a possible cause.
+    lost_hops = [hop for hop in hops if hop.lost and type(hop.message) not in case.only_for]
+    text = f"A message was lost, perhaps one for others: {how_lost(case, lost_hops[0])}" if lost_hops else ""
+    arrived_hops = [hop for hop in hops if hop.to == v and hop.end is not None and not hop.lost]
+    if arrived_hops and all(addressee(case, hop) not in (v, NONE) for hop in arrived_hops):
         text = f"All messages that came there were for others. {text}".strip()
         return Reason("passed-through", f"No copy for {name} came.", text)
-    if came:
+    if arrived_hops:
         return Reason("relayed", f"{name} only passed it on.", text)
     if any(hop.to == v for hop in hops):
         return Reason("not-reached", f"It did not reach {name}.", text)
@@ -51,17 +52,17 @@ def _cause_unknown(case: Case, v: int) -> Reason:
 
 def left(case: Case, v: int) -> Reason | None:
     """Explain the miss if v failed or unsubscribed while the publication was in transit, and had not missed it before."""
-    ways = (("off", case.left.off), ("unsubscribed", case.left.unsubscribed))
-    found = [(kind, by_node[v]) for kind, by_node in ways if v in by_node]
-    if not found:
+    departures_by_kind = (("off", case.left.off), ("unsubscribed", case.left.unsubscribed))
+    departures = [(kind, by_node[v]) for kind, by_node in departures_by_kind if v in by_node]
+    if not departures:
         return None
-    kind, departure = min(found, key=lambda way: way[1].t)
+    kind, departure = min(departures, key=lambda way: way[1].t)
     # If a copy arrived or was lost before v left, leaving is not the cause.
-    chances = _heard(case, v) | ({case.rescued[v]} if v in case.rescued else set())
-    if any((case.story.hops[k].end or 0.0) <= departure.t for k in chances):
+    hops_towards_v = _heard(case, v) | ({case.rescued[v]} if v in case.rescued else set())
+    if any((case.story.hops[k].end or 0.0) <= departure.t for k in hops_towards_v):
         return None
-    did = _went_off(case, departure) if kind == "off" else "unsubscribed"
-    return Reason(kind, f"{case.names[v]} {did}.", _when(departure))
+    action = _went_off(case, departure) if kind == "off" else "unsubscribed"
+    return Reason(kind, f"{case.names[v]} {action}.", _when(departure))
 
 
 def holder_went_off(case: Case, v: int) -> Reason | None:
@@ -150,16 +151,17 @@ def kept(case: Case, v: int) -> Reason | None:
 def _silent_neighbours(case: Case, v: int) -> Reason | None:
     """Explain the miss if a neighbour of v had the publication but sent nothing, or if the messages to v were lost."""
     hops = case.story.hops
+    # If any message was sent to v, the neighbours were not silent, and only a loss can be the cause.
     if case.network is None or any(hop.to == v for hop in hops):
         return lost_to_it(case, v)
     # `a + b - v` is the other end of a link of v.
-    near = {a + b - v for a, b in case.network.links if v in (a, b)}
-    had = {case.publisher} | {hop.to for hop in hops if hop.end is not None and not hop.lost}
-    silent = sorted(near & had - {hop.node for hop in hops})
-    if not silent:
+    neighbours = {a + b - v for a, b in case.network.links if v in (a, b)}
+    holders = {case.publisher} | {hop.to for hop in hops if hop.end is not None and not hop.lost}
+    silent_neighbours = sorted(neighbours & holders - {hop.node for hop in hops})
+    if not silent_neighbours:
         return None
-    text = f"Its neighbour {case.names[silent[0]]} received it, but has not forwarded it."
-    return Reason("suppressed", f"Nobody sent it to {case.names[v]}.", text, (silent[0],))
+    text = f"Its neighbour {case.names[silent_neighbours[0]]} received it, but has not forwarded it."
+    return Reason("suppressed", f"Nobody sent it to {case.names[v]}.", text, (silent_neighbours[0],))
 
 
 def suppressed(case: Case, v: int) -> Reason | None:
@@ -201,71 +203,84 @@ def publisher_circle(case: Case, v: int) -> Reason | None:
 
 def _cut_off(case: Case, v: int, other: int, kind: str, title: str) -> Reason | None:
     """Return an explanation of this kind and title if v's parent pointers lead into a loop that `other` does not share."""
-    way = _path_to_root(case, v)
-    if not way or case.parents is None or case.parents[way[-1]] == NONE:
+    path = _path_to_root(case, v)
+    if not path or case.parents is None or case.parents[path[-1]] == NONE:
         return None
-    around = way[way.index(case.parents[way[-1]]) :]
-    if set(_path_to_root(case, other)) & set(around):
+    # The path ends at a node whose parent is already on the path. The loop begins at that parent.
+    loop = path[path.index(case.parents[path[-1]]) :]
+    if set(_path_to_root(case, other)) & set(loop):
         return None  # both are below the same circle
-    names = [case.names[w] for w in around]
-    if len(around) == 2:
+    names = [case.names[w] for w in loop]
+    if len(loop) == 2:
         text = f"{names[0]} and {names[1]} each took the other as the next hop to the root."
     else:
         text = f"The route to the root formed a loop: {', '.join(names)}."
-    return Reason(kind, title, text, tuple(around))
+    return Reason(kind, title, text, tuple(loop))
 
 
 def apart(case: Case, v: int) -> Reason | None:
     """Explain the miss if v and the publisher were in trees with different roots."""
-    tops = [way[-1] for way in (_path_to_root(case, v), _path_to_root(case, case.publisher)) if way]
-    if case.parents is None or len(tops) < 2 or tops[0] == tops[1]:
+    roots = [path[-1] for path in (_path_to_root(case, v), _path_to_root(case, case.publisher)) if path]
+    if case.parents is None or len(roots) < 2 or roots[0] == roots[1]:
         return None
-    if any(case.parents[top] != NONE for top in tops):
+    # A path that ends at a node with a parent has run into a loop, and has no root.
+    if any(case.parents[root] != NONE for root in roots):
         return None
-    name, (top, other) = case.names[v], (case.names[w] for w in tops)
-    text = f"Its tree ended at {top}, that of {case.names[case.publisher]} at {other}."
-    return Reason("apart", f"{name} was in another tree.", text, tuple(tops))
+    name, (root, publisher_root) = case.names[v], (case.names[w] for w in roots)
+    text = f"Its tree ended at {root}, that of {case.names[case.publisher]} at {publisher_root}."
+    return Reason("apart", f"{name} was in another tree.", text, tuple(roots))
 
 
 def _path_to_root(case: Case, v: int) -> list[int]:
     """Return v and its ancestors, up to the root or until the parent pointers repeat a node. Without a tree, return []."""
-    way: list[int] = []
-    while case.parents is not None and v != NONE and v not in way:
-        way.append(v)
+    path: list[int] = []
+    while case.parents is not None and v != NONE and v not in path:
+        path.append(v)
         v = case.parents[v]
-    return way
+    return path
 
 
 # --- over the tree
 
 
 def not_passed_on(case: Case, v: int) -> Reason | None:
-    """Explain the miss by the last node on the tree path to v that had the publication."""
+    """Explain why subscriber v missed the publication, by the last node on the tree path to v that had the publication.
+
+    Either that node's message to the next node was lost, or it sent none. Return None unless the protocol routes over a
+    tree, without ring positions, and the tree connects the publisher and v.
+    """
     if case.parents is None or case.next_column is not None:
         return None
     up, down = _path_to_root(case, case.publisher), _path_to_root(case, v)
-    common = next((w for w in up if w in down), NONE)
-    if common == NONE:
+    common_ancestor = next((w for w in up if w in down), NONE)
+    if common_ancestor == NONE:
         return None
     # The tree path leads up from the publisher to the common ancestor, and down to v.
-    way = up[: up.index(common) + 1] + down[: down.index(common)][::-1]
-    had = {case.publisher} | {hop.to for hop in case.story.hops if hop.end is not None and not hop.lost}
-    last = max(k for k, w in enumerate(way) if w in had)
-    if last + 1 == len(way):
+    path = up[: up.index(common_ancestor) + 1] + down[: down.index(common_ancestor)][::-1]
+    holders = {case.publisher} | {hop.to for hop in case.story.hops if hop.end is not None and not hop.lost}
+    last_holder_index = max(k for k, w in enumerate(path) if w in holders)
+    if last_holder_index + 1 == len(path):
         return None
-    node, to = way[last], way[last + 1]
+    node, to = path[last_holder_index], path[last_holder_index + 1]
     hops = [k for k, hop in enumerate(case.story.hops) if (hop.node, hop.to) == (node, to)]
     if hops:
         return lost(case, v, hops[-1])
     text = f"{case.names[node]} did not send it to {case.names[to]}, the next hop towards {case.names[v]}."
-    looks = [look for look in case.looks.values() if look.node == node]
-    found = [(look, key) for look in looks[-1:] for key, entry in look.entries.items() if entry.place == to]
-    if looks and not found:
+    # Look for the entries for the next hop in the latest snapshot of the node's routing table.
+    snapshots = [snapshot for snapshot in case.looks.values() if snapshot.node == node]
+    entries = [
+        (snapshot, key)
+        for snapshot in snapshots[-1:]
+        for key, entry in snapshot.entries.items()
+        if entry.place == to
+    ]
+    if snapshots and not entries:
         text += f" Its table had no entry for {case.names[to]}."
-    elif len(found) == 1 and found[0][1] in found[0][0].wrong:
+    # Each item is a pair (snapshot, key), and a snapshot's `wrong` has the keys of its wrong entries.
+    elif len(entries) == 1 and entries[0][1] in entries[0][0].wrong:
         text += f" Its entry for {case.names[to]} was wrong."
     title = f"It did not get beyond {case.names[node]}."
-    return Reason("not-passed-on", title, text, (node, to), entry=found[0] if len(found) == 1 else None)
+    return Reason("not-passed-on", title, text, (node, to), entry=entries[0] if len(entries) == 1 else None)
 
 
 def no_route(case: Case, v: int) -> Reason | None:

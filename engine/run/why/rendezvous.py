@@ -9,10 +9,14 @@ from engine.run.why.table_watch import Look
 
 
 def unroutable(case: Case, v: int) -> Reason | None:
-    """Explain the miss if a node found no route for the only search message, or for a notification of v."""
+    """Explain why subscriber v missed the publication, if a node found no route for a message that v depended on.
+
+    That is either the only search message, which travels to the node that lists the subscribers, or a notification of v.
+    """
     if not case.has_keys:
         return None
     searches = [unsent for unsent in case.unroutable if _is_search(unsent.message)]
+    # A failed search is to blame only if nothing but searches was sent, none reached its end, and no message was lost.
     is_only_search = len(searches) == 1 and all(_is_search(hop.message) for hop in case.story.hops)
     is_only_search &= not _ends(case) and not any(hop.lost for hop in case.story.hops)
     for unsent in case.unroutable:
@@ -30,9 +34,10 @@ def unroutable(case: Case, v: int) -> Reason | None:
 
 def no_record(case: Case, v: int) -> Reason | None:
     """Explain the miss if the only search ended at a node that had no subscription of v."""
-    ends, hops = _ends(case) if case.has_keys else [], case.story.hops
-    if len(ends) != 1 or _next_hops(ends[0], v):
+    search_ends, hops = _ends(case) if case.has_keys else [], case.story.hops
+    if len(search_ends) != 1 or _next_hops(search_ends[0], v):
         return None
+    # If a search was unroutable or lost, it might have reached a node that knew of v.
     if any(_is_search(failed.message) for failed in case.unroutable):
         return None
     if any(hop.lost and _is_search(hop.message) for hop in hops):
@@ -42,9 +47,9 @@ def no_record(case: Case, v: int) -> Reason | None:
         _next_hops(look, v) for look in case.looks.values() if look.node == case.publisher
     ):
         return None
-    name, node = case.names[v], case.names[ends[0].node]
+    name, node = case.names[v], case.names[search_ends[0].node]
     text = f"The search for subscribers ended there, and its table had no subscription of {name}."
-    return Reason("no-record", f"{node} did not know of {name}.", text, (ends[0].node,))
+    return Reason("no-record", f"{node} did not know of {name}.", text, (search_ends[0].node,))
 
 
 def _is_search(message: object) -> bool:
@@ -54,12 +59,16 @@ def _is_search(message: object) -> bool:
 
 def _ends(case: Case) -> list[Look]:
     """Return the table snapshots of the nodes at which a search began or arrived, and which did not try to forward it."""
-    tried = {(hop.cause, hop.node) for hop in case.story.hops if _is_search(hop.message)}
-    tried |= {(unsent.event, unsent.node) for unsent in case.unroutable if _is_search(unsent.message)}
+    # The snapshots are keyed by (event, node). The first snapshot is the publisher's, where the search begins.
+    forwarding_events = {(hop.cause, hop.node) for hop in case.story.hops if _is_search(hop.message)}
+    forwarding_events |= {
+        (unsent.event, unsent.node) for unsent in case.unroutable if _is_search(unsent.message)
+    }
     return [
-        look
-        for k, (when, look) in enumerate(case.looks.items())
-        if ((k == 0 and look.node == case.publisher) or _is_search(look.message)) and when not in tried
+        snapshot
+        for k, (event_and_node, snapshot) in enumerate(case.looks.items())
+        if ((k == 0 and snapshot.node == case.publisher) or _is_search(snapshot.message))
+        and event_and_node not in forwarding_events
     ]
 
 

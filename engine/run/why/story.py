@@ -55,11 +55,11 @@ class Story:
 
     def way(self, hop: int) -> list[int]:
         """Return the route from the publisher up to and including this hop, as indices into `hops`."""
-        found = []
+        route = []
         while hop != NONE:
-            found.append(hop)
+            route.append(hop)
             hop = self.hops[hop].parent
-        return found[::-1]
+        return route[::-1]
 
     def under_way(self) -> bool:
         """Return whether any message is still in flight."""
@@ -73,13 +73,13 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
     """
     story, sent = Story(), dict[int, Record]()
     received = story.received
-    first: dict[int, int] = {}  # node: the hop that brought it the publication first
-    waiting: dict[int, Record] = {}  # frames that nobody has received or missed yet
+    first_hops: dict[int, int] = {}  # node: the hop that brought it the publication first
+    in_flight: dict[int, Record] = {}  # frames that nobody has received or missed yet
     delayed: dict[tuple[int, int], float] = {}  # by sequence number and receiver: when the copy is due
 
     def parent(cause: int, v: int) -> int:
         """Return the hop that caused the event `cause` at node v, or else the first hop that brought v the publication."""
-        return received.get((cause, v), NONE if number is None else first.get(v, NONE))
+        return received.get((cause, v), NONE if number is None else first_hops.get(v, NONE))
 
     def add(record: Record, to: int, end: float | None, outcome: str) -> int:
         """Append a hop for this send record, and return its index."""
@@ -91,29 +91,33 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
     parents: dict[int, int] = {}
     for record in records:
         code = record[0]
+        # A send is (SEND, t, seq, cause, sender, to, kind, message).
         if code == SEND and record[6] in kinds and (number is None or number in publications_in(record[7])):
             seq, cause, v = record[2], record[3], record[4]
-            sent[seq] = waiting[seq] = record
-            parents[seq] = before = parent(cause, v)
+            sent[seq] = in_flight[seq] = record
+            parents[seq] = parent_hop = parent(cause, v)
             if isinstance(record[7], Packed):  # a publisher's object keeps its own copy, whatever comes back
-                first.setdefault(v, NONE)
-            if before != NONE and story.hops[before].outcome == IGNORED:
-                story.hops[before].outcome = PASSED_ON
+                first_hops.setdefault(v, NONE)
+            # The hop that brought the publication to this sender was not ignored after all.
+            if parent_hop != NONE and story.hops[parent_hop].outcome == IGNORED:
+                story.hops[parent_hop].outcome = PASSED_ON
         elif code == RECV and record[2] in sent:
             _, t, seq, w, _, _ = record
-            waiting.pop(seq, None)
+            in_flight.pop(seq, None)
             delayed.pop((seq, w), None)
             received[seq, w] = hop = add(sent[seq], w, t, IGNORED)
-            first.setdefault(w, hop)
+            first_hops.setdefault(w, hop)
         elif code == DROP and record[2] in sent:
             _, t, seq, w, _, _, reason = record
-            waiting.pop(seq, None)
+            in_flight.pop(seq, None)
             delayed.pop((seq, w), None)
             add(sent[seq], w, t, REASONS[reason])
+        # A command has changed the arrival time of the copy for receiver w.
         elif code == RESCHEDULE and record[2] in sent:
             _, _, seq, until, _, w = record[:6]
-            waiting.pop(seq, None)
+            in_flight.pop(seq, None)
             delayed[seq, w] = until
+        # A delivery is (DELIVER, t, cause, node, channel, publication).
         elif code == DELIVER and record[5] == number:
             _, t, cause, v, _, _ = record
             hop = parent(cause, v)
@@ -123,7 +127,7 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
                 story.delivered[v] = t
                 story.arrivals[v] = hop
     # Frames without an outcome are still in flight.
-    for record in waiting.values():
+    for record in in_flight.values():
         add(record, record[5], None, ON_ITS_WAY)
     for (seq, w), due in delayed.items():
         story.hops[add(sent[seq], w, None, ON_ITS_WAY)].due = due

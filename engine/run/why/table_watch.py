@@ -82,19 +82,22 @@ class TableWatch:
         simulation = self.simulation
         if self.layer is None or self.layer.table is None or self.channel >= len(simulation.topics.names):
             return {}
-        found = self.layer.table(simulation.sim.st, v, self.channel, simulation.sim.now)
-        self.columns = tuple(found["columns"])
-        return {entry: Entry(place, tuple(cells)) for entry, place, cells in found["rows"]}
+        table = self.layer.table(simulation.sim.st, v, self.channel, simulation.sim.now)
+        self.columns = tuple(table["columns"])
+        return {entry: Entry(place, tuple(cells)) for entry, place, cells in table["rows"]}
 
     def _look(self, v: int, m: Any) -> None:
         """Store a snapshot of node v's routing state after it has handled the message m."""
         assert self.layer is not None
         simulation, sim, entries = self.simulation, self.simulation.sim, self._rows(v)
+        # Compare the entries with the ground truth, the correct values for the current network.
         simulation.truth()
         wrong = simulation.legitimacy.entries(sim.st, self.layer, v, self.channel, list(entries))
-        root, length = simulation.overlay("tree", "root"), simulation.overlay("ring", "length")
+        roots, ring_lengths = simulation.overlay("tree", "root"), simulation.overlay("ring", "length")
         wants = simulation.overlay("subscriptions", "wants")
-        near = [w for w in self.missed if root is not None and root[w] == root[v]]
+        # Ring positions are comparable only between nodes that have the same root.
+        missed_on_same_ring = [w for w in self.missed if roots is not None and roots[w] == roots[v]]
+        # `wants[v]` is a bit mask of the channels to which node v subscribes.
         self.looks[sim.cause, v] = Look(
             sim.cause,
             sim.now,
@@ -103,13 +106,16 @@ class TableWatch:
             entries,
             frozenset(entry for entry, is_wrong in zip(entries, wrong, strict=True) if is_wrong),
             self.positions(v),
-            0 if length is None else length[v],
-            {w: self.positions(w) for w in near},
+            0 if ring_lengths is None else ring_lengths[v],
+            {w: self.positions(w) for w in missed_on_same_ring},
             None if wants is None or simulation.spec.by_content else bool(wants[v] >> self.channel & 1),
-            {} if root is None else {w: root[w] for w in (v, *self.missed)},
+            {} if roots is None else {w: roots[w] for w in (v, *self.missed)},
         )
 
     def positions(self, v: int) -> list[int]:
         """Return the ring positions that node v currently believes it has."""
-        own, sizes = self.simulation.overlay("ring", "positions"), self.simulation.overlay("ring", "size")
-        return [] if own is None or sizes is None else list(own[v][: sizes[v]])
+        all_positions, sizes = (
+            self.simulation.overlay("ring", "positions"),
+            self.simulation.overlay("ring", "size"),
+        )
+        return [] if all_positions is None or sizes is None else list(all_positions[v][: sizes[v]])

@@ -59,6 +59,7 @@ class Memories:
             getattr(getattr(simulation.sim.st, key), f.name) for key, f in columns(simulation.spec)
         ]
         objects = simulation.spec.objects
+        # The column with the nodes' objects is copied by `objects.saved`. Other columns have None here, and use `deepcopy`.
         self._objects = [
             objects if (key, f.name) == (simulation.spec.layers[-1].key, "node") else None
             for key, f in columns(simulation.spec)
@@ -80,16 +81,19 @@ class Memories:
         The node's rule calls since the timer's previous firing are replayed, each time without one message, until the
         outcome differs. `read` returns the outcome from the node's state. The real state is restored afterwards.
         """
-        memory, result, rows = self._by_timer.get(timer), read(), self._rows()
+        memory, result, real_state = self._by_timer.get(timer), read(), self._rows()
         if memory is None:
             return NONE
         try:
             if self._again(memory, NONE, read) != result:
                 return NONE  # the result depends on random numbers
-            events = (event for event, _, _, rest in reversed(memory.since) if rest)
-            return next((event for event in events if self._again(memory, event, read) != result), NONE)
+            # Only the calls of message handlers have further arguments; those of timers have none.
+            message_events = (event for event, _, _, arguments in reversed(memory.since) if arguments)
+            return next(
+                (event for event in message_events if self._again(memory, event, read) != result), NONE
+            )
         finally:
-            self._restore(rows)
+            self._restore(real_state)
 
     def _again(self, memory: Memory, left_out: int, read: Callable[[], Any]) -> Any:
         """Replay the recorded rule calls without the event `left_out`, and return the result of `read` or the exception."""
