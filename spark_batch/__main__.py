@@ -58,6 +58,7 @@ def main() -> int:
         sys.stderr.write(f"error: {error.filename or 'system'}: {os.strerror(error.errno or 0).lower()}\n")
         return 2
     except KeyboardInterrupt:
+        # This is the shell's conventional exit code after Ctrl-C.
         return 130
 
 

@@ -31,6 +31,7 @@ def decode_earlier(sweep: Sweep, data: bytes) -> pa.Table | None:
         table = table.cast(schema)
     except (OSError, ValueError, pa.ArrowException):
         return None
+    # A run's number is point * repetitions + (seed - first_seed), so it changes with the repetitions.
     runs = pc.add(
         pc.multiply(table["point"], sweep.repetitions), pc.subtract(table["seed"], sweep.first_seed)
     )
@@ -60,6 +61,8 @@ class EarlierRows:
 
     def between(self, first: int, end: int) -> bytes:
         """Return the earlier rows of the runs `first` to `end` - 1 as a Parquet file, or nothing if there are none."""
+        # The files are sorted by their first run, and none spans more than `_longest` runs after it. So a binary
+        # search narrows them down to the files that can overlap the range.
         start, stop = (bisect_left(self._files, (run,)) for run in (first - self._longest, end))
         names = [name for _, last, name in self._files[start:stop] if last >= first]
         tables = [decode_earlier(self._sweep, data) for data in self._folder.files.read_each(names)]

@@ -33,20 +33,23 @@ SWEEP = {
 
 
 def main() -> int:
-    """Write the archive, or return 1 if that fails. An older archive then stays; Java ignores it if it is incompatible."""
+    """Write Java's class data sharing archive, which makes Spark start faster. Return 0, or 1 if that fails.
+
+    After a failure an older archive stays; Java ignores it if it is incompatible.
+    """
     path = class_archive()
-    part = path.with_suffix(f".{os.getpid()}")
+    temporary = path.with_suffix(f".{os.getpid()}")
     written = False
     try:
-        options = f"{JAVA_OPTIONS} {quoted(f'-XX:ArchiveClassesAtExit={part}')}"
+        options = f"{JAVA_OPTIONS} {quoted(f'-XX:ArchiveClassesAtExit={temporary}')}"
         session = connect("local[2]", {"spark.driver.extraJavaOptions": options})
         _load_classes(session)
         _stop(session)
-        written = part.exists()
+        written = temporary.exists()
         if written:
-            part.replace(path)
+            temporary.replace(path)
     finally:
-        part.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)
     sys.stdout.write(f"{path}\n" if written else "this Java wrote no class archive\n")
     return int(not written)
 
@@ -55,9 +58,15 @@ def _load_classes(session: Session) -> None:
     """Make Java load every class that sweeps need, by computing statistics and running a small sweep."""
     session.warm_up()
     session.spark.range(1).mapInArrow(lambda batches: batches, "id long").collect()  # as on a cluster
-    row = "id as run", "id % 4 as point", "id % 3 as seed", "cast(null as string) as error", "1.0D * id as x"
+    column_expressions = (
+        "id as run",
+        "id % 4 as point",
+        "id % 3 as seed",
+        "cast(null as string) as error",
+        "1.0D * id as x",
+    )
     with tempfile.TemporaryDirectory() as folder:
-        session.spark.range(0, 24, 1, 2).selectExpr(*row).write.parquet(f"{folder}/rows")
+        session.spark.range(0, 24, 1, 2).selectExpr(*column_expressions).write.parquet(f"{folder}/rows")
         rows = session.spark.read.parquet(f"{folder}/rows")
         by_point(rows, ["x"]).write.parquet(f"{folder}/summary")
         differences(rows, ["x"], 2, 2).collect()
@@ -71,5 +80,6 @@ def _stop(session: Session) -> None:
     gateway: Any = session.spark.sparkContext._gateway
     session.stop()
     gateway.shutdown()
+    # PySpark's Java process exits when its standard input is closed.
     gateway.proc.stdin.close()
     gateway.proc.wait(EXIT_TIMEOUT_S)

@@ -60,6 +60,7 @@ def documents(runs: int) -> dict[str, dict[str, Any]]:
         "topology": {"kind": "gnp", "n": 50, "mean_degree": 8},
         "events": subscriptions + publications,
     }
+    # Each sweep has two points, so it needs half of `runs` as repetitions, rounded up.
     common = {"version": 1, "repetitions": -(-runs // 2)}
     return {
         "compiled": {
@@ -90,9 +91,9 @@ def _play_on_pool(pool: Pool, document: str, chunks: list[Chunk]) -> int:
 
 def _play_on_spark(waves: Waves, counter: ChunkCounter, chunks: list[Chunk]) -> int:
     """Simulate the chunks on Spark, store them, and return the number of failed runs."""
-    failed = counter.failed
+    failed_before = counter.failed
     waves.play((number for number, _, _ in chunks), counter.store)
-    return counter.failed - failed
+    return counter.failed - failed_before
 
 
 def slices(plan: Plan, count: int) -> Iterator[list[Chunk]]:
@@ -106,14 +107,16 @@ def slices(plan: Plan, count: int) -> Iterator[list[Chunk]]:
 def race(session: Session, pool: Pool, kind: str, sweep: Sweep, count: int) -> None:
     """Time each of `count` slices of the sweep on the pool and on Spark, in alternating order, and print the times."""
     run_s = calibrate(sweep).mean
-    per_slice = sweep.runs * run_s / count / PROCESSES
+    slice_s = sweep.runs * run_s / count / PROCESSES
     # Choose the runs in a chunk so that each process gets a whole number of chunks in each slice.
-    size = max(1, round(min(CHUNK_S, per_slice / 2) / run_s))
+    size = max(1, round(min(CHUNK_S, slice_s / 2) / run_s))
     size = -(-sweep.runs // (PROCESSES * count * max(1, round(sweep.runs / (PROCESSES * count * size)))))
     plan, document = Plan.of(sweep.runs, size, size, 1), json.dumps(sweep.plain)
-    out = Path(tempfile.mkdtemp(prefix="ringcast-bench-"))
-    Folder(out).claim(sweep)
-    waves, counter = Waves(session, sweep, plan, "bench", None), ChunkCounter(Folder(out), plan)
+    result_path = Path(tempfile.mkdtemp(prefix="ringcast-bench-"))
+    Folder(result_path).claim(sweep)
+    # `waves` runs chunks as Spark jobs, and `counter` writes the resulting rows into the folder.
+    waves, counter = Waves(session, sweep, plan, "bench", None), ChunkCounter(Folder(result_path), plan)
+    # Simulate a few runs on both sides first, so that loading code is not timed.
     warm_up = Plan.of(min(sweep.runs, 4 * PROCESSES), 4, 4, PROCESSES)
     _play_on_pool(pool, document, [(k, *warm_up.chunk(k)) for k in range(PROCESSES)])
     Waves(session, sweep, warm_up, "bench", None).play(range(PROCESSES), lambda number, data: None)
@@ -135,7 +138,7 @@ def race(session: Session, pool: Pool, kind: str, sweep: Sweep, count: int) -> N
             sys.stdout.write(json.dumps(line) + "\n")
             sys.stdout.flush()
     finally:
-        shutil.rmtree(out, ignore_errors=True)
+        shutil.rmtree(result_path, ignore_errors=True)
 
 
 def run(args: Namespace) -> int:

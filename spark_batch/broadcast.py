@@ -28,6 +28,7 @@ def broadcast(session: Session, make_task: Callable[..., Task]) -> Iterator[Call
 
     data = cloudpickle.dumps(make_task)  # type: ignore[no-untyped-call]
     with ExitStack() as stack:
+        # `fetch` is the function with which a worker gets the data, or None if the data travels with each task.
         if len(data) < SMALL_BYTES:
             fetch = None
         elif session.connect:
@@ -68,6 +69,7 @@ def _as_artifact(session: Session, data: bytes) -> Callable[[], bytes] | None:
         try:
             session.spark.addArtifact(path.as_uri(), file=True)
         except Exception:
+            # The caller then sends the data with each job.
             return None
 
     def fetch() -> bytes:

@@ -43,7 +43,10 @@ def calibrate(
     on_progress: Callable[[str], None] = lambda text: None,
     cancelled: Callable[[], bool] = lambda: False,
 ) -> Calibration:
-    """Time the first run, the last run and some runs between them, for about a quarter of a second in total."""
+    """Time the first run, the last run and some runs between them, for about a quarter of a second in total.
+
+    The sweep's code is compiled first if necessary. `on_progress` gets a description of each step.
+    """
     load_code(sweep, lambda title: on_progress(f"compiling {title}"))
     on_progress("trying some runs")
     player, seconds = Player(sweep), list[float]()
@@ -53,6 +56,7 @@ def calibrate(
     if (duration := time.perf_counter() - begin) > LONG_RUN_S:
         return Calibration((duration,))
     begin = time.perf_counter()
+    # Time both ends before the runs between them, because the time may be up after a few runs.
     for run in [first, *others[-1:], *others[:-1]]:
         run_begin = time.perf_counter()
         player.row(run)
@@ -67,7 +71,9 @@ def plan_for(sweep: Sweep, run_s: float, slots: int) -> Plan:
 
     Short sweeps get smaller chunks, so that all of Spark's task slots have work.
     """
-    usual = min(MAX_CHUNK_RUNS, round(CHUNK_S / run_s))
-    fair = -(-sweep.runs // (4 * slots))
-    size = max(1, min(usual, fair))
+    size_by_time = min(MAX_CHUNK_RUNS, round(CHUNK_S / run_s))
+    # This size gives each slot four chunks; the double negation rounds the division up.
+    size_by_slots = -(-sweep.runs // (4 * slots))
+    size = max(1, min(size_by_time, size_by_slots))
+    # Each slot also gets two small chunks of about FIRST_CHUNK_S, which deliver the first results early.
     return Plan.of(sweep.runs, size, max(1, min(size, round(FIRST_CHUNK_S / run_s))), 2 * slots)

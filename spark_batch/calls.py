@@ -33,16 +33,21 @@ def _call(
 ) -> list[Any]:
     """Spread the calls over Spark tasks that `make_task` builds, and return the results in order."""
     texts = tuple(json.dumps(each) for each in arguments)
-    count = min(len(texts), TASKS_PER_SLOT * session.slots)
-    if not count:
+    task_count = min(len(texts), TASKS_PER_SLOT * session.slots)
+    if not task_count:
         return []
-    indices = session.spark.range(0, len(texts), 1, count)
+    # Spark runs one task for each partition of this range, and a task makes the calls with the indices in it.
+    indices = session.spark.range(0, len(texts), 1, task_count)
     rows = indices.mapInArrow(make_task(function, texts), "call long, result string").collect()
     return [json.loads(row.result) for row in sorted(rows, key=lambda row: int(row.call))]
 
 
 def main(master: str | None, conf: Mapping[str, str]) -> int:
-    """Answer the requests on standard input until it ends. Return 2 if Spark does not start."""
+    """Start Spark, and answer each line of JSON on standard input with a line of JSON on standard output.
+
+    A request names a function and a list of arguments to call it with. Return 0 at the end of the input, or 2 if Spark
+    does not start.
+    """
     out = os.fdopen(os.dup(1), "w", encoding="utf-8")
     os.dup2(2, 1)  # what Spark prints goes to standard error, not between the answers
 
@@ -60,6 +65,7 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
     except Exception as error:
         answer(error=reason(error))
         return 2
+    # Workers on other machines need Ringcast's code. The empty document means that no compiled code is packed.
     program = None if session.local else tasks.ship("")
     with broadcast(session, partial(tasks.call_task, program=program)) as make_task:
         answer(**{"is": "ready"})

@@ -48,8 +48,8 @@ def to_table(sweep: Sweep, rows: Iterable[Mapping[str, Any]]) -> pa.Table:
 def play_runs(sweep: Sweep, first: int, end: int, earlier: bytes = b"") -> pa.Table:
     """Return the rows of the runs `first` to `end` - 1. Simulate the runs that the Parquet file `earlier` lacks."""
     rows = pq.ParquetFile(pa.BufferReader(earlier)).read(use_threads=False).to_pylist() if earlier else []
-    known, player = {row["run"]: row for row in rows}, Player(sweep)
-    return to_table(sweep, (known.get(run) or player.row(run) for run in range(first, end)))
+    earlier_rows, player = {row["run"]: row for row in rows}, Player(sweep)
+    return to_table(sweep, (earlier_rows.get(run) or player.row(run) for run in range(first, end)))
 
 
 def to_parquet(table: pa.Table, origin: str = "") -> bytes:

@@ -98,9 +98,10 @@ class Cluster:
         return state
 
     def _write_state(self, master: str, processes: dict[str, int]) -> None:
-        part = self.folder / f".cluster.json.{os.getpid()}"
-        part.write_text(json.dumps({"master": master, "processes": processes}), "utf-8")
-        part.replace(self.folder / "cluster.json")
+        """Store the master's address and the process ids in cluster.json, atomically."""
+        temporary = self.folder / f".cluster.json.{os.getpid()}"
+        temporary.write_text(json.dumps({"master": master, "processes": processes}), "utf-8")
+        temporary.replace(self.folder / "cluster.json")
 
     @property
     def master(self) -> str | None:
@@ -124,14 +125,17 @@ class Cluster:
         self.folder.mkdir(parents=True, exist_ok=True)
         port, ui_port = port or _free_port(), _free_port()
         address, pids = f"spark://{HOST}:{port}", dict[str, int]()
-        ports = ("--port", str(port), "--webui-port", str(ui_port))
-        pids["master"] = self._launch("master", MASTER, "--host", HOST, *ports)
+        port_options = ("--port", str(port), "--webui-port", str(ui_port))
+        pids["master"] = self._launch("master", MASTER, "--host", HOST, *port_options)
         self._write_state(address, pids)
+        # The state is saved after each launch, so that `stop` finds every process even after an interruption.
         for k in range(workers):
             name = f"worker{k + 1}"
-            size = ("--cores", str(cores), "--memory", memory)
-            places = ("--webui-port", str(_free_port()), "--work-dir", str(self.folder / name))
-            pids[name] = self._launch(name, WORKER, "--host", _worker_host(k), *size, *places, address)
+            resource_options = ("--cores", str(cores), "--memory", memory)
+            location_options = ("--webui-port", str(_free_port()), "--work-dir", str(self.folder / name))
+            pids[name] = self._launch(
+                name, WORKER, "--host", _worker_host(k), *resource_options, *location_options, address
+            )
             self._write_state(address, pids)
         try:
             self._wait_for_workers(ui_port, workers, pids)
@@ -142,6 +146,7 @@ class Cluster:
 
     def _launch(self, name: str, java_class: str, *arguments: str) -> int:
         """Start a Spark master or worker that logs to `name`.log, and return its process id."""
+        # SPARK_HOME is left out, because it may name another Spark than the installed package.
         env = {key: value for key, value in os.environ.items() if key != "SPARK_HOME"} | {
             **locale_variables(),
             "JAVA_HOME": str(java_home()),
@@ -168,6 +173,7 @@ class Cluster:
         """Wait until the master reports `workers` live workers. Raises: ScenarioError on a timeout or if a process dies."""
         deadline, alive = time.monotonic() + START_TIMEOUT_S, 0
         while time.monotonic() < deadline:
+            # Ask the master's web UI for its status. The request fails until the master has started.
             with (
                 suppress(OSError, ValueError),
                 urlopen(f"http://{HOST}:{ui_port}/json/", timeout=5) as answer,
@@ -184,7 +190,7 @@ class Cluster:
         raise ScenarioError("cluster", f"{alive} workers", allowed, "not all workers came up")
 
     def stop(self) -> int:
-        """End all processes and return their number."""
+        """Terminate the cluster's processes, kill those that outlast STOP_TIMEOUT_S, and return how many there were."""
         signalled = self._signal_all(kill=False)
         deadline = time.monotonic() + STOP_TIMEOUT_S
         while any(_is_alive(pid) for pid in self.processes().values()) and time.monotonic() < deadline:
@@ -198,6 +204,7 @@ class Cluster:
     def _signal_all(self, kill: bool) -> int:
         """Terminate or kill every process of the cluster, and return how many received the signal."""
         signalled = 0
+        # The master was started first, so this order ends the workers before it.
         for pid in reversed(self.processes().values()):
             with suppress(ProcessLookupError, PermissionError, psutil.Error):
                 if sys.platform == "win32":

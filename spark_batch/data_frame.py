@@ -47,6 +47,7 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
         try:
             bar.begin(sweep.runs)
             session = _session(spark)
+            # If the folder holds this sweep with fewer repetitions, keep its finished runs.
             _extend_folder(folder, sweep)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
@@ -61,17 +62,17 @@ def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
 
     A local Spark reads a local folder lazily where possible. Otherwise the rows are uploaded now.
     """
-    local, numbers = is_local(session.master), sorted(folder.chunks())
+    is_local_spark, chunk_numbers = is_local(session.master), sorted(folder.chunks())
     # Spark would read every file below `rows`, also a copy that somebody has made of a chunk.
     if (
-        local
+        is_local_spark
         and folder.local
         and is_readable(folder.rows)
-        and set(folder.names("rows")) == set(map(chunk_name, numbers))
+        and set(folder.names("rows")) == set(map(chunk_name, chunk_numbers))
     ):
         return _checked(read_rows(session.spark, sweep, [folder.rows]), sweep)
-    tables = read_runs(folder, numbers, folder.plan())
-    rows = upload(session.spark, tables, lambda action: action(), replicated=not local)
+    tables = read_runs(folder, chunk_numbers, folder.plan())
+    rows = upload(session.spark, tables, lambda action: action(), replicated=not is_local_spark)
     assert rows is not None  # a sweep has runs
     return rows
 
@@ -84,9 +85,12 @@ def _checked(rows: DataFrame, sweep: Sweep) -> DataFrame:
     The check also makes the query differ from that of an extension, so Spark cannot answer with a cached earlier result.
     """
     repetition = f"seed - {sweep.first_seed}"
-    is_own = f"{repetition} < {sweep.repetitions} AND run = point * {sweep.repetitions} + ({repetition})"
+    has_expected_numbering = (
+        f"{repetition} < {sweep.repetitions} AND run = point * {sweep.repetitions} + ({repetition})"
+    )
     message = "This sweep has been extended. Use the DataFrame that the later ringcast.sweep returned."
-    return rows.where(f"assert_true({is_own}, '{message}') IS NULL")
+    # Spark's assert_true raises an error for a false condition and is NULL otherwise, so no row is filtered out.
+    return rows.where(f"assert_true({has_expected_numbering}, '{message}') IS NULL")
 
 
 def _folder(out: str | os.PathLike[str] | None) -> Folder:
@@ -111,19 +115,22 @@ def _session(spark: SparkSession | None) -> Session:
     if spark is None:
         with suppress(PySparkRuntimeError):
             spark = SparkSession.active()
+    # The caller has a SparkContext but no session, so create a session on that context.
     if spark is None and SparkContext._active_spark_context is not None:
         spark = SparkSession.builder.getOrCreate()
+    # Reuse the wrapper of a session that this module has started. Any other session is the caller's.
     if spark is not None:
-        return next((own for own in _started if own.spark is spark and not own.is_stopped), None) or borrow(
-            spark
-        )
-    before = dict(os.environ)
+        return next(
+            (started for started in _started if started.spark is spark and not started.is_stopped), None
+        ) or borrow(spark)
+    # Starting Spark changes environment variables. The process is the caller's, so they are restored afterwards.
+    saved_environment = dict(os.environ)
     try:
         session = connect(launch.submitted_master() or DEFAULT_MASTER)
     finally:
-        for name in os.environ.keys() - before.keys():
+        for name in os.environ.keys() - saved_environment.keys():
             del os.environ[name]
-        os.environ.update(before)
+        os.environ.update(saved_environment)
     session.configurable = False  # the caller goes on to use it
     _started.append(session)
     return session

@@ -38,13 +38,17 @@ def reason(error: BaseException) -> str:
 def spark_message(error: BaseException) -> str:
     """Return the message of a Spark error and its root cause, without stack traces and access tokens."""
     text = without_tokens(str(error))
-    head = re.split(r"\n\s*(?:\tat |JVM stacktrace:|Driver stacktrace:)", text)[0]
-    if "Traceback (most recent call last)" in head:
-        last_traceback = head.rpartition("Traceback (most recent call last)")[2].splitlines()[1:]
+    # Cut off Java's stack trace.
+    main_text = re.split(r"\n\s*(?:\tat |JVM stacktrace:|Driver stacktrace:)", text)[0]
+    if "Traceback (most recent call last)" in main_text:
+        # A Python worker has failed. The lines of its traceback that are not indented hold the exception's message.
+        last_traceback = main_text.rpartition("Traceback (most recent call last)")[2].splitlines()[1:]
         lines = [line for line in last_traceback if not line.startswith(" ")]
     else:
-        lines = _WRAPPERS.sub("", _WRAPPERS.sub("", head)).splitlines()
+        # Strip the boilerplate twice, because removing one prefix can move another to the start of a line.
+        lines = _WRAPPERS.sub("", _WRAPPERS.sub("", main_text)).splitlines()
     message = " ".join(" ".join(lines).split())[:MAX_LENGTH] or type(error).__name__
+    # Java lists the root cause last. Append it, unless it is a traceback or the message contains it already.
     causes = re.findall(r"^Caused by: [\w.$]+: (.+)", text, re.MULTILINE)
     if causes and not causes[-1].startswith("Traceback") and causes[-1].strip()[:80] not in message:
         return f"{message} Caused by: {causes[-1].strip()[:MAX_LENGTH]}"

@@ -26,7 +26,7 @@ def open_folder(given: str | os.PathLike[str], option: str = "out") -> Folder:
 
 @contextmanager
 def claimed(folder: Folder, sweep: Sweep) -> Iterator[None]:
-    """Lock the folder and reserve it for this sweep while the `with` block runs.
+    """Lock the result folder, and reserve it for this sweep by writing sweep.json, while the `with` block runs.
 
     If the folder was unused and the sweep never gets a plan, the reservation is removed afterwards.
 

@@ -88,6 +88,7 @@ class Job:
             with owned(self.folder, "job") as ownership:
                 self._play(sweep, origin, ownership)
         except Exception:
+            # Cancelling makes Spark raise errors of its own, which are not failures.
             if self._cancelled.is_set():
                 raise Cancelled from None
             raise
@@ -95,37 +96,48 @@ class Job:
             self._ended.set()
 
     def _play(self, sweep: Sweep, origin: str, ownership: Ownership) -> None:
-        """Repair the folder, plan the chunks, simulate those that are missing, and write the final summary."""
+        """Repair the folder, divide the runs into chunks, simulate the missing chunks, and write the final summary.
+
+        `origin` holds the hashes of sweep.json, which each chunk stores. `ownership` is the lock on the folder; it is
+        checked before each write, because it can be lost.
+        """
         self.folder.begin()
-        found = repair.survey(self.folder, self._stop_if_cancelled)
-        if repair.is_complete(self.folder, sweep, found):
+        stored_chunks = repair.survey(self.folder, self._stop_if_cancelled)
+        # A complete sweep needs no simulation, so only report its result.
+        if repair.is_complete(self.folder, sweep, stored_chunks):
             with suppress(OSError, ScenarioError):  # a complete sweep may be read-only
                 self._store_plugins(sweep, ownership)
-            failed = sum(chunk.failed for chunk in found.values() if chunk is not None)
+            failed = sum(chunk.failed for chunk in stored_chunks.values() if chunk is not None)
             self._report(Progress(sweep.runs, failed, sweep.runs))
             self._on_summary()
             return
         ownership.check()
         self.folder.remove("_done")
-        plan = repair.restore_plan(self.folder, sweep, found)
+        plan = repair.restore_plan(self.folder, sweep, stored_chunks)
         check_disk(sweep, self.folder)
-        earlier = EarlierRows(self.folder, sweep, self._stop_if_cancelled)
+        # If the sweep has been given more repetitions, these are the results that it had before.
+        earlier_rows = EarlierRows(self.folder, sweep, self._stop_if_cancelled)
         check_workers(self.session, self.tag, self._report_step, self._cancelled.is_set)
         # A new sweep has no plan yet, so time a few runs to choose the size of its chunks.
         run_s = inf
         if plan is None:
-            timed = _last_repetition(sweep) if earlier else sweep
-            run_s = self._in_thread(lambda: calibrate(timed, self._report_step, self._cancelled.is_set).mean)
+            sweep_to_time = _last_repetition(sweep) if earlier_rows else sweep
+            run_s = self._in_thread(
+                lambda: calibrate(sweep_to_time, self._report_step, self._cancelled.is_set).mean
+            )
             plan = plan_for(sweep, run_s, self.session.slots)
             ownership.check()
             self.folder.write_plan(plan)
         self._store_plugins(sweep, ownership)
         ownership.check()
-        counter = ChunkCounter(self.folder, plan, found=repair.remove_unusable(self.folder, plan, found))
+        counter = ChunkCounter(
+            self.folder, plan, found=repair.remove_unusable(self.folder, plan, stored_chunks)
+        )
         summaries = Summaries(self.session, sweep, self.folder, plan, self.tag)
         if counter.done < sweep.runs:
+            # Workers on other machines need a copy of Ringcast's code.
             program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
-            with Waves(self.session, sweep, plan, self.tag, program, origin, earlier) as waves:
+            with Waves(self.session, sweep, plan, self.tag, program, origin, earlier_rows) as waves:
                 self._play_missing(waves, summaries, counter, ownership, run_s)
         self._report(counter.progress("summarising"))
         ownership.check()
@@ -166,13 +178,17 @@ class Job:
             self._stop_if_cancelled()
 
         self._report(counter.progress())
+        # If somebody is waiting for statistics, simulate the small chunks on their own, and summarise them at once
+        # unless the whole sweep is about to finish.
         first_chunks = [number for number in counter.plan.firsts() if number not in counter.chunks]
         if first_chunks and self.is_watched:
-            done, begin = counter.done, time.monotonic()
+            done_before, begin = counter.done, time.monotonic()
             waves.play(first_chunks, store, poll)
             # The first chunks also wait for the workers to start, so they may overstate the time.
-            each_s = min(run_s / self.session.slots, (time.monotonic() - begin) / max(1, counter.done - done))
-            if each_s * (counter.plan.runs - counter.done) > SHORT_S:
+            seconds_per_run = min(
+                run_s / self.session.slots, (time.monotonic() - begin) / max(1, counter.done - done_before)
+            )
+            if seconds_per_run * (counter.plan.runs - counter.done) > SHORT_S:
                 summarise(pairs=False)
         with _PartialSummaries(self, summarise, counter):
             waves.play(self._missing(counter), store, poll)
@@ -226,15 +242,16 @@ class _PartialSummaries:
 
     def _work(self) -> None:
         """Write a summary after each interval in which more runs have finished, until stopped."""
-        interval, summarised = self._first_s, self._counter.done
+        interval, summarised_runs = self._first_s, self._counter.done
         while not self._stopped.wait(interval):
-            if self._counter.done == summarised:
+            if self._counter.done == summarised_runs:
                 continue
-            summarised, begin = self._counter.done, time.monotonic()
+            summarised_runs, begin = self._counter.done, time.monotonic()
             try:
                 self._summarise()
             except Exception:
                 return  # the job or the final summary will report the same error
+            # Pause much longer than the summary took, so that summaries hardly slow down the simulation.
             interval = max(self.MIN_INTERVAL_S, self.INTERVAL_FACTOR * (time.monotonic() - begin))
 
     def __enter__(self) -> None:
@@ -268,15 +285,16 @@ def check_disk(sweep: Sweep, folder: Folder) -> None:
     """Raise ScenarioError if the results that are still missing do not fit on the local disk."""
     if not folder.local:
         return
-    done = 0
+    finished_runs = 0
+    # Count the runs in the chunks that exist and belong to the plan. With a damaged plan, no run counts as finished.
     with suppress(DamagedFile):
         if (plan := folder.plan(sweep.runs)) is not None:
-            numbers = filter(range(plan.chunks).__contains__, folder.chunks())
-            done = sum(end - first for first, end in map(plan.chunk, numbers))
-    needed = disk_bytes(sweep) * (sweep.runs - done) // sweep.runs
-    free = shutil.disk_usage(folder.path).free
-    if needed + SPARE_BYTES > free:
-        allowed = f"about {needed / 1e6:,.0f} MB of free space"
+            planned_chunks = filter(range(plan.chunks).__contains__, folder.chunks())
+            finished_runs = sum(end - first for first, end in map(plan.chunk, planned_chunks))
+    needed_bytes = disk_bytes(sweep) * (sweep.runs - finished_runs) // sweep.runs
+    free_bytes = shutil.disk_usage(folder.path).free
+    if needed_bytes + SPARE_BYTES > free_bytes:
+        allowed = f"about {needed_bytes / 1e6:,.0f} MB of free space"
         raise ScenarioError(
-            "out", f"{free / 1e6:,.0f} MB free", allowed, f"not enough disk for {sweep.runs:,} runs"
+            "out", f"{free_bytes / 1e6:,.0f} MB free", allowed, f"not enough disk for {sweep.runs:,} runs"
         )

@@ -52,6 +52,7 @@ JAVA_START_SETTINGS = (
 
 def submitted_master() -> str | None:
     """The master of the `spark-submit` that started this process, if one did."""
+    # spark-submit sets this variable for the Python process that it starts.
     if "PYSPARK_GATEWAY_PORT" not in os.environ:
         return None
     return os.environ.get("SPARK_REMOTE") or str(_java_conf().get("spark.master"))
@@ -69,15 +70,16 @@ def set_environment(master: str) -> None:
 
 def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
     """Start a new Java process with Spark, and return its session."""
+    # A local master does not retry failed tasks, unless its URL has the form local[THREADS,ATTEMPTS].
     if master in ("local", "local[*]") or (master.startswith("local[") and "," not in master):
         slots = master.removeprefix("local").strip("[]") or "1"
         master = f"local[{slots},{MAX_TRIES}]"
-    logging = (Path(__file__).absolute().parent / "log4j2.properties").as_uri()
+    log_config_uri = (Path(__file__).absolute().parent / "log4j2.properties").as_uri()
     settings = {
         "spark.master": master,
         "spark.app.name": "ringcast",
         "spark.driver.memory": "900m",
-        "spark.driver.extraJavaOptions": f"-Dlog4j2.configurationFile={logging} {java_options()}",
+        "spark.driver.extraJavaOptions": f"-Dlog4j2.configurationFile={log_config_uri} {java_options()}",
         "spark.ui.showConsoleProgress": "false",
     }
     if is_local(master):
@@ -91,9 +93,9 @@ def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
 
 def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
     """Start Spark in the Java that `spark-submit` has started. Raises: ScenarioError"""
-    if late := [name for name in conf if name.startswith(JAVA_START_SETTINGS)]:
+    if too_late_settings := [name for name in conf if name.startswith(JAVA_START_SETTINGS)]:
         allowed = "this setting as an option of spark-submit, before the script"
-        raise ScenarioError("--conf", ", ".join(late), allowed, "Java has started already")
+        raise ScenarioError("--conf", ", ".join(too_late_settings), allowed, "Java has started already")
     python = sys.executable if is_local(master) else "python3"
     return _start(master, conf, {"spark.log.level": "ERROR"}, python)
 
@@ -123,6 +125,7 @@ def _java_conf(settings: Mapping[str, str] | None = None) -> Any:
     from pyspark import SparkConf, SparkContext
 
     pairs = list((settings or {}).items())
+    # A SparkConf sees Java's configuration only if it is created after Java has started, hence the second SparkConf.
     SparkContext._ensure_initialized(conf=SparkConf().setAll(pairs))
     return SparkConf().setAll(pairs)
 
@@ -132,15 +135,15 @@ def start_connect(master: str, conf: Mapping[str, str]) -> SparkSession:
     from pyspark.sql import SparkSession
 
     spark = SparkSession.builder.remote(master).getOrCreate()
-    fixed = []
+    unchangeable = []
     for name, value in conf.items():
         if spark.conf.isModifiable(name):
             spark.conf.set(name, value)
         elif spark.conf.get(name, None) != value:
-            fixed.append(name)
-    if fixed:
+            unchangeable.append(name)
+    if unchangeable:
         spark.stop()
         allowed = f"settings of a session, such as spark.sql.shuffle.partitions; start {without_tokens(master)} with others"
-        problem = f"a running Connect server cannot change {', '.join(fixed)}"
-        raise ScenarioError("--conf", fixed[0], allowed, problem)
+        problem = f"a running Connect server cannot change {', '.join(unchangeable)}"
+        raise ScenarioError("--conf", unchangeable[0], allowed, problem)
     return spark

@@ -49,6 +49,8 @@ class Lease:
         self._writer = {"machine": _machine(), "pid": os.getpid()}
         self._lock, self._released = threading.Lock(), threading.Event()
         self._renewals, self._renewed_at, self._lost = 0, 0.0, False
+        # Write our lease file, and look for those of other writers. If there are any, withdraw, wait until they are
+        # gone, and try again after a random pause, so that two contenders do not collide for ever.
         try:
             while others := self._contend():
                 folder.remove(self._name)
@@ -81,25 +83,28 @@ class Lease:
             return None
 
     def _outlast(self, names: list[str]) -> None:
-        """Wait until these leases are withdrawn or have expired. Raises: FolderInUse if one is renewed."""
-        watched = {name: content for name in names if (content := self._read(name)) is not None}
+        """Wait until the lease files of other writers are gone, and delete those whose writer has died or timed out.
+
+        Raises: FolderInUse if a file changes, because its writer is then alive and renewing it.
+        """
+        first_contents = {name: content for name in names if (content := self._read(name)) is not None}
         began_at, announced = time.monotonic(), False
-        while watched:
+        while first_contents:
             waited_s = time.monotonic() - began_at
-            for name, first in list(watched.items()):
+            for name, first_content in list(first_contents.items()):
                 if (content := self._read(name)) is None:
-                    del watched[name]
-                elif content != first:
+                    del first_contents[name]
+                elif content != first_content:
                     raise FolderInUse(self._folder)
                 elif waited_s > EXPIRY_S or _has_ended(content):
                     self._folder.remove(name)
-                    del watched[name]
-            if watched and waited_s > 2 * RENEW_S and not announced:
+                    del first_contents[name]
+            if first_contents and waited_s > 2 * RENEW_S and not announced:
                 announced = True
                 sys.stderr.write(
                     f"waiting up to {EXPIRY_S:g} s for the last writer of {self._folder} to time out\n"
                 )
-            time.sleep(POLL_S if watched else 0)
+            time.sleep(POLL_S if first_contents else 0)
 
     def _keep(self) -> None:
         """Renew the lease every RENEW_S until it is released."""
@@ -111,13 +116,13 @@ class Lease:
         """Write the lease again, or mark it as lost if another writer has deleted it or may have taken over."""
         if self._lost or self._released.is_set():
             return
-        last_at = self._renewed_at
+        previous_renewal_at = self._renewed_at
         if self._read(self._name) is None:
             self._lost = True
             return
         self._write()
         # A contender may have deleted the lease just before this write.
-        if time.time() - last_at > EXPIRY_S / 2:
+        if time.time() - previous_renewal_at > EXPIRY_S / 2:
             self._lost = True
             # The line above leaves the lease marked as lost if this search for other writers raises.
             self._lost = bool(self._contend())

@@ -23,17 +23,18 @@ def addresses(master: str) -> list[tuple[str, int]]:
     """Return the hosts and ports in a master URL; the list is empty for `local` and `yarn`. Raises: ScenarioError"""
     if is_local(master) or master == "yarn":
         return []
-    kind, _, rest = master.partition("://")
-    if kind not in ("spark", "sc", "k8s"):
+    scheme, _, rest = master.partition("://")
+    if scheme not in ("spark", "sc", "k8s"):
         allowed = "local[*], spark://HOST:PORT, sc://…, yarn, k8s://…; other masters through spark-submit"
         raise ScenarioError("master", without_tokens(master), allowed, "not a Spark master URL")
-    if kind == "k8s":  # without a scheme of its own it means https
-        kind, _, rest = (
+    if scheme == "k8s":  # without a scheme of its own it means https
+        scheme, _, rest = (
             rest.partition("://") if rest.startswith(("https://", "http://")) else ("https", "", rest)
         )
-    places = rest.partition("/")[0].partition(";")[0]
+    # Drop the path and Spark Connect's parameters. Several standalone masters are separated by commas.
+    host_list = rest.partition("/")[0].partition(";")[0]
     try:
-        return [_address(place, DEFAULT_PORTS[kind]) for place in places.split(",")]
+        return [_address(host_and_port, DEFAULT_PORTS[scheme]) for host_and_port in host_list.split(",")]
     except ValueError:
         allowed = "HOST or HOST:PORT after the scheme; an IPv6 address in brackets"
         raise ScenarioError("master", without_tokens(master), allowed, "not a valid host and port") from None
@@ -50,11 +51,11 @@ def _address(place: str, default_port: int) -> tuple[str, int]:
 
 def check_master(master: str) -> None:
     """Raise ScenarioError if the kind of master is unknown, or if nothing listens at any of its addresses."""
-    places = addresses(master)
-    for place in places:
-        with suppress(OSError), socket.create_connection(place, CONNECT_TIMEOUT_S):
+    endpoints = addresses(master)
+    for endpoint in endpoints:
+        with suppress(OSError), socket.create_connection(endpoint, CONNECT_TIMEOUT_S):
             return
-    if places:
+    if endpoints:
         allowed = (
             f"a master that answers within {CONNECT_TIMEOUT_S:g} s; check its URL and that it is running"
         )

@@ -41,6 +41,7 @@ class _FileLock:
     """
 
     def __init__(self, folder: Folder) -> None:
+        """Lock the folder's lock file without waiting. Raises: FolderInUse if another writer holds the lock."""
         self._folder, self._path = folder, folder.path / LOCK
         while True:
             self._descriptor = _open(self._path)
@@ -67,7 +68,9 @@ class _FileLock:
             raise ScenarioError("out", str(self._folder), allowed, f"the folder or its {LOCK} was removed")
 
     def release(self) -> None:
+        """Delete the lock file, unlock it and close it."""
         with suppress(OSError):
+            # Delete the file while it is still locked; afterwards it could be another writer's lock.
             if sys.platform != "win32" and self._is_in_place():
                 self._path.unlink()
         with suppress(OSError):
@@ -117,21 +120,23 @@ def owned(folder: Folder, role: Role) -> Iterator[Ownership]:
     Raises: FolderInUse, and ScenarioError if the folder cannot be written.
     """
     with _guard:
-        if (held := _held.get(folder)) is not None:
-            if role in held[1]:
+        # An entry is a pair of the folder's lock and the set of roles that share it.
+        if (entry := _held.get(folder)) is not None:
+            if role in entry[1]:
                 raise FolderInUse(folder)
-            held[1].add(role)
-    if held is None:
-        held = _held[folder] = _acquire(folder, create=role == "claim"), {role}
-    ownership, roles = held
+            entry[1].add(role)
+    # The first role takes the lock, and the last role to leave releases it.
+    if entry is None:
+        entry = _held[folder] = _acquire(folder, create=role == "claim"), {role}
+    ownership, roles = entry
     try:
         yield ownership
     finally:
         with _guard:
             roles.remove(role)
-            if last := not roles:
+            if is_last_role := not roles:
                 _held.pop(folder, None)
-        if last:
+        if is_last_role:
             ownership.release()
 
 

@@ -78,6 +78,7 @@ class ChunkCounter:
     def _note_time(self) -> None:
         """Record the time and the number of finished runs, for the rate over the last RATE_WINDOW_S."""
         now = self._clock()
+        # `_history` holds pairs (time, finished runs). Its measurement starts only when the first runs have finished.
         if self._history and self._history[-1][1] == self._done_before:
             self._history.clear()  # the first chunks also wait for the workers to start
         self._history.append((now, self.done))
@@ -100,7 +101,11 @@ class ChunkCounter:
 
     def progress(self, doing: str | None = None) -> Progress:
         """Return the progress, with the rate as of the latest `update`."""
-        (t0, n0), (t1, n1) = self._history[0], self._history[-1]
-        rate = (n1 - n0) / (t1 - t0) if n1 > n0 and t1 > t0 else None
-        left = (self.plan.runs - self.done) / rate if rate else None
-        return Progress(self.done, self.failed, self.plan.runs, rate, left, doing)
+        (oldest_time, oldest_done), (latest_time, latest_done) = self._history[0], self._history[-1]
+        rate = (
+            (latest_done - oldest_done) / (latest_time - oldest_time)
+            if latest_done > oldest_done and latest_time > oldest_time
+            else None
+        )
+        left_s = (self.plan.runs - self.done) / rate if rate else None
+        return Progress(self.done, self.failed, self.plan.runs, rate, left_s, doing)

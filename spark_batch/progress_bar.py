@@ -30,7 +30,7 @@ class ProgressBar:
             self._draw(Progress(0, 0, runs), "starting Spark")
 
     def show(self, progress: Progress) -> None:
-        """Show the progress."""
+        """Update the bar on a terminal or in a notebook. Elsewhere, write a line to standard error if one is due."""
         notes = [f"{progress.failed:,} failed"] if progress.failed else []
         if progress.doing:
             notes.append(progress.doing)
@@ -44,6 +44,7 @@ class ProgressBar:
             sys.stderr.flush()
 
     def _draw(self, progress: Progress, note: str) -> None:
+        """Draw the tqdm bar with `note` after it, and create the bar on the first call."""
         if self._bar is None:
             form = "{l_bar}{bar}| {n:,} of {total:,} runs{postfix}"
             self._bar = tqdm(desc=self._name, total=progress.of, bar_format=form, dynamic_ncols=True)

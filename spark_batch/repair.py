@@ -28,12 +28,15 @@ Survey = Mapping[int, Chunk | None]
 
 
 def survey(folder: Folder, poll: Callable[[], None] = lambda: None) -> Survey:
-    """Read every chunk, and return which runs it holds. `poll` is called for each chunk, and may raise to stop.
+    """Read every chunk (file of result rows), and return by its number which runs it holds and how many of them failed.
+
+    The entry is None for a chunk that is damaged, has the wrong columns, or comes from another sweep. `poll` is called for
+    each chunk, and may raise to stop.
 
     Raises: ScenarioError if sweep.json is not the document of the chunks.
     """
     numbers = list(folder.chunks())
-    found: dict[int, Chunk | None] = dict.fromkeys(numbers)
+    chunks: dict[int, Chunk | None] = dict.fromkeys(numbers)
     # Other engine versions may have other columns.
     schema = arrow_schema(folder.sweep()) if numbers and folder.engine == ENGINE_VERSION else None
     any_foreign = False
@@ -50,16 +53,18 @@ def survey(folder: Folder, poll: Callable[[], None] = lambda: None) -> Survey:
             ):
                 continue
             if runs := span_of(table["run"].to_pylist()):
-                found[number] = Chunk(runs, table.num_rows - table["error"].null_count)
+                chunks[number] = Chunk(runs, table.num_rows - table["error"].null_count)
     if any_foreign:
+        # Chunks of another sweep may instead mean that sweep.json was edited, and must then not be deleted.
         folder.check_document()
-    return found
+    return chunks
 
 
 def is_complete(folder: Folder, sweep: Sweep, found: Survey) -> bool:
     """Whether the folder is marked as complete, has each run exactly once, and has intact summaries of these runs."""
     try:
         plan = folder.plan(sweep.runs)
+        # Every stored chunk must match the plan, and no chunk of the plan may be missing.
         if not folder.done or plan is None or not len(_usable(plan, found)) == len(found) == plan.chunks:
             return False
         summary, points = folder.read_summary() or {}, set[int]()
@@ -67,6 +72,7 @@ def is_complete(folder: Folder, sweep: Sweep, found: Survey) -> bool:
             points.update(decode(folder, name, folder.read_summary_file(name))["point"].to_pylist())
     except (DamagedFile, KeyError):
         return False
+    # A sweep without metrics has no statistics for any point.
     return summary.get("runs_done") == sweep.runs and len(points) == (sweep.points if sweep.metrics else 0)
 
 
@@ -79,14 +85,15 @@ def restore_plan(folder: Folder, sweep: Sweep, found: Survey) -> Plan | None:
     plan = None
     with suppress(DamagedFile):
         plan = folder.plan(sweep.runs)
-    spans = {number: chunk.runs for number, chunk in found.items() if chunk is not None}
-    if plan is not None and len(_usable(plan, found)) == len(spans):
+    run_ranges = {number: chunk.runs for number, chunk in found.items() if chunk is not None}
+    # Keep the stored plan if every intact chunk agrees with it.
+    if plan is not None and len(_usable(plan, found)) == len(run_ranges):
         return plan
-    if (fitting := Plan.fitting(sweep.runs, spans)) is None:
+    if (derived_plan := Plan.fitting(sweep.runs, run_ranges)) is None:
         return plan
     sys.stderr.write(f"plan.json in {folder} was damaged and has been restored from the chunks\n")
-    folder.write_plan(fitting)
-    return fitting
+    folder.write_plan(derived_plan)
+    return derived_plan
 
 
 def remove_unusable(folder: Folder, plan: Plan, found: Survey) -> dict[int, Chunk]:

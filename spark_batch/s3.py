@@ -59,14 +59,15 @@ class S3Files(Files):
         store += f", through the proxy {self._proxy}," if self._proxy else ""
         match = re.search(r"AWS Error ([A-Z_]+(?: \(HTTP status \d+\))?)", text)
         code = match[1] if match else "no code"
-        kind = ScenarioError
+        error_class = ScenarioError
         if code == "NO_SUCH_BUCKET":
             problem, allowed = f"{store} has no bucket {address.bucket}", "a bucket that exists"
         elif re.search("configured region|PermanentRedirect|AuthorizationHeaderMalformed|status 301", text):
             problem, allowed = "the bucket is in another region", "its region in AWS_REGION"
         elif re.search("ACCESS|SIGNATURE|TOKEN|status 40[13]", code):
-            problem, allowed, kind = f"{store} refuses the keys", KEYS, KeysRefused
+            problem, allowed, error_class = f"{store} refuses the keys", KEYS, KeysRefused
         elif code == "NETWORK_CONNECTION" and re.search("curlCode: (35|51|58|60|77)\\b", text):
+            # These codes of curl stand for a failed TLS handshake or a problem with a certificate.
             problem = f"no secure connection to {store}"
             allowed = "a certificate that this machine trusts, or http:// in AWS_ENDPOINT_URL"
         elif code in ("NETWORK_CONNECTION", "REQUEST_TIMEOUT"):
@@ -74,9 +75,10 @@ class S3Files(Files):
         else:
             problem, allowed = f"{store} reports an error: {code}", "an S3 store that works and has room"
         allowed += "; or the store's host in NO_PROXY, to reach it directly" if self._proxy else ""
-        return kind(self._option, str(self), allowed, problem)
+        return error_class(self._option, str(self), allowed, problem)
 
     def _list(self, key: str, *, recursive: bool = False) -> list[fs.FileInfo]:
+        """Return the entries below the path `key`, or an empty list if there is no such folder."""
         with self._explained():
             return list(self._store.get_file_info(fs.FileSelector(key, True, recursive)))
 
@@ -100,6 +102,7 @@ class S3Files(Files):
         """Raise ScenarioError unless the store answers, accepts the credentials and has the bucket."""
         if self.entries():
             return
+        # An empty listing can mean an empty folder or a missing bucket, so ask about the bucket itself.
         bucket = None
         with suppress(ScenarioError):  # keys for one folder may not ask about the bucket
             bucket = self._type(self._address.bucket)
@@ -123,6 +126,7 @@ class S3Files(Files):
             return bool(self._listed_type(key) == fs.FileType.File)
 
     def read(self, name: str) -> bytes:
+        """Download a file, with a second attempt if reading fails. Raises: FileNotFoundError, ScenarioError"""
         try:
             with self._explained():
                 # Opening and reading are two requests. If the file is deleted or replaced between them, reading fails.
@@ -131,6 +135,7 @@ class S3Files(Files):
                 with self._store.open_input_file(self._key(name)) as file:
                     return bytes(file.read())
         except KeysRefused:
+            # Restricted credentials can get 403 instead of 404 for a missing file. A listing tells the two apart.
             if self._listed_type(self._key(name)) == fs.FileType.File:
                 raise
         raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), f"{self}/{name}")
@@ -147,6 +152,8 @@ class S3Files(Files):
                 yield pending.popleft().result()
 
     def write(self, name: str, data: bytes) -> None:
+        """Upload a file, and wait until the upload has finished."""
+
         def upload() -> None:
             with self._explained(), self._store.open_output_stream(self._key(name), compression=None) as file:
                 file.write(data)
@@ -163,6 +170,7 @@ class S3Files(Files):
         return bool(self._type(self._key(name)) != fs.FileType.NotFound)
 
     def remove(self, name: str) -> None:
+        """Delete a file, or a folder with everything below it, if it exists."""
         kind = self._type(key := self._key(name))
         if kind == fs.FileType.File:
             self._delete(key)
@@ -196,7 +204,7 @@ def connect(address: S3Address, option: str) -> S3Files:
     except ImportError:
         raise ScenarioError(option, str(address), "pyarrow from PyPI", "this pyarrow has no S3") from None
     # One request for a small file instead of three.
-    newer = {"allow_delayed_open": True} if int(pa.__version__.partition(".")[0]) >= 21 else {}
+    version_options = {"allow_delayed_open": True} if int(pa.__version__.partition(".")[0]) >= 21 else {}
     proxy = proxy_for(address, option)
     store = S3FileSystem(
         access_key=address.access_key,
@@ -207,7 +215,7 @@ def connect(address: S3Address, option: str) -> S3Files:
         connect_timeout=TIMEOUT_S,
         request_timeout=TIMEOUT_S,
         proxy_options=proxy,
-        **newer,
+        **version_options,
     )
     files = S3Files(store, address, option, f"{proxy['host']}:{proxy['port']}" if proxy else "")
     files.check()

@@ -60,11 +60,13 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:  # noqa:
         """Return the value of the first of these environment variables that is not empty, or None."""
         return next(filter(None, (env.get(name, "").strip() for name in names)), None)
 
-    place, _, query = text.strip()[len("s3://") :].partition("?")
-    authority, _, path = place.partition("/")
-    keys, _, bucket = authority.rpartition("@")
-    access_key, _, secret_key = map(unquote, keys.partition(":"))
+    # The form is s3://[KEY:SECRET@]BUCKET/PATH[?OPTIONS].
+    location, _, query = text.strip()[len("s3://") :].partition("?")
+    authority, _, path = location.partition("/")
+    credentials, _, bucket = authority.rpartition("@")
+    access_key, _, secret_key = map(unquote, credentials.partition(":"))
     if not BUCKET.fullmatch(bucket):
+        # An unescaped / or ? in the credentials ends the authority early, which moves the @ into the rest.
         if "@" in path + query:
             raise refused(
                 "a / or ? in the key", "%2F and %3F in their place, or the keys in the AWS variables"
@@ -73,7 +75,7 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:  # noqa:
             f"{FORM}, where a bucket has 3 characters or more; the store's host goes in AWS_ENDPOINT_URL"
         )
         raise refused("no name of a bucket after s3://", allowed)
-    if keys and not (access_key and secret_key):
+    if credentials and not (access_key and secret_key):
         raise refused("half of a key", "s3://KEY:SECRET@BUCKET/PATH, or the keys in the AWS variables")
     parts = [part for part in unquote(path, errors="surrogateescape").split("/") if part]
     if any(part in (".", "..") or "\\" in part or not part.isprintable() for part in parts):
@@ -94,6 +96,7 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:  # noqa:
         if not (match := ENDPOINT.fullmatch(endpoint)):
             allowed = "https://HOST:PORT or http://HOST:PORT in AWS_ENDPOINT_URL or endpoint_override"
             raise refused("the endpoint is not the address of a store", allowed)
+        # The groups are the optional scheme, which overrides the option `scheme`, and the rest of the endpoint.
         scheme, endpoint = (match[1] or scheme).lower(), match[2].rstrip("/")
     region = options.get("region") or variable("AWS_REGION", "AWS_DEFAULT_REGION")
     if region is not None and not REGION.fullmatch(region):

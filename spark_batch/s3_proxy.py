@@ -14,16 +14,20 @@ PORTS = {"http": 80, "https": 443}
 
 
 def proxy_for(address: S3Address, option: str) -> dict[str, Any] | None:
-    """pyarrow's `proxy_options`, or None for a direct connection. Raises: ScenarioError, which names `option`."""
+    """Return pyarrow's `proxy_options` for the store, from HTTP_PROXY, HTTPS_PROXY, ALL_PROXY and NO_PROXY.
+
+    Return None for a direct connection. Raises: ScenarioError, which names `option`, if the proxy is unusable.
+    """
+    # The keys are the names of the variables without _PROXY: "http", "https", "all" and "no".
     proxies = getproxies()
     variable = address.scheme if address.scheme in proxies else "all"
-    place = address.endpoint or f"{address.bucket}.s3.{address.region or DEFAULT_REGION}.amazonaws.com"
-    if variable not in proxies or _is_exempt(place.partition("/")[0], proxies.get("no", "")):
+    endpoint = address.endpoint or f"{address.bucket}.s3.{address.region or DEFAULT_REGION}.amazonaws.com"
+    if variable not in proxies or _is_exempt(endpoint.partition("/")[0], proxies.get("no", "")):
         return None
-    text = proxies[variable].strip()
-    text = text if "://" in text else f"http://{text}"
+    proxy_url = proxies[variable].strip()
+    proxy_url = proxy_url if "://" in proxy_url else f"http://{proxy_url}"
     with suppress(ValueError):
-        proxy = urlsplit(text)
+        proxy = urlsplit(proxy_url)
         if proxy.scheme in PORTS and proxy.hostname:
             return {
                 "scheme": proxy.scheme,
@@ -36,7 +40,7 @@ def proxy_for(address: S3Address, option: str) -> dict[str, Any] | None:
         return None
     allowed = "http://HOST:PORT or https://HOST:PORT, or the store's host in NO_PROXY"
     problem = f"the proxy in {variable.upper()}_PROXY cannot be used for S3"
-    raise ScenarioError(option, without_secrets(text), allowed, problem)
+    raise ScenarioError(option, without_secrets(proxy_url), allowed, problem)
 
 
 def _is_exempt(place: str, no_proxy: str) -> bool:

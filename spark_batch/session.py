@@ -99,8 +99,9 @@ class Session:
         return self.count_slots() if time.monotonic() - self._counted_at > SLOTS_INTERVAL_S else self._slots
 
     def count_slots(self) -> int:
-        """Ask Spark for the slots of the executors that have registered. This runs no task."""
-        if self.connect:  # the server splits a range by its cores
+        """Ask Spark how many tasks its registered executors can run at a time, and cache the answer. This runs no task."""
+        if self.connect:
+            # Spark Connect has no call for this number. The server splits a range by its cores, so read its query plan.
             plan = self.spark.sql("explain select * from range(1)").collect()[0][0]
             splits = re.search(r"splits=(\d+)", plan)
             slots = int(splits[1]) if splits else 1
@@ -142,6 +143,7 @@ class Session:
             """Run the task for one index, and return its rows as tuples."""
             import pyarrow as pa
 
+            # Give the task the same input as mapInArrow would: one Arrow batch with the index.
             batches = task(iter([pa.record_batch({"id": [index]})]))
             return [tuple(row.values()) for batch in batches for row in batch.to_pylist()]
 
@@ -159,11 +161,13 @@ class Session:
         hosts = set()
         with suppress(Exception):  # these are Spark's internals
             context = self.spark.sparkContext
-            tracker, scala = context.statusTracker(), context._jsc.sc()
-            scala.listenerBus().waitUntilEmpty()
+            tracker, java_context = context.statusTracker(), context._jsc.sc()
+            # Spark updates its status asynchronously, so wait until it has processed all events.
+            java_context.listenerBus().waitUntilEmpty()
+            # Examine the latest job with this tag: up to 1,000 tasks from the first attempt (0) of each stage.
             job = tracker.getJobInfo(max(tracker.getJobIdsForGroup(tag)))
             for stage in job.stageIds if job else ():
-                tasks = scala.statusStore().taskList(stage, 0, 1000).iterator()
+                tasks = java_context.statusStore().taskList(stage, 0, 1000).iterator()
                 while tasks.hasNext():
                     if (task := tasks.next()).status() == "FAILED":
                         hosts.add(str(task.host()))
@@ -176,7 +180,11 @@ class Session:
             self.spark.conf.set("spark.sql.codegen.wholeStage", "true" if compiled else "false")
 
     def warm_up(self, document: str = "") -> None:
-        """Load a sweep's code on every slot. Without a sweep, load Spark's code for statistics."""
+        """Preload code, so that the next sweep starts sooner.
+
+        The workers load Ringcast's modules, and the compiled code for the sweep `document`. If `document` is empty, Spark
+        also computes the statistics of a dummy row, which loads its own code for statistics.
+        """
         import pyarrow as pa
 
         from spark_batch.statistics import by_point
@@ -208,6 +216,7 @@ class Session:
         if self.connect:
             return False  # the Java process belongs to the Connect server
         java = getattr(self.spark.sparkContext._gateway, "proc", None)
+        # PySpark did not start this Java process, as under spark-submit, and so cannot watch it.
         if java is None:
             return False
         with suppress(subprocess.TimeoutExpired):  # its sockets close before it has ended
@@ -217,7 +226,8 @@ class Session:
     def stop(self, *, exiting: bool = False) -> None:
         """Stop Spark. `exiting`: this process ends next, and with it the threads of PySpark."""
         with suppress(Exception):  # it may have ended already
-            if exiting and self.local:  # this server takes up to a second to notice a stop
+            # Hide PySpark's accumulator server from `stop`, because that server takes up to a second to notice it.
+            if exiting and self.local:
                 vars(self.spark.sparkContext)["_accumulatorServer"] = None
             self.spark.stop()
 
@@ -268,19 +278,18 @@ def connect(
     Raises: ScenarioError without Java, and if the master does not answer or refuses.
     """
     check_version()
-    submitted = launch.submitted_master()
-    if submitted and master and master != submitted:
+    submitted_master = launch.submitted_master()
+    if submitted_master and master and master != submitted_master:
         allowed = "--master as an option of spark-submit, before the script"
-        problem = f"spark-submit has chosen {without_tokens(submitted)}"
+        problem = f"spark-submit has chosen {without_tokens(submitted_master)}"
         raise ScenarioError("--master", without_tokens(master), allowed, problem)
-    master = submitted or master or os.environ.get(MASTER_VARIABLE) or DEFAULT_MASTER
-    if not submitted or master.startswith(
-        ("spark://", "sc://")
-    ):  # vendors add masters that only their Spark knows
+    master = submitted_master or master or os.environ.get(MASTER_VARIABLE) or DEFAULT_MASTER
+    # Under spark-submit, check only the familiar kinds of master, because vendors add kinds that only their Spark knows.
+    if not submitted_master or master.startswith(("spark://", "sc://")):
         check_master(master)
     if master.startswith("sc://"):
         start_spark = launch.start_connect
-    elif submitted:
+    elif submitted_master:
         start_spark = launch.start_submitted
     else:
         launch.set_environment(master)
@@ -290,13 +299,14 @@ def connect(
 
     def start() -> None:
         try:
-            session = Session(start_spark(master, conf or {}), master, submitted=bool(submitted))
+            session = Session(start_spark(master, conf or {}), master, submitted=bool(submitted_master))
             check_version(session.spark)  # a Connect server's first answer
             session.count_slots()
             sessions.append(session)
         except BaseException as error:
             errors.append(error)
 
+    # Start Spark in a thread, so that the wait can time out. On YARN there is no limit, because of its queue.
     thread = threading.Thread(target=start, name="spark starts", daemon=True)
     thread.start()
     thread.join(YARN_START_S if master == "yarn" else START_TIMEOUT_S)
@@ -307,6 +317,6 @@ def connect(
         return sessions[0]
     if errors and isinstance(errors[0], ScenarioError):
         raise errors[0]
-    why = spark_message(errors[0]) if errors else f"no answer within {START_TIMEOUT_S:g} s"
+    cause = spark_message(errors[0]) if errors else f"no answer within {START_TIMEOUT_S:g} s"
     allowed = "a master that answers and takes these settings, such as local[*]"
-    raise ScenarioError("master", without_tokens(master), allowed, f"Spark did not start: {why}")
+    raise ScenarioError("master", without_tokens(master), allowed, f"Spark did not start: {cause}")

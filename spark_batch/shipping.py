@@ -72,15 +72,17 @@ def program_for(document: str) -> Program:
     folder = unpack(sources)
     if not document:
         return Program(sources, {})
+    # Load the code in a separate process that runs the unpacked sources, as a worker will. Its last line of output
+    # lists the folders of compiled code that it has used.
     env = {"PYTHONPATH": str(folder), "PYTHONUTF8": "1", "RINGCAST_CACHE": str(home().resolve())}
-    printed = subprocess.check_output(
+    output = subprocess.check_output(
         [sys.executable, "-c", COMPILE],
         input=f"{pack(document)}\n{document}".encode(),
         env=os.environ | env,
         cwd=folder,
     )
-    places = map(Path, json.loads(printed.splitlines()[-1]))
-    return Program(sources, {place.name: _zip(place) for place in places})
+    cache_folders = map(Path, json.loads(output.splitlines()[-1]))
+    return Program(sources, {cache_folder.name: _zip(cache_folder) for cache_folder in cache_folders})
 
 
 def unpack(sources: bytes) -> Path:
@@ -92,10 +94,12 @@ def unpack(sources: bytes) -> Path:
     parent = Path(tempfile.gettempdir()) / f"ringcast-code-{user}"
     parent.mkdir(mode=0o700, exist_ok=True)
     status = parent.lstat()
+    # The folder must belong to this user, and 0o022 are the write permissions of the group and of others.
     if sys.platform != "win32" and (status.st_uid != user or status.st_mode & 0o022):
         raise PermissionError(f"{parent} can be written by others")  # they could change the code that runs
     folder = parent / blake2b(sources, digest_size=8).hexdigest()
     changed = _restore(sources, folder)
+    # Delete all cached bytecode if a source file was rewritten, and damaged bytecode before this process first imports it.
     if changed or str(folder) not in sys.path:
         _remove_bad_bytecode(folder, every=changed)
         importlib.invalidate_caches()
@@ -105,20 +109,20 @@ def unpack(sources: bytes) -> Path:
 def _restore(data: bytes, folder: Path) -> bool:
     """Write the files of a zip that the folder lacks or has with other content. Returns whether there were any."""
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        wrong = [info for info in archive.infolist() if _crc(folder / info.filename) != info.CRC]
-        for info in wrong:
+        outdated = [info for info in archive.infolist() if _crc(folder / info.filename) != info.CRC]
+        for info in outdated:
             path = folder / info.filename
             path.parent.mkdir(parents=True, exist_ok=True)
-            handle, part = tempfile.mkstemp(prefix=".", dir=path.parent)
+            handle, temporary = tempfile.mkstemp(prefix=".", dir=path.parent)
             try:
                 with os.fdopen(handle, "wb") as file:
                     file.write(archive.read(info))
-                os.replace(part, path)  # other processes may be reading or restoring it
+                os.replace(temporary, path)  # other processes may be reading or restoring it
             except OSError as error:
-                os.unlink(part)
+                os.unlink(temporary)
                 if _crc(path) != info.CRC:  # Windows refuses while another process reads the restored file
                     raise OSError(error.errno, error.strerror, str(path)) from None
-    return bool(wrong)
+    return bool(outdated)
 
 
 def _crc(path: Path) -> int | None:

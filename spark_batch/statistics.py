@@ -82,15 +82,18 @@ def by_point(
     run, metric, value = f.col("run"), f.col("metric"), f.col("value")
     # A window, because joins with the medians would triple the plan.
     median = f.percentile(value, 0.5).over(Window.partitionBy("point", metric))
-    values = to_long(rows.coalesce(1) if single_partition else rows, metrics, "run", "point", "error", *axes)
-    values, distance = values.withColumn("distance", f.abs(value - median)), f.col("distance")
+    long_rows = to_long(
+        rows.coalesce(1) if single_partition else rows, metrics, "run", "point", "error", *axes
+    )
+    long_rows, distance = long_rows.withColumn("distance", f.abs(value - median)), f.col("distance")
     high_is_better = [k for k, name in enumerate(metrics) if name.partition(".")[0] in HIGH_IS_BETTER]
+    # For some metrics, a missing value in a run without an error means that the network never healed.
     unhealed = value.isNull() & f.col("error").isNull() & _null_is_unhealed(metrics, sweep)
     infinite = f.when(unhealed, f.lit(float("inf")))
     # Higher is worse for every metric, and a run that never healed is infinitely bad.
     badness = f.coalesce(f.when(metric.isin(high_is_better), -value).otherwise(value), infinite)
     quantiles = f.percentile(value, _numbers(QUANTILES))
-    points = values.groupBy("point", "metric").agg(
+    points = long_rows.groupBy("point", "metric").agg(
         *(f.first(column(axis)).alias(axis) for axis in axes),
         f.count(value).alias("n"),
         f.count_if(unhealed).alias("unhealed"),
@@ -99,10 +102,12 @@ def by_point(
         f.min(value).alias("min"),
         f.max(value).alias("max"),
         f.when(f.count(value) >= MIN_FOR_QUANTILES, quantiles).alias("q"),
+        # Pick the run closest to the median and the worst run. In both, the lowest run number breaks a tie.
         f.min_by(run, f.when(distance.isNotNull(), f.struct(distance, run))).alias("median_run"),
         f.max_by(run, f.when(badness.isNotNull(), f.struct(badness, -run))).alias("worst_run"),
     )
     table = _with_interval(points)
+    # Replace the metric's index with its name. Spark's arrays count from 1.
     name = f.element_at(f.array(*map(f.lit, metrics)), metric + 1).alias("metric")
     return table.orderBy("point", "metric").select("point", *map(column, axes), name, *POINT_COLUMNS)
 
@@ -111,6 +116,7 @@ def _null_is_unhealed(metrics: Sequence[str], sweep: Sweep | None) -> Column:
     """Return a column that tells whether a null for a row's `point` and `metric` means that the run did not heal."""
     from pyspark.sql import functions as f
 
+    # Without the sweep, the protocol is unknown, so the answer depends only on the metric.
     if sweep is None:
         return f.col("metric").isin(
             [k for k, name in enumerate(metrics) if name.partition(".")[0] in NULL_IS_WORST]
@@ -138,6 +144,7 @@ def differences(
     # `digit` is the index on the compared axis, and `rest` identifies the values of all other axes.
     digit = f.floor(f.col("point") / stride) % size
     keyed = values.withColumn("rest", f.col("point") - digit * stride)
+    # Join the table with itself, to pair the runs that share the seed, the metric and all other axes.
     a = keyed.select("seed", "rest", "metric", f.col("point").alias("point_a"), f.col("value").alias("a"))
     b = keyed.select("seed", "rest", "metric", f.col("point").alias("point_b"), f.col("value").alias("b"))
     difference = f.col("b") - f.col("a")
@@ -151,6 +158,7 @@ def differences(
             f.stddev_samp(difference).alias("sd"),
         )
     )
+    # Replace the metric's index with its name. Spark's arrays count from 1.
     name = f.element_at(f.array(*map(f.lit, metrics)), metric + 1).alias("metric")
     ordered = _with_interval(pairs).orderBy("point_a", "point_b", "metric")
     return ordered.select("point_a", "point_b", name, *PAIR_COLUMNS)
@@ -166,7 +174,13 @@ def _with_interval(table: DataFrame) -> DataFrame:
     from pyspark.sql import functions as f
 
     df = (f.col("n") - 1).cast("int")
-    tabled = f.element_at(_numbers(TABLE), f.greatest(f.lit(1), f.least(df, f.lit(len(TABLE)))))
-    beyond = beyond_table(df)
-    half = f.when(df >= 1, f.when(df <= len(TABLE), tabled).otherwise(beyond) * f.col("sd") / f.sqrt("n"))
-    return table.withColumns({"ci95_low": f.col("mean") - half, "ci95_high": f.col("mean") + half})
+    # The t quantile for `df` degrees of freedom comes from a table (with the index clamped), or from a series beyond it.
+    t_from_table = f.element_at(_numbers(TABLE), f.greatest(f.lit(1), f.least(df, f.lit(len(TABLE)))))
+    t_from_series = beyond_table(df)
+    half_width = f.when(
+        df >= 1,
+        f.when(df <= len(TABLE), t_from_table).otherwise(t_from_series) * f.col("sd") / f.sqrt("n"),
+    )
+    return table.withColumns(
+        {"ci95_low": f.col("mean") - half_width, "ci95_high": f.col("mean") + half_width}
+    )

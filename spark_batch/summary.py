@@ -57,8 +57,9 @@ def is_readable(path: Path) -> bool:
 def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataFrame:
     """Read these chunk files, or all chunks below these folders, as a DataFrame. Spark must run on this machine."""
     schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
-    literal = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)  # Spark reads patterns
-    return spark.read.schema(schema).parquet(*literal, recursiveFileLookup=True)
+    # Spark treats a path as a glob pattern, so escape the special characters.
+    escaped_paths = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)
+    return spark.read.schema(schema).parquet(*escaped_paths, recursiveFileLookup=True)
 
 
 def _by_point(sweep: Sweep, rows: DataFrame, done: int) -> DataFrame:
@@ -105,15 +106,17 @@ class Summaries:
 
         Also record the errors and warnings of each chunk.
         """
-        each = self.sweep.repetitions
-        first, end = points.start * each, min(points.stop * each, self.sweep.runs)
-        numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
-        names = list(dict.fromkeys(("run", "point", "seed", *self.sweep.types, *self.metrics)))
-        for table in read_runs(self.folder, filter(finished.__contains__, numbers), self.plan):
-            texts = table.select(["run", "error", "warnings"]).to_pydict()
-            self._problems[texts["run"][0]] = Problems.of_rows(texts)
-            error = pc.utf8_slice_codeunits(table["error"], 0, 0)  # its text does not matter
-            rows = table.select(names).append_column("error", error)
+        repetitions = self.sweep.repetitions
+        first, end = points.start * repetitions, min(points.stop * repetitions, self.sweep.runs)
+        chunk_numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
+        column_names = list(dict.fromkeys(("run", "point", "seed", *self.sweep.types, *self.metrics)))
+        for table in read_runs(self.folder, filter(finished.__contains__, chunk_numbers), self.plan):
+            problem_columns = table.select(["run", "error", "warnings"]).to_pydict()
+            self._problems[problem_columns["run"][0]] = Problems.of_rows(problem_columns)
+            # Statistics need to know only whether a run failed, so cut each error to "" and keep the nulls.
+            error = pc.utf8_slice_codeunits(table["error"], 0, 0)
+            rows = table.select(column_names).append_column("error", error)
+            # The first and the last chunk may also hold runs of other points.
             yield rows.filter((pc.field("run") >= first) & (pc.field("run") < end))
 
     def _upload(self, finished: set[int], points: range, done: int) -> DataFrame | None:
@@ -170,18 +173,22 @@ class Summaries:
     def write_final(self, done: int, failed: int) -> None:
         """Write summary.parquet and summary.json for the complete sweep."""
         self._configure(done)
-        finished = set(self.folder.chunks())
+        finished_chunks = set(self.folder.chunks())
         for name in ("_done", TABLE, f".{TABLE}"):  # an interrupted job may have left them
             self.folder.remove(name)
-        self.folder.check_chunks(self.plan, finished)
-        head, paired = None, list[dict[str, Any]]()
-        for part, first in enumerate(range(0, self.sweep.points, MAX_POINTS)):
-            table, pairs = self._compute(finished, range(first, first + MAX_POINTS), done, pairs=first == 0)
+        self.folder.check_chunks(self.plan, finished_chunks)
+        # Each file of summary.parquet covers MAX_POINTS points. summary.json has only the points of the first file,
+        # and their paired differences.
+        first_table, first_pairs = None, list[dict[str, Any]]()
+        for part, first_point in enumerate(range(0, self.sweep.points, MAX_POINTS)):
+            table, pairs = self._compute(
+                finished_chunks, range(first_point, first_point + MAX_POINTS), done, pairs=first_point == 0
+            )
             if table is not None:
                 self.folder.write(f"{TABLE}/part-{part:06d}.parquet", to_parquet(table))
-            if first == 0:
-                head, paired = table, pairs
-        self._write_json([] if head is None else head.to_pylist(), paired, done, failed)
+            if first_point == 0:
+                first_table, first_pairs = table, pairs
+        self._write_json([] if first_table is None else first_table.to_pylist(), first_pairs, done, failed)
 
     def _write_json(
         self,
@@ -196,6 +203,7 @@ class Summaries:
             empty = {"point": row["point"], "values": self.sweep.shown(row["point"]), "metrics": {}}
             point = points.setdefault(row["point"], empty)
             point["metrics"][row["metric"]] = {name: _json_value(row[name]) for name in POINT_COLUMNS}
+        # Add up the errors and warnings of the chunks in the order of their runs, to keep the earliest message.
         problems = sum(map(self._problems.__getitem__, sorted(self._problems)), Problems())
         summary = {
             "format": FORMAT,

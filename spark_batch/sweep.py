@@ -65,6 +65,7 @@ def run(args: Namespace) -> int:
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     """Start Spark, run, resume or extend the sweep in the claimed folder, print the outcome, and return the exit code."""
+    # Results of another engine version cannot be continued, but a complete sweep can still be reported.
     if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder, sweep):
         advice = "To run it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
@@ -80,6 +81,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     is_new = not folder.begun
     try:
         sessions.check_version()  # imports PySpark, so that the thread does not delay Java's start
+        # Load or compile the protocol's code in the background while Java starts.
         if is_new:
             _prepare(lambda: load_code(sweep))
         session = sessions.connect(args.master, settings, show)
@@ -89,6 +91,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     job = Job(session, folder, "sweep", bar.show)
     rehearsal = None
     try:
+        # Run the statistics query on dummy rows in the background, so that the real query is faster.
         if is_new and session.local and sweep.metrics:
             rehearsal = _prepare(lambda: rehearse(session, sweep))
         _extend_folder(folder, sweep)
@@ -146,6 +149,7 @@ def _is_complete(folder: Folder, sweep: Sweep) -> bool:
 def _print_outcome(sweep: Sweep, folder: Folder) -> None:
     """Print the warnings in the sweep's summary, and a line with the numbers of runs and points."""
     summary = folder.read_summary() or {}
+    # A run is unhealed if its network never reached a correct state. Each metric of each point counts such runs.
     if any(s.get("unhealed") for point in summary.get("points", []) for s in point["metrics"].values()):
         sys.stderr.write(
             "warning: some runs did not heal. Mean times leave them out; the column unhealed counts them.\n"

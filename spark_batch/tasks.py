@@ -40,6 +40,7 @@ def rows_task(document: str, program: Program | None, origin: str = "") -> Calla
 
         def run(batches: Iterator[Any]) -> Iterator[Any]:
             """Simulate each chunk whose index is in the batches, and yield its number and its Parquet file."""
+            # On another machine, Ringcast's modules can be imported only after its code has been unpacked.
             if program is not None:
                 install(program)
             import pyarrow as pa
@@ -69,18 +70,19 @@ def chunk_task(
     """Deprecated: as `rows_task`, but workers write the chunks into the folder `out`. Output: TASK_SCHEMA."""
     deprecated("chunk_task", "rows_task")
     play = rows_task(document, program)(chunks)
-    runs = {number: end - first for number, first, end in chunks}
+    run_counts = {number: end - first for number, first, end in chunks}
 
     def run(batches: Iterator[Any]) -> Iterator[Any]:
         """Simulate the chunks, write them into the folder, and yield their numbers of runs and failed runs."""
         for batch in play(batches):
+            # These imports work on another machine only after `play` has installed Ringcast's code.
             from engine.sweeps import Folder
             from spark_batch.chunks import count_failed
 
             number, data = batch["chunk"][0].as_py(), batch["parquet"][0].as_py()
             Folder(out).write_chunk(number, data)
             yield batch.from_pydict(
-                {"chunk": [number], "runs": [runs[number]], "failed": [count_failed(data)]}
+                {"chunk": [number], "runs": [run_counts[number]], "failed": [count_failed(data)]}
             )
 
     return run

@@ -19,17 +19,17 @@ Run = Callable[[Callable[[], "DataFrame"]], "DataFrame"]
 
 def batches(tables: Iterable[pa.Table]) -> Iterator[pa.Table]:
     """Regroup the rows into tables of BATCH_VALUES values each. The last table may have fewer."""
-    held, count = list[pa.Table](), 0
+    pending_tables, pending_rows = list[pa.Table](), 0
     for table in tables:
-        size = max(1, BATCH_VALUES // table.num_columns)
-        held.append(table)
-        count += table.num_rows
-        while count >= size:
-            whole = pa.concat_tables(held)
-            yield whole.slice(0, size).combine_chunks()
-            held, count = [whole.slice(size)], count - size
-    if count:
-        yield pa.concat_tables(held).combine_chunks()
+        batch_rows = max(1, BATCH_VALUES // table.num_columns)
+        pending_tables.append(table)
+        pending_rows += table.num_rows
+        while pending_rows >= batch_rows:
+            combined = pa.concat_tables(pending_tables)
+            yield combined.slice(0, batch_rows).combine_chunks()
+            pending_tables, pending_rows = [combined.slice(batch_rows)], pending_rows - batch_rows
+    if pending_rows:
+        yield pa.concat_tables(pending_tables).combine_chunks()
 
 
 def upload(
@@ -55,11 +55,12 @@ def upload(
         rows = frame(batch).coalesce(1)
         return run(lambda: rows.localCheckpoint(eager=True, storageLevel=level))
 
-    rest = batches(tables)
-    head = list(islice(rest, 2))
-    if len(head) < 2:
-        return frame(head[0]) if head else None
-    return _union([stored(batch) for batch in chain(head, rest)])
+    # Read two batches ahead, to find out whether there is more than one.
+    remaining_batches = batches(tables)
+    first_batches = list(islice(remaining_batches, 2))
+    if len(first_batches) < 2:
+        return frame(first_batches[0]) if first_batches else None
+    return _union([stored(batch) for batch in chain(first_batches, remaining_batches)])
 
 
 def _union(frames: list[DataFrame]) -> DataFrame:

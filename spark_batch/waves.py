@@ -38,10 +38,11 @@ def wave_shape(slots: int, chunk_bytes: int, *, local: bool) -> tuple[int, int]:
 
     On a cluster a wave has two chunks or more, because Spark finds a slow task by comparing it with others of its job.
     """
-    wanted = CHUNKS_PER_SLOT * slots
-    size = max(1 if local else 2, -(-wanted // MAX_WAVES))
-    size = max(1, min(size, WAVE_BYTES // chunk_bytes))
-    return max(2, min(MAX_WAVES, -(-wanted // size))), size
+    total_chunks = CHUNKS_PER_SLOT * slots
+    # -(-a // b) is a / b rounded up.
+    chunks_per_wave = max(1 if local else 2, -(-total_chunks // MAX_WAVES))
+    chunks_per_wave = max(1, min(chunks_per_wave, WAVE_BYTES // chunk_bytes))
+    return max(2, min(MAX_WAVES, -(-total_chunks // chunks_per_wave))), chunks_per_wave
 
 
 class Waves:
@@ -67,6 +68,7 @@ class Waves:
         self._sent = ExitStack()
 
     def __enter__(self) -> Self:
+        # Use a broadcast version of the task factory inside the `with` block, and restore the original on exit.
         self._sent.callback(setattr, self, "_task", self._task)
         self._task = self._sent.enter_context(broadcast(self._session, self._task))
         return self
@@ -80,6 +82,7 @@ class Waves:
         `store` is called from the threads of the waves. `poll` is called here, after each wave and every POLL_S.
         Raises: the first error of Spark, `store` or `poll`.
         """
+        # A wave is a small Spark job with a few chunks, and is identified by the number of its first chunk.
         waiting, running = iter(numbers), set[int]()
         ended: SimpleQueue[tuple[int, BaseException | None]] = SimpleQueue()
 
@@ -109,14 +112,17 @@ class Waves:
         try:
             while True:
                 poll()
-                count, size = wave_shape(self._session.slots, self._chunk_bytes, local=self._session.local)
-                while len(running) < count and (wave := list(islice(waiting, size))):
+                max_running, chunks_per_wave = wave_shape(
+                    self._session.slots, self._chunk_bytes, local=self._session.local
+                )
+                while len(running) < max_running and (wave := list(islice(waiting, chunks_per_wave))):
                     start(wave)
                 if not running:
                     return
                 if error := wait():
                     raise error
         except Exception:
+            # Cancel repeatedly, because a cancel misses a wave whose Spark job has not started yet.
             while running:
                 with suppress(Exception):  # Spark may have died, which ends the waves too
                     self._session.cancel(self._tag)

@@ -60,23 +60,23 @@ class Worker:
         """Execute the JSON commands in `lines` until "stop" or the end of the input. Then cancel the running jobs."""
         for line in lines:
             try:
-                order = json.loads(line)
-                do, name = order["do"], str(order.get("job", ""))
-                out = str(order["out"]) if do == "run" else ""
-                document = json.dumps(order["sweep"]) if do == "warm" else ""
+                command = json.loads(line)
+                action, job_name = command["do"], str(command.get("job", ""))
+                out = str(command["out"]) if action == "run" else ""
+                document = json.dumps(command["sweep"]) if action == "warm" else ""
             except (ValueError, LookupError, TypeError):
                 sys.stderr.write(f"not understood: {line[:200]}\n")
                 continue
-            if do == "stop":
+            if action == "stop":
                 break
-            if do == "run":
-                self._start(name, Path(out))
-            elif do == "cancel":
-                self._cancel(name)
-            elif do == "warm":
+            if action == "run":
+                self._start(job_name, Path(out))
+            elif action == "cancel":
+                self._cancel(job_name)
+            elif action == "warm":
                 self.warm_up(document)
-        for name in list(self._jobs):
-            self._cancel(name)
+        for job_name in list(self._jobs):
+            self._cancel(job_name)
         for thread in self._threads:
             thread.join(10.0)
 
@@ -109,6 +109,7 @@ class Worker:
             )
             self._jobs[name] = job
         thread = self.session.thread(lambda: self._play(name, job, reporter), f"job {name}")
+        # Keep the thread so that `serve` can wait for it, and forget the threads that have ended.
         self._threads = [t for t in self._threads if t.is_alive()] + [thread]
         thread.start()
 
@@ -132,6 +133,7 @@ class Worker:
         self.send(**{"is": "ended", "job": name, "state": state, "reason": why})
 
     def _cancel(self, name: str) -> None:
+        """Cancel the job with this name, if it is running. This uses a thread, because `Job.cancel` waits for the end."""
         job = self._jobs.get(name)
         if job is not None:
             thread = self.session.thread(job.cancel, f"cancel {name}")

@@ -65,15 +65,17 @@ def check_workers(  # noqa: C901
     def work() -> None:
         """Check all task slots, again if their number has grown meanwhile, and record any error."""
         try:
-            checked = 0
-            while checked < (slots := session.count_slots() or 1):  # more executors have registered meanwhile
+            checked_slots = 0
+            while checked_slots < (slots := session.count_slots() or 1):
                 session.run_tagged(tag, lambda: _check_slots(session, tag, slots))
-                checked = slots
+                checked_slots = slots
         except Exception as error:
             errors.append(error)
         finally:
             ended.set()
 
+    # The check blocks until the cluster runs its tasks. So it gets a thread, while this thread reports the status,
+    # passes on a cancel, and watches the master.
     session.thread(work, f"{tag} check").start()
     state = ""
     began_at = master_seen_at = time.monotonic()
@@ -82,6 +84,7 @@ def check_workers(  # noqa: C901
         if is_cancelled():
             session.cancel(tag)
             continue
+        # Spark Connect does not tell whether it has executors, so a slow check is taken to mean that it has none.
         waiting = now - began_at > CHECK_S if session.connect else session.is_waiting
         latest = WAITING if waiting else CHECKING
         if latest != state:
@@ -132,6 +135,7 @@ def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
             try:
                 versions[name] = str(getattr(importlib.import_module(module), "__version__", ""))
             except Exception as error:
+                # An empty text means that the package is not installed; any other text says why its import failed.
                 missing = isinstance(error, ModuleNotFoundError) and error.name == module
                 faults[name] = "" if missing else " ".join(str(error).split())[:150] or repr(error)
         place = {"host": socket.gethostname(), "python": sys.executable}
@@ -142,11 +146,13 @@ def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
 
 def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
     """Raise WorkerError if the description of a worker shows a package that is missing, broken or too old."""
-    hosts: dict[str, set[str]] = defaultdict(set)
-    needed: set[str] = set()
+    hosts_by_problem: dict[str, set[str]] = defaultdict(set)
+    packages_to_install: set[str] = set()
     for worker in workers:
+        # `faults` maps a package to its import error, or to "" if it is not installed. An entry of PACKAGES is a pair
+        # of a module and its lowest version.
         faults = worker["faults"]
-        old = {
+        outdated = {
             name: version
             for name, version in worker["versions"].items()
             if version and _numbers(version) < _numbers(PACKAGES[name][1])
@@ -154,16 +160,19 @@ def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
         missing = [name for name, fault in faults.items() if not fault]
         problems = [f"lacks {', '.join(missing)}"] if missing else []
         problems += [f"cannot import {name} ({fault})" for name, fault in faults.items() if fault]
-        problems += [f"has {name} {version}, which is too old" for name, version in old.items()]
+        problems += [f"has {name} {version}, which is too old" for name, version in outdated.items()]
         if problems:
-            hosts[f"{worker['python']} {' and '.join(problems)}"].add(worker["host"])
-            needed |= {*faults, *old}
-    if hosts:
+            hosts_by_problem[f"{worker['python']} {' and '.join(problems)}"].add(worker["host"])
+            packages_to_install |= {*faults, *outdated}
+    if hosts_by_problem:
         problem = "; ".join(
-            f"on {_workers(names)}, {text}" for text, names in list(hosts.items())[:MAX_HOSTS]
+            f"on {_workers(host_names)}, {text}"
+            for text, host_names in list(hosts_by_problem.items())[:MAX_HOSTS]
         )
-        wanted = " ".join(f"'{name}>={PACKAGES[name][1]}'" for name in sorted(needed))
-        raise WorkerError(problem, f"Run pip install {wanted} there, or take another Python: {OTHER_PYTHON}")
+        requirements = " ".join(f"'{name}>={PACKAGES[name][1]}'" for name in sorted(packages_to_install))
+        raise WorkerError(
+            problem, f"Run pip install {requirements} there, or take another Python: {OTHER_PYTHON}"
+        )
 
 
 def _numbers(version: str) -> list[int]:
@@ -182,7 +191,9 @@ def python_problem(error: Exception, failed_hosts: Callable[[], set[str]]) -> Wo
 
     `failed_hosts` is asked if the error does not name the host.
     """
+    # PySpark keeps the underlying Java exception in `_origin`.
     text = f"{error}\n{getattr(error, '_origin', None) or ''}"
+    # Spark names the host of a failed task as "(HOST executor ID)".
     hosts = set(re.findall(r"\((\S+) executor \w+\)", text)) or failed_hosts()
     place = f"on {_workers(hosts)}" if hosts else "on a worker"
     wanted = f"Python {sys.version_info.major}.{sys.version_info.minor}"
@@ -192,6 +203,6 @@ def python_problem(error: Exception, failed_hosts: Callable[[], set[str]]) -> Wo
     if match := re.search(r"Python in worker has different version\D+(\d+\.\d+)\D+(\d+\.\d+)", text):
         return WorkerError(f"{place}, Python is {match[1]}, but the driver has Python {match[2]}", remedy)
     if match := re.search(r"Error from python worker:\n(.*?)\nPYTHONPATH was", text, re.DOTALL):
-        words = match[1].strip().rpartition("\n")[2].strip()[:300]
-        return WorkerError(f"{place}, Python cannot start Spark's worker: {words}", remedy)
+        last_line = match[1].strip().rpartition("\n")[2].strip()[:300]
+        return WorkerError(f"{place}, Python cannot start Spark's worker: {last_line}", remedy)
     return None

@@ -28,19 +28,21 @@ def needed_code(sweep: Sweep) -> dict[str, int]:
         return {}
     if sweep.method == "routes":
         return {KERNELS: 0}
-    runs: dict[str, int] = {}
+    example_runs: dict[str, int] = {}
     # strides[k + 1] is the distance between points that differ by one step on axis k.
     strides = [1]
     for axis in reversed(sweep.axes):
         strides.insert(0, strides[0] * axis.size)
     for k, axis in enumerate(sweep.axes):
         changes_code = any(c.path.split(".")[0] in ("protocol", "radio") for c in axis.columns)
-        for digit in range(axis.size if changes_code and axis.size <= 100 else 1):
-            run = digit * strides[k + 1] * sweep.repetitions
-            runs.setdefault(_code_name(sweep, run), run)
+        # Vary one axis at a time, with the other axes at their first values. Look only at the first value of an axis
+        # that cannot change the code or has more than 100 values.
+        for value_index in range(axis.size if changes_code and axis.size <= 100 else 1):
+            run = value_index * strides[k + 1] * sweep.repetitions
+            example_runs.setdefault(_code_name(sweep, run), run)
     if not sweep.axes:
-        runs[_code_name(sweep, 0)] = 0
-    return runs
+        example_runs[_code_name(sweep, 0)] = 0
+    return example_runs
 
 
 def _code_name(sweep: Sweep, run: int) -> str:

@@ -55,12 +55,14 @@ def earlier_files(folder: Folder) -> list[str]:
 
 
 def read_earlier(folder: Folder, sweep: Sweep) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and the content of each file with earlier rows.
+    """Yield the name and the content of each file with results from before the sweep got more repetitions.
 
     Raises: ScenarioError if a file is from a sweep that `sweep` does not extend, and FileNotFoundError.
     """
     names = earlier_files(folder)
     for name, data in zip(names, folder.files.read_each(names), strict=True):
+        # The file's name starts with the sweep's number of repetitions at that time. Rebuild the document of that
+        # time, and compare its hashes (the origin) with the hashes in the file. A file without hashes passes.
         repetitions = int(name.removeprefix(f"{_EARLIER}/").partition("-")[0])
         origin = origin_of(dump(with_repetitions(sweep, repetitions).plain))
         if repetitions > sweep.repetitions or not same_origin(stored_origin(data) or origin, origin):
@@ -72,7 +74,9 @@ def read_earlier(folder: Folder, sweep: Sweep) -> Iterator[tuple[str, bytes]]:
 
 
 def copy_rows(source: Folder, target: Folder) -> None:
-    """Add all finished runs of `source` to the earlier rows of `target`, which may be the same folder.
+    """Copy all finished runs of `source` into the subfolder earlier-rows of `target`, which may be the same folder.
+
+    A sweep with more repetitions reuses the runs there. Chunk files that belong to another sweep are skipped.
 
     Raises: ScenarioError if the sweep.json of `source` was edited, and OSError.
     """
@@ -87,9 +91,12 @@ def copy_rows(source: Folder, target: Folder) -> None:
 
 
 def extend(folder: Folder, sweep: Sweep, check_ownership: Callable[[], None]) -> None:
-    """Turn the folder into an unfinished folder of `sweep`, which extends the sweep that it holds.
+    """Turn the folder into an unfinished folder of `sweep`, which is the stored sweep with more repetitions.
 
+    The finished runs move to the subfolder earlier-rows, the summaries are deleted, and sweep.json is replaced last.
     The old plan.json stays until the job replaces it, because it marks the files in the folder as Ringcast's own.
+    `check_ownership` raises if this process has lost its lock on the folder.
+
     Raises: ScenarioError
     """
     try:

@@ -25,6 +25,7 @@ def pack(sweep: Sweep) -> bytes:
     entries = []
     for name in sweep.plugins:
         entry = plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle", for_storage=True)
+        # Store only the file's name, because its folder means nothing on another machine.
         if "path" in entry:
             entry["path"] = PurePath(entry["path"]).name
         entries.append(entry | {"python": _PYTHON})
@@ -39,7 +40,10 @@ def read(folder: Folder) -> bytes:
 
 
 def parse(data: bytes, sweep: Sweep) -> dict[str, dict[str, Any]]:
-    """Return the entries in `data` by protocol name, without those that are damaged or belong to another sweep."""
+    """Parse the content of plugins.json, and return its entries by protocol name.
+
+    Entries that are damaged, or whose source hash differs from the hash in `sweep`, are left out.
+    """
     try:
         entries = json.loads(data)
     except (ValueError, RecursionError):
@@ -51,6 +55,7 @@ def parse(data: bytes, sweep: Sweep) -> dict[str, dict[str, Any]]:
 
 def _is_entry(entry: Any) -> bool:
     """Return whether JSON data has the structure of a stored plug-in."""
+    # A plug-in from a file is stored as text. A plug-in from a script or a notebook is a pickle with its sources.
     match entry:
         case {"name": str(), "digest": str(), "path": str(), "text": str(), "is_answer": bool()}:
             return True
@@ -72,7 +77,8 @@ def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
 
     Afterwards, a protocol of the same name is registered again, and `inspect` finds its source as before.
     """
-    name, before = entry["name"], registry.protocols().get(entry["name"])
+    name, replaced_protocol = entry["name"], registry.protocols().get(entry["name"])
+    # An entry without text is a pickle with bytecode, which only the same version of Python can run.
     if "text" not in entry and entry["python"] != _PYTHON:
         problem = (
             f"the plug-in {name} was defined in a script or a notebook, and is stored as Python bytecode"
@@ -80,16 +86,17 @@ def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
         raise ScenarioError("plugins", f"Python {_PYTHON}", f"Python {entry['python']}", problem)
     if "text" in entry:  # a path that no real file has, so that `inspect` keeps finding the stored text
         entry = {**entry, "path": f"stored-{entry['digest']}/{entry['path']}"}
-    lines = {path: linecache.cache.pop(path, None) for path in entry.get("sources", ())}
+    # Unpacking a pickle puts its sources into `linecache`, so set aside what is cached under the same paths.
+    saved_lines = {path: linecache.cache.pop(path, None) for path in entry.get("sources", ())}
     try:
         _unpack(entry)
         yield
     finally:
-        if before is None:
+        if replaced_protocol is None:
             registry.PROTOCOLS.pop(name, None)
         else:
-            registry.PROTOCOLS[name] = before
-        for path, cached in lines.items():
+            registry.PROTOCOLS[name] = replaced_protocol
+        for path, cached in saved_lines.items():
             linecache.cache.pop(path, None)
             if cached is not None:
                 linecache.cache[path] = cached

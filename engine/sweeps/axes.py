@@ -59,6 +59,7 @@ class Steps(Part):
             return self
         if self.labels is not None:
             raise invalid("labels without values", "labels only beside values")
+        # A range needs both ends, and exactly one of `step` and `count`.
         if self.start is None or self.to is None or (self.step is None) == (self.count is None):
             raise invalid("no values and no whole range", RANGE)
         self._check_range(self.start, self.to)
@@ -82,6 +83,7 @@ class Steps(Part):
             raise invalid("a factor that leads nowhere", "a step above 0 that is not 1 with scale log")
         if self.step == 0:
             raise invalid("a step of 0", "a step that leads from `from` to `to`")
+        # The step must point from `start` towards `to`. On a log scale it is a factor.
         upwards = self.step > 1 if self.scale == "log" else self.step > 0
         if (to - start) * (1 if upwards else -1) < 0:
             raise invalid(f"empty: a step of {self.step:g} never leads from {start:g} to {to:g}", RANGE)
@@ -126,8 +128,10 @@ class Column:
             return None
         if self.steps.labels is not None:
             return self.steps.labels
+        # Numbers, booleans or strings of one type fit into a column as they are.
         if _type_of(values) is not None:
             return None
+        # Label an object by its field "name", and anything else by its JSON. If labels repeat, use JSON for all.
         names = [str(v["name"]) if isinstance(v, dict) and "name" in v else _json(v) for v in values]
         return tuple(names) if len(set(names)) == len(names) else tuple(_json(v) for v in values)
 
@@ -143,10 +147,8 @@ class Column:
         whole = replace(self, type="int64")
         for j in range(1, self.size):
             if whole.at(j) == whole.at(j - 1):
-                a, b = whole.at(0), whole.at(self.size - 1)
-                allowed = (
-                    f"fewer values: {self.path} takes whole numbers, and from {a} to {b} some come twice"
-                )
+                first, last = whole.at(0), whole.at(self.size - 1)
+                allowed = f"fewer values: {self.path} takes whole numbers, and from {first} to {last} some come twice"
                 raise ScenarioError(at, f"{self.size:,} values", allowed, "too many values in a range")
             if (
                 abs(_range_value(self.steps, j) - _range_value(self.steps, j - 1)) >= 1
@@ -168,13 +170,14 @@ def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -
     If that field is `zipped` with other fields and has labels, only the labels must differ.
     """
     if steps.values is not None:
-        kind = "string" if steps.labels is not None else _type_of(steps.values) or "string"
-        result = Column(steps.path, steps, len(steps.values), kind)
+        column_type = "string" if steps.labels is not None else _type_of(steps.values) or "string"
+        result = Column(steps.path, steps, len(steps.values), column_type)
+        # Compare the values as JSON text, because objects and lists cannot be put into a set.
         values = () if zipped and steps.labels else [_json(as_whole(v)) for v in steps.values]
-        for what, entries in (("value", values), ("label", result.labels or ())):
+        for noun, entries in (("value", values), ("label", result.labels or ())):
             if first and len(set(entries)) < len(entries):
                 duplicate = next(x for k, x in enumerate(entries) if x in entries[:k])
-                raise ScenarioError(f"{at}.{what}s", duplicate, f"each {what} once", f"{what} given twice")
+                raise ScenarioError(f"{at}.{noun}s", duplicate, f"each {noun} once", f"{noun} given twice")
         return result
     integers = isinstance(steps.start, int) and isinstance(steps.step, int)
     return Column(steps.path, steps, _size(steps), "int64" if integers else "double")
@@ -187,6 +190,7 @@ def _size(steps: Steps) -> int:
     assert steps.start is not None
     assert steps.to is not None
     assert steps.step is not None
+    # The 1e-9 keeps the last value if a rounding error leaves the quotient just below a whole number.
     if steps.scale == "log":
         return math.floor(math.log(steps.to / steps.start) / math.log(steps.step) + 1e-9) + 1
     return math.floor((steps.to - steps.start) / steps.step + 1e-9) + 1
@@ -200,6 +204,7 @@ def _range_value(steps: Steps, j: int) -> float:
     if steps.step is not None:
         return start * steps.step**j if steps.scale == "log" else start + steps.step * j
     assert steps.count is not None
+    # Return the two ends exactly, without rounding errors.
     if j == 0 or steps.count == 1:
         return start
     if j == steps.count - 1:
@@ -219,6 +224,7 @@ def _round(x: float, steps: Steps) -> float:
     if steps.scale == "log":
         return float(f"{x:.12g}")
     largest = max(abs(steps.start or 0), abs(steps.to or 0))
+    # Adding 0.0 turns -0.0 into 0.0.
     return round(x, 12 - math.ceil(math.log10(largest))) + 0.0 if largest else 0.0
 
 
@@ -257,15 +263,15 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
     Raises: ScenarioError for a field on two axes, the seed, equal values, and zipped fields with different numbers of
     values.
     """
-    result, paths = [], dict[str, str]()
+    result, location_by_path = [], dict[str, str]()
     for k, axis in enumerate(axes):
         columns = []
         parts = axis.zip if isinstance(axis, Zip) else (axis,)
         for i, steps in enumerate(parts):
-            at = f"axes[{k}].zip[{i}]" if isinstance(axis, Zip) else f"axes[{k}]"
-            _check_path(steps.path, at, paths)
-            paths[steps.path] = at
-            columns.append(column(steps, at, first=i == 0, zipped=len(parts) > 1))
+            location = f"axes[{k}].zip[{i}]" if isinstance(axis, Zip) else f"axes[{k}]"
+            _check_path(steps.path, location, location_by_path)
+            location_by_path[steps.path] = location
+            columns.append(column(steps, location, first=i == 0, zipped=len(parts) > 1))
         sizes = [c.size for c in columns]
         if len(set(sizes)) > 1:
             counted = " and ".join(f"{size:,}" for size in sizes)
@@ -280,15 +286,18 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
 
 
 def _check_path(path: str, at: str, before: dict[str, str]) -> None:
-    """Raise ScenarioError if `path` is the seed, or repeats or would overwrite the field of an earlier axis in `before`."""
+    """Raise ScenarioError if the scenario field `path` is the seed, or repeats or contains the field of an earlier axis.
+
+    `at` is the location of this axis in the sweep document. `before` maps the fields of earlier axes to their locations.
+    """
     if path == "seed":
         allowed = "any other field; seeds are first_seed and repetitions"
         raise ScenarioError(f"{at}.path", path, allowed, "the seed cannot be an axis")
-    for other, where in before.items():
-        if other == path:
+    for earlier_path, earlier_location in before.items():
+        if earlier_path == path:
             raise ScenarioError(
-                f"{at}.path", path, f"another field; {where} has this one", "field given twice"
+                f"{at}.path", path, f"another field; {earlier_location} has this one", "field given twice"
             )
-        if other.startswith(f"{path}."):
-            allowed = f"this axis before {where}, whose {other} it would overwrite"
+        if earlier_path.startswith(f"{path}."):
+            allowed = f"this axis before {earlier_location}, whose {earlier_path} it would overwrite"
             raise ScenarioError(f"{at}.path", path, allowed, "contradictory axes")

@@ -30,8 +30,10 @@ def load_checked(document: Mapping[str, Any]) -> Scenario:
     """Load a scenario and check its protocol's parameters, except those that name nodes. Raises: ScenarioError"""
     scenario = load_scenario(dict(document))
     spec = protocol(scenario.protocol.name)
-    nodes = {p.name for p in spec.all_params() if p.kind == "node"}
-    params = {name: value for name, value in scenario.protocol.params.items() if name not in nodes}
+    node_params = {p.name for p in spec.all_params() if p.kind == "node"}
+    params = {name: value for name, value in scenario.protocol.params.items() if name not in node_params}
+    # Link selection has one quality threshold for dropping a link and another for accepting it. If only the first is
+    # given, it can be checked only by building the network.
     if params.get(spec.name_of(Role.QUALITY_OUT)) and spec.name_of(Role.QUALITY_IN) not in params:
         checked(
             scenario, drawn=False
@@ -58,6 +60,7 @@ def round_ranges(base: Mapping[str, Any], axes: tuple[Axis, ...]) -> tuple[Axis,
 
 def _needs_whole(base: Mapping[str, Any], axes: tuple[Axis, ...], c: Column) -> bool:
     """Return whether the field of column `c` takes only whole numbers, by testing whether it rejects a fraction."""
+    # Take the first value of every axis, and then replace the value of this column with a fraction.
     values = {other.path: other.at(0) for axis in axes for other in axis.columns}
     try:
         load_checked(varied(base, {**values, c.path: int(c.at(0)) + 0.5}))
@@ -74,12 +77,13 @@ def check(sweep: Sweep) -> None:
     if not sweep.axes:
         _try(sweep, {})
         return
-    for k, axis in enumerate(sweep.axes):
-        for j in checked_indices(axis.size):
+    for axis_index, axis in enumerate(sweep.axes):
+        for value_index in checked_indices(axis.size):
             errors = []
+            # Try the other axes at their first values, and then at their last (-1 % size is the last index).
             for end in (0, -1):
                 values = {
-                    c.path: c.at(j if other is axis else end % c.size)
+                    c.path: c.at(value_index if other is axis else end % c.size)
                     for other in sweep.axes
                     for c in other.columns
                 }
@@ -90,7 +94,7 @@ def check(sweep: Sweep) -> None:
                 else:
                     break
             else:
-                raise _locate(errors[0], k, j, axis)
+                raise _locate(errors[0], axis_index, value_index, axis)
 
 
 def _try(sweep: Sweep, values: Mapping[str, Any]) -> None:
@@ -100,35 +104,44 @@ def _try(sweep: Sweep, values: Mapping[str, Any]) -> None:
         if sweep.method == "routes":
             check_routes(scenario)
     except ScenarioError as error:
+        # Without axis values, the error must be in the part `base` of the sweep document.
         if not values:
             raise ScenarioError(f"base.{error.path}", error.value, error.allowed, error.problem) from None
         raise
 
 
 def warnings(sweep: Sweep) -> list[str]:
-    """Return the scenario warnings of the first point, and of the points that differ from it on one axis."""
-    found: dict[str, None] = {}
+    """Return up to MAX_WARNINGS distinct warnings about the scenarios of the sweep.
+
+    Of the points (combinations of axis values), only the first and those that differ from it on one axis are examined.
+    """
+    distinct_warnings: dict[str, None] = {}
     points = {0}
-    for k, axis in enumerate(sweep.axes):
-        for j in checked_indices(axis.size):
-            points.add(sweep.point_of([j if i == k else 0 for i in range(len(sweep.axes))]))
+    for axis_index, axis in enumerate(sweep.axes):
+        for value_index in checked_indices(axis.size):
+            points.add(
+                sweep.point_of([value_index if i == axis_index else 0 for i in range(len(sweep.axes))])
+            )
     for point in sorted(points):
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
             scenario = load_checked(sweep.document(point * sweep.repetitions))
-            found |= dict.fromkeys(document_warnings(scenario, protocol(scenario.protocol.name)))
-    return list(found)[:MAX_WARNINGS]
+            distinct_warnings |= dict.fromkeys(document_warnings(scenario, protocol(scenario.protocol.name)))
+    return list(distinct_warnings)[:MAX_WARNINGS]
 
 
 def link_warnings(sweep: Sweep) -> list[str]:
     """Return the notes and warnings about weak links for a few evenly spaced points, including the first and the last."""
-    found: dict[str, None] = {}
+    distinct_warnings: dict[str, None] = {}
     for point in sorted({k * (sweep.points - 1) // (MAX_BUILT - 1) for k in range(MAX_BUILT)}):
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
             scenario = load_checked(sweep.document(point * sweep.repetitions))
             if scenario.may_have_weak_links:
-                made = Setup(scenario, None, drawn=False, judged=False)
-                found |= dict.fromkeys(filter(None, (selection_note(made), *threshold_warnings(made))))
-    return list(found)[:MAX_WARNINGS]
+                # Build the network and the protocol's parameters for the point's first run, without simulating it.
+                setup = Setup(scenario, None, drawn=False, judged=False)
+                distinct_warnings |= dict.fromkeys(
+                    filter(None, (selection_note(setup), *threshold_warnings(setup)))
+                )
+    return list(distinct_warnings)[:MAX_WARNINGS]
 
 
 def checked_indices(size: int) -> Iterator[int]:
@@ -140,14 +153,20 @@ def checked_indices(size: int) -> Iterator[int]:
 
 
 def _locate(error: ScenarioError, k: int, j: int, axis: Axis) -> ScenarioError:
-    """Return the error with a path in the sweep document: value `j` of axis `k` if that caused it, or else the base."""
+    """Translate the error of a scenario into an error that names the responsible place in the sweep document.
+
+    `error` occurred with value number `j` of `axis`, which is axis number `k`. If it concerns a field that the axis sets,
+    the result names the axis's path or value. Otherwise the result names the field in the base scenario.
+    """
     for i, c in enumerate(axis.columns):
         if _overlaps(error.path, c.path):
-            at = f"axes[{k}].zip[{i}]" if len(axis.columns) > 1 else f"axes[{k}]"
-            unknown = error.problem in ("unknown field", "missing") or "no such" in error.problem
-            if unknown:
-                return ScenarioError(f"{at}.path", c.path, error.allowed, f"{error.path}: {error.problem}")
-            path = at if c.steps.values is None else f"{at}.values[{j}]"
+            location = f"axes[{k}].zip[{i}]" if len(axis.columns) > 1 else f"axes[{k}]"
+            is_wrong_path = error.problem in ("unknown field", "missing") or "no such" in error.problem
+            if is_wrong_path:
+                return ScenarioError(
+                    f"{location}.path", c.path, error.allowed, f"{error.path}: {error.problem}"
+                )
+            path = location if c.steps.values is None else f"{location}.values[{j}]"
             return ScenarioError(
                 path, error.value, error.allowed, f"{error.path}: {error.problem or 'not allowed'}"
             )

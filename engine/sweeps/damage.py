@@ -36,12 +36,15 @@ def checksum(data: bytes) -> str:
 def with_checksum(data: bytes) -> bytes:
     """Return the Parquet file with the PLACEHOLDER in its metadata replaced by the file's checksum."""
     head, _, tail = data.rpartition(PLACEHOLDER)
+    # Keep the placeholder's prefix, and replace its 32 zeros.
     return head + PLACEHOLDER[:-32] + checksum(data).encode() + tail
 
 
 def matches_checksum(data: bytes) -> bool | None:
     """Return whether a Parquet file matches its embedded checksum, or None if it has no checksum."""
+    # Find the checksum by its prefix, which is the placeholder without its 32 zeros.
     start = data.rfind(PLACEHOLDER[:-32])
     if start < 0 or not (stored := _STORED.match(data, start)):
         return None
+    # Put the placeholder back and compute the checksum again, which must reproduce the file.
     return with_checksum(data[:start] + PLACEHOLDER + data[stored.end() :]) == data

@@ -66,6 +66,7 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     tree = plain_tree(data, what)
     if not isinstance(tree, dict):
         raise ScenarioError(what, tree, "an object with version, base, axes, …", "not a sweep document")
+    # Normalise the spelling of protocol names first, so that equal sweeps get equal documents.
     document = _respelt(_validate(tree))
     axes = build_axes(document.axes)
     sweep = Sweep(_canonical(document), checks.round_ranges(document.base, axes), document.metrics)
@@ -148,8 +149,12 @@ def _canonical(document: SweepDocument) -> dict[str, Any]:
     tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True)
     with suppress(ScenarioError):  # the base may be valid only with values of the axes
         tree["base"] = canonical_tree(load_scenario(document.base))
-        varied = (x.path for axis in document.axes for x in (axis.zip if isinstance(axis, Zip) else (axis,)))
-        if "radio.mac" in varied and "radio" in document.base:  # its defaults depend on the MAC
+        axis_paths = (
+            x.path for axis in document.axes for x in (axis.zip if isinstance(axis, Zip) else (axis,))
+        )
+        # The radio's defaults depend on the MAC. If an axis varies the MAC, keep the radio as it was written, because
+        # a value that is the default for one MAC may not be the default for another.
+        if "radio.mac" in axis_paths and "radio" in document.base:
             tree["base"]["radio"] = document.base["radio"]
     plain: dict[str, Any] = json.loads(dump(tree))
     return plain

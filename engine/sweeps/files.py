@@ -69,18 +69,19 @@ class LocalFiles(Files):
         return (self.path / name).read_bytes()
 
     def write(self, name: str, data: bytes) -> None:
+        """Write the data to a temporary file, flush it to the disk, and rename it, so that no reader sees half a file."""
         for parent in reversed(Path(name).parents[:-1]):  # not the folder itself: a deleted one stays deleted
             (self.path / parent).mkdir(exist_ok=True)
         path = self.path / name
-        part = path.with_name(f".{path.name}.{uuid.uuid4().hex}")
+        temporary = path.with_name(f".{path.name}.{uuid.uuid4().hex}")
         try:
-            with part.open("wb") as file:
+            with temporary.open("wb") as file:
                 file.write(data)
                 file.flush()
                 os.fsync(file.fileno())
-            part.replace(path)
+            temporary.replace(path)
         except BaseException:
-            part.unlink(missing_ok=True)
+            temporary.unlink(missing_ok=True)
             raise
 
     def write_once(self, name: str, data: bytes) -> None:
@@ -109,6 +110,7 @@ class LocalFiles(Files):
         return os.listdir(self.path)
 
     def names(self, under: str) -> Iterator[str]:
+        """Yield the relative names of all files below the subfolder `under`, skipping names that begin with a dot."""
         with suppress(FileNotFoundError), os.scandir(self.path / under) as entries:
             for entry in entries:
                 if entry.name.startswith("."):

@@ -113,6 +113,7 @@ class Folder:
             self.files.create()
             self._restore_document(sweep)
             current_id = self.sweep_id()
+            # A folder without a sweep may contain only hidden files, such as the lock.
             if current_id is None and any(not name.startswith(".") for name in self.files.entries()):
                 raise ScenarioError("out", str(self), "an empty or a new folder", "the folder is not empty")
             if current_id not in (None, sweep_id(sweep)):
@@ -131,8 +132,10 @@ class Folder:
         stored = self.sweep()
         fields = stored.plain.keys() | sweep.plain.keys()
         changed = {name for name in fields if stored.plain.get(name) != sweep.plain.get(name)}
+        # Two causes have more precise errors. The first is a plug-in that has changed or is not loaded.
         if changed <= {"plugins", "repetitions"}:
             stored.check_plugins()
+        # The second is an edited sweep.json, which is suspected if a sample chunk comes from another document.
         if any(map(self.is_foreign, self.read_chunks(islice(self.chunks(), 1)))):
             self.check_document()
         problem = f"it holds another sweep, which differs in {', '.join(sorted(changed))}"
@@ -140,12 +143,15 @@ class Folder:
         raise ScenarioError("out", str(self), allowed, problem)
 
     def _restore_document(self, sweep: Sweep) -> None:
-        """Write a lost sweep.json again. Raises: ScenarioError unless the chunks are from this sweep."""
+        """Write sweep.json again if it is missing although the folder has chunks (files of result rows).
+
+        Raises: ScenarioError unless more than half of the chunks carry the hashes of this sweep's document.
+        """
         if self.exists("sweep.json") or next(self.chunks(), None) is None:
             return
         document = dump(sweep.plain) + b"\n"
-        own, _ = self._by_origin(origin_of(document))
-        if 2 * len(own) <= sum(1 for _ in self.chunks()):  # a chunk without an origin confirms nothing
+        confirming, _ = self._by_origin(origin_of(document))
+        if 2 * len(confirming) <= sum(1 for _ in self.chunks()):  # a chunk without an origin confirms nothing
             allowed = "a new folder, or this folder with its original sweep.json put back"
             problem = (
                 "the folder is not empty: its sweep.json is missing, and its chunks do not name this sweep"
@@ -167,22 +173,23 @@ class Folder:
 
         Chunks that are damaged or record no such hashes are in neither list.
         """
-        numbers, own, foreign = sorted(self.chunks()), list[int](), list[int]()
+        numbers, matching, foreign = sorted(self.chunks()), list[int](), list[int]()
         for number, stored in zip(numbers, map(stored_origin, self.read_chunks(numbers)), strict=True):
             if stored is not None:
-                (own if same_origin(stored, origin) else foreign).append(number)
-        return own, foreign
+                (matching if same_origin(stored, origin) else foreign).append(number)
+        return matching, foreign
 
     def check_document(self) -> None:
         """Raise ScenarioError if sweep.json seems edited: at least as many chunks contradict it as confirm it.
 
+        Each chunk (file of result rows) stores the hashes of the document that it was simulated from.
         The error is not a DamagedFile, because a repair would delete the results.
         """
-        own, foreign = self._by_origin(self.origin)
-        if foreign and len(foreign) >= len(own):
+        confirming, contradicting = self._by_origin(self.origin)
+        if contradicting and len(contradicting) >= len(confirming):
             problem = (
-                f"sweep.json is not the document that {len(foreign):,} of the chunks were simulated from, "
-                f"such as {chunk_name(foreign[0])}"
+                f"sweep.json is not the document that {len(contradicting):,} of the chunks were simulated from, "
+                f"such as {chunk_name(contradicting[0])}"
             )
             allowed = (
                 "the original sweep.json (undo the edit, or move the file elsewhere and run the original sweep again); "
@@ -222,6 +229,7 @@ class Folder:
                 raise ScenarioError(VERSIONS, number, allowed, "a newer folder format")
             case {"format": int(number), "engine": str(engine)}:
                 return _versions(number, engine)
+        # Without a usable versions.json, fall back on the summary.
         match self._json("summary.json"):  # it names the engine since format 2, and the format since format 3
             case {"format": int(number), "engine": str(engine)}:
                 return _versions(number, engine)
@@ -290,6 +298,7 @@ class Folder:
     def sweep(self) -> Sweep:
         """Load the sweep in this folder. Raises: ScenarioError"""
         sweep = load_sweep(self._read_document(), "sweep.json", checked=True)
+        # For the results of another engine version, take the list of metrics from the stored summary.
         with suppress(DamagedFile):  # the rows stay readable
             if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
                 return replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
@@ -307,8 +316,8 @@ class Folder:
             return None
         except (TypeError, ValueError, RecursionError):
             raise DamagedFile(str(self), "plan.json") from None
-        valid = all(type(value) is int and value > 0 for value in values.values())
-        if not valid or plan.regions > plan.runs or runs not in (None, plan.runs):
+        has_positive_integers = all(type(value) is int and value > 0 for value in values.values())
+        if not has_positive_integers or plan.regions > plan.runs or runs not in (None, plan.runs):
             raise DamagedFile(str(self), "plan.json")
         return plan
 
@@ -338,11 +347,14 @@ class Folder:
     def decoding(self, name: str, data: bytes) -> Iterator[None]:
         """Verify a Parquet file, and convert errors from decoding it inside the `with` block to DamagedFile.
 
+        `data` is the content of the file `name`. It must match its checksum, and come from the sweep in sweep.json.
+
         Raises: DamagedFile for a wrong checksum or origin and for any failure, ScenarioError for an edited sweep.json.
         """
         if matches_checksum(data) is False:
             raise DamagedFile(str(self), name, "its checksum does not match")
         if self.is_foreign(data):
+            # The fault may lie with sweep.json instead of this file; that case has its own error.
             self.check_document()
             raise DamagedFile(str(self), name, "it belongs to another sweep")
         try:
@@ -396,6 +408,7 @@ class Folder:
             return None
         except (ValueError, RecursionError):
             summary = None
+        # Invalid JSON and JSON of the wrong structure both count as damage.
         match summary:
             case {"points": list(points)} if all(map(_is_point, points)):
                 return dict(summary)
@@ -407,19 +420,24 @@ class Folder:
         return sorted(name for name in names if name.endswith(".parquet"))
 
     def read_summary_file(self, name: str) -> bytes:
-        """Read and verify summary.json or a file of summary.parquet. Raises: FileNotFoundError, DamagedFile"""
+        """Return the content of summary.json or of a file of summary.parquet, verified with the marker file `_done`.
+
+        In a complete sweep, `_done` holds the checksums of the summary files and the hashes of sweep.json (the origin).
+
+        Raises: FileNotFoundError, DamagedFile
+        """
         match self._json("_done"):  # a copied _done would vouch for the summaries that were copied with it
             case {"origin": str(origin)} if not same_origin(origin, self.origin):
                 raise DamagedFile(str(self), name, "it belongs to another sweep than sweep.json")
-        recorded = self._checksums().get(name)
+        expected = self._checksums().get(name)
         try:
             data = self.read(name)
         except FileNotFoundError:
-            if recorded is not None and self.done:
+            if expected is not None and self.done:
                 raise DamagedFile(str(self), name, "it is missing") from None
             raise
         # A writer removes _done before it changes a summary, so a second look tells damage from a change.
-        if recorded not in (None, checksum(data)) and self._checksums().get(name) == recorded:
+        if expected not in (None, checksum(data)) and self._checksums().get(name) == expected:
             raise DamagedFile(str(self), name, "its checksum is not the one in _done")
         return data
 
@@ -431,7 +449,7 @@ class Folder:
         return {name: value for name, value in recorded.items() if SUMMARY_FILE.fullmatch(name)}
 
     def finish(self) -> None:
-        """Mark the sweep as complete."""
+        """Mark the sweep as complete by writing `_done`, with the checksums of the summary files and of sweep.json."""
         names = ["summary.json", *self.summary_parts()]
         checksums = dict(zip(names, map(checksum, self.files.read_each(names)), strict=True))
         self.write("_done", json.dumps(checksums | {"origin": self.origin}).encode())

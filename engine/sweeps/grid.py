@@ -78,17 +78,18 @@ class Sweep:
 
         If `among` is given, only the protocols with those names are checked.
         """
-        loaded = plugins_among(self.plugins)
+        loaded_digests = plugins_among(self.plugins)
         for name, digest in self.plugins.items():
-            if loaded.get(name) != digest and (among is None or name in among):
-                problem = f"the plug-in {name} {'has changed' if name in loaded else 'is not loaded'}"
+            if loaded_digests.get(name) != digest and (among is None or name in among):
+                problem = f"the plug-in {name} {'has changed' if name in loaded_digests else 'is not loaded'}"
                 allowed = (
                     "the plug-in as it was (for a class in a script, also the global variables that it uses; "
                     "for a file, --plugin with the file as it was), or a new sweep; the old results stay readable"
                 )
                 raise ScenarioError("plugins", name, allowed, problem)
-        used = REPLACEABLE.intersection(_protocol_names(self.base, self.columns))
-        for name in plugins_among(used - self.plugins.keys()):
+        # A protocol that the sweep uses but does not list as a plug-in was built in, so it must not be a plug-in here.
+        replaceable_in_use = REPLACEABLE.intersection(_protocol_names(self.base, self.columns))
+        for name in plugins_among(replaceable_in_use - self.plugins.keys()):
             if among is None or name in among:
                 problem = f"the sweep used the built-in protocol {name}, which a plug-in now replaces"
                 raise ScenarioError("plugins", name, "Ringcast without this plug-in, or a new sweep", problem)
@@ -117,12 +118,14 @@ class Sweep:
     @cached_property
     def protocol_axis(self) -> tuple[int, list[ProtocolSpec]]:
         """A pair (stride, protocols) such that a point simulates `protocols[point // stride % len(protocols)]`."""
+        # The last axis changes fastest, so an axis's stride is the product of the sizes of the axes after it.
         stride = 1
         for axis in reversed(self.axes):
             for c in reversed(axis.columns):
                 if c.path in PROTOCOL_PATHS:
                     return stride, [protocol(name) for name in _protocol_names(self.base, (c,))]
             stride *= axis.size
+        # No axis varies the protocol, so there is only the base scenario's protocol.
         return 1, self.protocols
 
     # --- arithmetic
@@ -138,7 +141,7 @@ class Sweep:
         return self.points * self.repetitions
 
     def digits(self, point: int) -> tuple[int, ...]:
-        """Return the index of a point's value on each axis."""
+        """Return the index of a point's value on each axis, by reading `point` as a mixed-radix number."""
         if not 0 <= point < self.points:
             raise IndexError(f"point {point} of {self.points}")
         digits = []

@@ -52,26 +52,36 @@ def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:
 
 
 def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]:
-    """Return the metrics for a sweep that lists none: delivery (if a protocol publishes), stabilisation and own metrics."""
+    """Return the names of the metrics for a sweep that lists none.
+
+    They are the delivery metrics (if a protocol can publish), the stabilisation time of each layer, the number of
+    messages, and the protocols' own metrics. With `routes`, nothing is simulated, so only the delivery metrics remain.
+    """
     names = ["delivery_ratio", "hops_per_delivery", "transmissions_per_delivery", "duplicates"]
     if not any("publish" in spec.services for spec in specs):
         names = []
     if routes:
         return names
     layers = dict.fromkeys(layer.name for spec in specs for layer in spec.judged)
-    own = dict.fromkeys(metric.column(name) for spec in specs for name, metric in spec.own_metrics)
-    return [*names, *(f"stabilised_s.{layer}" for layer in layers), "messages", *own]
+    protocol_metrics = dict.fromkeys(
+        metric.column(name) for spec in specs for name, metric in spec.own_metrics
+    )
+    return [*names, *(f"stabilised_s.{layer}" for layer in layers), "messages", *protocol_metrics]
 
 
 def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:
-    """Raise ScenarioError if a metric is unknown to these protocols, is repeated, or cannot be a column name."""
-    names = list(ROUTE_METRICS) if routes else metrics_of(specs)
+    """Raise ScenarioError if a metric is unknown to these protocols, is repeated, or cannot be a column name.
+
+    `routes` means that the sweep computes routes instead of simulating, which gives only the ROUTE_METRICS.
+    """
+    known_names = list(ROUTE_METRICS) if routes else metrics_of(specs)
     for k, name in enumerate(metrics):
+        # The delay can be requested at other percentiles than those in the list of known names.
         if name.startswith("delay_s.") and not routes:
             check_percentile(f"metrics[{k}]", name)
-        elif name not in names:
+        elif name not in known_names:
             where = "a metric of method routes" if routes else "a metric of these protocols"
-            raise ScenarioError(f"metrics[{k}]", name, one_of(name, names, 40), f"not {where}")
+            raise ScenarioError(f"metrics[{k}]", name, one_of(name, known_names, 40), f"not {where}")
         if name in metrics[:k]:
             raise ScenarioError(f"metrics[{k}]", name, "each metric once", "metric given twice")
     _check_columns(metrics or default_metrics(specs, routes=routes))
@@ -84,9 +94,10 @@ def _check_columns(metrics: Sequence[str]) -> None:
         raise ScenarioError(
             "metrics", len(metrics), allowed, "the protocols have too many metrics of their own"
         )
-    own = [name for name in metrics if name.startswith(("count.", "mean."))]
-    for k, name in enumerate(own):
-        is_repeated = name.lower() in map(str.lower, own[:k])
+    protocol_metrics = [name for name in metrics if name.startswith(("count.", "mean."))]
+    for k, name in enumerate(protocol_metrics):
+        # Spark ignores letter case in column names, and quotes them with backticks.
+        is_repeated = name.lower() in map(str.lower, protocol_metrics[:k])
         if is_repeated or "`" in name or not name.isprintable() or len(name) > LONGEST_NAME:
             allowed = (
                 f"a printable name of at most {LONGEST_NAME} characters, without a backtick, that differs from the other "
@@ -107,6 +118,6 @@ def with_ratios(row: Mapping[str, Any]) -> dict[str, Any]:
     result = dict(row)
     result.setdefault("messages", sum(sent) if sent else None)
     for name, (numerator, denominator) in RATIOS.items():
-        a, b = result.get(numerator), result.get(denominator)
-        result[name] = a / b if a is not None and b else None
+        dividend, divisor = result.get(numerator), result.get(denominator)
+        result[name] = dividend / divisor if dividend is not None and divisor else None
     return result

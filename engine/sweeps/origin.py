@@ -25,6 +25,7 @@ def origin_of(document: bytes) -> str:
 
 def stored_origin(chunk: bytes) -> str | None:
     """Return the origin text stored in a chunk's file, or None if the file has none or is damaged."""
+    # Search from the end, where Parquet keeps its metadata.
     stored = _STORED.match(chunk, max(0, chunk.rfind(_PREFIX.encode())))
     return stored[0].decode() if stored and matches_checksum(chunk) else None
 

@@ -40,6 +40,8 @@ class Plan:
             return None  # the small first chunk alone says nothing about the size of ordinary chunks
         lengths = sorted({end - first for first, end in chunks.values()})
         last_first = sorted(chunks, reverse=True)  # the last chunk refutes most candidates
+        # Assume that the longest chunk has the ordinary size, and try each possible number of regions. Chunk 0 gives
+        # the size of the small chunks; if it is missing, try every length that occurs.
         for regions in range(1, min(runs, MAX_REGIONS, last_first[0] + 1) + 1):
             for small in [chunks[0][1]] if 0 in chunks else lengths:
                 plan = Plan.of(runs, lengths[-1], small, regions)
@@ -78,22 +80,23 @@ class Plan:
 
     def chunk(self, number: int) -> tuple[int, int]:
         """Return the first run and the exclusive end of a chunk. Raises IndexError if there is no such chunk."""
-        firsts = self._firsts()
-        if not 0 <= number < firsts[-1]:
+        first_chunks = self._firsts()
+        if not 0 <= number < first_chunks[-1]:
             raise IndexError(number)
-        region = next(r for r in range(self.regions) if number < firsts[r + 1])
+        region = next(r for r in range(self.regions) if number < first_chunks[r + 1])
         begin, end = self._begin(region), self._begin(region + 1)
-        k = number - firsts[region]
-        if k == 0:
+        index_in_region = number - first_chunks[region]
+        # A region consists of one small chunk, followed by chunks of the ordinary size.
+        if index_in_region == 0:
             return begin, min(end, begin + self.small)
-        start = begin + self.small + (k - 1) * self.size
+        start = begin + self.small + (index_in_region - 1) * self.size
         return start, min(end, start + self.size)
 
     def chunk_of(self, run: int) -> int:
         """Return the number of the chunk that contains a run."""
         region = next(r for r in range(self.regions) if run < self._begin(r + 1))
-        inside = run - self._begin(region)
-        return self._firsts()[region] + (0 if inside < self.small else 1 + (inside - self.small) // self.size)
+        offset = run - self._begin(region)
+        return self._firsts()[region] + (0 if offset < self.small else 1 + (offset - self.small) // self.size)
 
     def firsts(self) -> list[int]:
         """Return the numbers of the small chunks at the start of each region, which are simulated first."""
@@ -101,14 +104,14 @@ class Plan:
 
     def order(self) -> Iterator[int]:
         """Yield all chunk numbers in the order of simulation: the small chunks, then the others, spread over the grid."""
-        small = self.firsts()
-        yield from small
-        first, total = set(small), self.chunks
+        small_chunks = self.firsts()
+        yield from small_chunks
+        already_yielded, total = set(small_chunks), self.chunks
         # A golden-ratio stride spreads the chunks evenly; being coprime to the total, it visits each one once.
         stride = max(1, round(total * 0.381966))
         while gcd(stride, total) > 1:
             stride += 1
         for k in range(total):
             number = k * stride % total
-            if number not in first:
+            if number not in already_yielded:
                 yield number

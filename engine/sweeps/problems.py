@@ -53,8 +53,8 @@ class Problems:
         def count(name: str) -> tuple[int, str | None]:
             """Return the number of runs with a text in column `name`, and the first such text with its run number."""
             texts = columns.get(name, ())
-            found = [k for k, text in enumerate(texts) if text is not None]
-            return len(found), f"Run {columns['run'][found[0]]}: {texts[found[0]]}" if found else None
+            indices = [k for k, text in enumerate(texts) if text is not None]
+            return len(indices), f"Run {columns['run'][indices[0]]}: {texts[indices[0]]}" if indices else None
 
         return Problems(*count("error"), *count("warnings"))
 
@@ -74,15 +74,15 @@ class Problems:
 
     def warnings(self, runs: int) -> list[str]:
         """A message about the failed runs and a message about the runs with warnings, if there are such runs."""
-        found = []
+        messages = []
         if self.runs_failed:
-            found.append(
+            messages.append(
                 f"{self.runs_failed:,} of {runs:,} runs failed and have no results, so statistics cover only the "
                 f"other runs. The column error gives the reasons. {self.first_error or ''}".rstrip()
             )
         if self.runs_warned:
-            found.append(
+            messages.append(
                 f"The results of {self.runs_warned:,} of {runs:,} runs come with a warning, which is in the column "
                 f"warnings. {self.first_warning}"
             )
-        return found
+        return messages

@@ -46,6 +46,7 @@ class Rows:
         """Return the row of a run. `played` is the simulation's result from `engine.run.batch.play_one`; gaps are null."""
         values = with_ratios(played) | {"engine": ENGINE_VERSION}
         point = run // self.sweep.repetitions
+        # Consecutive runs mostly share their point (combination of axis values), so its values are cached.
         if point != self._point:
             self._point, self._shown = point, self.sweep.shown(point)
         row = {"run": run, "point": point, "seed": self.sweep.seed(run), **self._shown}
@@ -56,11 +57,13 @@ class Rows:
 
 def run_bytes(sweep: Sweep) -> int:
     """Estimate the compressed size of one row in bytes, from its digest and its numbers."""
+    # Allow 16 bytes for the digest, and 5 bytes for each metric and for four other numbers.
     return 16 + 5 * (len(sweep.metrics) + 4)
 
 
 def disk_bytes(sweep: Sweep) -> int:
     """Estimate the compressed size of all results in bytes: the rows, and the statistics of the points."""
+    # Allow 400 bytes for the statistics of each point and metric, and 100 kB for everything else.
     return sweep.runs * run_bytes(sweep) + min(sweep.points, sweep.runs) * len(sweep.metrics) * 400 + 100_000
 
 

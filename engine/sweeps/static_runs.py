@@ -30,15 +30,20 @@ SUPPORTED_ROLES = (Role.ROOT, Role.SHORTCUTS, Role.CHANNELS)
 
 
 def check_routes(scenario: Scenario) -> None:  # noqa: C901
-    """Raise ScenarioError if the scenario uses anything that the static kernels do not support."""
+    """Raise ScenarioError unless the scenario's results can be computed from its routes, without simulating it.
+
+    That needs a supported protocol, an ideal radio without loss, links that do not change, and only subscriptions to
+    channels followed by publications.
+    """
     name, radio = scenario.protocol.name, scenario.radio
     if name not in WAYS:
         raise _unsupported("protocol.name", name, "one of " + ", ".join(WAYS))
     spec = protocol(name)
-    free = {p.name for p in spec.all_params() if p.unit == "s" or p.role in SUPPORTED_ROLES}
+    # Periods and leases (in seconds) do not affect the routes. Unsupported parameters must keep their defaults.
+    changeable = {p.name for p in spec.all_params() if p.unit == "s" or p.role in SUPPORTED_ROLES}
     defaults = {p.name: p.default for p in spec.all_params()}
     for key, value in scenario.protocol.params.items():
-        if key not in free and value != defaults.get(key):
+        if key not in changeable and value != defaults.get(key):
             raise _unsupported(f"protocol.params.{key}", value, f"{defaults.get(key)}, the default")
     if radio.constant_delay_s is None or radio.needs_quality:
         raise _unsupported("radio", radio.kind, "an ideal radio of order fifo")
@@ -49,11 +54,15 @@ def check_routes(scenario: Scenario) -> None:  # noqa: C901
     for k, event in enumerate(scenario.events):
         if not isinstance(event, Subscribe | Publish):
             raise _unsupported(f"events[{k}].do", event.do, "subscribe and publish")
-    subscribed = max((e.t for e in scenario.events if isinstance(e, Subscribe)), default=0.0)
-    published = min((e.t for e in scenario.events if isinstance(e, Publish)), default=subscribed)
-    if published < subscribed:
+    last_subscription_s = max((e.t for e in scenario.events if isinstance(e, Subscribe)), default=0.0)
+    first_publication_s = min(
+        (e.t for e in scenario.events if isinstance(e, Publish)), default=last_subscription_s
+    )
+    if first_publication_s < last_subscription_s:
         raise _unsupported(
-            "events", f"a publication at {published:g} s", f"publications after {subscribed:g} s"
+            "events",
+            f"a publication at {first_publication_s:g} s",
+            f"publications after {last_subscription_s:g} s",
         )
     if scenario.workload is not None and scenario.workload.content is not None:
         raise _unsupported("workload.content", "attributes", "channels")
@@ -78,10 +87,10 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
     network = scenario.network(drawn=False)
     check_events(scenario, network)
     spec = protocol(scenario.protocol.name)
-    values = parameters(spec, scenario.protocol.params, network.ids)
-    root = values.get(spec.name_of(Role.ROOT))
-    top = network.index_by_id[root] if root else central_node(network)
-    way = "psvr_non_tree" if values.get(spec.name_of(Role.SHORTCUTS)) == "non-tree" else WAYS[spec.name]
+    params = parameters(spec, scenario.protocol.params, network.ids)
+    root = params.get(spec.name_of(Role.ROOT))
+    root_index = network.index_by_id[root] if root else central_node(network)
+    scheme = "psvr_non_tree" if params.get(spec.name_of(Role.SHORTCUTS)) == "non-tree" else WAYS[spec.name]
     totals: dict[str, int] = defaultdict(int)
     for subscribers, publishers in _by_channel(scenario, network).values():
         if not publishers:
@@ -89,13 +98,15 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         totals["publications"] += len(publishers)
         if not subscribers:
             continue
-        columns = messages(network.n, network.links, top, sorted(subscribers), publishers, [way])
+        # The kernel returns a list of counts for each column. The transmissions are under the name of the scheme.
+        columns = messages(network.n, network.links, root_index, sorted(subscribers), publishers, [scheme])
+        # Each publication should reach all subscribers except its own publisher.
         totals["expected"] += sum(len(subscribers - {v}) for v in publishers)
         totals["missed"] += sum(columns["missed"])
-        totals["transmissions"] += sum(columns[way])
+        totals["transmissions"] += sum(columns[scheme])
         totals["duplicates"] += sum(columns["duplicates"])
-        totals["hops"] += sum(columns.get(f"hops_{way.removeprefix('psvr_')}", ()))
-    psvr, delivered = spec.name == "psvr", totals["expected"] - totals["missed"]
+        totals["hops"] += sum(columns.get(f"hops_{scheme.removeprefix('psvr_')}", ()))
+    is_psvr, delivered = spec.name == "psvr", totals["expected"] - totals["missed"]
     return {
         "publications": totals["publications"],
         **dict.fromkeys(CAVEATS, 0),  # the network is connected, and the kernels know neither time nor tables
@@ -106,7 +117,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "received": delivered,
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
-        "hops": totals["hops"] if psvr else None,
+        "hops": totals["hops"] if is_psvr else None,
         "messages": totals["transmissions"],
     }
 
@@ -115,6 +126,7 @@ def _by_channel(scenario: Scenario, network: Any) -> Mapping[str, tuple[set[int]
     """Return, for each channel, its subscribers and the publisher of each publication after the warm-up, as indices."""
     channels: dict[str, tuple[set[int], list[int]]] = defaultdict(lambda: (set(), []))
     schedule = Schedule(scenario, network)
+    # Go through the run's events in the order of time; `due` is the time of the next event.
     while schedule.due is not None and schedule.due <= scenario.duration_s:
         _, event = schedule.pop()
         if isinstance(event, Subscribe):

@@ -28,6 +28,7 @@ def half_width(n: int, sd: float) -> float:
 
 def beyond_table(df: Any) -> Any:
     """Approximate `t95` by a series in 1/df, to six digits for `df` above 30. `df` is a number or a Spark column."""
+    # This is the Cornish-Fisher expansion around z, the 97.5 % quantile of the normal distribution.
     z = NORMAL
     g1 = (z**3 + z) / 4
     g2 = (5 * z**5 + 16 * z**3 + 3 * z) / 96
