@@ -42,7 +42,7 @@ def test_the_error_for_an_unknown_protocol_lists_the_known_protocols() -> None:
         protocol("gossip")
 
 
-def test_the_root_leader_and_channels_parameters_still_work_when_they_are_renamed(
+def test_a_protocol_may_rename_its_root_leader_and_channels_parameters(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     names = {Role.ROOT: "sink", Role.LEADER: "chief", Role.CHANNELS: "topics"}

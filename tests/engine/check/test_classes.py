@@ -144,7 +144,7 @@ def test_only_the_exhaustive_search_finds_a_bug_that_needs_reordered_updates():
     assert (result.found, result.unconfirmed) == (None, "")
 
 
-def test_late_message_search_delays_a_beacon_past_the_next_beacon():
+def test_search_over_delayed_messages_finds_a_bug_that_needs_a_late_beacon():
     source = changed(
         LEASES,
         "stamp > self.heard.get(origin, -1)",
@@ -162,7 +162,7 @@ def test_late_message_search_delays_a_beacon_past_the_next_beacon():
     assert (result.found, coverage["late"].state, coverage["late"].cases > 0) == (None, "complete", True)
 
 
-def test_network_search_finds_a_duplicate_delivery_from_a_periodic_timer_of_a_class():
+def test_exhaustive_search_finds_a_duplicate_delivery_caused_by_a_periodic_timer():
     """Only a timer that was started at power-on delivers again, so a search in which time stands still would pass."""
     source = changed(
         FLOOD,

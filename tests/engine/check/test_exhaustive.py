@@ -142,7 +142,7 @@ def test_each_connected_graph_of_the_networkx_atlas_is_enumerated_once(n):
 
 
 @pytest.mark.slow
-def test_network_search_tries_every_numbering_root_subscriber_set_and_publisher():
+def test_network_search_has_one_case_per_combination_of_graph_root_subscribers_and_publisher():
     _, coverage = search("psvr", "networks", nodes=3)
     entry = coverage["networks"]
     assert (entry.state, entry.bounds) == ("complete", "2 to 3 nodes")
@@ -259,7 +259,7 @@ def test_search_finds_from_deliveries_alone_that_reordering_breaks_the_sf_protoc
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "leavers"), [("psvr", 2), ("ringps", 1)])
-def test_timer_phase_search_finds_a_subscriber_skipped_after_others_unsubscribe(name, leavers):
+def test_search_over_timer_offsets_finds_a_missed_delivery_after_other_nodes_unsubscribe(name, leavers):
     found = search(name, "phases", task=Task(promises=(Promise.CHURN,)))[0].found
     assert found.failure.kind is Kind.MISSED
     assert actions(found).count("unsubscribe") == leavers
@@ -339,7 +339,7 @@ def test_search_finds_a_rule_that_reads_the_state_of_another_node():
 
 
 @pytest.mark.slow
-def test_network_search_finds_a_low_hop_limit_only_on_a_long_enough_line():
+def test_exhaustive_search_finds_a_too_low_hop_limit_with_five_nodes_but_not_with_four():
     name = telling((FORWARD, f"if m.hops < 3:\n            {FORWARD}"))
     assert search(name, "networks", nodes=4)[1]["networks"].state == "complete"
     found = search(name, "networks", nodes=5)[0].found
@@ -347,7 +347,7 @@ def test_network_search_finds_a_low_hop_limit_only_on_a_long_enough_line():
     assert actions(found) == ["subscribe", "publish"]
 
 
-def test_network_search_finds_a_duplicate_delivery_that_a_timer_makes_later():
+def test_exhaustive_search_finds_a_duplicate_delivery_caused_by_a_one_shot_timer():
     deliver = "            net.deliver(v, m.channel, m.publication)\n"
     name = telling(
         (deliver, deliver + "            net.after(v, 1.0, Again(m.channel, m.publication))\n"),
@@ -392,7 +392,7 @@ def test_fault_search_finds_a_plugin_that_never_resends_a_nodes_first_subscripti
 
 
 @pytest.mark.slow
-def test_timer_phase_search_finds_a_subscription_that_is_announced_after_its_deadline():
+def test_search_over_timer_offsets_finds_a_subscription_that_is_announced_after_its_deadline():
     """B announces a subscription only when its timer fires, so the moment of subscribing leaves no trace in the state."""
     name = telling(
         (
@@ -456,7 +456,7 @@ def test_search_finds_a_bug_that_needs_two_messages_of_a_periodic_timer_reordere
     assert (last.found.case.nodes, actions(last.found).count("set-timer")) == (["A", "B"], 2)
 
 
-def test_timer_phase_search_finds_an_unwanted_delivery_right_after_an_unsubscription():
+def test_search_over_timer_offsets_finds_an_unwanted_delivery_right_after_an_unsubscription():
     found = search(from_a_timer(), "phases")[0].found
     assert found.failure.kind is Kind.UNWANTED
     assert actions(found) == ["subscribe", "unsubscribe", "publish"]
@@ -475,7 +475,7 @@ def test_search_confirms_an_exception_that_occurs_long_after_the_last_scheduled_
     assert search(name, family)[0].found.failure.kind is Kind.RAISES
 
 
-def test_network_search_ignores_an_exception_caused_by_its_own_freezing_of_the_clock():
+def test_exhaustive_search_ignores_an_exception_that_occurs_only_because_it_stops_the_clock():
     rate = "    1 // int(100 * (net.now() - st.known.last[v][0]) + (net.now() < 1))\n    st.known.last[v][0] = net.now()\n"
     name = telling(
         ("    seen: ", '    last: Annotated[Table[float], "1"]\n    seen: '),
@@ -487,7 +487,9 @@ def test_network_search_ignores_an_exception_caused_by_its_own_freezing_of_the_c
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 5))
 @pytest.mark.parametrize(("period_s", "short"), [(0.3, True), (1.0, True), (10.0, True), (20.0, False)])
-def test_late_message_search_reorders_messages_for_any_timer_period_and_seed(period_s, short, seed):
+def test_search_over_delayed_messages_finds_a_reordering_bug_for_various_timer_periods_and_seeds(
+    period_s, short, seed
+):
     """C announces a new version in each period. A node that gets an older version than it has stops forwarding."""
     name = telling(
         (

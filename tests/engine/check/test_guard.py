@@ -47,7 +47,7 @@ def test_checker_fails_a_rule_that_calls_any_network_method_on_behalf_of_another
     assert failure.text == f"at 90.01 s on_pub (mine.py:30) uses net.{name} of another node"
 
 
-def test_checker_lets_a_rule_read_the_clock_and_count_statistics_for_another_node():
+def test_checker_allows_a_rule_to_read_the_clock_and_to_count_a_routed_message_for_another_node():
     assert (METHODS["now"], inspect.signature(Port.count_routed).return_annotation) == ([], None)
     assert failure_of("net.count_routed(1 - v, 1); net.now()") is None
 
@@ -63,7 +63,7 @@ PROTOCOL = replace(PROTOCOL, layers=(SUBSCRIPTIONS, TIMED))"""
     assert "tick (mine.py:40) uses net.broadcast of another node" in failure_of("pass", text).text
 
 
-def test_checker_fails_a_built_in_protocol_that_draws_a_random_number_of_another_node(mutate):
+def test_checker_fails_a_built_in_protocol_that_uses_the_random_generator_of_another_node(mutate):
     mutate("flooding", DELIVER, "net.uniform(1 - v)")
     assert Checker("flooding").examine(PAIR)[0].kind is Kind.NOT_LOCAL
 

@@ -93,7 +93,7 @@ def test_checker_stops_and_reports_each_kind_of_message_storm(line, words, mutat
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("wrong", "kind"), [(0, Kind.MISJUDGED), (1, Kind.UNSETTLED)])
-def test_checker_finds_a_layer_correctness_test_that_always_passes_or_always_fails(wrong, kind, monkeypatch):
+def test_checker_detects_a_faulty_state_check_that_always_passes_or_always_fails(wrong, kind, monkeypatch):
     psvr = PROTOCOLS["psvr"]
     layers = tuple(replace(layer, judge=Judge(lambda st, truth, v: wrong)) for layer in psvr.layers)
     monkeypatch.setitem(PROTOCOLS, "psvr", replace(psvr, layers=layers))

@@ -48,7 +48,7 @@ def after(*events):
         ([node("fail", "B"), {"do": "attach", "node": "c0", "to": "D"}], "C D c0", "node-fails client-moves"),
     ],
 )
-def test_reference_model_lists_reachable_subscribers_and_the_kinds_of_fault_that_occurred(
+def test_reference_model_gives_a_publications_reachable_subscribers_and_preceding_fault_kinds(
     events, reached, needs
 ):
     (publication,) = after(*events).publications
@@ -62,7 +62,7 @@ def test_model_refuses_events_with_an_invalid_node_link_or_command(event):
         after(event)
 
 
-def test_model_matches_filters_by_range_attribute_and_topic_prefix():
+def test_reference_model_matches_content_filters_with_ranges_required_attributes_and_wildcards():
     assert matches({"temp": [10, 30]}, {"temp": 30, "room": "a"})
     assert not matches({"temp": [10, 30], "room": "a"}, {"temp": 30})
     assert [matches({"c": "x/#"}, {"c": topic}) for topic in ("x", "x/y/z", "xy")] == [True, True, False]

@@ -175,7 +175,7 @@ def test_network_search_finds_a_late_duplicate_with_a_minimal_counterexample(del
 
 
 @pytest.mark.parametrize("rule", ["pass", "net.after(v, 7.0, m)"])
-def test_network_search_passes_a_harmless_timer_that_carries_a_publication_number(rule):
+def test_exhaustive_search_accepts_a_harmless_timer_that_carries_a_publication_number(rule):
     assert search(echoing(15, rule=rule), "networks", nodes=2)[1]["networks"].state == "complete"
 
 
@@ -197,7 +197,7 @@ def test_search_finds_a_reordering_bug_even_if_updates_are_sent_after_a_back_off
 
 @pytest.mark.slow
 @pytest.mark.parametrize("changes", [(), (ANY_NEW, FIFO)])
-def test_search_passes_delayed_subscription_updates_with_version_numbers_or_fifo_links(changes):
+def test_search_accepts_updates_sent_after_a_back_off_if_they_are_versioned_or_links_are_fifo(changes):
     result = finish(exhaustive.jobs(backing_off(0.001, *changes), Task(), nodes=2)[0])
     assert (result.found, result.unconfirmed, result.cut_short) == (None, "", False)
 

@@ -82,7 +82,7 @@ def test_a_parallel_check_reruns_the_job_of_a_worker_process_that_dies(here, tmp
 
 
 @pytest.mark.slow
-def test_jobs_stay_in_the_calling_process_if_its_protocol_code_was_patched(here, monkeypatch):
+def test_checker_uses_no_worker_processes_if_protocol_code_was_monkeypatched(here, monkeypatch):
     monkeypatch.setattr(psvr, "on_pub", lambda *arguments: None)
     jobs = Worker("flooding", Task(cases=3)).plan()[:3]
     results = [result for result in Pool(2)(Worker("flooding", Task(cases=3)), jobs) if result]

@@ -54,7 +54,9 @@ def test_an_unreproducible_failure_does_not_hide_a_later_counterexample_in_the_r
 
 
 @pytest.mark.parametrize("needs_reordering", [False, True])
-def test_a_counterexample_ends_the_search_and_suggests_fifo_only_if_it_reorders_messages(needs_reordering):
+def test_report_of_a_failed_search_suggests_assuming_fifo_only_if_the_failure_needs_reordering(
+    needs_reordering,
+):
     found = stored(BUILT_IN["sf"], Promise.LINK_FAILS)
     report = report_with(replace(FINE, found=found, needs_reordering=needs_reordering))
     assert (report.outcome, report.failure.scenario) == ("failed", found.document())

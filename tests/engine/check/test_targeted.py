@@ -110,7 +110,7 @@ def test_checker_finds_an_unsubscribe_handler_that_toggles_the_subscription(muta
 
 
 @pytest.mark.parametrize("unrelated", [0, 1])
-def test_a_missed_delivery_has_the_same_failure_kind_with_an_unrelated_subscription(unrelated):
+def test_checker_reports_a_missed_delivery_with_or_without_an_unrelated_subscription(unrelated):
     """Otherwise the shrinker keeps an unrelated subscription, which only silences the judges."""
     spec = protocol("psvr")
     t = spec.promised.settle_s + 10
@@ -128,7 +128,7 @@ def test_checker_finds_a_subscription_that_is_announced_only_at_its_first_renewa
 
 
 @pytest.mark.slow
-def test_checker_finds_a_subscriber_that_is_skipped_after_one_unsubscription(mutate):
+def test_checker_finds_a_bug_that_makes_psvr_miss_a_subscriber_after_another_unsubscribes(mutate):
     mutate("psvr", "            spare[k] = sp\n", "            pass\n")
     found = Checker("psvr").search(range(20))
     assert found.failure.kind is Kind.MISSED
@@ -178,7 +178,7 @@ def failures(promises, *events, deliveries=()):
     ("subscribe_s", "subscribed", "published", "owed"),
     [(2, 10, 12, 1), (2, 10, 11.5, 0), (2, 9, 12, 0), (None, 10, 12, 0), (None, 10, 20, 1)],
 )
-def test_the_short_deadline_for_new_subscriptions_applies_only_after_convergence(
+def test_checker_applies_the_short_subscription_deadline_only_after_the_network_has_converged(
     subscribe_s, subscribed, published, owed
 ):
     events = (subscribed, "subscribe", "C"), (published, "publish", "A")
@@ -194,9 +194,7 @@ def test_the_short_deadline_for_new_subscriptions_applies_only_after_convergence
         (True, [(10, "B"), (11, "c0")], 0),
     ],
 )
-def test_single_leaver_guarantee_covers_only_one_unsubscription_in_a_converged_network(
-    declared, leavers, owed
-):
+def test_checker_demands_delivery_right_after_one_unsubscription_but_not_after_two(declared, leavers, owed):
     events = [(0, "subscribe", node) for node in ("B", "C", "c0")]
     events += [*((t, "unsubscribe", node) for t, node in leavers), (12, "publish", "A")]
     assert (
@@ -228,6 +226,8 @@ def test_checker_requires_publications_stored_during_an_outage_to_arrive_once_an
 
 
 @pytest.mark.parametrize(("published", "expected"), [(19.9, []), (20.1, [Kind.UNWANTED])])
-def test_delivery_to_a_non_subscriber_is_tolerated_only_if_published_before_a_corruption(published, expected):
+def test_delivery_to_a_non_subscriber_is_tolerated_only_if_the_publication_precedes_a_corruption(
+    published, expected
+):
     events = sorted([(20, "corrupt", "*"), (published, "publish", "A")])
     assert failures({}, *events, deliveries=[(20.2, "C", 1), (20.2, "B", 77)]) == expected

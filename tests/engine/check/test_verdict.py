@@ -68,7 +68,7 @@ def test_a_failed_convergence_expectation_names_the_incorrect_layer_and_node():
     assert "Neighbourhood is still wrong at node" in early.happened
 
 
-def test_judged_delivery_expectation_tolerates_a_loss_before_the_layers_have_converged():
+def test_an_early_loss_fails_the_delivery_expectation_but_not_the_judged_delivery_expectation():
     events = (EVENTS[0], {**EVENTS[1], "t": 0.5})
     found = [
         verdict(expecting(what, 3, {"name": "psvr"}, events)) for what in ("delivery", "judged-delivery")
@@ -93,12 +93,12 @@ def test_counterexample_replay_reports_a_message_storm_as_a_failure(mutate):
 
 
 @pytest.mark.parametrize("kind", Kind)
-def test_counterexample_scenario_has_an_expect_field_for_every_kind_of_failure(kind):
+def test_a_counterexample_scenario_states_the_expected_behaviour_for_every_kind_of_failure(kind):
     document = Counterexample({"name": "flooding"}, CASE, Failure(kind, "", 1.0, 2.0)).document()
     assert load_scenario(document).expect.what == EXPECTED[kind]
 
 
-def test_a_2_1_0_counterexample_gets_its_expected_behaviour_from_its_scenario_name():
+def test_expected_behaviour_of_a_counterexample_from_release_2_1_0_is_inferred_from_its_name():
     report = json.loads(
         (Path(__file__).parents[2] / "released/2.1.0/check-report-failed.json").read_text("utf-8")
     )
@@ -107,7 +107,7 @@ def test_a_2_1_0_counterexample_gets_its_expected_behaviour_from_its_scenario_na
     assert verdict(scenario.model_copy(update={"name": "Counterexample: of my own"})) is None
 
 
-def test_time_limit_interrupts_a_counterexample_replay_within_one_simulated_instant():
+def test_a_timeout_can_interrupt_a_counterexample_replay_between_simultaneous_events():
     scenario = expecting("no-error", 0.5, {"name": "flooding"}, ({**EVENTS[1], "t": 0},) * 50)
     calls = count()
 
@@ -119,7 +119,7 @@ def test_time_limit_interrupts_a_counterexample_replay_within_one_simulated_inst
         verdict(scenario, check_time)
 
 
-def test_time_limit_is_also_checked_in_the_extra_run_that_tests_a_message_budget():
+def test_replaying_a_message_budget_counterexample_also_checks_the_timeout_in_its_second_run():
     events = ({"t": 3, "do": "publish", "node": "A", "channel": "a"},)
     document = Case(1, ("A", "B"), (("A", "B"),), events=events).document({"name": "flooding"}, 4)
 
@@ -133,7 +133,7 @@ def test_time_limit_is_also_checked_in_the_extra_run_that_tests_a_message_budget
     assert checks("budget") > checks("no-error") + 2
 
 
-def test_checking_a_scenarios_expect_field_gives_the_same_result_with_a_long_warmup():
+def test_a_long_warmup_does_not_change_whether_a_scenario_meets_its_expectation():
     scenario = expecting("no-error", 2, {"name": "flooding"})
     warming_up = scenario.model_copy(update={"warmup_s": 5.0, "duration_s": 10.0})
     assert verdict(warming_up) == verdict(scenario)

@@ -96,7 +96,7 @@ def test_an_impossible_add_link_or_remove_link_is_refused(
     assert caught.value.path == "events[0].link"
 
 
-def test_a_later_event_can_add_a_removed_link_but_cannot_fail_it() -> None:
+def test_add_link_is_accepted_for_a_removed_link_but_fail_link_is_refused() -> None:
     remove = {"t": 1, "do": "remove-link", "link": ["0", "1"]}
     with pytest.raises(ScenarioError, match="no such link"):
         Run(load_scenario(scenario(MOTES, [remove, {"t": 2, "do": "fail-link", "link": ["0", "1"]}])))

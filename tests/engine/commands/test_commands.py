@@ -311,7 +311,7 @@ def test_set_loss_also_applies_to_broadcasts_on_links_that_are_added_later() -> 
     assert views.dropped(play(document, 20.0).simulation)["loss"] > 10
 
 
-def test_a_live_command_cannot_use_up_a_channel_that_a_later_event_needs() -> None:
+def test_a_live_command_is_refused_if_it_would_leave_no_free_channel_for_a_scheduled_event() -> None:
     later = [subscribe("1", "a"), subscribe("2", "b", 20.0)]
     run = play(scenario({"kind": "line", "n": 4}, later, 30.0, params={"channels": 2}), until=5.0)
     with pytest.raises(ScenarioError) as caught:

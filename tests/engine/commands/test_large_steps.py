@@ -60,7 +60,7 @@ def test_corrupting_a_large_network_draws_its_random_values_in_bulk(monkeypatch:
     run.command({"do": "corrupt", "node": "*", "layer": "*"})
 
 
-def test_partition_and_restore_all_update_each_nodes_receivers_only_once(
+def test_partition_and_restore_all_commands_rebuild_each_nodes_receiver_list_at_most_once(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     run, heard = run_of("psvr"), list[int]()
@@ -84,7 +84,7 @@ def test_partition_and_restore_all_update_each_nodes_receivers_only_once(
     assert all(byte & 3 == 3 for byte in run.simulation.link_bytes())
 
 
-def test_adding_a_node_with_many_links_updates_each_nodes_receivers_only_once(
+def test_adding_a_node_with_many_links_rebuilds_each_affected_receiver_list_only_once(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     topology = {"kind": "gnp", "n": 60, "mean_degree": 6}
@@ -125,7 +125,7 @@ def test_sparse_storage_of_state_tables_gives_the_same_run_as_plain_lists(
 
 
 @pytest.mark.slow
-def test_corrupting_a_dense_network_draws_the_neighbours_ring_positions_lazily(
+def test_corrupting_the_ring_layer_of_a_dense_network_draws_only_a_few_random_values_per_link(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     document = {"version": 1, "topology": {"kind": "gnp", "n": 80, "mean_degree": 78}, "events": []}

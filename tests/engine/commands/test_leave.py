@@ -70,7 +70,7 @@ RESTORE = {"t": 1.4, "do": "restore-node", "node": "2"}
         ([CRASH], False),
     ],
 )
-def test_restore_node_cancels_the_pending_shutdown_of_only_that_leaving_node(events, stays):
+def test_restoring_a_node_during_its_graceful_leave_cancels_the_shutdown_of_that_node_only(events, stays):
     run = play(document_of("flooding", RING, [LEAVES, LEAVES | {"node": "3"}, *events], 3))
     assert run.simulation.sim.alive == [True, True, stays, False]
 
@@ -85,7 +85,9 @@ def test_restore_node_cancels_the_pending_shutdown_of_only_that_leaving_node(eve
         ({"t": 1.5, "do": "restore-all"}, [(1, "leave"), (1.5, "restore-all"), (2, "fail-node")], 0),
     ],
 )
-def test_a_leaving_node_is_switched_off_once_and_a_failed_node_ignores_leave(event, faults, ignored):
+def test_leave_switches_a_node_off_only_once_and_is_ignored_if_the_node_is_already_off(
+    event, faults, ignored
+):
     run = play(document_of("flooding", RING, [LEAVES, event], 4))
     report = run_report(run)
     found = [(x["t"], cause) for x in report["stabilisation"]["faults"] if x["t"] for cause in x["caused_by"]]

@@ -56,7 +56,7 @@ def test_fail_node_selects_a_working_router_and_restore_node_a_failed_router(see
         assert len(off(run)) == failed
 
 
-def test_the_centre_role_selects_the_middle_of_a_grid_which_is_the_trees_root():
+def test_failing_the_node_with_the_centre_role_switches_off_the_middle_node_of_a_grid():
     run = started({"role": "centre"}, {"kind": "grid", "rows": 3, "cols": 3}, "shen")
     assert off(run) == ["4"] == [run.network.ids[run.root]]
 

@@ -81,7 +81,7 @@ def test_messages_can_be_rescheduled_under_every_delivery_order_of_the_ideal_rad
     assert lost(run)["command"] == 1
 
 
-def test_the_nth_field_counts_messages_in_flight_from_the_oldest_including_delayed_ones():
+def test_scheduling_commands_number_messages_in_flight_from_the_oldest_including_delayed_messages():
     run = play(flood(act("delay", by_s=2), act("drop", nth=2), act("deliver", nth=2), publications=3))
     assert [arrivals(run, k).get("C") for k in (1, 2, 3)] == [12.25, None, 10.125]
 
@@ -132,7 +132,7 @@ def test_the_trace_records_delayed_and_dropped_messages():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "stale"])
-def test_a_run_with_delayed_messages_is_identical_when_resumed_stepped_live_or_shared(order):
+def test_a_run_with_delayed_messages_is_reproduced_by_snapshots_stepping_live_commands_and_links(order):
     commands = [act("delay", by_s=2), act("delay", to="D", by_s=1), act("deliver", 11, "D")]
     radio = {"delay_s": 0.25, "order": order, "worst_delay_s": 1}
     whole = play(flood(*commands, radio=radio))

@@ -246,7 +246,7 @@ def test_both_engines_agree_on_etx_routes_and_routing_tables(more: dict[str, Any
 
 
 @pytest.mark.slow
-def test_uneven_event_times_switch_the_queue_to_a_heap_without_changing_results() -> None:
+def test_compiled_event_queue_becomes_a_heap_for_uneven_event_times_without_changing_results() -> None:
     given = document("uneven", n=3, duration=3.0)
     slow, fast = (Run(load_scenario(given), engine=name) for name in ("interpreted", "compiled"))
     was_heap = []
@@ -279,7 +279,7 @@ def test_compiled_engine_hashes_a_long_run_incrementally_and_matches_the_interpr
 
 
 @pytest.mark.slow
-def test_the_buffer_of_unhashed_events_grows_and_keeps_its_data_if_too_small_to_flush() -> None:
+def test_the_compiled_digest_buffer_grows_without_losing_data_when_it_is_too_small() -> None:
     sim = Run(load_scenario(document("psvr")), engine="compiled").simulation.sim
     need = int(sim.k[kernel.NEED_WORDS])
     sim.k[kernel.WORDS] = 9
@@ -290,7 +290,7 @@ def test_the_buffer_of_unhashed_events_grows_and_keeps_its_data_if_too_small_to_
 
 
 @pytest.mark.slow
-def test_the_report_of_a_compiled_run_needs_no_interpreted_copy_of_the_state(
+def test_reporting_a_compiled_run_does_not_convert_its_state_for_the_interpreted_engine(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("engine.compiled.convert.to_interpreted", lambda _: pytest.fail("copied"))

@@ -114,7 +114,9 @@ def test_edited_source_is_recompiled_once_and_never_run_with_stale_code(
     assert ended(started(package)) == (28, "cold")
 
 
-def test_a_compile_lock_blocks_only_the_same_code_and_ends_with_its_process(tmp_path: Path) -> None:
+def test_a_compile_lock_blocks_only_its_own_cache_folder_and_is_released_when_its_holder_dies(
+    tmp_path: Path,
+) -> None:
     taken, free = tmp_path / "taken", tmp_path / "free"
     taken.mkdir()
     free.mkdir()

@@ -64,7 +64,7 @@ def test_a_full_neighbour_table_evicts_the_farthest_neighbour_that_is_out_of_ran
 
 
 @pytest.mark.slow
-def test_mobile_nodes_deliver_the_same_with_small_and_with_complete_neighbour_tables(
+def test_small_neighbour_tables_give_the_same_deliveries_as_complete_tables_in_a_mobile_network(
     few_are_many: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     few = play(document(events=[]))

@@ -94,7 +94,7 @@ def registered(monkeypatch):
 
 @pytest.mark.slow
 @given(some.lists(some.integers(0, 2)), some.integers(0, 2), some.integers(-2, 9), some.integers(-2, 9))
-def test_row_searches_where_and_where_not_find_the_same_indices_as_a_plain_loop(row, value, begin, end):
+def test_the_helpers_where_and_where_not_find_the_same_indices_as_a_plain_loop(row, value, begin, end):
     places = [i for i in range(len(row)) if begin <= i < end]
     assert list(where(row, value, begin, end)) == [i for i in places if row[i] == value]
     assert list(where_not(row, value, begin, end)) == [i for i in places if row[i] != value]

@@ -39,7 +39,7 @@ def run_of(protocol: str, engine: str, seed: int) -> Run:
     return Run(load_scenario(document), trace="none", engine=engine)
 
 
-def test_layer_correctness_checks_are_compilable_for_all_protocols_except_source_trees() -> None:
+def test_every_protocols_state_checks_can_be_compiled_except_those_of_the_source_trees_protocol() -> None:
     judged = {name for name, spec in protocols().items() if spec.judged}
     assert {name for name in judged if not subset.judges(protocols()[name])} == {"source-trees"}
 

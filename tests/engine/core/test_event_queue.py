@@ -37,7 +37,9 @@ def test_the_event_queue_pops_events_in_the_same_order_as_a_heap(rate: float, st
 
 @pytest.mark.slow
 @given(st.lists(times, max_size=20), st.lists(times, max_size=20))
-def test_replace_leaves_only_the_new_events_in_the_queue(before: list[float], after: list[float]) -> None:
+def test_replacing_the_contents_of_the_event_queue_discards_all_earlier_events(
+    before: list[float], after: list[float]
+) -> None:
     event_queue = EventQueue(10.0)
     for events in (before, after):
         event_queue.replace(event(t, seq) for seq, t in enumerate(events))
@@ -45,7 +47,7 @@ def test_replace_leaves_only_the_new_events_in_the_queue(before: list[float], af
     assert not event_queue
 
 
-def test_the_heap_of_near_events_stays_small_with_many_pending_events() -> None:
+def test_the_event_queue_keeps_its_heap_of_imminent_events_small_when_many_events_are_pending() -> None:
     event_queue = EventQueue(10_000.0)
     for k in range(10_000):
         event_queue.push(event(k / 10_000, k))

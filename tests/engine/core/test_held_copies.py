@@ -14,7 +14,7 @@ from tests.engine.layers.test_growth import lines_run
 from tests.engine.support import document_of, play, publish, subscribe
 
 
-def test_the_indexes_of_delayed_messages_agree_with_a_plain_list():
+def test_the_indexed_store_of_delayed_messages_behaves_like_a_sorted_list():
     draw, held, model, marks = Random(1), HeldCopies(FLOODING), [], set()
     kinds = [k for k, m in enumerate(FLOODING.messages) if m.shape != "local"]
     for seq in draw.sample(range(600), 600):

@@ -105,7 +105,9 @@ def sees_those_before(st: State, net: Clock, v: int, j: int, m: Offer) -> None:
     [returns_early, asks_a_helper, names_things_otherwise, renames_a_constant, sees_those_before],
     ids=lambda h: h.__name__,
 )
-def test_a_fused_handler_leaves_the_same_state_as_one_call_per_receiver(handler: Handler) -> None:
+def test_a_handler_fused_into_one_loop_leaves_the_same_state_as_one_call_per_receiver(
+    handler: Handler,
+) -> None:
     one_by_one, at_once = fresh(), fresh()
     for v, j in RECEIVERS:
         handler(one_by_one, Clock(), v, j, OFFER)
@@ -178,7 +180,7 @@ def test_loop_fusion_skips_a_handler_if_fusing_could_change_its_behaviour(body: 
     assert not fuse(written(f"def rule(st, net, v, j, m):\n    {body}\n"))
 
 
-def test_loop_fusion_skips_decorated_nested_variadic_edited_and_sourceless_handlers() -> None:
+def test_loop_fusion_skips_handlers_whose_source_is_unusual_outdated_or_unavailable() -> None:
     rule = f"def rule(st, net, v, j, m): {STORES}\n"
     assert fuse(written(rule))
     assert not fuse(written(f"def same(f): return f\n@same\n{rule}"))
@@ -241,7 +243,9 @@ def reads_its_neighbour(st: Any, net: Any, v: int, j: int, m: Any) -> None:
     st.tree.heard[v][j] = st.tree.dist[st.hood.peer[v][j]]
 
 
-def test_the_state_guard_disables_fusion_and_detects_reads_of_other_nodes(monkeypatch) -> None:
+def test_guarding_node_state_disables_loop_fusion_and_detects_reads_of_another_nodes_state(
+    monkeypatch,
+) -> None:
     assert fuse(reads_its_neighbour) is not None  # but for the guard it would be
     on = {**SPANNING_TREE.on, Beacon: reads_its_neighbour}
     layers = tuple(replace(layer, on=on) if layer is SPANNING_TREE else layer for layer in PSVR.layers)

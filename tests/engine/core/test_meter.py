@@ -65,7 +65,7 @@ def test_the_radio_meter_counts_ack_bytes_as_sent_and_overhearing_as_receive_tim
     assert receiving_us(sim) == [608, 544, 608, 0]
 
 
-def test_receive_time_counts_overlapping_frames_once_and_excludes_sending():
+def test_receive_time_counts_overlapping_frames_once_and_excludes_the_time_spent_sending():
     sim = disk(carrier_sense=False)
     sim.net.broadcast(0, Ping(1))
     sim.run(100e-6)

@@ -123,7 +123,7 @@ NEW_NODE = {"t": 4, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["0"
         ([*outage("0", 2, 3), publish("0", 3), *outage("0", 4, 5), publish("0", 5)], 3),
     ],
 )
-def test_only_timers_that_were_set_since_the_latest_crash_fire(engine, events, fired):
+def test_a_crash_cancels_the_timers_of_a_node_but_timers_set_after_its_restart_fire(engine, events, fired):
     assert state(run_of([publish("0", 1), *events], engine)).fired[0] == fired
 
 
@@ -155,7 +155,7 @@ def test_a_publication_in_a_discarded_timer_does_not_count_as_in_transit(engine,
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("events", [[], [publish("0", 1), *outage("0", 2, 3)], [NEW_LINK, NEW_NODE]])
-def test_state_has_its_defaults_at_power_on_after_a_restart_and_for_new_nodes_and_links(engine, events):
+def test_state_fields_have_their_defaults_at_power_on_after_a_restart_and_after_adding_nodes(engine, events):
     kept = state(run_of(events, engine))
     found = {name: entries(getattr(kept, name)) for name in Kept._fields}
     assert found == {"fired": {0}} | {name: {value} for name, value in Kept._field_defaults.items()}

@@ -124,7 +124,7 @@ def test_an_unacknowledged_unicast_is_returned_to_its_sender_unchanged(radio: di
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda radio: radio.get("order", radio["kind"]))
-def test_unicasts_returned_to_their_sender_give_equal_runs_in_both_engines_and_on_resume(
+def test_a_run_with_failed_unicasts_is_identical_in_both_engines_and_after_resuming_a_snapshot(
     radio: dict[str, Any],
 ) -> None:
     straight, fast = play(document(radio)), play(document(radio), engine="compiled")

@@ -186,7 +186,7 @@ def test_each_live_router_sends_one_routing_table_per_period_also_after_a_restar
     assert sim.sizes[[m.name for m in HASH.messages].index("ROUTES")][1] == 17 + 4 * 6
 
 
-def test_the_routing_table_period_is_ignored_in_the_length_of_a_timer_round() -> None:
+def test_the_broadcast_period_of_routing_tables_does_not_lengthen_a_timer_round() -> None:
     assert started(TRIANGLE, {"route_table_s": 15.0}).round_s == pytest.approx(1.1)
 
 
@@ -204,7 +204,7 @@ def test_a_protocol_has_the_routing_parameters_exactly_if_it_sends_multi_hop_mes
         assert (names >= {"route_metric", "route_table_s"}) == spec.has_far_messages == spec.has_routing
 
 
-def test_loading_a_plugin_adds_routing_parameters_without_duplicates_or_renumbered_messages() -> None:
+def test_loading_a_plugin_adds_the_routing_parameters_once_and_keeps_the_order_of_its_messages() -> None:
     own = replace(HASH, name="mine", layers=(NEIGHBOURHOOD, BROKER))
     for spec in (load.from_object(own), load.from_object(replace(HASH, name="mine"))):
         assert spec.has_routing

@@ -22,7 +22,7 @@ def simulator(peers: list[list[int]], home: list[int], **more: Any) -> Simulator
     return Simulator(HASH, peers, as_tuple(HASH, values), home=home, **more)
 
 
-def test_the_encoding_of_client_links_as_negative_slots_is_its_own_inverse() -> None:
+def test_converting_a_client_id_to_its_negative_neighbour_slot_and_back_gives_the_same_id() -> None:
     assert [access_slot(access_slot(w)) for w in (0, 7)] == [0, 7]
     assert access_slot(NONE) == NONE
     assert all(access_slot(w) < NONE for w in range(3))
@@ -53,7 +53,7 @@ def test_a_message_to_a_nonexistent_node_has_no_route_and_is_dropped(to: int) ->
     assert sum(sim.dropped) == 1
 
 
-def test_a_multi_hop_message_counts_as_one_message_with_separate_router_and_client_hops() -> None:
+def test_a_multi_hop_message_counts_once_and_its_router_hops_and_client_hops_are_counted_separately() -> None:
     """From client 3 at router 0 to client 4 at router 2."""
     sim = simulator([[1], [0, 2], [1], [], []], [0, 1, 2, 0, 2], delay_s=0.1)
     for v in range(5):

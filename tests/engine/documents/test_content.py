@@ -29,7 +29,7 @@ PAIRS: list[tuple[dict[str, Any], dict[str, Any], bool]] = [
 
 
 @pytest.mark.parametrize(("wanted", "event", "expected"), PAIRS)
-def test_a_content_filter_matches_the_expected_events_which_then_have_all_its_hash_keys(
+def test_content_filters_match_the_expected_events_and_matching_events_have_the_filters_hash_keys(
     wanted: dict[str, Any], event: dict[str, Any], expected: bool
 ) -> None:
     assert matches(wanted, event) == expected
@@ -62,7 +62,7 @@ EVENTS: list[dict[str, Any]] = [
 ]
 
 
-def test_a_filter_covers_another_if_it_matches_all_its_events() -> None:
+def test_a_content_filter_covers_another_exactly_if_it_matches_every_event_that_the_other_matches() -> None:
     topics = Contents()
     numbers = [topics.filter(wanted) for wanted in FILTERS]
     for wide in FILTERS:
@@ -117,7 +117,7 @@ def test_a_channel_based_protocol_refuses_a_publication_by_content() -> None:
     Run(load_scenario({**document, "protocol": {"name": "hash"}})).advance(1)
 
 
-def test_subscribing_to_content_with_only_a_channel_name_equals_subscribing_by_channel() -> None:
+def test_a_content_filter_with_only_a_channel_name_is_the_same_as_a_subscription_to_that_channel() -> None:
     event = {"t": 0, "do": "subscribe", "node": "1"}
     named = load_event({**event, "channel": "news"})
     assert load_event({**event, "content": {"channel": "news"}}) == named

@@ -40,7 +40,7 @@ def test_wildcards_are_valid_only_as_whole_levels_of_a_filter():
     assert [is_valid_name(topic) for topic in ("Accounts payable", "a/+", "a#")] == [True, False, False]
 
 
-def test_a_filter_covers_another_if_it_matches_all_its_topics():
+def test_a_topic_filter_covers_another_exactly_if_it_matches_every_topic_that_the_other_matches():
     def paths(levels, most):
         return ["/".join(path) for n in range(1, most + 1) for path in product(levels, repeat=n)]
 

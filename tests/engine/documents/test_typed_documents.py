@@ -91,7 +91,7 @@ def test_the_id_of_a_sweep_does_not_depend_on_the_letter_case_of_protocol_names(
     assert sweep("PSVR", "Flooding").shown(1) == {path: "flooding"}
 
 
-def test_an_event_scheduled_after_the_end_of_the_run_warns_but_a_live_command_does_not():
+def test_an_event_after_the_end_of_the_run_causes_a_warning_unless_it_is_a_live_command():
     late = LINE | {"events": [{"t": t, "do": "fail-node", "node": "1"} for t in (35, 50)]}
     expected = [
         "events[1] at 50 s comes after the end of the run, so it affects only publications that are still travelling then. "

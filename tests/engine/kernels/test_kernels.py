@@ -62,7 +62,7 @@ def test_message_counts_computed_without_simulation_equal_those_of_a_networkx_an
 
 
 @pytest.mark.parametrize(("n", "degree", "subscribers", "publications", "seed"), CASES)
-def test_message_counts_are_equal_for_a_generated_network_and_its_explicit_links(
+def test_computed_message_counts_are_equal_for_a_generated_network_and_its_explicit_link_list(
     n: int, degree: float, subscribers: int, publications: int, seed: int
 ) -> None:
     network = network_of(n, degree, seed)
@@ -103,7 +103,7 @@ def test_message_count_study_returns_one_reproducible_row_per_seed() -> None:
     }
 
 
-def test_message_count_study_refuses_disconnected_networks_bad_subscribers_and_methods() -> None:
+def test_message_count_study_refuses_disconnected_networks_and_invalid_subscribers_or_methods() -> None:
     with pytest.raises(ScenarioError, match="subscribers"):
         gains(5, 3.0, 6, 1, [1])
     with pytest.raises(ScenarioError, match="connected"):

@@ -53,7 +53,7 @@ def test_optimised_filter_table_operations_match_naive_versions_even_on_corrupt_
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["mft", "phoenix", "simple-routing"])
-def test_broker_protocols_handle_4_times_the_topics_with_under_5_times_the_function_calls(protocol):
+def test_broker_protocols_need_under_5_times_the_function_calls_for_4_times_the_topics(protocol):
     def calls(count):
         events = [
             {"t": t, "do": do, "node": node, "channel": f"a/{k}"}

@@ -107,7 +107,7 @@ def test_every_tree_protocol_recovers_when_failures_or_joins_deepen_the_spanning
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cause", DEEPER)
-def test_publications_arrive_after_any_fault_makes_the_tree_exceed_its_first_depth_limit(cause):
+def test_publications_arrive_after_a_fault_makes_the_tree_deeper_than_its_initial_depth_limit(cause):
     run = play(DEEPER[cause], 0.0, judged=False)
     first = run.params["max_depth"]
     run.advance(70)

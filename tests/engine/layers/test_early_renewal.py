@@ -18,7 +18,7 @@ def simulated(name, events, until, **params):
 
 
 @pytest.mark.parametrize("name", ["psvr", "ringps"])
-def test_early_renewal_spreads_a_subscribers_new_ring_positions_before_its_lease_ends(name):
+def test_early_renewal_spreads_a_subscription_made_before_the_ring_existed_within_25_seconds(name):
     """The subscription comes before the ring exists, so without early renewal no table learns of it."""
     tables = [
         simulated(name, [subscribe("3")], 25, early_renewals=count).simulation.state().pubsub.ns[0][0]

@@ -94,7 +94,7 @@ def atlas_outcomes(most: int, every: int) -> Counter[tuple[bool, bool]]:
 @pytest.mark.slow
 @pytest.mark.parametrize("every", [37, pytest.param(1, marks=pytest.mark.long)])
 @pytest.mark.parametrize(("most", "share"), [(2, 0.8), (3, 0.99), (4, 1.0), (5, 1.0)])
-def test_most_small_graphs_stay_connected_under_a_neighbour_limit_that_allows_it(
+def test_most_small_graphs_that_can_stay_connected_under_a_neighbour_limit_do_so(
     most: int, share: float, every: int
 ) -> None:
     outcomes = atlas_outcomes(most, every)
@@ -103,7 +103,7 @@ def test_most_small_graphs_stay_connected_under_a_neighbour_limit_that_allows_it
 
 
 @pytest.mark.slow
-def test_must_cut_is_true_only_if_the_neighbour_limit_makes_a_partition_unavoidable() -> None:
+def test_the_must_cut_function_detects_when_a_neighbour_limit_makes_a_partition_unavoidable() -> None:
     for graph in ATLAS[:142]:  # up to six nodes
         near = [sorted(graph[v]) for v in range(len(graph))]
         pieces = max(nx.number_connected_components(graph.subgraph(set(graph) - {v})) for v in graph)
@@ -121,7 +121,9 @@ def test_must_cut_is_true_only_if_the_neighbour_limit_makes_a_partition_unavoida
         if x.services and x.layers[0].key == NEIGHBOURHOOD.key and not x.has_far_messages
     ],
 )
-def test_a_clique_of_eight_delivers_everything_with_three_links_per_node(name: str) -> None:
+def test_a_clique_of_eight_nodes_delivers_all_publications_with_a_limit_of_three_neighbours(
+    name: str,
+) -> None:
     events = [subscribe("7", t=20), *(publish("0", t) for t in range(35, 45))]
     topology = topology_of(nx.complete_graph(8))
     run = play(document_of(name, topology, events, 47, params={"max_neighbours": 3}))

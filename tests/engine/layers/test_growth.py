@@ -65,7 +65,7 @@ def test_finding_a_route_to_a_near_node_takes_the_same_work_in_any_network_size(
     assert lines_for_route(20) == lines_for_route(200)
 
 
-def test_end_of_follows_next_hops_to_the_last_node_or_to_a_node_on_a_cycle():
+def test_following_next_hops_ends_at_the_last_node_of_a_path_or_at_a_node_on_a_cycle():
     step = [0, 0, 1, 4, 5, 3, 3]
     assert end_of(step, 2) == 0
     assert end_of(step, 6) in {3, 4, 5}
@@ -85,7 +85,7 @@ def many_topics(count):
 
 
 @pytest.mark.slow
-def test_simulating_4_times_the_subscriptions_executes_under_5_times_the_lines():
+def test_simulating_4_times_the_subscriptions_executes_under_5_times_the_lines_of_code():
     def lines(count):
         scenario = many_topics(count)
         return lines_run(lambda: Run(scenario, judged=False).advance(11))
@@ -94,7 +94,7 @@ def test_simulating_4_times_the_subscriptions_executes_under_5_times_the_lines()
     assert lines(400) < 5 * lines(100)
 
 
-def test_each_of_many_simultaneous_commands_records_its_own_sample_of_wrong_variables():
+def test_each_of_many_simultaneous_commands_adds_one_sample_of_state_correctness():
     def samples(count):
         run = Run(many_topics(count))
         run.advance(11)
@@ -114,7 +114,7 @@ def test_checking_the_state_during_a_burst_of_subscriptions_takes_linear_work():
 
 
 @pytest.mark.slow
-def test_mft_with_state_checks_runs_4_times_the_subscriptions_in_under_5_times_the_work():
+def test_checking_mft_state_for_4_times_the_subscriptions_executes_under_5_times_the_lines_of_code():
     def lines(count):
         events = [
             {"t": 10 + k / 100, "do": "subscribe", "node": str(k % 3), "channel": f"c{k}"}
@@ -129,7 +129,7 @@ def test_mft_with_state_checks_runs_4_times_the_subscriptions_in_under_5_times_t
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["brokers", "sb", "sf"])
-def test_one_state_check_searches_a_number_of_table_entries_linear_in_the_subscriptions(
+def test_table_searches_in_a_state_check_grow_linearly_with_the_number_of_subscriptions(
     protocol, monkeypatch
 ):
     """The compiled engine judges everything in each sample. A search hides its work from `lines_run`, so it is counted."""

@@ -19,7 +19,7 @@ def test_the_only_two_connected_overlay_peers_among_100_nodes_find_each_other(pr
 
 
 @pytest.mark.slow
-def test_a_spine_peer_finds_all_adjacent_zones_even_if_its_closest_contact_knows_none():
+def test_a_spine_peer_finds_all_adjacent_zones_after_a_network_partition():
     """After the partition, node 3 borders on 4 and 6. It knows only 2 and 5, and the closer of them knows nobody else."""
     cut = {"t": 34, "do": "partition", "nodes": ["0", "1", "7"]}
     topology = {"kind": "gnp", "n": 8, "mean_degree": 5}

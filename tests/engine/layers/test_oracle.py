@@ -88,7 +88,7 @@ DETOUR = [
 
 
 @pytest.mark.parametrize(("choice", "parent"), [("first", "1"), ("sticky", "2")])
-def test_any_shortest_path_tree_counts_as_correct_if_nodes_may_keep_their_parents(
+def test_with_sticky_parents_a_node_keeps_an_equally_close_parent_and_the_tree_counts_as_correct(
     choice: str, parent: str
 ) -> None:
     params = {"root": "0", "parent": choice}
@@ -119,7 +119,7 @@ def test_both_engines_accept_a_tree_in_which_nodes_keep_their_equally_close_pare
     assert any(truth.slot[v] != first_closer(truth, v) for v in range(36) if truth.parent[v] != NONE)
 
 
-def test_the_report_counts_expected_receivers_hops_and_messages() -> None:
+def test_the_report_lists_the_expected_receivers_and_counts_hops_and_messages_per_publication() -> None:
     # The publisher's own subscription is no delivery, and a subscriber cut off is not expected.
     events = [subscribe(v) for v in ("0", "2", "5")]
     events += [{"t": 10, "do": "fail-node", "node": "4"}, publish("0", 30), publish("1", 30)]
@@ -139,7 +139,7 @@ def test_a_publication_uses_each_tree_link_once_when_all_nodes_subscribe() -> No
 
 
 @pytest.mark.parametrize("root", [NONE, 0, 17, 59])
-def test_network_depths_agree_with_the_distances_of_the_ground_truth(root: int) -> None:
+def test_computed_node_depths_equal_the_ground_truth_distances_from_the_root(root: int) -> None:
     near = Gnp(kind="gnp", n=60, mean_degree=1.5, allow_disconnected=True).build(drawn=False).adjacency
     truth = structure(near, [[1] * len(row) for row in near], [1] * 60, root=root, most=60)
     assert depths(near, [] if root == NONE else [root]) == truth.dist

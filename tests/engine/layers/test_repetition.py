@@ -26,7 +26,9 @@ def test_the_pause_between_repeats_of_unchanged_state_doubles_up_to_the_maximum(
 
 
 @pytest.mark.parametrize("quiet", [0, 17, 63, 128])
-def test_a_corrupt_period_counter_delays_a_repeated_message_by_at_most_the_maximum_pause(quiet: int) -> None:
+def test_a_corrupt_backoff_counter_delays_the_next_repetition_by_at_most_the_maximum_pause(
+    quiet: int,
+) -> None:
     counts = [quiet]
     assert any(is_due(counts, 0, 16) for _ in range(16))
 

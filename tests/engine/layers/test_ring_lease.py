@@ -52,7 +52,7 @@ def test_psvrs_routing_entries_expire_later_in_proportion_to_the_renewal_period(
 
 
 @pytest.mark.parametrize(("now", "candidate"), [(5.9, -1), (6.1, 8)])
-def test_a_psvr_routing_entry_notes_a_replacement_subscriber_only_once_its_lease_is_over(now, candidate):
+def test_a_psvr_routing_entry_stores_a_replacement_subscriber_only_after_its_lease_expires(now, candidate):
     st = stack(list(pairwise(range(7))), 7, **PARAMS)
     st.ring.length[0], st.ring.size[0], st.ring.pos[0][0], st.pubsub.ns[0][0][0] = 12, 1, 0, 4
     update_next(st, FakeNet(now), 0, 0, 8)

@@ -50,7 +50,7 @@ def wrong_entries(up: list[list[int]], st: Any) -> list[int]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_the_source_tree_check_agrees_with_a_bfs_and_reuses_its_trees_after_subscriptions(
+def test_the_state_check_of_source_trees_agrees_with_a_bfs_and_caches_trees_across_subscriptions(
     seed: int,
 ) -> None:
     topology = {"kind": "geometric", "n": 30, "mean_degree": 5}

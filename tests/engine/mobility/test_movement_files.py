@@ -51,7 +51,7 @@ def test_nodes_in_a_cooja_movement_file_jump_between_positions_instead_of_glidin
     assert places("0 0.0 0 0\n1 0.0 25 0\n1 40.0 400 0\n", 0, 39.9, 40, 99) == [(25, 0)] * 2 + [(400, 0)] * 2
 
 
-def test_a_cooja_mote_keeps_its_network_position_until_its_first_movement_line():
+def test_a_cooja_mote_stays_at_its_initial_position_until_its_first_movement():
     assert places("1 40 400 7\n", 0, 39.9, 40) == [(20, 0), (20, 0), (400, 7)]
 
 
@@ -86,7 +86,7 @@ def test_ns2_commands_apply_in_time_order_and_a_jump_ends_a_movement():
     assert places(script, 15, 20, 60) == [(25, 0), (30, 50), (30, 50)]
 
 
-def test_the_ns2_reader_notes_ignored_heights_nodes_and_commands():
+def test_the_ns2_reader_reports_the_heights_nodes_and_commands_that_it_ignores():
     assert read_movements((NS2 + "$node_(1) set Z_ 3\n$node_(2) set X_ 1\n").encode()).notes == (
         "heights were left out",
         "nodes without both X_ and Y_ left out: 1",
@@ -100,7 +100,7 @@ def test_a_3d_bonnmotion_file_is_recognised_without_its_3d_header_line():
     assert any("lacks the line #3D" in note for note in found.notes)
 
 
-def test_bonnmotion_that_fits_with_and_without_heights_is_ambiguous():
+def test_a_bonnmotion_file_that_is_valid_as_both_2d_and_3d_is_reported_as_ambiguous():
     data = b"0 10 20 1 5 30 40 2 9 50 60 3\n"
     with pytest.raises(UnclearFormat, match="ambiguous") as caught:
         read_movements(data, "walk.movements")
@@ -143,7 +143,7 @@ def test_random_bonnmotion_files_are_read_exactly_or_reported_as_ambiguous(size)
         "The script has $node_(0) in it.\n",
     ],
 )
-def test_matrices_lists_links_and_prose_are_not_recognised_as_movements(text):
+def test_matrices_adjacency_lists_edge_lists_and_prose_are_not_recognised_as_movement_files(text):
     assert [form.name for form in FORMATS if form.is_certain(Content(text.encode(), "file"))] == []
 
 
@@ -258,7 +258,7 @@ def test_a_movement_table_refers_to_nodes_by_id_or_by_index():
         read_movements(b"time,id,x,y\n0,barn,1,1\n5,barm,2,2\n", "x", ["barn", "well"])
 
 
-def test_a_single_column_beside_time_x_and_y_is_read_as_the_id():
+def test_the_only_extra_column_of_a_movement_table_is_read_as_the_node_id():
     assert set(read_movements(b"time,bus,x,y\n0,M4,1,1\n5,M4,2,2\n").mobility.paths) == {"M4"}
 
 

@@ -57,7 +57,7 @@ def test_mobile_nodes_that_stay_in_range_give_the_digest_of_a_static_network() -
     assert runs[0].network.x != runs[1].network.x
 
 
-def test_a_subscriber_out_of_range_receives_nothing_and_is_not_counted_as_a_loss() -> None:
+def test_an_out_of_range_subscriber_is_not_an_expected_receiver_and_causes_no_dropped_messages() -> None:
     run = play(line([publish("a", t) for t in (5, 15, 25)]))
     assert delivered(run) == [True, False, True]
     assert sum(run.simulation.sim.dropped) == 0

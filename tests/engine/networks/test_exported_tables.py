@@ -72,7 +72,7 @@ def test_delivery_ratios_aggregated_by_pandas_are_read_without_any_option(frame)
         'src,dst,pdr\n="a",="b",0.8\n="a",="c",0.5\n',
     ],
 )
-def test_units_type_names_and_missing_values_do_not_become_nodes(text):
+def test_cells_with_units_or_type_names_or_missing_values_do_not_become_nodes(text):
     file = opened(text, format="edgelist")
     assert (ids(file), ratios(file)) == (["a", "b", "c"], MEANS)
 
@@ -96,7 +96,7 @@ def test_a_second_header_row_gives_the_unit_of_the_positions(names):
         "src,dst\na,\"{'b', 'c'}\"\nb,{'d'}\n",
     ],
 )
-def test_an_edge_list_with_grouped_rows_is_ambiguous_and_the_right_links_are_offered(text):
+def test_an_edge_list_grouped_by_node_is_ambiguous_and_one_offered_choice_has_the_right_links(text):
     assert "a~b a~c b~d" in map(links, answers(text).values())
 
 
@@ -193,7 +193,7 @@ def test_data_that_resembles_a_header_or_a_label_is_read_as_data(data, expected)
     assert links(opened(data, format="edgelist")) == expected
 
 
-def test_a_percentage_does_not_rescale_the_other_cells_of_its_column():
+def test_a_workbook_cell_formatted_as_a_percentage_does_not_rescale_the_other_cells_of_its_column():
     book = openpyxl.load_workbook(
         io.BytesIO(workbook([["src", "dst", "pdr"], ["a", "b", 0.5], ["a", "c", 0.9]]))
     )
@@ -246,7 +246,7 @@ def test_delivery_ratios_written_with_plus_minus_deviations_are_read_in_both_dir
     ("labels", "nodes"),
     [("mean std", ""), ("Average SD Min Max", ""), ("min max", ""), ("Max", "Max"), ("SD Total", "SD")],
 )
-def test_rows_of_statistics_are_left_out_unless_their_labels_may_be_names(labels, nodes):
+def test_summary_rows_such_as_mean_are_left_out_unless_their_label_may_be_a_node_name(labels, nodes):
     values = {"min": "0,0", "max": "10,0"}
     footer = "".join(f"{label},{values.get(label.lower(), '5,7')}\n" for label in labels.split())
     assert [*places("id,x,y\na,0,0\nb,10,0\n" + footer)] == ["a", "b", *nodes.split()]
@@ -261,7 +261,7 @@ def test_rows_of_statistics_are_left_out_unless_their_labels_may_be_names(labels
         ("lat,lat_min,lon,lon_min", "-0.01,-1,11.99,11", "0.01,-1,12.01,11"),
     ],
 )
-def test_columns_of_minutes_and_seconds_refine_whole_degrees(header, a, b):
+def test_columns_of_arc_minutes_and_seconds_are_added_to_latitude_and_longitude(header, a, b):
     expected = places("id,lat,lon\na,-0.01,11.99\nb,0.01,12.01\n")
     found = places(f"id,{header}\na,{a}\nb,{b}\n")
     assert [*found["a"], *found["b"]] == pytest.approx([*expected["a"], *expected["b"]], abs=0.01)
@@ -284,7 +284,7 @@ def test_time_units_written_by_r_and_compact_dates_convert_to_seconds(data, same
     assert timeline(data) == timeline(same) is not None
 
 
-def test_a_loss_column_whose_percent_sign_r_replaced_by_dots_is_read_in_percent():
+def test_a_loss_column_is_read_in_percent_if_an_r_export_replaced_its_percent_sign_with_dots():
     assert ratios(opened("from,to,Packet.loss....\na,b,0.5\nb,c,1\n"))["b", "c"] == 0.99
     assert ratios(opened("from,to,PDR....\na,b,0.9\nb,c,1\n"))["a", "b"] == 0.9  # from `PDR [-]`
     assert ratios(opened("from,to,Sent....,Received....\na,b,10,9\nb,c,10,10\n"))["a", "b"] == 0.9
@@ -316,7 +316,7 @@ def test_timed_ratios_keep_their_direction_if_the_receiver_column_comes_first():
     assert found == {("a", "b"): 0.9, ("b", "a"): 0.2}
 
 
-def test_an_edge_list_without_directed_values_numbers_its_nodes_in_column_order():
+def test_nodes_of_an_undirected_edge_list_are_ordered_by_first_appearance_in_the_file():
     nodes = opened("dst_mac,src_mac,rssi\nb,a,-70\nc,b,-60\na,c,-65\n").network.topology.nodes
     assert [node.id for node in nodes] == [*"bac"]
 
@@ -332,7 +332,7 @@ def test_the_columns_option_suggested_for_a_loss_column_keeps_the_link_direction
     assert any("--columns=target,source,loss" in note for note in notes)
 
 
-def test_ascending_ids_in_from_and_to_are_not_read_as_times():
+def test_ascending_node_ids_in_columns_named_from_and_to_are_not_read_as_times():
     assert links(opened("from,to,type,owner\n1,11,fiber,acme\n2,22,radio,bt\n")) == "1~11 2~22"
 
 
@@ -361,16 +361,16 @@ def test_hours_that_pandas_writes_as_days_are_never_read_as_seconds(hours):
 
 
 @pytest.mark.parametrize("second", ["10 70 80 25 90 80", "10 70 80 25 90 80 40 90 5"])
-def test_bonnmotion_paths_of_whole_numbers_may_begin_after_second_0(second):
+def test_a_bonnmotion_file_of_integers_is_recognised_even_if_its_paths_start_after_time_0(second):
     found = opened(f"10 50 60 20 55 60 30 55 90\n{second}\n", "walk.txt")
     assert found.mobility.paths["0"][-1] == (30, 55, 90)
 
 
-def test_positions_that_share_a_value_by_chance_are_not_read_as_contacts():
+def test_a_table_of_positions_with_a_coincidentally_repeated_value_is_not_read_as_a_contact_log():
     assert places("1,318,253\n2,210,119\n3,304,330\n4,417,299\n5,264,417\n")["5"] == (264, 417)
 
 
-def test_an_isolated_first_link_0_1_gets_a_note_that_it_may_be_a_header():
+def test_a_first_row_0_1_whose_nodes_occur_nowhere_else_is_reported_as_a_possible_header():
     assert any("--header 1" in note for note in opened("0 1\n10 11\n11 12\n12 10\n").network.notes)
 
 
@@ -400,7 +400,7 @@ def test_a_matrix_of_packet_losses_is_reported_as_ambiguous_instead_of_read_as_l
 
 
 @pytest.mark.parametrize(("label", "gap"), [("loss", ""), ("path loss", "0"), ("loss (dB)", "0")])
-def test_a_matrix_of_path_losses_or_with_empty_cells_is_read_as_links_without_any_option(label, gap):
+def test_a_loss_matrix_is_read_as_links_without_options_if_it_has_path_losses_or_empty_cells(label, gap):
     found = opened(f"{label},a,b,c\na,0,60,{gap}\nb,60,0,70\nc,{gap},70,0\n")
     assert found.network.topology.links == (("a", "b"), ("b", "c"))
 
@@ -442,7 +442,7 @@ def test_an_adjacency_matrix_whose_label_merely_mentions_losses_is_read_as_links
         ("# loss below 60 %, battery in %", "", 0.5),
     ],
 )
-def test_the_table_may_state_that_losses_are_percentages(caption, unit, ratio):
+def test_losses_are_read_as_percentages_if_a_caption_or_a_unit_column_says_so(caption, unit, ratio):
     found = opened(f"{caption}\nsrc,dst,loss,unit\na,b,0.5,{unit}\nb,c,0.2,{unit}\n")
     assert ratios(found)["a", "b"] == ratio
     assert any("read in percent" in note for note in found.network.notes) == (ratio > 0.5)

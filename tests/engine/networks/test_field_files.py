@@ -120,7 +120,7 @@ def test_freifunk_tq_values_are_inverted_to_give_link_qualities() -> None:
     assert (found.format, found.topology.quality) == ("freifunk", ((0.8, 0.8), (0.5, 0.0)))
 
 
-def test_netjson_links_use_any_address_of_a_node_and_may_lack_an_end() -> None:
+def test_netjson_links_may_name_any_address_of_a_node_and_incomplete_links_are_left_out() -> None:
     nodes = [{"id": "10.0.0.1", "local_addresses": ["10.0.0.1", "10.1.0.1"]}, {"id": "10.0.0.2"}]
     links = [{"source": "10.1.0.1", "target": "10.0.0.2"}, {"source": "10.0.0.2", "cost": 1.2}]
     found = read(json.dumps({"type": "NetworkGraph", "nodes": nodes, "links": links}))

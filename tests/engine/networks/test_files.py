@@ -243,7 +243,7 @@ def test_a_table_of_positions_gets_a_suggested_range_that_connects_all_nodes() -
 
 
 @pytest.mark.slow
-def test_a_note_says_so_if_a_connecting_range_would_give_too_many_links() -> None:
+def test_a_note_warns_if_the_radio_range_needed_to_connect_all_nodes_would_give_too_many_links() -> None:
     heap = [(k % 5, k // 500 * 10**6) for k in range(1000)]
     for spots in (heap, [(k // 100 * 0.001, k // 500 * 10**6) for k in range(1000)]):
         text = b"id,x,y\n" + b"".join(b"%d,%g,%g\n" % (k, *spot) for k, spot in enumerate(spots))

@@ -108,7 +108,7 @@ def test_every_dot_syntax_gives_the_same_network(text):
     assert (found.format, shape(found)) == ("dot", PATH)
 
 
-def test_dot_labels_and_positions_are_read_and_other_attributes_are_noted():
+def test_dot_labels_and_positions_are_read_and_ignored_attributes_are_reported():
     found = read('digraph { a [label="the\\nbarn", pos="1.5,2!", color=red]; Küche; a -> b [weight=2] }')
     assert [(node.id, node.name, node.x, node.y) for node in found.topology.nodes] == [
         ("a", "the barn", 1.5, -2),

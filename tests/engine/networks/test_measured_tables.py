@@ -90,7 +90,7 @@ def test_the_column_unicast_pdr_is_read_as_a_delivery_ratio():
     assert ratios(opened("src,dst,unicast_pdr\na,b,0.9\n"))["a", "b"] == 0.9
 
 
-def test_pdr_in_the_columns_option_makes_any_column_the_delivery_ratio():
+def test_the_columns_option_can_mark_a_column_with_an_unknown_name_as_the_delivery_ratio():
     text = "src,dst,Rate\na,b,0.9\nb,a,0.4\n"
     assert "--columns=source,target,pdr" in opened(text).network.notes[-2]
     assert ratios(opened(text, columns=["source", "target", "pdr"])) == {("a", "b"): 0.9, ("b", "a"): 0.4}
@@ -135,7 +135,7 @@ def test_times_may_be_written_as_pandas_and_spreadsheets_write_them(times):
     ]
 
 
-def test_duration_in_the_columns_option_selects_the_contact_interval_format():
+def test_a_duration_column_in_the_columns_option_makes_each_row_a_timed_contact():
     file = opened("0,a,b,7\n20,b,c,3\n", columns=["time", "source", "target", "duration"])
     assert changes(file)[frozenset("ab")] == [(0, 1, 1), (7, 0, 0)]
 
@@ -153,13 +153,13 @@ def test_a_table_of_positions_can_take_its_links_from_a_column_of_neighbours():
     )
 
 
-def test_unknown_columns_are_offered_as_latitude_and_longitude():
+def test_columns_with_unrecognised_names_are_offered_to_the_user_as_latitude_and_longitude():
     found = answers("nodo,latitud,longitud\n1,48.1,11.5\n2,48.101,11.5\n")
     south, north = found["--format csv --columns id,latitude,longitude"].network.topology.nodes
     assert south.y - north.y == pytest.approx(111.2, abs=0.2)
 
 
-def test_a_second_column_may_give_the_ratio_of_the_reverse_direction():
+def test_a_second_delivery_ratio_column_is_read_as_the_reverse_direction_of_the_link():
     found = ratios(opened("src,dst,pdr_ba,pdr_ab\na,b,0.1,0.9\nb,c,0.4,0\na,c,0,0\n"))
     assert found == {("a", "b"): 0.9, ("b", "a"): 0.1, ("b", "c"): 0, ("c", "b"): 0.4}
 
@@ -215,24 +215,24 @@ def test_a_column_of_fractions_with_an_unknown_name_is_also_offered_as_link_loss
 
 
 @pytest.mark.parametrize("roles", ["sent", "received,sent", "sent,received,lost", "back", "loss,back"])
-def test_a_columns_option_from_which_no_delivery_ratio_follows_is_refused(roles):
+def test_a_columns_option_is_refused_if_its_counts_or_ratios_do_not_determine_a_delivery_ratio(roles):
     with pytest.raises(ScenarioError, match="unusable"):
         opened("a,b,10,7,3\n", columns=["source", "target", *roles.split(",")])
 
 
-def test_a_zero_that_is_averaged_into_a_link_is_not_reported_as_no_link():
+def test_the_note_on_zero_delivery_ratios_does_not_count_a_row_that_is_averaged_into_a_link():
     notes = opened("src,dst,pdr\na,b,0.8\na,b,0\nb,c,0\n").network.notes
     assert "rows in which pdr is 0 give no link: 1" in notes
 
 
 @pytest.mark.parametrize("corner", ["source,", ",", ""])
-def test_the_names_above_a_matrix_are_its_header(corner):
+def test_the_node_names_above_an_adjacency_matrix_are_read_as_its_header(corner):
     file = opened(f"{corner}a,b,All\na,0,1,1\nb,1,0,1\nAll,1,1,0\n")
     assert file.network.read_as == "read as an adjacency matrix: header in line 1, 3 rows"
     assert links(file) == "All~a All~b a~b"
 
 
-def test_parent_columns_neighbour_lists_and_r_row_names_are_read():
+def test_tables_with_a_parent_column_or_neighbour_lists_or_row_names_from_r_are_read_correctly():
     assert links(opened("node,parent\n1,\n2,1\n3,1\n")) == "1~2 1~3"
     assert "1~2 1~3" in map(links, results(',node,neighbors\n0,1,"[2, 3]"\n1,2,[1]\n2,3,[1]\n'))
     assert ids(opened("x\ty\nn0\t0.0\t0\nn1\t10.5\t1\n")) == ["n0", "n1"]
@@ -244,7 +244,7 @@ def test_parent_columns_neighbour_lists_and_r_row_names_are_read():
 @pytest.mark.parametrize("time", [str, lambda t: f"09:{t // 60:02}:{t % 60:02}"])
 @pytest.mark.parametrize("pairs", ["t1,r1 t2,r1 t1,r2", "p,q q,r r,p", "p,q r,s t,u", "1,11 2,11 1,12"])
 @pytest.mark.parametrize("periods", [[(0, 300), (120, 600), (900, 990)], [(0, 60), (60, 120), (120, 180)]])
-def test_times_in_columns_named_from_and_to_are_offered_as_contacts(time, pairs, periods):
+def test_a_table_with_times_in_columns_named_from_and_to_is_offered_as_a_contact_log(time, pairs, periods):
     rows = list(zip(pairs.split(), periods, strict=True))
     text = "tag,reader,from,to\n" + "".join(f"{pair},{time(a)},{time(b)}\n" for pair, (a, b) in rows)
     truth = {
@@ -278,7 +278,7 @@ def test_contact_logs_with_a_named_time_column_are_read_without_any_option(text)
         ("time,src,dst,event\n0,a,b,in\n30,a,b,out\n", ["a – b from 0 s to 30 s", "a – b from 30 s onwards"]),
     ],
 )
-def test_offered_interpretations_of_a_table_with_the_same_links_show_how_they_differ(text, samples):
+def test_choices_for_an_ambiguous_table_that_have_the_same_links_show_a_distinguishing_sample(text, samples):
     assert {*samples} <= {candidate.sample for candidate in question(text).readings}
 
 
@@ -317,5 +317,5 @@ def test_ambiguous_values_in_a_measured_table_get_a_note(text, note):
         "src,dst,seq,received\na,b,1,1\na,b,2,0\na,b,3,1\na,b,4,0\nb,a,1,1\nb,a,2,1\n",
     ],
 )
-def test_one_interpretation_of_a_table_has_the_delivery_ratios_of_both_directions(text):
+def test_delivery_ratios_of_both_link_directions_are_read_or_offered_as_a_choice(text):
     assert ((0.5, 1),) in [file.network.topology.quality for file in results(text)]

@@ -78,7 +78,7 @@ def refused_with_reason(error: ScenarioError, loose: Network) -> None:
 @given(
     st.sampled_from(["gnp", "geometric"]), st.integers(1, 70), st.floats(0.2, 1.0), st.integers(0, 2**63 - 1)
 )
-def test_random_networks_repeat_with_their_seed_and_are_connected_or_refused(
+def test_a_random_network_is_reproducible_from_its_seed_and_is_refused_if_disconnected(
     kind: str, n: int, share: float, seed: int
 ) -> None:
     topology = {"kind": kind, "n": n, "mean_degree": max(share * (n - 1), 0.5)}
@@ -105,7 +105,7 @@ def test_a_random_network_has_the_requested_mean_degree() -> None:
         assert mean == pytest.approx(8, abs=0.45), kind
 
 
-def test_the_range_grows_with_the_degree_up_to_the_diagonal_of_the_square() -> None:
+def test_the_radio_range_for_a_mean_degree_grows_with_it_up_to_the_diagonal_of_the_unit_square() -> None:
     ranges = [range_for_degree(101, degree) for degree in (1, 5, 20, 60, 97, 98, 99.9, 100)]
     assert ranges == sorted(ranges)
     assert ranges[-1] == pytest.approx(math.sqrt(2))
@@ -126,7 +126,7 @@ def test_geometric_links_are_exactly_the_pairs_within_range() -> None:
     st.floats(0.5, 60),
 )
 @example([(-1e-300, 0.0, 0.0), (7.0, 0.0, 0.0)], 7.0)
-def test_linked_within_finds_the_same_pairs_as_brute_force(
+def test_the_search_for_node_pairs_within_range_finds_the_same_pairs_as_brute_force(
     spots: list[tuple[float, ...]], reach: float
 ) -> None:
     x, y, z = zip(*spots, strict=True)
@@ -175,7 +175,7 @@ def test_invalid_topology_settings_are_refused(topology: dict[str, Any], path: s
     assert says in caught.value.allowed
 
 
-def test_a_network_may_be_disconnected_if_that_is_allowed_or_it_is_explicit() -> None:
+def test_a_disconnected_network_is_accepted_if_it_is_explicit_or_sets_allow_disconnected() -> None:
     loose = built({"kind": "gnp", "n": 100, "mean_degree": 1, "allow_disconnected": True})
     parts = loose.components()
     assert len(parts) > 1
@@ -188,7 +188,7 @@ def test_a_network_may_be_disconnected_if_that_is_allowed_or_it_is_explicit() ->
     assert spread(written.x, written.y) > 10
 
 
-def test_zones_are_linked_where_they_share_a_side_and_clients_to_their_router() -> None:
+def test_the_zones_topology_links_adjacent_routers_and_links_each_client_to_one_nearby_router() -> None:
     network = built({"kind": "zones", "Z": 3, "clients": 5})
     assert network.ids[:3] == ("r0-0", "r1-0", "r2-0")
     assert network.ids[9:] == ("c0", "c1", "c2", "c3", "c4")
@@ -348,11 +348,11 @@ def ring_of(network: Network) -> list[str]:
     return [network.ids[v] for v in walk[:-1]]
 
 
-def test_psvr_fig5_gives_the_virtual_ring_of_the_paper() -> None:
+def test_the_built_in_network_psvr_fig5_has_the_virtual_ring_shown_in_the_paper() -> None:
     assert ring_of(built({"kind": "builtin", "name": "psvr-fig5"})) == list("recacedbde")
 
 
-def test_psvr_fig4_gives_the_virtual_ring_of_the_paper() -> None:
+def test_the_built_in_network_psvr_fig4_has_the_virtual_ring_shown_in_the_paper() -> None:
     printed = {
         "X": [0, 8, 12, 14], "a": [1, 3, 7], "n2": [2], "n4": [4, 6], "n5": [5], "n9": [9, 11], "n10": [10],
         "n13": [13], "b": [15, 19], "n16": [16, 18], "n17": [17],

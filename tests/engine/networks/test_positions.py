@@ -209,7 +209,7 @@ def test_an_exported_network_keeps_the_unit_of_its_positions(form, unit):
         lambda graph: ["graph {", *(f'{v} [pos="{x},0"]' for v, x in graph.nodes(data="x")), "}"],
     ],
 )
-def test_positions_without_links_get_a_range_in_every_format(write):
+def test_a_graph_file_with_positions_but_no_links_gets_a_suggested_radio_range(write):
     graph = nx.Graph()
     graph.add_nodes_from((node, {"x": 20.0 * k, "y": 0.0}) for k, node in enumerate("abc"))
     found = read_network_file("\n".join(write(graph)).encode())
@@ -217,7 +217,7 @@ def test_positions_without_links_get_a_range_in_every_format(write):
     assert found.topology.build().links == ((0, 1), (1, 2))
 
 
-def test_a_graphviz_drawing_is_upright_has_no_unit_and_has_decoded_labels():
+def test_the_graphviz_reader_flips_the_y_axis_and_decodes_labels_and_assumes_no_unit():
     text = 'digraph { r [pos="27,90", label="A &amp; B &#228;&copy"]; "x&lt;y" [pos="27,0"]; r -> "x&lt;y" }'
     topology = read_network_file(text.encode()).topology
     assert [(v.id, v.name, v.y) for v in topology.nodes] == [("r", "A & B ä&copy", -90), ("x&lt;y", "x<y", 0)]
@@ -225,7 +225,7 @@ def test_a_graphviz_drawing_is_upright_has_no_unit_and_has_decoded_labels():
 
 
 @pytest.mark.parametrize("domain", ['for="all"', "", 'for="{}"'])
-def test_defaults_of_graphml_apply_to_every_element_that_their_key_is_for(domain):
+def test_graphml_default_values_apply_to_nodes_and_edges_that_omit_the_attribute(domain):
     keys = "".join(
         f'<key id="{name}" {domain.format(tag)} attr.name="{name}"><default>{value}</default></key>'
         for name, tag, value in (("tq", "edge", 0.5), ("tq_back", "edge", 0.25), ("y", "node", 7))

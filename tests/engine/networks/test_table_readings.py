@@ -123,19 +123,19 @@ def test_the_reader_asks_whether_a_zero_in_a_link_quality_or_state_column_means_
     assert "a~b" in map(links, answers(f"src,dst,{title}\na,b,1\nb,c,0\n").values())
 
 
-def test_a_first_row_0_1_is_read_as_a_link_with_a_note():
+def test_an_edge_list_starting_with_0_1_keeps_that_link_and_notes_that_it_may_be_a_header():
     found = opened("0,1\n1,2\n2,4\n4,1\n")
     assert links(found) == "0~1 1~2 1~4 2~4"
     assert "add --header 1" in found.network.notes[0]
 
 
 @pytest.mark.parametrize("rows", ["1,2\n2,3\n", "0,2\n1,2\n2,3\n"])
-def test_the_pandas_header_0_1_gets_a_note_that_names_the_header_option(rows):
+def test_a_first_row_0_1_that_may_be_a_pandas_header_gets_a_note_about_the_header_option(rows):
     assert "add --header 1" in opened("0,1\n" + rows).network.notes[0]
     assert "0~1" not in links(opened("0,1\n" + rows, header=1, columns=ENDS))
 
 
-def test_a_pandas_header_0_1_is_not_ambiguous_if_another_row_links_0_and_1():
+def test_a_first_row_0_1_2_gets_no_header_note_if_another_row_links_nodes_0_and_1():
     found = opened("0,1,2\n1,2,1.35\n0,1,6.25\n2,3,0.5\n")
     assert links(found) == "0~1 1~2 2~3"
     assert "--header" not in " ".join(found.network.notes)
@@ -149,7 +149,7 @@ def test_time_and_id_columns_after_x_and_y_are_offered_as_movements(names):
 
 
 @pytest.mark.parametrize("day", ["{}.0{}.2024", "{}/0{}/2024", "0{1}/{0}/2024"])
-def test_positions_with_dates_may_be_a_movement_log_only_if_the_dates_are_sorted(day):
+def test_a_table_of_dated_positions_is_ambiguous_only_if_its_dates_are_sorted(day):
     def table(title, *days):
         return f"x,y,{title}\n" + "".join(f"{k},{9 * k},{day.format(*d)}\n" for k, d in enumerate(days))
 
@@ -166,7 +166,7 @@ def test_a_single_low_matrix_entry_is_not_taken_to_mean_no_link():
     )
 
 
-def test_the_marked_matrix_format_description_names_no_specific_value_for_no_link():
+def test_the_title_of_the_marked_matrix_format_does_not_say_which_value_means_no_link():
     assert {form.name: form.title for form in FORMATS}["marked-matrix"].endswith("with a mark for no link")
 
 
@@ -192,7 +192,7 @@ def test_a_random_movement_log_is_never_read_as_static_nodes():
         assert truth.nodes in [set(file.mobility.paths) for file in mobile], rows
 
 
-def test_format_matrix_reads_an_entry_of_minus_1_as_a_link_with_a_note():
+def test_the_matrix_format_reads_an_entry_of_minus_1_as_a_link_and_adds_a_note():
     found = opened(",a,b,c\na,0,5,-1\nb,5,0,7\nc,-1,7,0\n", format="matrix")
     assert links(found) == "a~b a~c b~c"
     assert "other than 0, even -1, is a link" in found.network.notes[0]
@@ -250,7 +250,7 @@ def test_a_random_contact_table_is_read_correctly_or_the_right_choice_is_offered
         "# positions in cm\ntime,id,x,y\n0,bus,0,0\n100,bus,10000,0\n",
     ],
 )
-def test_units_of_movements_come_from_a_caption_a_column_or_the_magnitude(text):
+def test_units_in_a_movement_table_are_inferred_from_captions_unit_columns_or_the_size_of_values(text):
     assert opened(text).mobility.paths == {"bus": ((0, 0, 0), (100, 100, 0))}
 
 
@@ -306,11 +306,11 @@ def test_names_with_spaces_stay_whole_around_arrows():
     assert links(opened("02:11:22:0a -> 02:11:22:03\n")) == "02:11:22:03~02:11:22:0a"
 
 
-def test_a_row_with_the_word_time_is_a_header_even_if_its_other_cells_are_ids():
+def test_a_first_row_with_the_word_time_is_a_header_even_if_its_other_cells_equal_node_ids():
     assert changes(opened("time,a,b\n0,a,b\n20,b,c\n"))[frozenset("ab")] == [(0, 1, 1), (20, 0, 0)]
 
 
-def test_format_csv_on_an_edge_list_gives_an_error_that_suggests_edgelist():
+def test_reading_an_edge_list_with_the_csv_format_gives_an_error_that_suggests_the_edgelist_format():
     with pytest.raises(ScenarioError, match="--format edgelist"):
         opened("source,target\n1,2\n2,3\n", format="csv")
 
@@ -474,7 +474,7 @@ def test_counter_columns_beside_positions_are_not_read_as_links(rivals):
         ("source,target\nCaf\u00e9,Yard\nCafe\u0301,Yard\n", "look alike", "Cafe\u0301~Yard Caf\u00e9~Yard"),
     ],
 )
-def test_ambiguous_rows_ids_and_zeros_get_a_note(text, note, expected):
+def test_edge_list_rows_that_could_be_misread_get_an_explanatory_note(text, note, expected):
     found = opened(text)
     assert links(found) == expected
     assert note in "\n".join(found.network.notes)
@@ -575,7 +575,7 @@ def test_spreadsheet_day_numbers_are_read_as_times_if_the_header_states_the_unit
     assert found.mobility.paths["a"][1] == pytest.approx((60, 100, 0), abs=0.01)
 
 
-def test_a_column_beside_the_latitude_gives_the_hemisphere():
+def test_a_north_south_column_beside_the_latitude_sets_the_hemisphere():
     south, north = opened("id,lat,NS,lon,EW\na,0.001,S,9,E\nb,0.001,N,9,E\n").network.topology.nodes
     assert south.y - north.y == pytest.approx(222.4, abs=0.2)
 
@@ -648,7 +648,7 @@ def test_an_excel_error_value_is_refused_in_a_sheet_without_a_header():
         opened(as_workbook(Links=[["#REF!", "a"], ["a", "b"]]))
 
 
-def test_movements_come_from_the_sheet_that_has_them():
+def test_movements_are_read_from_the_workbook_sheet_that_contains_them():
     data = as_workbook(About=[["Read me"]], Walk=[["time", "id", "x", "y"], [0, "a", 0, 0], [5, "a", 3, 4]])
     found = read_movements(data)
     assert found.mobility.paths == {"a": ((0, 0, 0), (5, 3, 4))}
@@ -736,7 +736,7 @@ def test_rows_with_a_zero_power_position_or_channel_remain_links(title):
     assert links(opened(f"src,dst,{title}\na,b,0\nb,c,10\n")) == "a~b b~c"
 
 
-def test_a_column_named_ch_is_the_radio_channel():
+def test_the_channel_option_selects_rows_by_a_column_named_ch():
     assert links(opened("src,dst,ch\na,b,11\nb,c,26\n", channel=26)) == "b~c"
 
 
@@ -763,7 +763,7 @@ def test_unnamed_ratio_columns_and_ids_with_exponents_get_a_note(text, note):
         [(95, "0\\%"), (0.01, "0%")],
     ],
 )
-def test_percentages_in_a_workbook_count_as_they_are_shown(title, cells):
+def test_percentages_in_a_workbook_are_read_as_the_cells_display_them(title, cells):
     book, out = openpyxl.Workbook(), io.BytesIO()
     book.active.append(["From", "To", title])
     for row, (ends, (value, code)) in enumerate(zip(("ab", "bc"), cells, strict=True), 2):

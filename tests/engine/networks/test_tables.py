@@ -212,13 +212,13 @@ def test_the_error_for_an_ambiguous_table_names_the_possible_formats(text, candi
         ("Source,Destination\na,b\nb,Broadcast\n", "Broadcast"),
     ],
 )
-def test_below_a_header_an_id_that_may_be_a_placeholder_or_list_is_a_node_with_a_note(text, node):
+def test_a_placeholder_like_id_such_as_null_is_read_as_a_node_and_reported_in_a_note(text, node):
     found = read(text)
     assert node in [node.id for node in found.topology.nodes]
     assert f"read as nodes, not as missing values or lists: {node}" in found.notes
 
 
-def test_format_columns_or_the_extension_resolve_an_ambiguous_table():
+def test_the_format_option_the_columns_option_or_the_file_extension_resolves_an_ambiguous_table():
     text = "0 1 3\n1 2 4\n2 5\n"
     assert links(read(text, format="edgelist")) == links(read(text, "x.edges")) == "0~1 1~2 2~5"
     assert links(read(text, format="adjlist")) == links(read(text, "x.ADJLIST")) == "0~1 0~3 1~2 1~4 2~5"

@@ -72,7 +72,7 @@ def measured_testbed(seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
-def test_a_k7_trace_has_the_ratios_of_each_round_on_the_chosen_channel(seed):
+def test_the_k7_reader_gives_the_delivery_ratios_of_each_measurement_round_on_the_chosen_channel(seed):
     text, truth = measured_testbed(seed)
     for channel, rounds in truth.items():
         file = read(gzip.compress(text.encode()), "x.k7.gz", channel=channel)
@@ -91,7 +91,7 @@ def test_the_highest_k7_channel_is_read_by_default_with_a_note():
     assert proposed_scenario(file.topology).radio.kind == "measured"
 
 
-def test_a_missing_k7_row_means_ratio_0_only_if_others_heard_the_sender():
+def test_a_missing_k7_row_means_delivery_ratio_0_only_if_other_nodes_heard_the_sender():
     rows = [row(0, 0, 1, 26, 0.9), row(0, 0, 2, 26, 0.5), row(5, 1, 0, 26, 0.8), row(10, 0, 1, 26, 0.7)]
     file = read(HEADER + TITLES + "".join(rows))
     assert ratios_at(file, 0) == {("0", "1"): 0.9, ("0", "2"): 0.5, ("1", "0"): 0.8}
@@ -118,7 +118,9 @@ def test_k7_rows_without_a_channel_are_used_and_rows_without_nodes_are_ignored()
 
 @pytest.mark.parametrize("separator", [",", ";"])
 @pytest.mark.parametrize("filled_in", ["", 26])
-def test_k7_filler_rows_do_not_reset_the_other_links_of_their_sender(filled_in, separator):
+def test_k7_padding_rows_with_delivery_ratio_0_do_not_reset_the_other_links_of_their_sender(
+    filled_in, separator
+):
     """They are stamped with the time of the round on channel 11, long before the bursts on channel 26."""
     rows, line = [], [(0, 1), (1, 0), (1, 2), (2, 1)]
     for k, ratio in enumerate((0.9, 0.8, 0.7)):
@@ -227,7 +229,7 @@ def assert_has_contacts(file, contacts):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
-def test_the_one_simulator_events_link_hosts_between_up_and_down(seed):
+def test_a_trace_from_the_one_simulator_links_two_hosts_from_their_up_to_their_down_event(seed):
     contacts = random_contacts(seed)
     lines = ["# contacts", "15 C M1 p1 p2 100"]
     for interface, (start, end, a, b) in enumerate(contacts):
@@ -237,7 +239,7 @@ def test_the_one_simulator_events_link_hosts_between_up_and_down(seed):
     assert_has_contacts(file, contacts)
 
 
-def test_the_one_simulator_reader_ignores_a_repeated_up_and_an_unmatched_down():
+def test_repeated_up_and_unmatched_down_events_in_a_trace_from_the_one_simulator_are_ignored():
     file = read("0 CONN 1 3 down\n1 CONN 1 2 up\n2 CONN 2 1 up\n3 CONN 1 2 down\n4 CONN 2 3 up\n")
     assert [pairs_at(file, t) for t in (0, 1, 2, 3, 4, 1e6)] == [set(), {"12"}, {"12"}, set(), {"23"}, {"23"}]
 
@@ -245,7 +247,7 @@ def test_the_one_simulator_reader_ignores_a_repeated_up_and_an_unmatched_down():
 @pytest.mark.parametrize(
     "line", ["5 CONN 1 2 sideways", "5 CONN 1 2", "-5 CONN 1 2 up", "1e999 CONN 1 2 up", "5 X 1 2 up"]
 )
-def test_a_broken_event_of_the_one_simulator_is_refused_with_its_line(line):
+def test_an_invalid_event_in_a_trace_from_the_one_simulator_is_refused_with_its_line_number(line):
     with pytest.raises(ScenarioError, match="x, line 2"):
         read(f"0 CONN 1 2 up\n{line}\n")
 
@@ -326,7 +328,7 @@ def test_delivery_ratios_of_several_channels_are_not_mixed():
         read(measured_testbed(1)[0].removeprefix(HEADER).replace(",", ";"))
 
 
-def test_dates_count_from_the_earliest_and_a_contact_without_a_length_lasts_a_second():
+def test_contact_times_start_at_the_earliest_date_and_a_zero_length_contact_lasts_one_second():
     file = read(
         "from,to,start,end\n"
         "a,b,2024-03-01 00:00:30,2024-03-01 00:00:30\n"
@@ -335,7 +337,7 @@ def test_dates_count_from_the_earliest_and_a_contact_without_a_length_lasts_a_se
     assert [pairs_at(file, t) for t in (0, 59, 60, 90, 91)] == [{"bc"}, {"bc"}, set(), {"ab"}, set()]
 
 
-def test_timed_delivery_ratios_apply_per_direction_and_0_switches_it_off():
+def test_timed_delivery_ratios_apply_per_link_direction_and_a_ratio_of_0_disables_that_direction():
     file = read("time,src,dst,pdr\n0,a,b,0.9\n0,b,a,0.5\n0,b,c,0.7\n0,a,c,0\n60,b,a,0\n")
     assert len(file.topology.links) == 2
     assert ratios_at(file, 59) == {("a", "b"): 0.9, ("b", "a"): 0.5, ("b", "c"): 0.7, ("c", "b"): 0.7}
@@ -351,7 +353,7 @@ def test_timed_delivery_ratios_apply_per_direction_and_0_switches_it_off():
         ("time,source,target,pdr\n5,a,b,1\n9,b,c,80\n", "not a delivery ratio"),
     ],
 )
-def test_a_broken_contact_is_refused_with_its_line(text, problem):
+def test_an_invalid_row_of_a_contact_log_is_refused_with_its_line_number(text, problem):
     with pytest.raises(ScenarioError, match=f"x, line 3.*{problem}"):
         read(text)
 
@@ -373,7 +375,7 @@ def test_intervals_in_times_of_day_may_fill_a_day_but_not_cross_midnight():
         read(text + "a,b,23:59:00,00:01:00\n")
 
 
-def test_the_start_and_the_end_of_intervals_need_the_same_unit():
+def test_a_contact_table_is_refused_if_its_start_and_end_columns_have_different_units():
     assert pairs_at(read("source,target,start (min),end (minutes)\na,b,1,2\n"), 119) == {"ab"}
     with pytest.raises(ScenarioError, match="different units"):
         read("source,target,start (s),end (min)\na,b,1,2\n")
@@ -392,7 +394,7 @@ def test_overlapping_contact_intervals_give_each_direction_the_highest_delivery_
         assert ratios_at(file, t) == {(a, b): ratio for ratio, a, b in now}
 
 
-def test_the_one_simulator_reader_drops_leading_zeros_and_refuses_long_ids():
+def test_host_ids_in_a_trace_from_the_one_simulator_lose_leading_zeros_and_are_refused_if_too_long():
     assert pairs_at(read("1 CONN p007 00 up\n"), 1) == {"07"}
     with pytest.raises(ScenarioError, match="id too long"):
         read(f"1 CONN {'0' * 1_000_000}x 2 up\n")  # a pattern that backtracks would need hours
@@ -442,7 +444,7 @@ def test_a_row_from_a_node_to_itself_does_not_shift_the_ratios_of_the_links(more
 @pytest.mark.parametrize(
     ("header", "line"), [("time,source,target,state\n", "{},1,2,{}\n"), ("", "{} CONN 1 2 {}\n")]
 )
-def test_a_log_of_link_outages_gets_a_note_whose_advice_gives_the_intended_links(header, line):
+def test_a_link_log_that_starts_with_a_down_event_gets_a_note_and_an_initial_up_event_fixes_it(header, line):
     outage = line.format(10, "down") + line.format(20, "up")
     assert "switches them off: 1, such as 1 – 2" in read(header + outage).notes[0]
     file = read(header + line.format(0, "up") + outage)
@@ -451,7 +453,7 @@ def test_a_log_of_link_outages_gets_a_note_whose_advice_gives_the_intended_links
 
 
 @pytest.mark.parametrize("header", [HEADER, "\n" + HEADER, ""])
-def test_a_k7_file_that_lists_only_changes_gets_a_note_whose_advice_gives_the_right_links(header):
+def test_a_k7_file_that_lists_only_changes_gets_a_note_and_is_read_correctly_as_a_contact_log(header):
     text = header + TITLES + row(0, 0, 1, 26, 0.9) + row(0, 0, 2, 26, 0.8) + row(600, 0, 1, 26, 0.3)
     assert "other nodes heard the sender: 1;" in read(text).notes[0]
     file = read(text, "x.k7", format="contacts", columns=("time", "source", "target", "-", "-", "pdr"))

@@ -146,7 +146,7 @@ def test_merged_cells_count_towards_the_size_limit():
         links(workbook([ENDS, ["a" * 5_000, "b"], *[[None, "c"]] * 9], "A2:A1048576"), max_size=20_000)
 
 
-def test_a_hidden_sheet_is_left_out_and_named():
+def test_a_hidden_sheet_is_skipped_and_named_in_a_note():
     data = workbook([ENDS, ["a", "b"]], hidden=[ENDS, ["old", "older"]])
     assert links(data) == ["a~b"]
     assert "sheets left out: old (hidden)" in open_file(data).network.notes[0]

@@ -50,7 +50,7 @@ def assert_as_openpyxl(data):
 
 @pytest.mark.parametrize("iso", [False, True])
 @pytest.mark.parametrize("epoch", [WINDOWS_EPOCH, MAC_EPOCH])
-def test_every_kind_of_value_is_read_as_by_openpyxl(epoch, iso):
+def test_the_workbook_reader_gives_the_same_values_as_openpyxl_for_every_cell_type(epoch, iso):
     book, out = openpyxl.Workbook(iso_dates=iso), io.BytesIO()
     book.epoch, sheet = epoch, book.active
     moment = datetime.datetime.fromisoformat("2024-02-29 23:59:50")
@@ -73,7 +73,7 @@ def test_every_kind_of_value_is_read_as_by_openpyxl(epoch, iso):
         "><f>1+1</f><v>2</v></c><c><v>3E2</v>",
     ],
 )
-def test_cells_that_other_programs_write_are_read_as_by_openpyxl(cell):
+def test_the_workbook_reader_agrees_with_openpyxl_on_inline_strings_and_formula_results(cell):
     assert_as_openpyxl(changed(PLAIN, "</sheetData>", CELL.format(cell)))
 
 

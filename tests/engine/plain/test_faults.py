@@ -81,7 +81,9 @@ def test_the_neighbourhood_layer_and_messages_can_be_corrupted_without_a_corrupt
 
 
 @pytest.mark.parametrize(("source", "reason"), [(WITHOUT, NO_METHOD), (WITH, "no judge tells")], ids=range(2))
-def test_the_worst_initial_state_search_can_corrupt_only_the_neighbourhood_of_a_class(source, reason):
+def test_the_worst_start_search_refuses_a_protocol_class_unless_limited_to_its_neighbourhood_layer(
+    source, reason
+):
     with pytest.raises(ScenarioError, match=reason):
         worst(document(source), tries=1)
     assert worst(document(source), tries=1, layer="neighbourhood").tries == 1

@@ -31,7 +31,7 @@ def test_the_second_protocol_of_the_guide_prints_the_documented_output(tmp_path,
 
 
 @pytest.mark.slow
-def test_the_guides_repairing_protocol_delivers_everything_in_the_guides_fault_scenario(tmp_path):
+def test_the_self_repairing_protocol_of_the_guide_delivers_everything_in_the_guides_fault_scenario(tmp_path):
     _, with_faults = re.findall(r"```py\n(.*?)```", GUIDE, re.DOTALL)
     program = SECOND + with_faults.replace("ringcast.run", "run = ringcast.run")
     (tmp_path / "repairing.py").write_text(program, "utf-8")

@@ -114,7 +114,7 @@ def test_timers_can_be_cancelled_and_repeat_with_their_exact_period():
     assert len({node.log[0] for node in found}) == 3
 
 
-def test_neighbour_up_and_down_are_called_when_a_neighbour_appears_and_fails():
+def test_the_neighbour_up_and_neighbour_down_hooks_run_when_a_neighbour_appears_or_fails():
     class Watching(Logging):
         def neighbour_up(self, node):
             self.note("up", node, node in self.neighbours)
@@ -342,7 +342,7 @@ def test_a_run_continues_from_a_snapshot_as_if_it_had_not_stopped(pause_s):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hash_seed", ["1", "2"])
-def test_the_digest_does_not_depend_on_the_hash_seed(hash_seed):
+def test_the_digest_does_not_depend_on_pythons_hash_seed(hash_seed):
     code = "from tests.engine.plain.test_interface import digest_of_unordered as digest; print(digest())"
     environment = {**os.environ, "PYTHONHASHSEED": hash_seed}
     printed = subprocess.check_output([sys.executable, "-c", code], env=environment, text=True)

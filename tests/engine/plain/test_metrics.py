@@ -57,7 +57,7 @@ def test_reports_and_comparisons_list_counters_only_for_protocols_that_have_them
 
 
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "unit-disk"}], ids=str)
-def test_a_message_with_several_publications_is_one_frame_but_counts_each_payload_and_hop(radio):
+def test_a_message_with_several_publications_counts_as_one_frame_but_as_one_hop_per_publication(radio):
     row = row_of(Batcher, radio=radio)
     assert (row["messages"], row["count.batches"], row["transmissions"]) == (3, 3, 9)
     assert (row["delivered"], row["hops"], row["most_hops"]) == (3, 6, 2)
@@ -104,7 +104,7 @@ def test_the_memory_metric_is_the_number_of_values_in_the_attributes_of_nodes():
     assert row_of(Batcher, {"wait_s": 10})["memory.subscriptions"] == (3 + 9) / 3
 
 
-def test_count_values_descends_into_dataclasses_and_handles_cycles():
+def test_counting_the_values_in_memory_includes_dataclass_fields_and_handles_cycles():
     @dataclass(slots=True)
     class Entry:
         cost: float

@@ -237,7 +237,7 @@ def test_the_delivery_explanation_shows_the_route_of_each_publication_in_a_share
     assert (row["kind"], row["text"]) == ("lost", "A sent it to B. The link had failed.")
 
 
-def test_the_origin_of_an_attribute_is_traced_to_the_time_when_neighbour_down_set_it():
+def test_the_origin_of_a_node_attribute_is_traced_to_the_node_itself_if_a_hook_set_it():
     hooks = "    def neighbour_down(self, node):\n        self.gone = node\n        self.count('gone')\n"
     spec = loaded(BATCHER + hooks)
     run = played(LINE | {"events": [{"t": 10, "do": "fail-node", "node": "a"}]}, 0)
@@ -289,7 +289,7 @@ class Broken:
     ],
     ids=["record", "dictionary", "numbers", "empty deque", "long"],
 )
-def test_values_are_formatted_as_short_text_and_as_json(value, text, plain):
+def test_the_debugger_formats_python_values_as_short_text_and_as_json(value, text, plain):
     assert (text_of(value), json_of(value)) == (text, plain)
 
 

@@ -164,7 +164,7 @@ def test_a_message_argument_of_combined_enum_flags_arrives_unchanged():
     assert nodes(simulate(Flags, [publish("0", 1)]))[1].log == [(1.01, Option(3), Option(0))]
 
 
-def test_a_dict_key_in_self_count_is_no_metric_name_and_own_parameters_are_listed_first():
+def test_metric_names_exclude_dict_keys_in_count_calls_and_custom_parameters_are_listed_first():
     class Counting(Logging):
         limit: int = 3
 
@@ -176,7 +176,7 @@ def test_a_dict_key_in_self_count_is_no_metric_name_and_own_parameters_are_liste
 
 
 @pytest.mark.slow
-def test_the_buffer_of_unhashed_digest_data_stays_bounded_if_only_class_timers_fire():
+def test_the_digest_buffer_stays_bounded_when_only_the_timers_of_a_protocol_class_fire():
     class Chatty(Logging):
         def start(self):
             self.every(0.01, self.all.text, "x" * (CHUNK // 2))

@@ -19,7 +19,7 @@ def folder(tmp_path):
     return tmp_path
 
 
-def test_ringcast_new_with_plain_writes_a_protocol_class(folder):
+def test_the_new_command_with_the_plain_option_writes_a_protocol_class(folder):
     assert ringcast(folder, "new", "--plain", "my-gossip").returncode == 0
     assert "class MyGossip(Protocol):" in (folder / "my-gossip.py").read_text()
 
@@ -70,7 +70,7 @@ def test_an_error_in_a_plug_in_prints_one_line_and_exits_with_status_2(folder):
     assert (done.returncode, done.stderr) == (2, f"ringcast: {expected}\n")
 
 
-def test_ringcast_check_tests_a_self_stabilising_2_0_1_plug_in_under_memory_corruption(folder):
+def test_the_check_command_tests_a_plug_in_written_for_release_2_0_1_under_memory_corruption(folder):
     source = (Path(__file__).parents[2] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
     (folder / "mine.py").write_text(source.replace('"token-ring"', '"my-token"'), "utf-8")
     done = ringcast(folder, "check", "my-token", "--plugin", "mine.py", "--cases", 10)

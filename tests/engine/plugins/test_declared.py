@@ -55,7 +55,9 @@ PAIR = {
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.long)])
-def test_a_higher_layer_receives_subscribe_requests_also_after_a_restart(tmp_path, engine):
+def test_an_upper_layer_of_a_plug_in_receives_subscribe_requests_again_after_a_node_restarts(
+    tmp_path, engine
+):
     (tmp_path / "members.py").write_text(MEMBERS)
     (spec,) = register(tmp_path / "members.py")
     run, joins = Run(load_scenario(PAIR), engine=engine), []

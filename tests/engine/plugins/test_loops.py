@@ -56,7 +56,7 @@ def test_an_endless_loop_that_calls_a_copied_built_in_function_is_reported_at_it
         )
 
 
-def test_the_loop_iteration_limit_of_a_state_checking_judge_grows_with_the_network_size():
+def test_the_loop_iteration_limit_of_a_state_check_grows_with_the_network_size():
     judge = "from ringcast.declare import Judge\ndef judge(st, truth, wrong):\n    for _ in range(2_100_000): pass\n"
     text = SOURCE.replace("FLOOD = ", f"{judge}FLOOD = ").replace(
         "state=", "judge=Judge(everywhere=judge), state="

@@ -87,7 +87,7 @@ def failure(file, engine="interpreted"):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("right", "wrong", "line", "words"), MISTAKES, ids=[m[1] or m[0] for m in MISTAKES])
-def test_an_error_in_a_declared_plug_in_names_the_file_the_line_and_a_remedy(
+def test_an_error_in_a_plug_in_with_declared_layers_names_the_file_the_line_and_a_remedy(
     tmp_path, right, wrong, line, words
 ):
     file = written(tmp_path, right, wrong)

@@ -49,7 +49,7 @@ def test_the_plug_in_template_runs_identically_in_both_engines_after_its_file_is
 
 
 @pytest.mark.slow
-def test_the_plug_in_template_passes_the_fault_checks_that_stabilises_true_enables(tmp_path):
+def test_the_plug_in_template_is_checked_under_faults_only_if_it_declares_self_stabilisation(tmp_path):
     register(written(tmp_path))
     checker = Checker("my-flood")
     assert checker.search(range(30)) is None

@@ -47,7 +47,9 @@ def test_a_plug_in_cannot_take_the_name_of_a_built_in_protocol_other_than_mpl():
 
 
 @pytest.mark.parametrize("source", ["installed", "inherited"])
-def test_an_installed_or_inherited_plug_in_named_mpl_replaces_the_built_in_protocol(source, monkeypatch):
+def test_a_plug_in_named_mpl_from_a_package_or_a_parent_process_replaces_the_built_in_protocol(
+    source, monkeypatch
+):
     (spec,) = loaded()
     monkeypatch.setattr(found, source, lambda built_in: [spec])
     registry._find_plugins.cache_clear()

@@ -27,7 +27,7 @@ def test_with_advertisements_subscriptions_are_stored_only_on_the_route_to_the_p
         assert legitimate(run)
 
 
-def test_a_publisher_floods_events_only_just_after_it_first_advertises_their_channel():
+def test_a_publisher_floods_the_first_event_on_a_channel_and_routes_later_events():
     run = on_a_line([publish("1", 32), publish("1", 32, "other"), publish("1", 44, "other")], 45)
     assert [(p.messages, list(p.delivered)) for p in run.publications] == [
         (6, [4]),

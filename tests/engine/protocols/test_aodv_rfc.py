@@ -155,7 +155,7 @@ def test_routes_avoid_a_one_way_link(link, t):
     assert deliveries(played("ab bc ad de ec", events)) == 20 * [1]
 
 
-def test_requests_from_a_blacklisted_neighbour_are_ignored_until_an_echo_returns(st):
+def test_route_requests_from_a_blacklisted_neighbour_are_ignored_until_it_answers_an_echo(st):
     AODV_LAYER.back[Rrep](st, FakeNet(10), 0, 0, reply(7))
     assert handle(st, 11, 0, request(1)) == [Echo(0)]
     assert [type(m) for m in handle(st, 11, 1, request(1))] == [Rreq]

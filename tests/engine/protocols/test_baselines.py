@@ -58,7 +58,7 @@ def test_flooding_delivers_duplicates_if_its_duplicate_cache_is_too_small() -> N
         assert run.publications[0].last < 30.0, "copies die out, at the latest after n hops"
 
 
-def test_one_shared_tree_detours_through_the_root_where_per_source_trees_take_one_hop() -> None:
+def test_a_shared_tree_takes_eight_hops_on_a_ring_where_per_source_trees_take_one() -> None:
     events = [subscribe("5"), publish("4", 40.0)]
     for spec, hops in ((SINGLE_TREE, 8), (SOURCE_TREES, 1)):
         params = {"root": "0"} if spec is SINGLE_TREE else {}

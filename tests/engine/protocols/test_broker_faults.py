@@ -124,7 +124,7 @@ def test_a_chain_of_newly_added_brokers_learns_the_existing_subscriptions(protoc
 @pytest.mark.parametrize("protocol", ALL)
 @pytest.mark.parametrize("brokers", [["a"], ["a", "c"]])
 @pytest.mark.parametrize(("subscriber", "publisher"), ["ac", "ca"])
-def test_a_client_does_not_relay_between_brokers_and_the_state_counts_as_incorrect(
+def test_nothing_is_delivered_and_the_state_is_incorrect_if_the_only_path_crosses_a_client(
     protocol, brokers, subscriber, publisher
 ):
     run = play(
@@ -148,7 +148,7 @@ def test_a_client_does_not_relay_between_brokers_and_the_state_counts_as_incorre
         ({"share": 1}, "b c b2 x"),
     ],
 )
-def test_the_brokers_parameter_selects_among_routers_clients_and_joining_nodes(choice, brokers):
+def test_the_brokers_parameter_can_select_routers_or_clients_or_nodes_that_join_later(choice, brokers):
     document = scenario("mft", "bc", [join("b2", "b", 1), join("x", "b2", 3)], brokers=choice)
     run = Run.resume(play(document | {"clients": {"at": "*"}}, 2.0).snapshot())
     run.advance(4.0)

@@ -25,7 +25,7 @@ def begin(
 
 
 @by_name
-def test_more_subscriptions_than_the_records_parameter_allows_are_an_error(protocol: str) -> None:
+def test_a_run_fails_if_a_node_has_more_subscriptions_than_its_table_size_allows(protocol: str) -> None:
     events = [{"t": 5, "do": "subscribe", "node": "0", "channel": f"c{k}"} for k in range(3)]
     with pytest.raises(ScenarioError) as refused:
         begin(protocol, {"kind": "line", "n": 3}, events, records=2).advance(10)

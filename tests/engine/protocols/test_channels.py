@@ -7,7 +7,7 @@ from tests.engine.support import document_of, play, publish, reached, subscribe
 
 
 @pytest.mark.parametrize("name", [name for name, spec in BUILT_IN.items() if spec.services])
-def test_a_new_subscription_leaves_the_routes_of_another_channel_alone(name):
+def test_subscribing_to_one_channel_does_not_disturb_deliveries_on_another_channel(name):
     """The publications follow so closely that no periodic repair can hide a lost route."""
     t = BUILT_IN[name].promised.settle_s
     events = [subscribe("2", "old"), subscribe("1", "new", t)]

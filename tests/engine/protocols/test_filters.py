@@ -72,7 +72,9 @@ def test_a_publication_uses_only_the_subtree_that_spans_its_publisher_and_subscr
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_with_covering_a_filter_crosses_each_link_once_from_each_side_with_subscribers(seed: int) -> None:
+def test_with_filter_covering_a_subscription_crosses_a_link_once_per_side_that_has_subscribers(
+    seed: int,
+) -> None:
     r = Random(seed)
     subscribers = r.sample(range(20), 5)
     events = [subscribe(str(v), t=SETTLED + k / 10) for k, v in enumerate(subscribers)]
@@ -93,7 +95,9 @@ def test_with_covering_a_filter_crosses_each_link_once_from_each_side_with_subsc
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
-def test_a_filter_suppressed_by_a_wider_filter_is_sent_when_that_one_is_unsubscribed(seed: int) -> None:
+def test_filter_covering_saves_messages_and_loses_no_delivery_as_overlapping_filters_are_removed(
+    seed: int,
+) -> None:
     r = Random(seed)
     wanted = ["a/#", "a/+", "a/b", "a/+/#", "a/b/#"]
     asked = [(str(v), name) for v in r.sample(range(20), 5) for name in r.sample(wanted, 2)]
@@ -144,7 +148,9 @@ def test_sb_sends_an_event_once_over_each_link_of_the_paths_to_its_subscribers(s
 @pytest.mark.slow
 @pytest.mark.parametrize("covering", [0, 1])
 @pytest.mark.parametrize("topology", [{"kind": "line", "n": 3}, {"kind": "line", "n": 40}, GEOMETRIC])
-def test_early_subscriptions_are_held_until_the_spanning_tree_exists_and_then_sent_once(topology, covering):
+def test_a_subscription_made_before_the_spanning_tree_exists_is_sent_once_over_each_tree_link(
+    topology, covering
+):
     ended = [subscribe("1", t=0.5), {"t": 1, "do": "unsubscribe", "node": "1", "channel": "c"}]
     events = [subscribe("2"), *ended, publish("0", 30)]
     run = play(document("sf", topology, events, 36, params={"covering": covering}))
@@ -154,7 +160,7 @@ def test_early_subscriptions_are_held_until_the_spanning_tree_exists_and_then_se
 
 
 @pytest.mark.slow
-def test_subscriptions_while_the_tree_grows_replay_and_resume_alike_in_both_engines():
+def test_subscriptions_made_while_the_tree_forms_survive_snapshots_and_replay_in_both_engines():
     run = play(document("sf", GEOMETRIC, [publish("19", 20)]), 0)
     for v in range(16):
         run.command({"do": "subscribe", "node": str(v), "channel": "c"})
@@ -183,7 +189,7 @@ def test_a_spanning_tree_change_loses_a_subscription_unless_subscriptions_are_re
     assert legitimate(play(document("brokers", topology, events, params=LEASES | {"root": "0"})))
 
 
-def test_in_sb_an_unsubscription_and_a_new_subscription_each_flood_a_ring_once() -> None:
+def test_the_sb_protocol_floods_each_subscribe_and_unsubscribe_request_once_on_a_ring() -> None:
     events = [subscribe("0", t=10.0), {"t": 11, "do": "unsubscribe", "node": "0", "channel": "c"}]
     run = play(document("sb", {"kind": "ring", "n": 3}, [*events, subscribe("0", t=11.0)], 12.0))
     assert legitimate(run)

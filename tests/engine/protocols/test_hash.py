@@ -56,7 +56,9 @@ def played(events: list[dict[str, Any]], clients: int = 0, **params: Any) -> Run
 
 @pytest.mark.slow
 @pytest.mark.parametrize("copies", [0, 1])
-def test_a_subscription_costs_the_mean_hop_count_and_its_replicas_the_mean_node_degree(copies: int) -> None:
+def test_messages_per_subscription_equal_the_mean_hop_count_and_replicas_equal_the_mean_degree(
+    copies: int,
+) -> None:
     """Every router subscribes to a topic of every zone, so means are exact: D = 2(Z² - 1)/3Z, δ = 4 - 4/Z."""
     events = [{"t": 8, "do": "subscribe", "node": at(v), "channel": name} for v in ZONES for name in TOPICS]
     run = played(events, copies=copies)
@@ -65,7 +67,7 @@ def test_a_subscription_costs_the_mean_hop_count_and_its_replicas_the_mean_node_
     assert sum(run.samples[-1][1]) == 0
 
 
-def test_a_publication_costs_the_mean_hop_count_in_messages_for_each_of_its_attributes() -> None:
+def test_messages_per_publication_equal_the_mean_hop_count_times_the_number_of_its_topics() -> None:
     events = [
         {"t": 8, "do": "publish", "node": at(v), "content": {"channel": [TOPICS[zone], TOPICS[-1 - zone]]}}
         for v in ZONES
@@ -87,7 +89,7 @@ def test_a_broker_sends_an_event_once_over_each_link_of_the_routes_to_its_subscr
     assert set(run.publications[0].delivered) == set(subscribers) - {publisher}
 
 
-def test_messages_of_clients_take_one_access_hop_plus_the_route_between_routers() -> None:
+def test_a_clients_message_takes_one_hop_to_its_router_plus_the_route_between_routers() -> None:
     events = [{"t": 8, "do": "subscribe", "node": "c0", "channel": TOPICS[0]}]
     events.append({"t": 15, "do": "publish", "node": "c1", "channel": TOPICS[0]})
     run = played(events, clients=2)

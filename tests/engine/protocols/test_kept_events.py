@@ -48,7 +48,7 @@ def test_an_event_is_stored_and_delivered_later_despite_a_routing_loop_between_b
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", [long_unless(shape == "line of 3", shape) for shape in SHAPES])
-def test_events_arrive_exactly_once_whichever_link_fails_and_whoever_publishes(shape):
+def test_events_arrive_exactly_once_despite_a_temporary_failure_of_any_one_link(shape):
     """The order of the names decides which broker leads each partition, so every order is tried."""
     pairs = SHAPES[shape]
     names = "ABCD"[: len(pairs) + 1]
@@ -61,14 +61,14 @@ def test_events_arrive_exactly_once_whichever_link_fails_and_whoever_publishes(s
                 assert failures(run_of(links, events, 45), subscribers) == [], (links, cut, subscribers)
 
 
-def test_an_event_is_delivered_later_although_a_brokers_new_parent_lacks_the_subscriber():
+def test_an_event_reaches_a_disconnected_subscriber_later_even_if_a_broker_changed_its_parent():
     """C subscribes and is cut off before B meets A."""
     events = [*outage("AB", 1, 30), subscribe("C", t=10), *outage("BC", 20, 50), publish("B", 40)]
     assert failures(run_of(["AB", "BC"], events, 80), "C") == []
 
 
 @pytest.mark.parametrize("seed", [1, 2])
-def test_an_unacknowledged_event_is_kept_although_its_route_has_changed_meanwhile(seed):
+def test_an_unacknowledged_event_is_still_delivered_if_its_route_has_changed_meanwhile(seed):
     """On slow links, events still return from the failed link after C has migrated to B."""
     events = [*map(subscribe, "ABC"), *outage("AC", 10, 90)]
     events += [publish(v, 10 + k / 5) for k in range(30) for v in "AC"]
@@ -78,12 +78,12 @@ def test_an_unacknowledged_event_is_kept_although_its_route_has_changed_meanwhil
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_a_clients_events_arrive_although_its_broker_has_lost_the_leader(seed):
+def test_a_clients_events_arrive_even_if_its_broker_is_temporarily_cut_off_from_the_leader(seed):
     events = [subscribe("A"), *outage("AB", 10, 20), *(publish("c0", 10 + k / 10) for k in range(60))]
     assert failures(run_of(["AB"], events, 45, clients={"count": 1, "at": ["B"]}, seed=seed), "A") == []
 
 
-def test_an_event_is_not_stored_for_resending_if_its_subscriber_is_the_brokers_new_parent():
+def test_an_event_is_delivered_without_resending_if_its_subscriber_became_the_brokers_parent():
     """C was a child of E, and leads after A and B have failed. The route from E to C cannot lead back."""
     faults = [{"t": t, "do": "fail-node", "node": node} for t, node in ((25, "A"), (31, "B"))]
     events = [subscribe("C"), *faults, publish("E", 41)]

@@ -37,7 +37,7 @@ def fig_1a() -> Document:
 
 
 @pytest.mark.slow
-def test_a_broker_changing_its_parent_as_in_the_papers_fig_1a_costs_two_messages() -> None:
+def test_a_brokers_change_of_parent_costs_two_messages_as_in_figure_1a_of_the_paper() -> None:
     run = play(fig_1a(), 19.0)
     before = dict(run.counts)
     run.advance(50.0)
@@ -49,7 +49,7 @@ def test_a_broker_changing_its_parent_as_in_the_papers_fig_1a_costs_two_messages
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
-def test_a_brokers_own_migration_message_coming_back_keeps_the_route_to_its_client(mode: str) -> None:
+def test_a_broker_keeps_the_route_to_its_client_when_its_own_migration_message_returns(mode: str) -> None:
     run = play(fig_1a() | {"protocol": {"name": "mft", "params": {"brokers": "b*", "mode": mode}}}, 19.0)
     st, (b1, b3, s) = run.simulation.sim.st, map(run.network.index, ("b1", "b3", "s"))
     there = st.routes.next[b3][s]
@@ -71,7 +71,7 @@ def test_a_returning_subscriber_gets_stored_events_without_duplicates(until: flo
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("choice", "kept"), [("again", 1), ("once", 0)])
-def test_an_unacknowledged_resent_event_is_stored_again_unless_resending_is_set_to_once(
+def test_a_resent_event_that_is_not_acknowledged_is_stored_again_unless_replay_is_set_to_once(
     choice: str, kept: int
 ) -> None:
     run = play(
@@ -111,7 +111,7 @@ def test_the_per_node_view_data_shows_the_current_broker_of_each_client() -> Non
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_results_count_reachable_subscribers_all_subscribers_and_those_known_to_brokers(engine: str) -> None:
+def test_results_count_reachable_subscribers_and_subscribers_known_to_brokers_separately(engine: str) -> None:
     """A known (`routed`) subscriber is a subscriber that some broker on the event's route had a record of."""
     places = {"b1": [0.0, 0.0], "b2": [50.0, 0.0], "s": [5.0, 0.0], "p": [50.0, 5.0]}
     path: Path = [[20, 50, 0], [21, 10, 0], [30, 10, 0], [31, 50, 0], [70, 50, 0], [71, 10, 0]]

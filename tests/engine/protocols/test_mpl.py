@@ -103,12 +103,12 @@ def test_trickle_transmits_in_the_second_half_of_an_interval(chance, t):
 
 
 @pytest.mark.parametrize(("k", "copies", "sends"), [(1, 1, False), (2, 1, True), (2, 2, False), (0, 9, True)])
-def test_hearing_k_copies_suppresses_a_message_for_one_trickle_interval_rfc_9_2(k, copies, sends):
+def test_hearing_k_copies_suppresses_sending_for_one_trickle_interval_per_rfc_section_9_2(k, copies, sends):
     node = Node(data_k=k).hears(0, data(0)).hears(0.5, *[data(0)] * copies)
     assert (node.times(Data), node.delivered) == ([0.75] * sends + [1.75, 2.75], [100])
 
 
-def test_a_new_message_resets_the_control_timer_unless_it_is_at_imin_rfc_10_2():
+def test_a_new_message_resets_the_control_timer_unless_it_is_at_its_minimum_per_rfc_section_10_2():
     assert Node(control_expirations=2).hears(0, data(0)).hears(0.5, data(1)).times(Control) == [0.75, 2.5]
     assert Node(control_expirations=2).hears(0, data(0)).hears(2, data(1)).times(Control) == [0.75, 2.75, 4.5]
 
@@ -118,7 +118,7 @@ def test_proactive_and_reactive_forwarding_can_each_be_turned_off():
     assert Node(proactive=0).hears(0, data(0)).hears(5, control()).times(Data) == [5.75, 6.75, 7.75]
 
 
-def test_a_buffer_summary_has_the_lowest_sequence_and_a_bitmap_per_publisher_rfc_6_3():
+def test_a_buffer_summary_has_a_lowest_sequence_and_bitmap_for_each_publisher_per_rfc_section_6_3():
     node = Node().hears(0, data(0), data(2), data(40), data(41), data(1, seed=2))
     assert node.summary() == [1, 0, 0b101, 1, 40, 0b11, 2, 0, 0b10]
 
@@ -137,7 +137,7 @@ def test_a_buffer_summary_has_the_lowest_sequence_and_a_bitmap_per_publisher_rfc
         ((), False, [2, 3]),
     ],
 )
-def test_a_differing_buffer_summary_resets_the_timer_and_resends_what_is_missing_rfc_10_3(
+def test_an_inconsistent_summary_resets_the_timer_and_resends_missing_data_per_rfc_section_10_3(
     summary, is_consistent, sent_again
 ):
     node = Node(buffer=2, proactive=0, data_expirations=1).hears(0, data(0), data(2), data(3))
@@ -147,23 +147,23 @@ def test_a_differing_buffer_summary_resets_the_timer_and_resends_what_is_missing
     assert sorted(m.sequence for _, m in node.sent if isinstance(m, Data)) == sent_again
 
 
-def test_a_message_that_a_neighbour_lacks_is_sent_for_three_more_intervals_rfc_10_3():
+def test_a_message_that_a_neighbour_lacks_is_sent_for_three_more_intervals_per_rfc_section_10_3():
     assert Node().hears(0, data(0)).hears(2.5, control()).times(Data) == [0.75, 1.75, 2.75, 3.75, 4.75]
 
 
-def test_a_message_evicted_from_the_buffer_is_never_accepted_again_rfc_9_3():
+def test_a_message_evicted_from_the_buffer_is_never_accepted_again_per_rfc_section_9_3():
     node = Node(buffer=2).hears(0, data(5), data(3), data(6), data(3), data(2), data(4))
     assert (node.delivered, node.summary()) == ([105, 103, 106, 104], [1, 6, 0b1])
     assert node.st.mpl.buffer_overflows[0] == 2
     assert {m.sequence for _, m in node.until(9).sent if isinstance(m, Data)} == {6}
 
 
-def test_deleting_expired_messages_does_not_count_as_a_buffer_overflow_rfc_9_2():
+def test_deleting_expired_messages_does_not_count_as_a_buffer_overflow_per_rfc_section_9_2():
     node = Node(keep_s=10).hears(0, data(0)).hears(5, data(1)).hears(11, data(2))
     assert (node.summary(), node.st.mpl.buffer_overflows[0]) == ([1, 1, 0b11], 0)
 
 
-def test_a_publishers_sequence_numbers_are_forgotten_only_after_the_seed_lifetime_rfc_7_3():
+def test_sequence_numbers_are_forgotten_only_after_the_seed_lifetime_per_rfc_section_7_3():
     node = Node(seed_lifetime_s=50).hears(0, data(0)).hears(30, data(1)).hears(79, data(0))
     assert node.delivered == [100, 101]
     assert node.until(81).summary() == []
@@ -171,7 +171,9 @@ def test_a_publishers_sequence_numbers_are_forgotten_only_after_the_seed_lifetim
 
 
 @pytest.mark.parametrize(("heard", "first"), [((), 0), ((data(6, seed=0),), 7), ((control(0, 9, 0),), 9)])
-def test_a_publisher_resumes_after_its_last_sequence_number_known_to_neighbours_rfc_8(heard, first):
+def test_a_publisher_continues_the_sequence_numbers_that_its_neighbours_report_per_rfc_section_8(
+    heard, first
+):
     node = Node().hears(0, *heard, Publish(0, 1), Publish(0, 2)).until(1)
     own = [m.sequence for _, m in node.sent if isinstance(m, Data) and m.publication in (1, 2)]
     assert (own, node.delivered) == ([first, first + 1], [])
@@ -195,7 +197,7 @@ def test_a_restarted_publishers_message_is_delivered_and_all_traffic_later_stops
     assert run.events == events
 
 
-def test_trickle_suppression_can_starve_a_node_so_mpls_defaults_guarantee_no_delivery():
+def test_mpl_guarantees_no_delivery_by_default_because_trickle_suppression_can_starve_a_node():
     fan = tuple(f"n{k}" for k in range(21))
     links = (*((end, v) for end in "pm" for v in fan), ("m", "s"))
     events = ({"t": 0, "do": "subscribe", "node": "s", "channel": "x"},)
@@ -238,12 +240,12 @@ def test_a_lost_publication_is_reported_as_stored_only_if_control_messages_are_e
         ({"keep_s": 0}, "keep_s = 0 s is shorter than control_imin_s = 0.1 s"),
     ],
 )
-def test_parameters_that_do_not_work_together_bring_a_warning(params, words):
+def test_conflicting_mpl_parameters_cause_a_warning(params, words):
     (warning,) = play(document_of("mpl", LINE, [], 1, params=params)).warnings()
     assert words in warning
 
 
-def test_the_default_of_keep_s_follows_a_slow_control_timer_without_a_warning():
+def test_a_slow_control_timer_causes_no_warning_if_the_buffer_lifetime_keeps_its_default():
     assert play(document_of("mpl", LINE, [], 1, params={"control_imin_s": 30})).warnings() == []
 
 

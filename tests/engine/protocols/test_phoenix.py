@@ -22,7 +22,7 @@ def test_a_returning_subscriber_gets_every_event_exactly_once(until: float) -> N
     assert legitimate(run)
 
 
-def test_only_the_broker_that_a_subscriber_has_left_keeps_its_events() -> None:
+def test_events_for_an_absent_subscriber_are_stored_only_at_its_last_broker() -> None:
     run = play(subscriber_away(50.0, "phoenix"), 20.0)
     run.advance(30.5)
     assert views.node_columns(run.simulation)["kept"] == [10, 0, 0, 0, 0]

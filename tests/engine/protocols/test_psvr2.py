@@ -107,7 +107,7 @@ def test_subscriber_distances_are_resent_only_if_unacknowledged_or_due_for_a_ref
 
 
 @pytest.mark.slow
-def test_a_stable_network_sends_only_broadcasts_which_suffice_to_repair_faults() -> None:
+def test_a_stable_network_sends_only_periodic_broadcasts_and_these_repair_corrupted_state() -> None:
     events = [subscribe(str(c % 9), f"c{c}") for c in range(32)]
     run = play(scenario(GRID, events, params={"channels": 32}))
     before, st = dict(run.counts), run.simulation.sim.st
@@ -147,7 +147,7 @@ def test_a_node_floods_only_as_many_publications_as_its_duplicate_cache_holds(ne
     assert [m.publication for _, m in net.sent] == [*range(st.par.memory)]
 
 
-def test_is_restless_is_true_only_while_a_nodes_links_change_frequently() -> None:
+def test_a_node_counts_as_restless_only_while_its_links_change_frequently() -> None:
     commands = ["fail-node", "restore-node"] * 2
     events = [{"t": 40 + 6 * k, "do": do, "node": "0"} for k, do in enumerate(commands)]
     run = play(scenario({"kind": "line", "n": 3}, events))

@@ -60,7 +60,7 @@ def hops_from(run: Run, start: int) -> int:
 
 
 @pytest.mark.parametrize("shortcuts", ["all-links", "non-tree"])
-def test_a_publication_in_fig_5_visits_the_positions_given_in_the_paper(shortcuts: str) -> None:
+def test_a_publication_visits_the_ring_positions_given_for_figure_5_of_the_psvr_paper(shortcuts: str) -> None:
     run = fig_5(shortcuts=shortcuts)
     assert positions(run) == [6, 7, 8, 2, 3, 4]
     report = run_report(run)["publications"][0]
@@ -70,7 +70,7 @@ def test_a_publication_in_fig_5_visits_the_positions_given_in_the_paper(shortcut
 
 
 @pytest.mark.slow
-def test_the_papers_figure_4_costs_12_messages_except_from_the_publishers_first_position() -> None:
+def test_the_hop_count_for_figure_4_of_the_paper_depends_on_the_start_position_and_the_shortcuts() -> None:
     """PSVR counts twelve. With its non-tree shortcuts that is so from positions 3 and 7 of the publisher, 1, 3, 7; from the
     first of them, where publications begin, the walk has 13 hops, and 10 when links of the tree are shortcuts too.
     """
@@ -112,7 +112,7 @@ def test_a_subscriber_sends_one_renewal_per_channel_from_its_first_ring_position
     assert net.sent == [(0, 0, Sub(0, 1, 1, c, 2, [0, 2])) for c in (0, 1)]
 
 
-def test_a_subscription_updates_the_routes_of_all_a_nodes_ring_positions_and_circles_once(
+def test_a_subscription_updates_the_routes_of_all_ring_positions_of_a_node_and_stops_after_one_lap(
     net: FakeNet,
 ) -> None:
     st = stack()

@@ -91,7 +91,7 @@ def stack() -> Any:
     return sim.st
 
 
-def test_a_subscription_is_stored_and_floods_the_tree(net: FakeNet) -> None:
+def test_a_subscription_is_stored_at_each_node_and_forwarded_along_the_tree(net: FakeNet) -> None:
     st = stack()
     on_subscribe(st, net, 2, NONE, Subscribe(3))
     assert (st.pubsub.wants[2], st.pubsub.own[2]) == (8, 8)
@@ -113,7 +113,7 @@ def test_a_routing_table_message_lists_the_channels_subscribed_on_each_side_of_i
     assert net.sent == [(1, 0, Tables(mine=1 | 6, yours=3)), (1, 1, Tables(mine=1 | 3, yours=6))]
 
 
-def test_a_node_restores_its_lost_subscription_entry_from_a_neighbour_only_if_subscribed(
+def test_a_node_restores_its_own_lost_subscription_from_a_neighbour_only_if_it_still_subscribes(
     net: FakeNet,
 ) -> None:
     st = stack()
@@ -130,7 +130,7 @@ def test_a_node_restores_its_lost_subscription_entry_from_a_neighbour_only_if_su
     assert st.pubsub.own[2] == 0, "who does not subscribe is not to be talked into it"
 
 
-def test_a_nodes_entry_for_itself_drops_stale_channels_but_regains_lost_ones_only_at_boot(
+def test_a_nodes_own_table_entry_drops_stale_channels_but_regains_lost_channels_only_at_boot(
     net: FakeNet,
 ) -> None:
     st = stack()
@@ -305,7 +305,7 @@ def test_routing_tables_heal_after_failures_change_the_tree(
     publish_from(run, [node for v, node in enumerate(ids) if run.simulation.sim.alive[v]], ["c"])
 
 
-def test_a_node_that_is_switched_on_again_subscribes_anew() -> None:
+def test_a_restarted_node_restores_its_subscription() -> None:
     run = play(shen({"kind": "grid", "rows": 3, "cols": 3}, [subscribe("8")]), 15.0)
     run.command({"do": "fail-node", "node": "8"})
     run.advance(30.0)

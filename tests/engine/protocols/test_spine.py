@@ -149,7 +149,7 @@ def test_a_peer_listed_twice_in_a_corrupt_contact_table_gets_a_subscription_only
 
 
 @pytest.mark.slow
-def test_a_reverse_path_shared_by_subscribers_carries_an_event_once() -> None:
+def test_an_event_is_sent_only_once_over_a_path_that_several_subscribers_share() -> None:
     run = begin(
         LATTICE, [subscribe(node, t=10.0) for node in ("r0-2", "r1-2", "r2-2")], lease_s=100.0, forget_s=300.0
     )
@@ -169,7 +169,7 @@ def test_clients_that_share_a_router_and_thus_a_zone_receive_all_publications() 
 
 
 @pytest.mark.slow
-def test_with_zones_split_in_join_order_subscriptions_cost_as_many_messages_as_in_the_paper() -> None:
+def test_subscription_message_counts_match_the_paper_if_zones_are_split_in_join_order() -> None:
     """450 subscriptions of 45 peers on 64 routers take 3,322 messages (Fig. 10, by an independent model)."""
     found = []
     for seed in range(20):
@@ -184,7 +184,7 @@ def test_with_zones_split_in_join_order_subscriptions_cost_as_many_messages_as_i
 
 
 @pytest.mark.slow
-def test_zones_split_in_join_order_deliver_alike_in_both_engines_if_clients_share_routers() -> None:
+def test_both_engines_agree_if_clients_share_routers_and_zones_are_split_in_join_order() -> None:
     events = [subscribe(f"c{k}", "x", t=30.0) for k in (1, 3, 6)]
     runs = [
         begin({"kind": "zones", "Z": 3, "clients": 12}, events, engine=engine, zones="joined")
@@ -240,7 +240,7 @@ FAULTS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS)
-def test_zones_split_in_join_order_cover_the_area_again_after_a_fault_in_both_engines(fault):
+def test_both_engines_agree_and_zones_split_in_join_order_cover_the_area_again_after_a_fault(fault):
     events = [subscribe(v, "x") for v in ("c0", "c5", "c7")] + FAULTS[fault]
     clients, params = {"count": 13, "at": list("012345678")}, {"zones": "joined"}
     document = document_of("spine", {"kind": "grid", "n": 9}, events, 80, clients=clients, params=params)

@@ -98,7 +98,7 @@ TEE = {"big": (0, 50), "upper": (100, 0), "lower": (100, 80)}
 
 @pytest.mark.slow
 @pytest.mark.parametrize("event", ["leave", "fail-node"])
-def test_a_peer_keeps_an_inherited_zone_until_a_newcomer_takes_it_or_the_zones_merge(event):
+def test_a_peer_keeps_a_departed_peers_zone_until_a_joining_peer_takes_it_or_the_zones_merge(event):
     def after(*events):
         """`lower` joins last, so `big` holds the left half, and `upper` the upper 40 % of the right half."""
         late = [{"t": 0, "do": "fail-node", "node": "lower"}, {"t": 6, "do": "restore-node", "node": "lower"}]

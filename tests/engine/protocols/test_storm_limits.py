@@ -85,7 +85,7 @@ def agree_on_positions(st, n, same_length):
 @pytest.mark.slow
 @pytest.mark.parametrize("states", [150, pytest.param(3000, marks=pytest.mark.long)])
 @pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps"])
-def test_on_a_corrupt_ring_of_n_nodes_each_initial_copy_causes_at_most_2n_messages(name, states):
+def test_each_copy_of_a_publication_causes_at_most_2n_messages_on_a_corrupt_ring_of_n_nodes(name, states):
     spec, longest = protocol(name), 0
     (pub,) = (m.type for m in spec.messages if m.name == "PUB")
     for seed in range(states):
@@ -166,7 +166,7 @@ def test_publications_do_not_multiply_in_a_tree_full_of_cycles(name, fault, para
 
 
 @pytest.mark.parametrize("number", [1, 7, 8, 9, 16])
-def test_injected_messages_and_a_real_publication_do_not_reset_each_others_forward_limits(number):
+def test_alternating_injected_and_real_publications_are_each_forwarded_a_limited_number_of_times(number):
     handled = [NONE] * storm_limits.RECENT
     forwarded = Counter(x for x in [0, number] * 20 if not storm_limits.is_repeated(handled, x))
     assert forwarded == {0: 7, number: 1}
@@ -175,9 +175,7 @@ def test_injected_messages_and_a_real_publication_do_not_reset_each_others_forwa
 @pytest.mark.slow
 @pytest.mark.parametrize(("injected", "forwarded"), [(2, 2), (7, 7), (12, 7)])
 @pytest.mark.parametrize("name", ["shen", "single-tree", "sf", "brokers"])
-def test_injected_publications_are_forwarded_up_to_a_limit_not_dropped_as_duplicates(
-    name, injected, forwarded
-):
+def test_identical_injected_publications_are_forwarded_up_to_seven_times(name, injected, forwarded):
     inject = {"t": 30, "do": "inject", "from": "0", "to": "1", "message": "PUB"}
     events = [subscribe("3", t=15), publish("2", 25), *[inject] * injected]
     run = play(document_of(name, {"kind": "line", "n": 4}, events, 31))
@@ -232,13 +230,13 @@ def test_a_corrupted_unsubscription_does_not_block_a_later_subscription_in_sb():
     assert reached(play(document_of("sb", {"kind": "line", "n": 2}, events, 102))) == [["0"]]
 
 
-def test_a_corrupted_ring_causes_a_few_pubs_instead_of_a_message_storm():
+def test_a_publication_on_a_corrupted_ring_causes_a_few_messages_instead_of_a_storm():
     run = play(schedule("psvr-publication-storm"))
     assert 0 < run.counts["PUB"] <= 2 * 7
     assert list(run.overflows()) == ["free_copies"]
 
 
-def test_a_node_forwards_only_two_publications_per_period_beyond_their_ring_interval():
+def test_a_node_forwards_at_most_two_copies_per_period_that_lie_outside_their_ring_interval():
     st, net = stack([(0, 1)], 4), FakeNet()
     st.ring.length[0], st.ring.size[0], st.ring.pos[0][0] = 6, 1, 3
     st.ring.near_size[0][0], st.ring.near[0][0][0], st.pubsub.ns[0][0][0] = 1, 4, 4

@@ -122,7 +122,9 @@ def test_ring_position_0_increments_the_token_counter_and_other_positions_copy_i
     assert (st.token.value[node][0], st.token.fresh[node][0]) == (now, int(now != own))
 
 
-def test_a_changed_counter_is_sent_once_as_a_token_message_and_then_as_value_messages(net: FakeNet) -> None:
+def test_a_changed_counter_is_sent_as_a_token_message_first_and_as_a_value_message_afterwards(
+    net: FakeNet,
+) -> None:
     st = stack()
     st.token.value[1][0], st.token.fresh[1][0] = 9, 1
     tell(st, net, 1)

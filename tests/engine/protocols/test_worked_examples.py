@@ -54,18 +54,18 @@ def fig_4(shortcuts: str, publisher: str) -> Any:
     return run
 
 
-def test_the_papers_figure_4_costs_seven_messages_if_only_non_tree_links_are_shortcuts() -> None:
+def test_routing_in_figure_4_of_the_paper_takes_7_messages_if_only_non_tree_links_are_shortcuts() -> None:
     expected = [(1, 2, 3), (3, 4, 7), (4, 5, 6), (7, 13, 1), (13, 14, 1), (14, 15, 0), (15, 16, 19)]
     assert sends(fig_4("non-tree", "a")) == expected
 
 
-def test_the_papers_figure_4_costs_six_messages_if_tree_links_are_shortcuts_too() -> None:
+def test_routing_in_figure_4_of_the_paper_takes_6_messages_if_tree_links_are_shortcuts_too() -> None:
     run = fig_4("all-links", "a")
     assert run.publications[0].messages == 6
     assert (7, 14) in [(p, goal) for p, goal, _ in sends(run)]
 
 
-def test_fig_4_publisher_b_sends_the_first_two_pubs_given_in_the_paper() -> None:
+def test_publisher_b_sends_the_first_two_messages_given_for_figure_4_of_the_paper() -> None:
     first = [s for s in sends(fig_4("non-tree", "b")) if s[0] in (15, 19)]
     assert first == [(15, 16, 19), (19, 2, 15)]
 
@@ -82,7 +82,7 @@ def test_updating_the_next_subscriber_table_reproduces_the_papers_example_in_sec
     assert st.pubsub.ns[0][0] == [7, 14, 20]
 
 
-def test_fig_3_a_subscriber_does_not_forward_the_subscription_of_another() -> None:
+def test_a_subscriber_does_not_forward_another_nodes_subscription_as_in_figure_3_of_the_paper() -> None:
     # The line r – e – c – a – d – b – f; c has subscribed before, then a does, with positions 3 and 9.
     line = "recadbf"
     links = [[x, y] for x, y in pairwise(line)]

@@ -32,7 +32,7 @@ def losses(run: Run) -> dict[str, float]:
     }
 
 
-def test_each_link_direction_has_its_measured_loss_unless_a_command_raises_it() -> None:
+def test_each_link_direction_has_its_measured_loss_unless_a_command_sets_a_higher_loss() -> None:
     run = Run(load_scenario(measured()))
     own = {"ab": 0, "ba": 0.4, "bc": 0.1, "cb": 0.1, "cd": 0, "dc": 0, "ad": 0.3, "da": 0.5}
     assert losses(run) == own

@@ -29,7 +29,7 @@ def test_the_portable_erfc_agrees_with_the_c_library(x: float) -> None:
     assert erfc(x) == pytest.approx(math.erfc(x), rel=1e-9)
 
 
-def test_normal_returns_the_quantiles_of_the_standard_normal_distribution() -> None:
+def test_the_normal_quantile_function_inverts_the_standard_normal_distribution_function() -> None:
     for p in (0.001, 0.2, 0.5, 0.841344746, 0.999):
         assert 0.5 * math.erfc(-normal(p) / math.sqrt(2)) == pytest.approx(p, abs=1e-9)
 

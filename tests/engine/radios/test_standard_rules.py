@@ -79,7 +79,7 @@ def test_clear_channel_assessment_misses_a_frame_that_begins_at_its_very_end() -
     assert [begin for begin, _ in on_air(sim)] == [ACCESS, TURNAROUND + ACCESS]
 
 
-def test_a_frame_is_sent_after_up_to_seven_backoff_slots_cca_and_the_turnaround_time() -> None:
+def test_a_frame_starts_after_0_to_7_backoff_slots_plus_channel_assessment_and_turnaround_time() -> None:
     sim = line(NEAR, chance=None)
     for second in range(100):
         sim.run(second)
@@ -99,7 +99,7 @@ def test_the_interframe_space_is_short_after_frames_of_up_to_18_bytes(payload: i
     assert on_air(sim) == [(ACCESS, took), (ACCESS + took + pause + ACCESS, took)]
 
 
-def test_a_busy_channel_is_tried_five_times_with_longer_backoffs() -> None:
+def test_a_frame_is_dropped_after_five_attempts_with_growing_backoffs_on_a_busy_channel() -> None:
     sim = line(NEAR[:2], chance=0.999)
     sim.radio.radio[CARRIER_SENSE] = 0.0  # no power is below this threshold
     sim.net.broadcast(0, Ping(1))
@@ -109,7 +109,9 @@ def test_a_busy_channel_is_tried_five_times_with_longer_backoffs() -> None:
 
 
 @pytest.mark.parametrize(("later_us", "collide"), [(TURNAROUND - 1, True), (TURNAROUND + 1, False)])
-def test_neighbours_collide_only_within_the_turnaround_time(later_us: int, collide: bool) -> None:
+def test_frames_of_neighbours_collide_only_if_they_start_within_the_turnaround_time(
+    later_us: int, collide: bool
+) -> None:
     sim = line(NEAR[:2])
     sim.net.broadcast(0, Ping(1))
     sim.run(later_us / 1e6)
@@ -153,7 +155,9 @@ def test_a_much_stronger_frame_destroys_the_frame_that_is_being_received() -> No
 
 
 @pytest.mark.parametrize("order", [(0, 2), (2, 0)])
-def test_of_two_frames_at_the_same_moment_the_nearer_is_received(order: tuple[int, int]) -> None:
+def test_a_node_receives_the_frame_of_the_nearer_sender_if_two_frames_start_simultaneously(
+    order: tuple[int, int],
+) -> None:
     sim = line([0, 60, 65])
     for v in order:
         sim.net.broadcast(v, Ping(1))
@@ -278,7 +282,7 @@ def test_a_restarted_receiver_loses_partly_received_frames_and_messages(
 
 
 @pytest.mark.slow
-def test_a_fragment_arrives_with_the_same_chance_as_any_frame() -> None:
+def test_each_fragment_of_a_broadcast_is_lost_independently_at_the_configured_loss_rate() -> None:
     sim = line(NEAR[:2], 300, chance=None, queue=1000)
     sim.set_loss(0.2)
     for _ in range(1000):
@@ -288,7 +292,7 @@ def test_a_fragment_arrives_with_the_same_chance_as_any_frame() -> None:
     assert len(heard(sim)) + len(lost(sim)) == 1000
 
 
-def test_a_sender_that_fails_begins_its_next_message_with_the_first_fragment() -> None:
+def test_clearing_the_transmit_queue_mid_message_makes_the_next_message_start_at_its_first_fragment() -> None:
     sim = line(NEAR[:2], 300)
     sim.net.broadcast(0, Ping(1))
     sim.run(7e-3)

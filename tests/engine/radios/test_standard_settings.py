@@ -104,7 +104,7 @@ def test_the_radio_summary_gives_no_range_if_most_frames_are_lost_at_every_dista
     assert "fewer than half" in load_radio(STANDARD | given).summary()
 
 
-def test_a_sweep_over_macs_keeps_a_setting_that_is_the_default_of_only_one_mac():
+def test_a_sweep_over_mac_protocols_keeps_a_radio_setting_that_is_the_default_for_only_one_of_them():
     radio = {"kind": "log-distance", "sensitivity_dbm": -95}
     base = canonical_tree(scenario(STANDARD)) | {"radio": radio}
     axes = [{"path": "radio.mac", "values": ["simple", "ieee802.15.4"]}]

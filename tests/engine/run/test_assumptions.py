@@ -64,7 +64,7 @@ def test_a_radio_declares_reordering_exactly_if_its_trace_has_reordered_messages
 
 @pytest.mark.slow
 @pytest.mark.parametrize("document", REORDERED, ids=lambda document: document["protocol"]["name"])
-def test_a_fifo_protocol_promises_nothing_on_a_radio_that_reorders_messages(document):
+def test_a_protocol_that_assumes_fifo_links_guarantees_nothing_on_a_radio_that_reorders_messages(document):
     run = play(document, 0)
     for t in (1, 45, document["duration_s"]):
         run.advance(t)
@@ -79,7 +79,9 @@ def test_a_fifo_protocol_promises_nothing_on_a_radio_that_reorders_messages(docu
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "slow-links"])
 @pytest.mark.parametrize("document", REORDERED, ids=lambda document: document["protocol"]["name"])
-def test_a_fifo_protocol_keeps_its_promises_on_a_radio_that_keeps_the_message_order(document, order):
+def test_a_protocol_that_assumes_fifo_links_keeps_its_guarantees_on_an_order_preserving_radio(
+    document, order
+):
     run = play(document | {"radio": {"order": order}})
     assert (outlook(run).state, run.warnings()) == ("promised", [])
     assert not any(p.missing() for p in run.publications)
@@ -128,7 +130,7 @@ def test_rescheduling_a_message_cancels_a_protocols_guarantees_only_if_it_reorde
     assert bool(run.publications[0].missing()) == reorders
 
 
-def test_the_recovery_outlook_treats_a_drop_message_command_as_message_loss():
+def test_a_drop_message_command_counts_as_message_loss_and_cancels_the_recovery_guarantee():
     run = play(document_of("sf", PAIR, [*RESUBSCRIBE, to_a("drop", "SUB")], 155))
     assert (outlook(run), damage(run)) == (("unpromised", LOST), ["messages"])
 
@@ -141,12 +143,12 @@ def test_the_recovery_outlook_treats_a_drop_message_command_as_message_loss():
         {"t": 40, "do": "set-timer", "node": "A", "timer": "hello", "in_s": 500},
     ],
 )
-def test_recovery_is_not_overdue_while_a_command_delays_a_message_or_timer(command):
+def test_recovery_is_not_reported_as_overdue_while_a_command_delays_a_message_or_timer(command):
     run = play(document_of("shen", PAIR, [subscribe("B", "x", 40), command], 400))
     assert outlook(run).state == "promised"
 
 
-def test_the_report_warns_of_a_neighbour_limit_only_if_it_splits_a_clique():
+def test_the_report_warns_of_a_neighbour_limit_only_if_the_limit_partitions_the_network():
     links = [[a, b] for a in "ABCDE" for b in "ABCDE" if a < b]
     clique = {"kind": "explicit", "nodes": [{"id": node} for node in "ABCDE"], "links": links}
     report = run_report(play(document_of("psvr", clique, [], 30, params={"max_neighbours": 3})))

@@ -88,7 +88,7 @@ def test_varying_a_scenarios_fields_does_not_modify_the_base_document() -> None:
 
 
 @pytest.mark.slow
-def test_the_worst_moment_is_the_first_missed_delivery_or_else_the_longest_recovery() -> None:
+def test_a_result_rows_worst_moment_is_the_first_missed_delivery_or_else_the_longest_recovery() -> None:
     lossy = play_one(BASE, {"radio.loss": 0.6, "seed": 3})
     run = Run(load_scenario(varied(BASE, {"radio.loss": 0.6, "seed": 3})))
     run.advance(run.scenario.duration_s)

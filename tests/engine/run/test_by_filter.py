@@ -21,7 +21,7 @@ OPTIONS = [
 ]
 
 
-def test_exactly_six_named_built_in_protocols_declare_a_legitimacy_check_per_filter():
+def test_the_six_expected_built_in_protocols_can_check_their_state_one_filter_at_a_time():
     assert set(BY_FILTER) == {"brokers", "hash", "rb", "sb", "sf", "spine"}
 
 

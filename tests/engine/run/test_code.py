@@ -168,7 +168,7 @@ def test_the_step_trace_of_psvr_shows_the_routing_of_figure_5_in_the_paper():
         assert line_at(PSVR, place["line"]).startswith("net.unicast(v, j, Pub(p, goal, new_ep")
 
 
-def test_a_hop_names_the_source_line_that_sent_it_even_with_optimised_broadcast_handlers():
+def test_each_hop_of_an_explained_delivery_names_the_source_line_that_sent_it():
     run = played(LINE, 11.0)
     hops = as_plain(why(lambda _: Run(run.scenario), run.publications[0], run.now))["hops"]
     assert [(hop["rule"]["function"], line_at(FLOODING, hop["rule"]["line"])) for hop in hops] == [
@@ -212,7 +212,7 @@ def test_step_traces_do_not_reveal_a_hidden_fault():
     assert '"2"' not in re.sub('"(value|label)": "2"', "", json.dumps(answers))  # numbers, and no ids
 
 
-def test_a_step_trace_limits_its_calls_its_changes_and_the_length_of_its_replay(monkeypatch):
+def test_a_step_trace_limits_the_listed_calls_and_changes_and_refuses_an_overlong_replay(monkeypatch):
     everybody = [{"t": 1, "do": "subscribe", "node": str(v), "channel": "c"} for v in range(70)]
     run = played({**LINE, "topology": {"kind": "line", "n": 70}, "events": everybody}, 1.0)
     answer = traced(run)

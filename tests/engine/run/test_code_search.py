@@ -61,7 +61,7 @@ def matches(call, target):
         Target({}, sends="PUB", node="1"),
     ],
 )
-def test_forward_and_backward_search_stop_at_exactly_the_steps_with_the_breakpoint(steps, target):
+def test_forward_and_backward_breakpoint_searches_stop_at_exactly_the_matching_steps(steps, target):
     expected = [at for at, calls in steps if any(matches(call, target) for call in calls)]
     assert 0 < len(expected) < len(steps)
     forward, here = [], Position(0.0, 0)
@@ -85,7 +85,7 @@ def test_a_breakpoint_search_without_a_hit_reports_the_time_that_it_reached():
     assert 0 < reached < 9
 
 
-def test_a_traced_call_names_the_senders_slot_and_marks_its_changes_in_the_tables():
+def test_a_traced_call_shows_the_senders_neighbour_slot_and_marks_the_table_cells_that_it_changed():
     run = played(LINE, 9.9999)
     next_call(run)
     call = next_call(run)

@@ -147,13 +147,13 @@ def test_lossless_flooding_delivers_everything_however_slow_the_links_are(delay_
     assert row["delay_s"] == pytest.approx((1 + 11) / 2 * delay_s)
 
 
-def test_a_publication_lost_just_before_the_end_lowers_the_delivery_ratio():
+def test_a_publication_lost_just_before_the_end_of_the_run_lowers_the_delivery_ratio():
     cut = {"t": 20.1, "do": "fail-link", "link": ["2", "3"]}
     row = row_of(line("flooding", (1, 11), [*publish(20), cut], 21))
     assert (row["delivery_ratio"], row["unfinished"], row["worst_why"]) == (0.5, 0, "missed delivery")
 
 
-def test_a_publication_lost_just_after_the_end_lowers_the_delivery_ratio():
+def test_a_publication_lost_just_after_the_end_of_the_run_lowers_the_delivery_ratio():
     cut = {"t": 20.1, "do": "fail-link", "link": ["9", "10"]}
     row = row_of(line("flooding", (1, 11), [*publish(20), cut], 21))
     assert (row["delivery_ratio"], row["delay_s"], row["unfinished"]) == (0.5, pytest.approx(0.2), 1)
@@ -249,7 +249,7 @@ def test_stored_publications_that_are_being_resent_at_the_end_all_count_as_deliv
     assert (row["delivered"], row["expected"], row["warnings"]) == (200, 200, None)
 
 
-def test_most_events_limits_how_far_a_report_simulates_beyond_the_current_time():
+def test_an_event_limit_bounds_how_far_a_report_simulates_beyond_the_current_time():
     run = Run(load_scenario(line("flooding", (11,), publish(20), 30, delay_s=2)))
     run.advance(21)
     limited, full = run_report(run, most_events=100), run_report(run)

@@ -91,7 +91,7 @@ def test_the_random_scenarios_cover_every_delivery_state():
 
 
 @pytest.mark.slow
-def test_the_random_scenarios_would_detect_a_faulty_timeout_based_rule_for_missed_deliveries():
+def test_the_random_scenarios_expose_a_faulty_rule_that_declares_deliveries_missed_after_a_timeout():
     caught = {name for name in PUBLISHING for seed in SEEDS if any(contradictions(name, seed, five_seconds))}
     assert {"aodv", "mft"} < caught
 

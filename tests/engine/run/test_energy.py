@@ -191,7 +191,7 @@ def test_reading_the_counters_or_resuming_a_snapshot_does_not_change_the_radio_u
         assert radio_use(each.simulation) == radio_use(play(document).simulation)
 
 
-def test_can_resume_rejects_a_snapshot_without_radio_counters_and_resuming_counts_from_zero():
+def test_a_snapshot_without_radio_counters_fails_can_resume_and_restarts_them_at_zero_if_resumed():
     document = document_of("flooding", LINE, [], 8)
     saved = play(document, 5).snapshot()
     assert Run.can_resume(saved)

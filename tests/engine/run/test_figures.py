@@ -87,7 +87,7 @@ def test_a_recovery_lasts_until_all_layers_are_legitimate() -> None:
     assert fault["delivered"] == sum(len(p.delivered) for p in meanwhile)
 
 
-def test_a_second_fault_ends_the_unfinished_recovery_from_the_first() -> None:
+def test_a_second_fault_ends_the_measurement_of_an_unfinished_recovery_from_the_first_fault() -> None:
     asked = document("psvr")
     asked["events"].append({"t": 61, "do": "fail-link", "link": ["0", "1"]})
     run = Run(load_scenario(asked), trace="none")
@@ -120,7 +120,7 @@ def test_the_comparison_metrics_are_the_same_with_and_without_tracing() -> None:
     assert figures(played("psvr", trace="none")) == figures(played("psvr"))
 
 
-def test_deliveries_in_transit_are_counted_as_awaited() -> None:
+def test_deliveries_in_transit_count_as_awaited_and_not_as_delivered() -> None:
     run = Run(load_scenario(document("psvr")), trace="none")
     run.advance(PUBLISHED[0])
     found = figures(run)

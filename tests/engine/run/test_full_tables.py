@@ -46,7 +46,7 @@ def stop(run, way):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
-def test_a_full_table_stops_the_run_at_the_same_event_for_any_step_size_with_or_without_judges(case):
+def test_a_table_overflow_stops_the_run_at_the_same_event_regardless_of_step_size_and_state_checks(case):
     expected = stop(start(case, judged=True), at_once)
     assert "too small" in expected[-1]
     assert {stop(start(case), way) for way in WAYS} == {expected}
@@ -65,7 +65,7 @@ def test_a_full_table_stops_the_run_at_the_same_event_on_both_engines():
     ("changes", "stop_s"),
     [({}, 1.0), ({"events": [], "duration_s": 0.95}, 0.95), ({"events": [{"t": 0.9, **CORRUPT}]}, 0.9)],
 )
-def test_a_full_table_stops_the_run_at_the_next_second_command_or_scenario_end(changes, stop_s):
+def test_a_table_overflow_stops_the_run_at_the_next_whole_second_or_command_or_at_the_end(changes, stop_s):
     for way in WAYS:
         run = start("full-table-gnp", changes)
         found = stop(run, way)

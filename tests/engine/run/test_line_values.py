@@ -42,7 +42,7 @@ def test_the_line_tracer_records_the_expected_values_for_each_kind_of_python_sta
     assert capsys.readouterr().out == "", "no method of Nosy is called"
 
 
-def test_the_line_tracer_shows_the_values_of_the_papers_figure_5_for_psvr_routing():
+def test_the_line_tracer_shows_the_variable_values_of_psvr_routing_for_figure_5_of_the_paper():
     """The ring is r e c a c e d b d e. The publisher d has the positions 6 and 8, and a (3) and b (7) subscribe."""
     run = played(examples.scenario("psvr-fig5"), 23.9999)
     call = next_call(run)
@@ -70,7 +70,7 @@ def test_the_line_tracer_shows_the_state_variables_that_a_rule_writes():
     assert found["if st.flood.wants[v] >> m.channel & 1:"] == "False"
 
 
-def test_line_values_of_a_python_method_show_node_names_and_changed_containers(own_registry):
+def test_the_line_tracer_shows_node_names_and_changed_containers_in_a_protocol_class_method(own_registry):
     loaded()
     call = next_call(played(LINE, 3.4))
     found = {BATCHER.split("\n")[k - 1].strip(): text for k, text in by_line(call, "mine.py").items()}
@@ -80,7 +80,7 @@ def test_line_values_of_a_python_method_show_node_names_and_changed_containers(o
     assert [table["files"] for table in call["tables"]] == [["mine.py"]] * 2
 
 
-def test_the_line_tracer_only_counts_the_lines_beyond_its_statement_limit(monkeypatch):
+def test_the_line_tracer_counts_but_shows_no_values_for_lines_beyond_its_statement_limit(monkeypatch):
     monkeypatch.setattr(values, "MOST_STATEMENTS", 2)
     call = next_call(
         played(FLOODED_LINE, 10.0015)
@@ -89,7 +89,7 @@ def test_the_line_tracer_only_counts_the_lines_beyond_its_statement_limit(monkey
     assert "for k in range(st.par.memory):" not in by_text(call, FLOODING)
 
 
-def test_describe_formats_numpy_values_and_abbreviates_large_containers():
+def test_the_value_formatter_handles_numpy_values_and_abbreviates_large_containers():
     table = np.arange(6).reshape(2, 3)
     shown = [describe(x) for x in (table[1, 2], np.float32(0.5), table[:, 1], table, set(range(5000)))]
     assert shown == ["5", "0.5", "[1, 4]", "[[0, 1, 2], [3, 4, 5]]", "a set of 5,000 items"]
@@ -97,7 +97,7 @@ def test_describe_formats_numpy_values_and_abbreviates_large_containers():
 
 
 @pytest.mark.parametrize("base", [list, dict, set, tuple, int, float, str, object, Exception])
-def test_describe_calls_no_method_of_a_user_defined_subclass(base):
+def test_the_value_formatter_calls_no_method_of_a_user_defined_subclass(base):
     called = []
     names = ("__repr__", "__str__", "__iter__", "__len__", "__getitem__", "__getattribute__", "items")
     value = type("Own", (base,), {name: lambda *_, name=name: called.append(name) for name in names})()

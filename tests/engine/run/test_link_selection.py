@@ -105,12 +105,12 @@ def test_link_selection_does_not_depend_on_the_scenarios_commands_or_duration():
 
 
 @pytest.mark.parametrize(("ratio", "timeout_s"), [(0.75, 6.4), (0.5, 9.6), (0.3, 16), (0.1, 19.2)])
-def test_link_selection_only_raises_the_hello_timeout_if_all_links_are_equally_weak(ratio, timeout_s):
+def test_link_selection_changes_nothing_but_the_hello_timeout_if_all_links_are_equally_weak(ratio, timeout_s):
     """Four links time out in at most 2 % of the periods: 4 · 0.25^6, 4 · 0.5^9 and 4 · 0.7^16 are below 0.02."""
     assert run_on([[ratio, ratio]] * 4).selected == {"hello_timeout_s": timeout_s}
 
 
-def test_link_selection_only_raises_the_hello_timeout_under_a_uniform_loss_rate():
+def test_link_selection_changes_nothing_but_the_hello_timeout_under_a_uniform_loss_rate():
     assert generated({"loss": 0.2}).selected == {"hello_timeout_s": 6.4}
     assert generated({"loss": 0.01}).selected == generated({"kind": "unit-disk"}).selected == {}
 
@@ -132,7 +132,9 @@ def test_thresholds_are_lowered_to_admit_a_weak_link_that_connects_the_network(b
 
 
 @pytest.mark.parametrize(("ratio", "threshold", "warnings"), [(0.5, 0.55, 0), (0.3, 0.9, 1)])
-def test_link_selection_excludes_a_node_only_behind_a_poor_link_and_warns_of_it(ratio, threshold, warnings):
+def test_link_selection_cuts_off_a_node_with_a_warning_only_if_its_sole_link_is_very_weak(
+    ratio, threshold, warnings
+):
     links = [list(link) for link in ("ab", "bc", "cd", "de", "ef", "fg", "gh", "ac")]
     run = run_on([*[[1, 1]] * 6, [ratio, ratio], [0.1, 0.1]], links=links)
     assert run.params["quality_in"] == threshold
@@ -198,7 +200,7 @@ def test_the_warning_about_an_unusable_link_does_not_suggest_a_lower_threshold()
     assert "quality_in" not in warning
 
 
-def test_quality_out_without_quality_in_is_validated_against_the_automatic_quality_in():
+def test_an_explicit_lower_quality_threshold_is_validated_against_the_automatic_upper_threshold():
     run = run_on(ONE_WEAK, params={"quality_out": 0.6})
     assert (run.selected["quality_in"], run.params["quality_out"]) == (0.9, 0.6)
     assert run_report(run)["warnings"] == []

@@ -152,7 +152,7 @@ def test_snapshots_share_links_and_batches_reproduce_a_run_with_a_link_trace(rad
     assert batch.play_one(as_document(shared), {}, "interpreted")["digest"] == run.digest
 
 
-def test_the_map_shows_absent_and_one_way_links_and_the_present_ratios():
+def test_link_states_and_delivery_ratios_follow_a_trace_with_absent_and_one_way_links():
     run = Run(scenario({"ba": [[0, 0, 0], [10, 0.5, 0], [20, 0.75, 1]]}))
     seen = []
     for t in (0, 10, 20):
@@ -176,7 +176,7 @@ def test_a_link_works_only_while_neither_the_link_trace_nor_a_command_has_failed
 
 
 @pytest.mark.slow
-def test_layers_recover_from_a_link_trace_change_and_only_lossy_traces_cancel_the_guarantees():
+def test_layers_recover_from_a_link_trace_change_and_a_lossy_trace_cancels_the_guarantees():
     ring = {"ab": [[30, 0, 0]], "bc": [], "cd": [], "ad": [[0, 0, 0], [30, 1, 1]]}
     run = Run(scenario(ring, "psvr2"))
     run.advance(29)

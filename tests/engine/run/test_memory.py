@@ -80,7 +80,7 @@ def test_the_node_count_suggested_by_the_memory_error_fits_and_one_more_does_not
 # --- limited by memory
 
 
-def test_limits_by_memory_lifts_the_fixed_node_limit_only_inside_its_with_block() -> None:
+def test_a_memory_budget_replaces_the_fixed_node_limit_only_inside_its_with_block() -> None:
     with limits.by_memory(10**10):
         assert load_scenario(document("psvr", 20_001, "line")).network().n == 20_001
         with pytest.raises(ScenarioError, match="with 10 GB of memory"):

@@ -41,7 +41,7 @@ def test_the_memory_metric_counts_only_the_table_rows_in_use(subscribers: tuple[
     assert row["memory.subscriptions"] * N == N + 5 * records
 
 
-def test_healed_s_is_the_stabilisation_time_of_the_slowest_layer() -> None:
+def test_the_overall_recovery_time_is_the_stabilisation_time_of_the_slowest_layer() -> None:
     asked = document("psvr", (0, 3))
     asked["events"].append({"t": 40, "do": "corrupt", "node": "*", "layer": "tree"})
     row = play_one(asked | {"duration_s": 100}, {})
@@ -50,7 +50,7 @@ def test_healed_s_is_the_stabilisation_time_of_the_slowest_layer() -> None:
     assert play_one(asked | {"duration_s": 41}, {})["healed_s"] is None
 
 
-def test_the_sent_by_metric_attributes_each_message_to_the_node_that_sent_it() -> None:
+def test_per_node_message_counts_add_up_to_the_total_and_distinguish_brokers_from_clients() -> None:
     row = with_ratios(play_one(document("mft", (6,), brokers=["0", "1", "2", "3", "4"]), {}))
     assert row["sent_by.mean"] * N == row["messages"]
     assert 5 * row["sent_by.brokers"] + 3 * row["sent_by.clients"] == pytest.approx(row["messages"])

@@ -88,7 +88,9 @@ def check(start: Start, found: Origin, read: Read, key: Any, shown: Any) -> None
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_a_replay_confirms_the_reported_origin_of_every_value_in_the_inspector(protocol: str) -> None:
+def test_a_replay_confirms_which_event_is_reported_to_have_set_each_value_in_the_inspector(
+    protocol: str,
+) -> None:
     run, start = replays(document(protocol), END_S)
     kinds: Counter[str] = Counter()
     for layer in run.protocol.layers:

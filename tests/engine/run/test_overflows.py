@@ -263,7 +263,7 @@ def test_flooding_delivers_no_duplicates_when_copies_wait_in_radio_queues(radio,
 
 
 @pytest.mark.slow
-def test_brokers_remember_an_event_until_its_stored_copy_arrives():
+def test_brokers_deliver_no_duplicates_under_heavy_load_when_a_link_fails():
     workload = periodic(["0"], ["1", "2", "3"], 150, 10, 26)
     run = play(document_of("mft", SQUARE, outage(12, 0, "13")[:1], 100, workload=workload), judged=False)
     assert (totals(run), run.overflows()) == ((7200, 0), {})

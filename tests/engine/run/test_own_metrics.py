@@ -115,7 +115,7 @@ def test_a_snapshot_keeps_numpy_numbers_recorded_in_a_custom_metric(document, nu
 
 
 @pytest.mark.parametrize("name", ["degree", "x", "home"])
-def test_a_custom_counter_named_like_an_engine_input_is_not_overwritten_by_the_engine(document, name):
+def test_the_engine_does_not_overwrite_a_custom_counter_named_like_one_of_its_input_fields(document, name):
     run = finished(document(DECLARED.replace("copies", name)))
     assert run_report(run)["counters"] == {name: from_trace(run)["count.copies"]}
     assert (obstacle(run.protocol), knows_places(run.protocol)) == (None, False)
@@ -216,7 +216,7 @@ def test_a_custom_metric_whose_warmup_total_cannot_be_subtracted_is_none_with_a_
     ("before", "amount", "is_known"),
     [(1e17, 2, False), (1e17, 1e17, True), (10**12, 0, True), (0.5, 0, True)],
 )
-def test_a_custom_count_is_unknown_only_if_rounding_in_the_earlier_total_could_hide_it(
+def test_a_custom_counters_increase_is_unknown_only_if_floating_point_rounding_could_hide_it(
     before, amount, is_known
 ):
     added = totals_between({"count.x": before + amount}, {"count.x": before})

@@ -28,7 +28,7 @@ def test_a_layer_that_becomes_wrong_again_has_no_recovery_time() -> None:
     assert (recoveries.last.seconds(), recoveries.last.end, recoveries.last.after) == ([None], None, None)
 
 
-def test_simultaneous_faults_share_one_recovery_and_start_up_has_its_own() -> None:
+def test_simultaneous_faults_share_one_recovery_record_and_start_up_has_a_separate_record() -> None:
     recoveries = Recoveries(1, 1)
     recoveries.fault(0.0, "subscribe", [0])
     recoveries.fault(0.0, "subscribe", [0])

@@ -111,6 +111,6 @@ def test_enlarging_the_contact_table_for_later_joins_does_not_change_the_digest(
     assert grown.digest == plain.digest
 
 
-def test_most_contacts_on_a_lattice_counts_the_own_zone_and_four_adjacent_zones():
+def test_the_contact_table_estimate_for_a_lattice_counts_a_peers_own_zone_and_four_adjacent_zones():
     places = [(x << 18, y << 18) for x in range(4) for y in range(4)]
     assert most_contacts(places * 3) == 2 + 4 * 3

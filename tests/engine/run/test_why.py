@@ -191,7 +191,7 @@ def test_a_missed_delivery_is_blamed_on_a_corrupted_node_that_received_but_did_n
     }
 
 
-def test_a_missed_delivery_is_not_blamed_on_a_lost_message_that_would_not_have_helped() -> None:
+def test_a_lost_message_is_not_named_as_the_certain_cause_of_a_miss_if_the_broker_also_failed() -> None:
     """The broker, 2, fails as well."""
     events = at(1, "subscribe", "3") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events + at(50.25, "fail-node", "2"), 55) == {
@@ -210,7 +210,7 @@ def test_a_missed_delivery_is_blamed_on_the_relay_that_found_no_route() -> None:
 
 
 @pytest.mark.slow
-def test_an_explained_route_names_each_hops_routing_entry_and_the_messages_that_set_it() -> None:
+def test_a_route_explanation_names_the_routing_entry_of_each_hop_and_the_messages_that_set_it() -> None:
     line = {"kind": "line", "n": 4}
     run = play(scenario(line, [subscribe("3"), publish("0", 30.0)], 31.0, params={"root": "0"}))
     (answer,) = answers(run)

@@ -67,7 +67,7 @@ def test_the_map_of_a_publication_shows_mobile_nodes_where_they_were_when_it_was
         ),
     ],
 )
-def test_network_commands_change_the_explanation_map_only_for_later_publications(events, x, expected):
+def test_a_topology_change_appears_only_in_the_explanation_maps_of_later_publications(events, x, expected):
     found = answers(static(), events[0] | {"t": 15}, events[1] | {"t": 35})
     assert [answer["network"]["x"] for answer in found] == x
     assert list(map(links, found)) == expected

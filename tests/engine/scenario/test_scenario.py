@@ -306,7 +306,7 @@ def test_events_may_refer_to_an_added_node_only_after_its_add_node_event() -> No
     assert refusal(changed(lambda d: d.update(events=[join, join]))).path == "events[1].id"
 
 
-def test_link_events_in_a_range_based_network_are_checked_after_earlier_moves() -> None:
+def test_link_events_are_validated_against_the_links_that_earlier_node_moves_create() -> None:
     nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 3, "y": 0}, {"id": "c", "x": 50, "y": 0}]
     base = changed(lambda d: d.update(topology={"kind": "explicit", "nodes": nodes, "range_m": 5}))
     cut = {"t": 2, "do": "fail-link", "link": ["a", "c"]}

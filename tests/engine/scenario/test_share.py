@@ -70,7 +70,7 @@ def test_share_links_are_short_and_url_safe() -> None:
     assert len(share_link.encode(share_link.Shared(long, engine="1.0.0", digest=DIGEST, end_s=99.0))) < 1_500
 
 
-def test_equal_scenarios_give_equal_links_and_different_links_get_different_ids() -> None:
+def test_equal_scenarios_give_equal_share_links_and_different_share_links_get_different_ids() -> None:
     assert (
         share_link.encode(share_link.Shared(scenario(seed=1), engine="1.0.0", digest=DIGEST, end_s=84.5))
         == FRAGMENT

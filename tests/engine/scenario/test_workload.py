@@ -113,7 +113,7 @@ def test_in_a_network_with_clients_the_workload_uses_only_clients_to_subscribe_a
         written({"publishers": 7}, topology=zones)
 
 
-def test_a_content_workload_has_all_attributes_in_events_and_a_subset_in_filters() -> None:
+def test_a_content_workload_publishes_all_attributes_but_filters_on_only_some_of_them() -> None:
     content = {"room": 12, "kind": ["fire", "smoke"], "temp": [-5, 40]}
     asked = {"content": content, "attributes": 2, "subscriptions": 3, "subscribers": 20, "publishers": 20}
     events = written({**asked, "rate_per_s": 0.5, "churn_per_s": 0.2, "zipf": 1.0}, protocol={"name": "sf"})

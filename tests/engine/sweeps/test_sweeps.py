@@ -32,7 +32,7 @@ def sweep(*axes: dict[str, Any], **more: Any) -> Sweep:
     return load_sweep({"version": 1, "base": BASE, "axes": list(axes), **more})
 
 
-def test_run_numbers_enumerate_seeds_first_and_then_points_with_the_last_axis_fastest() -> None:
+def test_sweep_runs_are_numbered_with_the_seed_varying_fastest_and_then_the_last_axis() -> None:
     found = sweep(
         {"path": "radio.loss", "values": [0.0, 0.5]},
         {"path": "topology.n", "values": [12, 20, 30]},
