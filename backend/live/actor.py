@@ -68,6 +68,7 @@ class Actor:
                     future.set_exception(error)
 
         (post or self.post)(act)
+        # Also wait for the actor's task, because the action will not run if that task ends first.
         waiting: set[asyncio.Future[Any]] = {future, self.task}
         try:
             await asyncio.wait(waiting, return_when=asyncio.FIRST_COMPLETED)

@@ -20,9 +20,9 @@ class AdaptedDocument:
 
     def __init__(self, scenario: Scenario, variant: Variant) -> None:
         self.variant = variant
-        own = scenario.of(variant)
-        self.protocol, self.radio = own.protocol, own.radio
-        self._spec = protocol(own.protocol.name)
+        compared_scenario = scenario.of(variant)
+        self.protocol, self.radio = compared_scenario.protocol, compared_scenario.radio
+        self._spec = protocol(compared_scenario.protocol.name)
         self._notes: dict[
             int, tuple[AnyCommand, Note]
         ] = {}  # by the id of the command, which is kept with it
@@ -75,8 +75,9 @@ class AdaptedDocument:
 
     def without_cause(self, scenario: Scenario, error: ScenarioError) -> bool:
         """Leave out the scenario's command that caused the error. Return False if the error is not about a command."""
-        found = re.match(r"events\[(\d+)\]", error.path)
-        if found is None:
+        # The path of an error about a command begins with the command's index, as in `events[3].node`.
+        event_path = re.match(r"events\[(\d+)\]", error.path)
+        if event_path is None:
             return False
-        self.leave_out(scenario.events[int(found[1])], error)
+        self.leave_out(scenario.events[int(event_path[1])], error)
         return True

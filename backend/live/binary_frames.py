@@ -43,9 +43,10 @@ def pack(code: str, values: Iterable[float]) -> bytes:
     try:
         column = array(code, values)
     except OverflowError:
+        # Wrap each value into the type's range, which begins at `lowest`. Upper-case type codes are unsigned.
         bits = 8 * array(code).itemsize
-        low = 0 if code.isupper() else -(1 << bits - 1)
-        column = array(code, ((int(x) - low) % (1 << bits) + low for x in values))
+        lowest = 0 if code.isupper() else -(1 << bits - 1)
+        column = array(code, ((int(x) - lowest) % (1 << bits) + lowest for x in values))
     if sys.byteorder == "big":
         column.byteswap()
     return column.tobytes()
@@ -65,6 +66,7 @@ def frame(
     `kind` is FULL or DELTA, and `number` is the frame's sequence number. `epoch` identifies the version of the network.
     `left_out` counts the messages in flight that did not fit.
     """
+    # The header has 32 bits for `number` and `epoch`, which wrap around, and 16 bits for `left_out`, which is capped.
     head = HEADER.pack(
         MAGIC,
         VERSION,
@@ -92,10 +94,16 @@ def column_changes(id: int, old: Sequence[int], new: Sequence[int]) -> bytes | N
     """
     if old == new:
         return None
-    index = [i for i, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
-    if 2 * len(index) >= len(new):
+    changed_nodes = [i for i, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
+    if 2 * len(changed_nodes) >= len(new):
         return column_full(id, new)
-    return section(COLUMN_CHANGES, id, len(index), pack("I", index), pack("i", [new[i] for i in index]))
+    return section(
+        COLUMN_CHANGES,
+        id,
+        len(changed_nodes),
+        pack("I", changed_nodes),
+        pack("i", [new[i] for i in changed_nodes]),
+    )
 
 
 def links_full(values: bytes) -> bytes:
@@ -110,10 +118,12 @@ def links_changes(old: bytes, new: bytes) -> bytes | None:
     """
     if old == new:
         return None
-    index = [k for k, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
-    if 5 * len(index) >= len(new):
+    changed_links = [k for k, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
+    if 5 * len(changed_links) >= len(new):
         return links_full(new)
-    return section(LINKS_CHANGES, 0, len(index), pack("I", index), bytes(new[k] for k in index))
+    return section(
+        LINKS_CHANGES, 0, len(changed_links), pack("I", changed_links), bytes(new[k] for k in changed_links)
+    )
 
 
 def places(columns: tuple[Sequence[float], Sequence[float]]) -> bytes:
@@ -124,12 +134,12 @@ def places(columns: tuple[Sequence[float], Sequence[float]]) -> bytes:
 
 def _ragged(rows: Iterable[Sequence[int]]) -> tuple[list[int], list[int]]:
     """Flatten rows of different lengths. Return the offset of each row plus the end offset, and all values."""
-    start: list[int] = [0]
-    value: list[int] = []
+    offsets: list[int] = [0]
+    values: list[int] = []
     for row in rows:
-        value.extend(row)
-        start.append(len(value))
-    return start, value
+        values.extend(row)
+        offsets.append(len(values))
+    return offsets, values
 
 
 def positions_full(rows: Sequence[Sequence[int]]) -> bytes:
@@ -142,11 +152,18 @@ def positions_changes(old: Sequence[Sequence[int]], new: Sequence[Sequence[int]]
     """Encode the ring positions of the changed nodes, or of all if half or more changed. Return None if equal."""
     if old == new:
         return None
-    index = [v for v, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
-    if 2 * len(index) >= len(new):
+    changed_nodes = [v for v, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
+    if 2 * len(changed_nodes) >= len(new):
         return positions_full(new)
-    start, value = _ragged(new[v] for v in index)
-    return section(POSITIONS_CHANGES, 0, len(index), pack("I", index), pack("I", start), pack("i", value))
+    offsets, positions = _ragged(new[v] for v in changed_nodes)
+    return section(
+        POSITIONS_CHANGES,
+        0,
+        len(changed_nodes),
+        pack("I", changed_nodes),
+        pack("I", offsets),
+        pack("i", positions),
+    )
 
 
 def table(tag: int, codes: str, rows: Sequence[tuple[float, ...]]) -> bytes:
@@ -174,14 +191,15 @@ def events(
     The events are sent and lost messages, samples of the wrong variables in each of the `layers` protocol layers,
     deliveries, and messages whose arrival time a command has changed.
     """
-    found = [
+    # Each letter is the struct type of one field of a `Send`, `Rescheduled`, `Drop` or `Delivery` row.
+    sections = [
         table(SENDS, "dfIIiiiB", flights) if flights else b"",
         table(RESCHEDULED, "ddIIiB", rescheduled) if rescheduled else b"",
         table(DROPS, "dIIBB", lost) if lost else b"",
         legitimacy(layers, samples) if samples else b"",
         table(DELIVERIES, "dIi", delivered) if delivered else b"",
     ]
-    return [section for section in found if section]
+    return [section for section in sections if section]
 
 
 @dataclass(frozen=True)
@@ -205,6 +223,7 @@ class State:
 
     def since(self, before: State) -> list[bytes]:
         """Return the sections that turn `before`, an earlier state of the same network, into this state."""
+        # Each entry is None if that part of the state has not changed.
         sections = [
             *(
                 column_changes(k, before.columns[name], new)

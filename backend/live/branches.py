@@ -27,7 +27,10 @@ MAX_UNDO = 100
 
 
 def common_events(a: Sequence[Command], b: Sequence[Command]) -> int:
-    """Return the length of the common prefix of two event lists of one session, found by binary search."""
+    """Return the length of the common prefix of two event lists of one session, found by binary search.
+
+    Branches share the event objects of their common prefix, so one identical object implies that all earlier ones match.
+    """
     low, high = 0, min(len(a), len(b))
     while low < high:
         middle = (low + high + 1) // 2
@@ -63,16 +66,16 @@ class Branch:
 
         That holds if this branch has all the other's commands, and continues to the other's end time without a new one.
         """
-        events, given = self.scenario.events, len(other.scenario.events)
-        if self.common(other) < given:
+        events, other_count = self.scenario.events, len(other.scenario.events)
+        if self.common(other) < other_count:
             return False
-        return other.t <= (self.t if given == len(events) else events[given].t)
+        return other.t <= (self.t if other_count == len(events) else events[other_count].t)
 
     def leaves_at(self, other: Branch) -> float:
         """Return the time of the first command that the two branches do not share, or the end of either if earlier."""
-        given = self.common(other)
-        following = [branch.scenario.events[given:] for branch in (self, other)]
-        return min([self.t, other.t, *(events[0].t for events in following if events)])
+        shared_count = self.common(other)
+        unshared_events = [branch.scenario.events[shared_count:] for branch in (self, other)]
+        return min([self.t, other.t, *(events[0].t for events in unshared_events if events)])
 
     def without_latest(self) -> Branch:
         """Return the branch that undo leads to: this branch without its latest command, or else the branch it forked from.
@@ -80,6 +83,7 @@ class Branch:
         Raises ScenarioError if there is nothing to undo.
         """
         events = self.scenario.events
+        # `own` is the number of events with which this branch began, so no command was given on the branch itself.
         if len(events) <= self.own:
             if self.before is None:
                 allowed = "a command given in this session and not undone yet"
@@ -87,6 +91,7 @@ class Branch:
             return self.before
         t = events[-1].t
         scenario = self.scenario.model_copy(update={"events": events[:-1]})
+        # The copy ends at the time of the removed command. It gets an id when it becomes the current branch.
         return replace(
             self, scenario=scenario, t=t, curves=self.curves.until(t), log=self.log[:], name="", id=0
         )
@@ -129,13 +134,16 @@ class Branches:
 
     def fork(self, scenario: Scenario, t: float) -> None:
         """Start a new branch at the past time t, with the scenario as it was then. Limit the undo chain to MAX_UNDO."""
-        here = self.current
-        self.switch(Branch(scenario, t, len(scenario.events), here, here.curves.until(t), here.log[:]))
+        ancestor = self.current
+        self.switch(
+            Branch(scenario, t, len(scenario.events), ancestor, ancestor.curves.until(t), ancestor.log[:])
+        )
+        # Follow the links to earlier branches for MAX_UNDO steps, and cut the chain there.
         for _ in range(MAX_UNDO):
-            if here.before is None:
+            if ancestor.before is None:
                 return
-            here = here.before
-        here.before = None
+            ancestor = ancestor.before
+        ancestor.before = None
 
     def switch(self, to: Branch) -> None:
         """Change to another branch, and clear the redo stack."""
@@ -147,12 +155,14 @@ class Branches:
 
         Beyond MAX_BRANCHES, the oldest unnamed branch is dropped, or the oldest branch if all have names.
         """
-        here, self.current = self.current, to
+        previous, self.current = self.current, to
+        # The id 0 means that the branch has not been given an id yet.
         to.id = to.id or next(self.ids)
         others = [branch for branch in self.others if branch is not to]
-        if here.name or not any(branch.passes(here) for branch in (to, *others)):
-            others = [branch for branch in others if branch.name or not here.passes(branch)]
-            others.append(here)
+        # `a.passes(b)` means that b is a prefix of a, so that b can be recreated from a and need not be kept.
+        if previous.name or not any(branch.passes(previous) for branch in (to, *others)):
+            others = [branch for branch in others if branch.name or not previous.passes(branch)]
+            others.append(previous)
         self.others = others
         if len(others) > MAX_BRANCHES:
             self._forget(next((branch for branch in others if not branch.name), others[0]))

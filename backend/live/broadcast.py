@@ -88,6 +88,7 @@ class Broadcast:
             branch.curves.until(run.now) if run.now else Curves()
         )  # a run at time 0 takes its first sample again
         branch.log = [entry for entry in branch.log if entry.t <= run.now]
+        # The value -1 lies before time 0, so an empty log is rebuilt from the start of the run.
         self._logged_until = run.now if branch.log else -1.0
         self.show_run(run)
 
@@ -123,8 +124,10 @@ class Broadcast:
     def join(self, viewer: Viewer, **about: Any) -> None:
         """Add a viewer, and send it `Welcome` and a complete frame. `about` has the other fields of `Welcome`."""
         run = self.run
+        # Bring the existing viewers up to date first, so that the same delta frames suit them and the new viewer.
         if not self.viewers or self._emitted != (run.now, run.events):  # one frame serves many joins
             self.emit(self._run_state_due)
+        # Without viewers, `emit` has captured no state for the frame.
         if not self.viewers:
             self.frames.take()
         self.viewers.insert(
@@ -179,11 +182,13 @@ class Broadcast:
 
         Raises ScenarioError for an unknown message name.
         """
-        kinds = {m.name: k for k, m in enumerate(self.run.protocol.messages) if m.shape != "local"}
+        kind_by_name = {m.name: k for k, m in enumerate(self.run.protocol.messages) if m.shape != "local"}
         for name in names:
-            if name not in kinds:
-                raise ScenarioError("show.messages", name, ", ".join(kinds), "there is no such message")
-        viewer.show = frozenset([*(kinds[name] for name in names), *((EVERY_LOSS,) if losses else ())])
+            if name not in kind_by_name:
+                raise ScenarioError(
+                    "show.messages", name, ", ".join(kind_by_name), "there is no such message"
+                )
+        viewer.show = frozenset([*(kind_by_name[name] for name in names), *((EVERY_LOSS,) if losses else ())])
         self.trace()
 
     def trace(self) -> None:
@@ -192,16 +197,19 @@ class Broadcast:
         Most replays record only publications. Otherwise all messages are recorded if the network is small or a viewer
         wants every loss, and else only subscriptions and the kinds that viewers have chosen.
         """
-        run, kinds = self.run, self.run.protocol.messages
-        selected = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
-        shown = frozenset().union(*(viewer.show for viewer in self.viewers))
+        run, message_types = self.run, self.run.protocol.messages
+        selected_nodes = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
+        chosen_kinds = frozenset().union(*(viewer.show for viewer in self.viewers))
+        # `watch` takes the kinds of message to record, and the nodes that viewers have selected.
         if self.replaying and (run.engine == "compiled" or not self.looks_back):
-            run.watch("publications", selected if self.looks_back else ())
-        elif EVERY_LOSS in shown or len(run.network.ids) <= TRACE_ALL:
-            run.watch("all", selected)
+            run.watch("publications", selected_nodes if self.looks_back else ())
+        elif EVERY_LOSS in chosen_kinds or len(run.network.ids) <= TRACE_ALL:
+            run.watch("all", selected_nodes)
         else:
-            names = [m.name for k, m in enumerate(kinds) if k in shown or m.shape == "subscription"]
-            run.watch(",".join(names), selected)
+            names = [
+                m.name for k, m in enumerate(message_types) if k in chosen_kinds or m.shape == "subscription"
+            ]
+            run.watch(",".join(names), selected_nodes)
 
     # --- everything, for one viewer or all
 
@@ -212,7 +220,10 @@ class Broadcast:
             viewer.send(text, key)
 
     def run_state(self) -> RunState:
-        """Return the `run` message, which describes the current status of the run."""
+        """Return the `run` message with the current status of the run: its time, playback state, counters and warnings.
+
+        Values that concern the whole session, such as the undo count, come from the main track's broadcast (`main`).
+        """
         run, playback, main = self.run, self.playback, self.main
         recovery, travel = run_messages.recovery(run), run.travel if run.protocol.has_far_messages else {}
         return RunState(
@@ -253,18 +264,31 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """Return the run's warnings, recomputed only when its network, scenario, scheduling or overflows change."""
+        """Return the run's warnings, followed by a warning if the routes of the latest publications are unknown.
+
+        The run's warnings are cached, and recomputed only when its network, scenario, scheduling or overflows change.
+        """
         simulation = self.run.simulation
-        # `changes` is the cache key. It sums up everything on which the warnings depend.
-        scheduled = len(simulation.interventions.without_effect) + simulation.has_reordered()
+        # This sum changes when a command on a message in flight has had no effect, or has reordered messages.
+        scheduling_count = len(simulation.interventions.without_effect) + simulation.has_reordered()
         scenario = self.run.scenario
-        until = max(scenario.duration_s, self.present.now, self.playback.goal or 0.0, self.goal or 0.0)
-        reached = sum(event.t <= until for event in scenario.events) if until > scenario.duration_s else 0
-        changes = simulation.changes, len(scenario.events), scheduled, reached, self.run.overflows()
-        if changes != self._warned_of:
-            self._warned_of, self._warnings = changes, self.run.warnings(until)
-        untraced = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
-        return [*self._warnings, untraced] if untraced else self._warnings
+        # A session may continue beyond the scenario's duration, and then reaches events that were scheduled too late.
+        horizon_s = max(scenario.duration_s, self.present.now, self.playback.goal or 0.0, self.goal or 0.0)
+        events_reached = (
+            sum(event.t <= horizon_s for event in scenario.events) if horizon_s > scenario.duration_s else 0
+        )
+        # The key sums up everything on which the warnings depend.
+        cache_key = (
+            simulation.changes,
+            len(scenario.events),
+            scheduling_count,
+            events_reached,
+            self.run.overflows(),
+        )
+        if cache_key != self._warned_of:
+            self._warned_of, self._warnings = cache_key, self.run.warnings(horizon_s)
+        route_warning = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
+        return [*self._warnings, route_warning] if route_warning else self._warnings
 
     def _history(self) -> messages.History:
         """Return the `history` message of the present run, with a complete event log."""
@@ -290,12 +314,17 @@ class Broadcast:
             viewer.send_frame(self.frames.for_newcomers(), full=True)
 
     def resync(self, now: float, *, history: bool) -> None:
-        """Send the complete state to every viewer after a jump in time. With `history`, send the history again too."""
+        """Send the complete state to every viewer after a jump in time. With `history`, send the history again too.
+
+        `now` is the wall time.
+        """
+        # Consume the trace up to here, so that the next frame does not show the events that the jump has skipped.
         self._read()
         self.trace()
         self.jumps += 1
         self.frames.forget()
         self.send(self.run_state())  # first, so that viewers know what the rest is about
+        # `take` captures the state for the frame, and returns True if the network has changed.
         if self.frames.take():
             self.send(self.frames.world)
         if history:
@@ -304,6 +333,7 @@ class Broadcast:
             self.send(publication)
         for viewer in self.viewers:
             viewer.wants_full = True
+            # A lagging viewer gets its complete frame when its queue has drained.
             if not viewer.lagging:
                 viewer.send_frame(self.frames.for_newcomers(), full=True)
         self._note_progress()
@@ -331,16 +361,19 @@ class Broadcast:
         `now` is the wall time. `at_once` also sends the throttled messages, as is needed after a command or a step.
         """
         batch, self._emitted = self._read(), (self.run.now, self.run.events)
+        # Without viewers nothing is sent, so only discard the cached values, which are out of date.
         if not self.viewers:
             self.frames.forget()
             self.meter.forget()
             self._note_progress()
             return
+        # While the past is shown, commands and log lines are not sent, because they are already in the history.
         if self.looks_back:
             self._frames(batch)
             self._publications(batch, now, at_once)
         elif self.replaying:
             self._events(batch)
+            # A full-speed replay shows no messages or deliveries, and only a limited number of samples.
             batch = replace(batch, traffic=[], deliveries=[], samples=thinned(batch.samples, MAX_SAMPLES))
             self._frames(batch)
             self._note_progress()
@@ -378,12 +411,14 @@ class Broadcast:
             self._outlook = state
             self.send(self.run_state())
         for index in batch.commands[-MAX_EVENTS:]:
-            of, command = self.run.event(index)
+            # A negative index marks a generated command. Its `event_index` is that of the scenario's event that
+            # generated it, or None for a command of the workload.
+            event_index, command = self.run.event(index)
             event = command.model_dump(mode="json", by_alias=True, exclude_none=True)
-            by: By = "workload" if of is None else "event"
+            source: By = "workload" if event_index is None else "event"
             if index >= 0:
-                by = "owner" if index >= self.first_command else "scenario"
-            self.send(EventMessage(index=of, event=event, by=by))
+                source = "owner" if index >= self.first_command else "scenario"
+            self.send(EventMessage(index=event_index, event=event, by=source))
 
     def _frames(self, batch: TraceBatch) -> None:
         """Send the next state frame to every viewer, preceded by `world` if the network has changed."""
@@ -395,6 +430,7 @@ class Broadcast:
             *(viewer.show for viewer in self.viewers if not viewer.wants_full),
         }
         encoded = {shown: self.frames.encode(batch, shown) for shown in choices}
+        # A viewer that has missed frames needs a complete frame, but only once its queue has drained.
         for viewer in self.viewers:
             if not viewer.wants_full:
                 viewer.send_frame(encoded[viewer.show], full=self.frames.complete)
@@ -411,6 +447,7 @@ class Broadcast:
         `open_numbers` are the numbers of those that may still change. Only the last MAX_HISTORY are considered.
         """
         published = self.run.publications
+        # The older publications have numbers in the range (first, last]. Numbers start at 1.
         first, last = max(0, len(published) - MAX_HISTORY), len(published) - LATEST_PUBLICATIONS
         older = [published[number - 1] for number in sorted(open_numbers) if first < number <= last]
         return older + published[-LATEST_PUBLICATIONS:]
@@ -422,57 +459,61 @@ class Broadcast:
         `at_once` is set.
         """
         previous, self._progress = self._progress, {}
+        # `previous` maps a publication's number to (progress last sent, wall time until which updates are throttled).
         for p in self._followed(number for number, ((_, final, *_), _) in previous.items() if not final):
-            # The progress that was last sent, and the wall time before which throttled updates wait.
-            sent, due = previous.get(p.number, (None, 0.0))
+            # A publication that has not been sent yet has no entry.
+            last_sent, throttled_until = previous.get(p.number, (None, 0.0))
+            # `done`: all expected subscribers have received it. `final`: its counts can no longer change.
             progress = done, final, *_ = _progress(self.run, p)
-            waits = len(p.delivered) > 100 and now < due and not (at_once or done or final)
-            if sent is not None and (progress == sent or waits):
-                self._progress[p.number] = sent, due
+            is_throttled = len(p.delivered) > 100 and now < throttled_until and not (at_once or done or final)
+            if last_sent is not None and (progress == last_sent or is_throttled):
+                self._progress[p.number] = last_sent, throttled_until
                 continue
             self._progress[p.number] = progress, now + BIG_PUBLICATION_S
-            if sent is None:
+            if last_sent is None:
                 batch.lines.append(event_log.of_publication(p, self.run.channels[p.channel]))
-            if done and p.expected and not (sent and sent[0]):
+            # Log the completion only once. The first field of the progress last sent is its `done`.
+            if done and p.expected and not (last_sent and last_sent[0]):
                 batch.lines.append(event_log.of_completion(p, final))
             self.send(run_messages.publication(self.run, p), p.id)
 
     def _log(self, batch: TraceBatch) -> None:
         """Store the batch's log lines and send them to all viewers, then send each the lines of its selected node."""
-        chosen = sorted(batch.lines, key=lambda line: line.t)[: 2 * MAX_LINES]
-        text = Log(lines=chosen).model_dump_json() if chosen else ""
+        common_lines = sorted(batch.lines, key=lambda line: line.t)[: 2 * MAX_LINES]
+        common_json = Log(lines=common_lines).model_dump_json() if common_lines else ""
         log = self.branches.current.log
-        log += chosen
+        log += common_lines
         del log[:-MAX_LOG]
         self._logged_until = self.run.now
         # The encoded log lines about each selected node, so that viewers of one node share the work.
-        more: dict[int, str] = {}
+        json_by_node: dict[int, str] = {}
         for viewer in self.viewers:
-            if text:
-                viewer.send_log(text)
-            v = viewer.selected
-            if v is not None:
-                if v not in more:
-                    lines = self.reader.structure_lines(batch, v)
-                    more[v] = Log(lines=lines).model_dump_json() if lines else ""
-                if more[v]:
-                    viewer.send_log(more[v])
+            if common_json:
+                viewer.send_log(common_json)
+            node = viewer.selected
+            if node is not None:
+                if node not in json_by_node:
+                    node_lines = self.reader.structure_lines(batch, node)
+                    json_by_node[node] = Log(lines=node_lines).model_dump_json() if node_lines else ""
+                if json_by_node[node]:
+                    viewer.send_log(json_by_node[node])
 
     def _inspections(self, now: float, at_once: bool) -> None:
         """Send each viewer the internal state of its selected node, if the update interval has passed or `at_once` is set.
 
         `now` is the wall time. The interval grows when more than 16 viewers have selected a node.
         """
-        asking = [viewer for viewer in self.viewers if viewer.selected is not None]
-        pause = 0.0 if at_once else INSPECT_S * max(1.0, len(asking) / 16)
-        answers: dict[tuple[int, str | None], str] = {}
-        for viewer in asking:
-            if viewer.selected is not None and now >= viewer.inspected + pause:
+        inspecting_viewers = [viewer for viewer in self.viewers if viewer.selected is not None]
+        interval_s = 0.0 if at_once else INSPECT_S * max(1.0, len(inspecting_viewers) / 16)
+        # Viewers who have selected the same node and channel share one encoded message.
+        json_by_request: dict[tuple[int, str | None], str] = {}
+        for viewer in inspecting_viewers:
+            if viewer.selected is not None and now >= viewer.inspected + interval_s:
                 request = viewer.selected, viewer.channel
-                if request not in answers:
-                    answers[request] = self._inspect(*request)
+                if request not in json_by_request:
+                    json_by_request[request] = self._inspect(*request)
                 viewer.inspected = now
-                viewer.send(answers[request], "inspect")
+                viewer.send(json_by_request[request], "inspect")
 
     def _inspect(self, v: int, channel: str | None) -> str:
         """Return the `inspect` message about node v as JSON."""

@@ -26,29 +26,32 @@ def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
         raise ScenarioError(
             "protocol.name", run.protocol.name, "a server that was started with --plugin", problem
         )
-    changes = [
+    sentences = [
         f"A compared run used a plug-in named {choice.name}, which is not loaded. It now shows the built-in protocol."
         for choice in (variant.protocol for variant in run.scenario.compare)
         if choice and _was_plugin(start, engine, choice.name)
     ]
     if replayed and engine != ENGINE_VERSION:
-        changes.append(
+        sentences.append(
             f"This run was made with engine {engine}. Engine {ENGINE_VERSION} simulates the same "
             "document, but the results may differ."
         )
     for name, origin in _origins(run).items():
         is_main = name == run.protocol.name
         # Sessions of 2.1.0 have no hashes. Only a snapshot proves that their plug-in is the same.
-        stored = start.plugins.get(name, "" if is_main and replayed else origin.digest)
-        if stored != origin.digest:
-            which = "This run" if is_main else "A compared run"
-            changes.append(
-                f"{which} was simulated again with the current version of the plug-in {origin.file}, "
+        stored_hash = start.plugins.get(name, "" if is_main and replayed else origin.digest)
+        if stored_hash != origin.digest:
+            subject = "This run" if is_main else "A compared run"
+            sentences.append(
+                f"{subject} was simulated again with the current version of the plug-in {origin.file}, "
                 "so the results may differ."
             )
-    before = start.note or ""
+    # Append to the stored notice each sentence that it does not contain yet, without duplicates.
+    stored_notice = start.note or ""
     return (
-        " ".join([before, *(change for change in dict.fromkeys(changes) if change not in before)]).strip()
+        " ".join(
+            [stored_notice, *(change for change in dict.fromkeys(sentences) if change not in stored_notice)]
+        ).strip()
         or None
     )
 
@@ -58,6 +61,7 @@ def _was_plugin(start: Start, engine: str, name: str) -> bool:
 
     It did if the session stored a plug-in hash for it, or if its `engine` version did not yet have that protocol.
     """
+    # Only the few built-in protocols in REPLACEABLE may share their name with a plug-in.
     if name not in REPLACEABLE or not lacks_plugin(name):
         return False
     return name in map(str.lower, start.plugins) or engine.startswith(("1.", "2.0.", "2.1.", "2.2."))

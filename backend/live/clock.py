@@ -35,18 +35,21 @@ class Pace:
 
     def target(self, wall: float, t: float) -> float:
         """Return the virtual time that a run at time t should reach now, at most `MAX_LAG_S` of wall time ahead."""
+        # `_start` is the pair (wall time, virtual time) from which the target is extrapolated.
         if self._start is None:
             self._start = wall, t
         speed = self.hurrying or self.speed
-        due = self._start[1] + (wall - self._start[0]) * speed
-        if due - t > MAX_LAG_S * speed:
-            due = t + MAX_LAG_S * speed
-            self._start = wall, due
-        return max(t, round(due, 4))
+        target_t = self._start[1] + (wall - self._start[0]) * speed
+        if target_t - t > MAX_LAG_S * speed:
+            # The run has fallen too far behind, so give up the excess and extrapolate from here.
+            target_t = t + MAX_LAG_S * speed
+            self._start = wall, target_t
+        return max(t, round(target_t, 4))
 
     def mark(self, wall: float, t: float) -> None:
         """Record that the run was at virtual time t at this wall time, for `achieved`."""
         self._marks.append((wall, t))
+        # Keep only the marks of the last second, and the mark before them.
         while len(self._marks) > 2 and self._marks[1][0] < wall - 1.0:
             self._marks.popleft()
 
@@ -54,8 +57,8 @@ class Pace:
         """Return the measured speed over about the last second, or the requested speed if there are too few marks."""
         if len(self._marks) < 2:
             return self.speed
-        (w0, t0), (w1, t1) = self._marks[0], self._marks[-1]
-        return (t1 - t0) / (w1 - w0) if w1 - w0 > 0.2 else self.speed
+        (first_wall, first_t), (last_wall, last_t) = self._marks[0], self._marks[-1]
+        return (last_t - first_t) / (last_wall - first_wall) if last_wall - first_wall > 0.2 else self.speed
 
 
 T = TypeVar("T")
@@ -111,6 +114,7 @@ class Slices:
         if rate < self._rate:
             self._rate = 2.0 / (1.0 / rate + 1.0 / self._rate)
         else:
+            # This is an exponential moving average, limited to twice the previous estimate.
             self._rate = min(0.8 * self._rate + 0.2 * rate, 2.0 * self._rate)
 
 

@@ -82,16 +82,19 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
         session.check(message)
         if isinstance(message, Vote) and track is not session.main:
             raise ScenarioError("vote", track.id, f"on the socket of {session.id}", "a person has one vote")
+        # A request in TAKE_OVER shows that the owner is in control, so the automatic fast start-up ends.
         if isinstance(message, TAKE_OVER):
             session.stop_hurrying()
-        seeks = isinstance(message, Seek)
-        if (seeks or isinstance(message, ABOUT_MOMENT)) and session.must_wait(seeks=seeks):
+        # A request that refers to the moment shown is queued during a replay, and handled again afterwards.
+        is_seek = isinstance(message, Seek)
+        if (is_seek or isinstance(message, ABOUT_MOMENT)) and session.must_wait(seeks=is_seek):
             if not session.wait(lambda: handle(session, track, viewer, message)):
                 problem = "too many requests are waiting for the replay"
                 raise ScenarioError(
                     message.type, session.run.now, "another attempt when the replay has finished", problem
                 )
             return
+        # A request that may move the run clears the flag which says that it is paused at a line breakpoint.
         if isinstance(message, TAKE_OVER) and not isinstance(message, Pause | Speed):
             session.playback.at_breakpoint = False
         if (
@@ -99,6 +102,7 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             and not isinstance(message, Command | Speed)
             and session.breakpoints
         ):
+            # The run may take another course, so the search ahead for line breakpoints must start again.
             session.breakpoints.forget_course()
         match message:
             case Breakpoints(lines=lines):
@@ -111,6 +115,7 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 session.playback.set_speed(speed)
                 session.send_state()
             case Seek(t=t):
+                # Skip this seek if a later seek is already queued.
                 if session.latest_seek in (None, message):
                     await time_controls.seek(session, t)
             case Reset():
@@ -153,8 +158,8 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case Point(x=x, y=y):
                 session.hall.point(viewer, x, y)
             case Link():
-                first, present_s = track.shared.first_command, session.main.present.now
-                viewer.send(Linked(fragment=link_to_current_moment(session.run, first, present_s)))
+                first_command, present_s = track.shared.first_command, session.main.present.now
+                viewer.send(Linked(fragment=link_to_current_moment(session.run, first_command, present_s)))
             case Look(box=box, pane=pane, selected=selected, lesson=lesson):
                 session.hall.look(viewer, box, pane=pane, selected=selected, lesson=lesson)
             case Follow(value=follows):
@@ -175,12 +180,13 @@ def _check_limits(session: Session, event: dict[str, Any]) -> None:
     """Raise ScenarioError if a command has a time of its own, or would exceed the limit on events or nodes."""
     if "t" in event:
         raise ScenarioError("event.t", event["t"], "no time: a command takes effect now", "not allowed here")
-    events, nodes = len(session.run.scenario.events), len(session.run.network.ids)
+    event_count, node_count = len(session.run.scenario.events), len(session.run.network.ids)
     most_events = session.settings.max_events
     most_nodes = limits.most_nodes(session.run.protocol, session.settings)
-    if events >= most_events:
-        raise ScenarioError("event", events, f"at most {most_events:,} events", "the document is full")
-    if nodes + load_event({**event, "t": 0.0}).new_nodes > most_nodes:
+    if event_count >= most_events:
+        raise ScenarioError("event", event_count, f"at most {most_events:,} events", "the document is full")
+    # The command gets a placeholder time so that it can be parsed.
+    if node_count + load_event({**event, "t": 0.0}).new_nodes > most_nodes:
         raise ScenarioError(
             "event", event["do"], f"at most {most_nodes:,} nodes", "too many nodes would join"
         )

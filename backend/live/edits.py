@@ -35,9 +35,9 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
     session.playback.check(Trigger.COMMAND)
     if main.looks_back:
         run = await _fork_of_run(session)
-        then = run.scenario
+        earlier_scenario = run.scenario
         index = give(run)  # before the fork, because the command may be refused
-        await _go_on(session, run, lambda: main.branches.fork(then, run.now))
+        await _go_on(session, run, lambda: main.branches.fork(earlier_scenario, run.now))
         return index
     session.play_slice()  # up to this moment
     await asyncio.sleep(0)  # let other tasks run, because each stage is slow on a large network
@@ -47,9 +47,11 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
         if has_stopped(main.run):  # a rule has raised an error in the rest of this instant
             session.emit(at_once=True)
         raise
+    # A command ends the possibility of redo. If that discards anything, the whole session must be saved again.
     session.main.changed |= bool(main.branches.undone)
     main.branches.undone.clear()
-    if crowd := session.plays_for_crowd:
+    # The order of saving and sending depends on whether the session is running with very many viewers.
+    if has_many_viewers := session.plays_for_crowd:
         # Saving after the frame would put the confirmation behind the frames of all viewers.
         await session.record.save(command=index)
         main.broadcast.emit(session.clock(), at_once=True)  # the other tracks emit when they take the command
@@ -58,7 +60,7 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
         session.emit(at_once=True)
     if main.branches.others:
         main.broadcast.send_branches()
-    if not crowd:
+    if not has_many_viewers:
         await session.record.save(command=index)
     return index
 
@@ -88,8 +90,8 @@ async def _fork_of_run(session: Session) -> Run:
     """
     run = session.run
     events = run.scenario.events[: commands_given(run, session.main.shared.first_command)]
-    then, saved = run.scenario.model_copy(update={"events": events}), run.kept()
-    forked = await session.load.build(lambda: Run(then, trace="none", saved=saved))
+    earlier_scenario, snapshot = run.scenario.model_copy(update={"events": events}), run.kept()
+    forked = await session.load.build(lambda: Run(earlier_scenario, trace="none", saved=snapshot))
     forked.advance(forked.now)
     return forked
 
@@ -120,6 +122,7 @@ async def _go_to(
     """
     session.playback.check(Trigger.SWITCH)
     run = await session.load.build(lambda: session.snapshots.run_towards(branch.scenario, branch.t))
+    # If a moment of the past is shown, return to the present before leaving the branch.
     session.look_up()
     session.playback.fire(Trigger.SWITCH, goal=branch.t)
     common = await _go_on(session, run, change)
@@ -134,19 +137,22 @@ async def _go_on(session: Session, run: Run, change: Callable[[], None]) -> int:
     Return the number of leading events that the old and new scenarios share.
     """
     main = session.main
-    before = main.current_branch()
+    previous_branch = main.current_branch()
+    # A snapshot of the branch that is left makes a return to that branch fast.
     main.snapshots.add(main.present)
     change()
-    common = before.common(main.branches.current)
+    shared_count = previous_branch.common(main.branches.current)
+    # The choice of compared runs belongs to the session, so it carries over to the other branch.
     run.scenario = session.comparison.note_in(run.scenario)
-    main.replace(run, common)
+    main.replace(run, shared_count)
+    # During a replay, viewers get only the status. They get the complete state when the replay ends.
     if session.playback.replaying:
         session.send_state()
     else:
         session.playback.look_up(run.now)
         main.resync()
     await session.record.save()
-    return common
+    return shared_count
 
 
 def rename(session: Session, id: int, name: str) -> None:

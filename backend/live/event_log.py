@@ -30,15 +30,19 @@ def of_record(record: Record, kinds: Sequence[Message], simulation: Simulation |
 
     With the `simulation`, the fields of a message give nodes by name instead of by index.
     """
+    # A record is a tuple that begins with its type code and time; `engine.core.trace` defines the other fields.
+    # Node v is the sender (for a delivery, the subscriber), and node w is the receiver.
     code = record[0]
     if code == SEND:
         _, t, _, _, v, to, kind, message = record
-        sent = kinds[kind]
+        message_type = kinds[kind]
         if simulation is None:
-            said = {field: getattr(message, field) for field in sent.shown}
+            shown_fields = {field: getattr(message, field) for field in message_type.shown}
         else:
-            said = words.brief(simulation, v, message, sent.shown)
-        return SendLine(t=t, node=v, message=sent.name, to=to, over=sent.over, fields=said)
+            shown_fields = words.brief(simulation, v, message, message_type.shown)
+        return SendLine(
+            t=t, node=v, message=message_type.name, to=to, over=message_type.over, fields=shown_fields
+        )
     if code == RECV:
         _, t, _, w, v, kind = record
         return ReceiveLine(t=t, node=w, message=kinds[kind].name, sender=v)
@@ -64,25 +68,34 @@ class LayerLines:
 
         A sample is a time and the number of wrong variables in each layer. A line about recovery says how long it took.
         """
-        found: dict[int, Line] = {}
+        line_by_layer: dict[int, Line] = {}
         for t, wrong in samples:
-            for k, count in enumerate(wrong):
-                if self._wrong is not None and (count > 0) == (self._wrong[k] > 0):
+            for layer, wrong_count in enumerate(wrong):
+                # `_wrong` holds the previous sample's counts. Skip a layer that has stayed correct or stayed incorrect.
+                if self._wrong is not None and (wrong_count > 0) == (self._wrong[layer] > 0):
                     continue
-                began = self._since[k]
-                if count or self._wrong is not None:
-                    seconds = t - began if began is not None else None
-                    found[k] = LayerLine(t=t, node=-1, layer=self.layers[k], wrong=count, seconds=seconds)
-                self._since[k] = t if count else None
+                wrong_since = self._since[layer]
+                # A layer that is correct in the very first sample has not changed, so it gets no line.
+                if wrong_count or self._wrong is not None:
+                    seconds = t - wrong_since if wrong_since is not None else None
+                    line_by_layer[layer] = LayerLine(
+                        t=t, node=-1, layer=self.layers[layer], wrong=wrong_count, seconds=seconds
+                    )
+                self._since[layer] = t if wrong_count else None
             self._wrong = wrong
-        return list(found.values())
+        return list(line_by_layer.values())
 
 
 def of_past(run: Run, samples: Iterable[tuple[float, Sequence[int]]], since: float) -> list[Line]:
-    """Rebuild the log lines about publications and layers after `since`, for a run simulated without a log."""
+    """Rebuild the log lines about publications and layers after time `since`, for a run simulated without a log.
+
+    Each sample is a time and the number of wrong variables in each layer. The latest MAX_LOG lines are returned.
+    """
     layers = LayerLines(run.layers)
+    # Read the samples one at a time, because `read` reports only the last change of each layer.
     lines = [line for sample in samples for line in layers.read([sample])][-MAX_LOG:]
     for p in reversed(run.publications):
+        # Stop at a publication that is too old to have deliveries after `since`, or when there are enough lines.
         if p.t < since - LONGEST_S or len(lines) > 2 * MAX_LOG:
             break
         lines.append(of_publication(p, run.channels[p.channel]))
@@ -102,13 +115,14 @@ def of_completion(p: Publication, final: bool = False) -> Line:
 
     `final`: no copy of the publication is left in the network, so its message and duplicate counts cannot change.
     """
-    last = max(t for t, _ in p.delivered.values())
+    # `delivered` maps each subscriber to (time, hops). If any hop count is unknown, so is the number of messages.
+    last_delivery_s = max(t for t, _ in p.delivered.values())
     return CompletionLine(
-        t=last,
+        t=last_delivery_s,
         node=p.node,
         publication=p.id,
         expected=len(p.expected),
-        seconds=last - p.t,
+        seconds=last_delivery_s - p.t,
         messages=None if any(hops is None for _, hops in p.delivered.values()) else p.messages,
         duplicates=p.duplicates,
         final=final,

@@ -23,10 +23,12 @@ def outlook_of(run: Run, present: Run) -> Outlook | None:
 def flooded(run: Run) -> Flooded | None:
     """Return the latest publication's number and the reason if the protocol fell back on flooding for it, or else None."""
     counts = run.counts
-    reasons = {m.type: m.fallback for m in run.protocol.messages if m.fallback and counts[m.name]}
-    if not reasons or not run.publications:
+    # A message type that is used only for flooding declares the reason in `fallback`. Consider the types sent so far.
+    reason_by_type = {m.type: m.fallback for m in run.protocol.messages if m.fallback and counts[m.name]}
+    if not reason_by_type or not run.publications:
         return None
     latest = run.publications[-1]
+    # This fills in `latest.sends`, each entry of which ends with the message.
     run.simulation.list_sends([latest])
-    reason = next((reasons[type(m)] for *_, m in latest.sends if type(m) in reasons), None)
+    reason = next((reason_by_type[type(m)] for *_, m in latest.sends if type(m) in reason_by_type), None)
     return None if reason is None else Flooded(publication=latest.number, reason=reason)

@@ -30,35 +30,38 @@ async def find(session: Session, asked: Find) -> None:
     track = track_of(session, asked)
     files = shown_files(track)
     target = target_of(track, files.texts, asked)
+    # The search is allowed whenever a step is. A session that has ended can still be searched backwards.
     if session.playback.state is not State.ENDED or not asked.back:
         session.playback.check(Trigger.STEP)
     time_controls.play(session, playing=False)
-    here, past = _origin(session, track, asked), Past(track.present.scenario, track.snapshots)
-    until, events_per_s = min(here.t + AHEAD_S, session.playback.end_s), track.run.events_per_s
+    origin, past = _origin(session, track, asked), Past(track.present.scenario, track.snapshots)
+    until, events_per_s = min(origin.t + AHEAD_S, session.playback.end_s), track.run.events_per_s
 
     def search() -> Outcome:
         """Search forwards or backwards from the starting position, for at most CPU_S seconds of CPU time."""
         deadline = cpu_time() + CPU_S
-        made = Search(past.start, files, target, lambda: cpu_time() > deadline)
+        searcher = Search(past.start, files, target, lambda: cpu_time() > deadline)
         if asked.back:
-            return made.backwards(here, events_per_s, partly=True)
-        return made.forwards(here, until)
+            return searcher.backwards(origin, events_per_s, partly=True)
+        return searcher.forwards(origin, until)
 
+    # ANSWERING marks the search as a replay, so that `print` calls in edited protocol code are not shown again.
     token = ANSWERING.set(True)
     try:
-        found = await session.load.build(search)
+        outcome = await session.load.build(search)
     finally:
         ANSWERING.reset(token)
-    if found.fails and track is session.main:
-        await _go_to_error(session, found.reached)
-    elif found.fails:
+    # `fails` means that protocol code raises an error at the time `reached`, before any match.
+    if outcome.fails and track is session.main:
+        await _go_to_error(session, outcome.reached)
+    elif outcome.fails:
         # The compared run follows, and reports its error.
-        await go_to_step(session, found.reached, None, back=False)
-    elif found.hit is None:
-        raise _not_found(here.t, found)
+        await go_to_step(session, outcome.reached, None, back=False)
+    elif outcome.hit is None:
+        raise _not_found(origin.t, outcome)
     else:
         await go_to_step(
-            session, found.hit.t, found.hit.events if track is session.main else None, asked.back
+            session, outcome.hit.t, outcome.hit.events if track is session.main else None, asked.back
         )
 
 
@@ -78,10 +81,10 @@ def target_of(track: Track, texts: Mapping[str, str], asked: Find | Breakpoints)
             raise ScenarioError(
                 f"{asked.type}.lines", file, ", ".join(texts), "the protocol has no such file"
             )
-    names = [message.name for message in run.protocol.messages]
+    message_names = [message.name for message in run.protocol.messages]
     target = Target(dict(asked.lines), asked.sends if isinstance(asked, Find) else None, asked.node)
-    if unknown := [name for name in target.messages if name not in names]:
-        raise ScenarioError("find.sends", unknown[0], ", ".join(names), "there is no such message")
+    if unknown := [name for name in target.messages if name not in message_names]:
+        raise ScenarioError("find.sends", unknown[0], ", ".join(message_names), "there is no such message")
     if asked.node is not None and asked.node not in run.network:
         raise ScenarioError(
             f"{asked.type}.node", asked.node, "a node of this network", "there is no such node"
@@ -100,14 +103,17 @@ def _origin(session: Session, track: Track, asked: Find) -> Position:
     run = track.run
     if asked.from_s is not None:
         events = track.present.events if asked.back else -1
+        # A backward search starts one event earlier (`back` counts as 1), to skip the step at which it begins.
         if asked.from_events is not None:
             events = min(asked.from_events - asked.back, track.present.events)
         return Position(min(asked.from_s, track.present.now), events)
     # A compared run shows whole instants, so a backward search from its error starts before that instant.
     if not asked.back or (has_stopped(run) and track is session.main):
         return Position(run.now, run.events)
+    # A single step is shown, so the backward search starts before that step.
     if run.before_step is not None:
         return Position(run.now, run.before_step.events)
+    # A whole instant is shown, so the backward search starts just before its time.
     return Position(nextafter(run.now, -inf) if run.now else 0.0, run.events if run.now else -1)
 
 
@@ -122,12 +128,14 @@ def _not_found(t: float, found: Outcome) -> ScenarioError:
 
 async def _go_to_error(session: Session, t: float) -> None:
     """Advance the present run to time t, at which a rule raises an error, and show that error."""
+    # If a moment of the past is shown, return to the present first.
     session.look_up()
     session.playback.fire(Trigger.PAUSE)
     try:
         while not session.main.advance(t):
             await asyncio.sleep(0)
     except ScenarioError as error:
+        # `block` is not legal in the paused state, so enter the stepping state first.
         session.playback.fire(Trigger.STEP, goal=t)
         session.block(error)
 
@@ -139,18 +147,20 @@ async def go_to_step(session: Session, t: float, events: int | None, back: bool)
     """
     main, present = session.main, session.main.present
     # A present that was not reached by a step shows its whole instant, so even its last step needs a replay.
-    is_shown_alone = events == present.events and present.before_step is not None
+    is_current_step = events == present.events and present.before_step is not None
     is_past = t < present.now or (
-        events is not None and (back or (events <= present.events and not is_shown_alone))
+        events is not None and (back or (events <= present.events and not is_current_step))
     )
     if is_past and events is None:
         await time_controls.seek(session, t)
     elif is_past and events is not None:
+        # Replay from a snapshot up to the exact event, and then send the complete state to the viewers.
         session.playback.look_back(t, present.now)
         await main.seek_event(t, events)
         session.playback.reached(t)
         session.arrive()
     else:
+        # The step lies ahead. Return to the present, simulate in slices to just before t, and then event by event.
         session.look_up()
         session.playback.fire(Trigger.PAUSE)
         goal = t if events is None else nextafter(t, -inf)

@@ -42,7 +42,8 @@ class Follower:
         run is still replaying, or if an error has stopped it and there was no jump since.
         """
         main = self.main
-        has_jumped = self._jumps != main.broadcast.jumps  # perhaps to a moment before the problem
+        # After a jump, a run that an error has stopped may be able to continue from an earlier moment.
+        has_jumped = self._jumps != main.broadcast.jumps
         return not (main.broadcast.replaying or (self.problem and not has_jumped)) and (
             self._busy
             or has_jumped
@@ -59,19 +60,23 @@ class Follower:
         try:
             self._busy = not await self._play()
         except ScenarioError as error:
+            # `without_cause` returns True if the error came from a command, which it then leaves out.
             self._busy = self._refused = self.document.without_cause(self._source, error)
             self.problem = "" if self._refused else error.problem or str(error)
         if self._busy:
             return
         track = self.track
+        # A goal is set during the replay after a jump. That replay has ended, so viewers need the complete state.
         if track.broadcast.goal is not None:
             track.broadcast.take_in()
             track.broadcast.goal = None
             track.resync(history=self._new_history)
+            # Cache a snapshot for other sessions that open the same link.
             if self._keeps and not self.problem:
                 track.keep(key_of(track.run.scenario, track.run.now))
             self._new_history = self._keeps = False
         elif track.shared.playback.state is not State.PLAYING:
+            # A paused session sends no regular frames, so send this frame here.
             track.broadcast.emit(track.shared.clock(), at_once=True)
 
     async def _play(self) -> bool:
@@ -82,10 +87,12 @@ class Follower:
         main, track = self.main, self.track
         if self._refused or self._jumps != main.broadcast.jumps:
             await self._jump()
+        # The latest state need not advance if the past is shown, and cannot if an error has stopped it.
         if track.looks_back or (self._seeks and has_stopped(track.present)):
             self._source = main.present.scenario  # only the runs to compare can have changed
         elif not await self._play_present():
             return False
+        # `_seeks` is set if the main run has jumped to a moment of its past, which this run has yet to show.
         if self._seeks:
             self._seeks = False
             await track.seek(main.run.now)
@@ -98,45 +105,61 @@ class Follower:
         A long replay is shortened by a cached snapshot or by the compiled engine.
         """
         main, track, build = self.main, self.track, self.track.shared.load.build
-        source, goal, now = main.present.scenario, main.present.now, track.present.now
+        main_scenario, main_t, own_t = main.present.scenario, main.present.now, track.present.now
+        # Note that this jump is handled, whether it leads into the past, and which time this run must show.
         self._jumps, self._seeks, track.broadcast.goal = main.broadcast.jumps, main.looks_back, main.run.now
-        common = common_events(self._source.events, source.events)
+        shared_count = common_events(self._source.events, main_scenario.events)
         # The times of the first commands that the old and the new scenario do not share.
-        parting = [events[common].t for events in (self._source.events, source.events) if events[common:]]
-        self._source = source
-        if parting or goal < now or self._refused:
-            since = min([now, goal, *parting])
+        divergence_times = [
+            events[shared_count].t
+            for events in (self._source.events, main_scenario.events)
+            if events[shared_count:]
+        ]
+        self._source = main_scenario
+        if divergence_times or main_t < own_t or self._refused:
+            # Resume from a snapshot that is no later than the first difference, the target time or the run's own time.
+            resume_t = min([own_t, main_t, *divergence_times])
             run = await build(
-                lambda: self.document.playable(source, lambda own: track.snapshots.run_towards(own, since))
+                lambda: self.document.playable(
+                    main_scenario, lambda own: track.snapshots.run_towards(own, resume_t)
+                )
             )
-            track.replace(run, 0 if self._refused else common)
+            track.replace(run, 0 if self._refused else shared_count)
             self._refused, self._new_history = False, True
         if main.looks_back and has_stopped(track.present):
             return  # its present cannot advance, but its past can be shown
-        if not main.looks_back or track.present.now < goal:
+        # Show this run's latest state if the main run shows its own, or if the latest state must advance first.
+        if not main.looks_back or track.present.now < main_t:
             track.look_up()
-        if track.present.now < goal:
+        if track.present.now < main_t:
             self._new_history = True
-            first = now == 0.0 and goal >= LAST_S  # as in every session that opens the same link
-            if not (first and await track.resume(await build(lambda: key_of(track.present.scenario, goal)))):
-                self._keeps = first
-                await track.fast_forward(goal)
+            # Every session that opens the same link begins with this same replay from time 0.
+            is_first_replay = own_t == 0.0 and main_t >= LAST_S
+            # If the cache has no snapshot for the target time, simulate fast, and cache the result of a first replay.
+            if not (
+                is_first_replay
+                and await track.resume(await build(lambda: key_of(track.present.scenario, main_t)))
+            ):
+                self._keeps = is_first_replay
+                await track.fast_forward(main_t)
 
     async def _play_present(self) -> bool:
         """Advance the compared run by one slice, and apply the main run's next command once its time is reached.
 
         Return True when all commands are applied and the run has reached the main run's latest time.
         """
-        present, run = self.main.present, self.track.present
-        given = len(self._source.events)
-        if given == len(present.scenario.events):
-            self._source = present.scenario
-            return await self._advance(present.now)
-        event = present.scenario.events[given]
+        main_run, run = self.main.present, self.track.present
+        # `_source` is the main run's scenario with only the commands that this run has already applied.
+        applied_count = len(self._source.events)
+        if applied_count == len(main_run.scenario.events):
+            self._source = main_run.scenario
+            return await self._advance(main_run.now)
+        event = main_run.scenario.events[applied_count]
         if await self._advance(event.t):
             try:
                 run.take(self.document.command(event))
             except ScenarioError as error:
+                # This run cannot execute the command, so it gets a note in its place.
                 run.take(self.document.leave_out(event, error))
             self._source = self._source.with_event(event)
             self.track.broadcast.emit(self.track.shared.clock(), at_once=True)
@@ -191,8 +214,10 @@ class Comparison:
     # --- which tracks
 
     async def open(self) -> list[str]:
-        """Create the compared tracks that the main track's scenario lists, and return `problems`."""
+        """Create the compared tracks that the main track's scenario lists. Return a message for each unavailable run."""
+        # A session that is started again already has its tracks.
         variants = () if self.followers or self._unavailable else self.main.present.scenario.compare
+        # A restored session reuses its stored track numbers. A variant without a stored number is paired with None.
         for index, (variant, number) in enumerate(
             zip_longest(variants, self._numbers.compared[: len(variants)])
         ):
@@ -211,21 +236,24 @@ class Comparison:
         """
         unavailable = [run.variant for run in self._unavailable.values()]
         variants = [variant for variant in variants if variant not in unavailable]
-        if len(variants) > (room := messages.MAX_COMPARED - len(self._unavailable)):
-            allowed = f"at most {room} here; or a server that can simulate all runs of this session"
+        if len(variants) > (free_slots := messages.MAX_COMPARED - len(self._unavailable)):
+            allowed = f"at most {free_slots} here; or a server that can simulate all runs of this session"
             problem = (
                 "too many runs to compare, including the runs that the session keeps but cannot simulate now"
             )
             raise ScenarioError("runs", len(variants), allowed, problem)
-        before, followers = list(self.followers), list[Follower]()
+        # Reuse the track of each variant that is already compared. The tracks that remain unmatched end.
+        unmatched, followers = list(self.followers), list[Follower]()
         for variant in variants:
-            same = next((follower for follower in before if follower.document.variant == variant), None)
-            if same is not None:
-                before.remove(same)
-            followers.append(same or await self._made(variant))
+            existing = next(
+                (follower for follower in unmatched if follower.document.variant == variant), None
+            )
+            if existing is not None:
+                unmatched.remove(existing)
+            followers.append(existing or await self._made(variant))
         self.followers = followers
         self._write()
-        return [follower.track for follower in before]
+        return [follower.track for follower in unmatched]
 
     async def _made(self, variant: Variant, number: int | None = None) -> Follower:
         """Build the compared run for this protocol or radio variant at time 0, and return its `Follower`.
@@ -248,7 +276,10 @@ class Comparison:
 
     def _all(self) -> list[tuple[int, Variant]]:
         """Return the number and variant of each compared run, with the unavailable runs at their original indices."""
-        runs = [(int(one.track.id.rpartition(".")[2]), one.document.variant) for one in self.followers]
+        runs = [
+            (int(follower.track.id.rpartition(".")[2]), follower.document.variant)
+            for follower in self.followers
+        ]
         for index, run in self._unavailable.items():
             runs.insert(index, (run.number, run.variant))
         return runs
@@ -281,11 +312,12 @@ class Comparison:
         """Simulate one slice of each track that is behind, and return True if any track is still behind."""
         for follower in self.followers:
             if follower.is_behind():
-                before = follower.problem
+                earlier_problem = follower.problem
                 await follower.follow()
-                if follower.problem != before:
+                if follower.problem != earlier_problem:
                     self.announce()
         behind = self.is_behind()
+        # Once all tracks show the same moment, call the actions that `when_there` has postponed.
         while self._waiting and not (behind or self.main.broadcast.replaying):
             self._waiting.pop(0)()
         return behind

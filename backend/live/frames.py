@@ -43,6 +43,7 @@ class Frames:
         self._kinds = {m.type: k for k, m in enumerate(run.protocol.messages)}
         self.traffic = frozenset(k for k, m in enumerate(run.protocol.messages) if m.shape in TRAFFIC)
         delay_s = run.scenario.radio.constant_delay_s
+        # This is the type of trace record at which a flight begins. Without a constant delay, that is not the send.
         self._takes_off = AIRBORNE if delay_s is None else SEND  # a sent frame may wait for the medium
         self._delay_s = delay_s or 0.0
         self._in_flight: deque[Send] = deque(maxlen=MAX_SENDS)
@@ -66,12 +67,14 @@ class Frames:
 
         It is compared by content, because another run may have the same network. Each change gets the next epoch number.
         """
-        network, before = (self.run.network.epoch, len(self.run.channels)), self._world
-        if network == self._network:
+        # The network's own epoch and the number of channels are a cheap test for whether anything may have changed.
+        network_key, previous_world = (self.run.network.epoch, len(self.run.channels)), self._world
+        if network_key == self._network:
             return False
-        self._network, epoch = network, 0 if before is None else before.epoch
+        self._network, epoch = network_key, 0 if previous_world is None else previous_world.epoch
+        # Build the description with the previous epoch number, so that only the contents are compared.
         world = run_messages.world(self.run, epoch)
-        if world == before:
+        if world == previous_world:
             return False
         self._world = world.model_copy(update={"epoch": epoch + 1})
         return True
@@ -91,13 +94,16 @@ class Frames:
 
     def take(self) -> bool:
         """Capture the run's current state for the next frame. Return True if a new `world` message must be sent first."""
-        before = self._state
+        previous_state = self._state
         self.forget()
         self.number += 1
-        new = self._has_new_world()
-        self.complete = new or before is None
-        self._sections = self.state.full() if new or before is None else self.state.since(before)
-        return new
+        has_new_world = self._has_new_world()
+        # A delta frame needs an earlier state of the same network.
+        self.complete = has_new_world or previous_state is None
+        self._sections = (
+            self.state.full() if has_new_world or previous_state is None else self.state.since(previous_state)
+        )
+        return has_new_world
 
     def encode(self, batch: TraceBatch, shown: Shown) -> bytes:
         """Return the binary frame for the state that `take` captured, with the sends, losses and deliveries in `batch`.
@@ -105,11 +111,13 @@ class Frames:
         Publications and subscriptions are always included. `shown` has the further message kinds that viewers chose.
         """
         sends, drops, left_out = self._flights(batch, shown)
+        # `shown` is empty in exactly one call for each frame. That call records the sends for viewers who join later.
         if not shown:
             self._in_flight.extend(sends)
+        # These rows describe the messages whose arrival time a command has changed.
         rescheduled = [
-            (was, until, v, w, getattr(m, "publication", -1), kind)
-            for _, _, _, until, v, w, kind, m, was in batch.rescheduled[:MAX_SENDS]
+            (old_end, new_end, sender, receiver, getattr(message, "publication", -1), kind)
+            for _, _, _, new_end, sender, receiver, kind, message, old_end in batch.rescheduled[:MAX_SENDS]
             if kind in self.traffic or kind in shown
         ]
         events = binary_frames.events(
@@ -124,10 +132,15 @@ class Frames:
         """
         if self._newcomers is None:
             state, path = self.state, self._latest_path()
-            drawn = set(path)
-            flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
-            sent = [*path, *flying]
-            rows = [*self._without_lost(self._with_delayed(sent)), *self._not_among(sent)]
+            path_rows = set(path)
+            # A `Send` row begins with the start time and the duration, so their sum is the arrival time.
+            other_flights = [
+                row for row in self._in_flight if row[0] + row[1] >= state.t and row not in path_rows
+            ]
+            recorded = [*path, *other_flights]
+            # Extend delayed messages, remove lost hops, and add the messages in flight that no frame has recorded.
+            rows = [*self._without_lost(self._with_delayed(recorded)), *self._not_among(recorded)]
+            # The history describes the present, so a frame of the past carries its own count of wrong variables.
             samples = self.run.samples[-1:] if self.run is not self._present else []
             events = binary_frames.events(self._layers, sorted(rows, key=lambda row: row[0]), samples=samples)
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
@@ -150,15 +163,17 @@ class Frames:
             """Return a key that identifies a row by its arrival time and contents."""
             return round(row[0] + row[1], 6), *row[2:]
 
-        sim, known = self.run.simulation.readable(), Counter(map(arrival, rows))
+        sim, unmatched = self.run.simulation.readable(), Counter(map(arrival, rows))
         missing: list[Send] = []
-        for due, _, v, j, kind, m in sim.frames_in_flight:
+        for arrival_s, _, sender, slot, kind, message in sim.frames_in_flight:
             if kind in self.traffic and len(missing) < MAX_SENDS:
-                to = sim.peers[v][j] if j >= 0 else access_slot(j)  # of a broadcast: -1
-                for row in self._rows(due - self._delay_s, self._delay_s, v, to, kind, m):
+                # A slot is an index into the sender's neighbours. `access_slot` decodes a negative slot, which stands
+                # for a broadcast or for the link between a client and its router.
+                to = sim.peers[sender][slot] if slot >= 0 else access_slot(slot)  # of a broadcast: -1
+                for row in self._rows(arrival_s - self._delay_s, self._delay_s, sender, to, kind, message):
                     # Equal rows may repeat, so a row is missing only once its matches in `rows` are used up.
-                    known[arrival(row)] -= 1
-                    missing += [row] * (known[arrival(row)] < 0)
+                    unmatched[arrival(row)] -= 1
+                    missing += [row] * (unmatched[arrival(row)] < 0)
         return missing
 
     def _with_delayed(self, rows: list[Send]) -> list[Send]:
@@ -167,33 +182,41 @@ class Frames:
         A delayed message keeps the start time of its existing row. If it has no row, it gets a row that starts now.
         """
         rows, delayed = [*rows], list[Send]()
-        for due, _, v, w, kind, m, *_ in self.run.simulation.sim.delayed[:MAX_SENDS]:
+        for arrival_s, _, sender, receiver, kind, message, *_ in self.run.simulation.sim.delayed[:MAX_SENDS]:
             if kind in self.traffic:
-                for row in self._rows(self.run.now, 0.0, v, w, kind, m):
-                    if sent := next((other for other in reversed(rows) if other[2:] == row[2:]), None):
-                        rows.remove(sent)
-                    start = (sent or row)[0]
-                    delayed.append((start, due - start, *row[2:]))
+                for row in self._rows(self.run.now, 0.0, sender, receiver, kind, message):
+                    # The fields after the start time and the duration identify the message and its hop.
+                    if old_row := next((other for other in reversed(rows) if other[2:] == row[2:]), None):
+                        rows.remove(old_row)
+                    start = (old_row or row)[0]
+                    delayed.append((start, arrival_s - start, *row[2:]))
         return [*rows, *delayed]
 
     def _without_lost(self, rows: list[Send]) -> list[Send]:
         """Return the rows without the finished or dropped hops to nodes that never received the latest publication.
 
-        A newcomer is not told of past losses, and would draw such a hop as if it had arrived. Routers that only relay a
-        far message do not count as receivers, so its hops stay.
+        A viewer who joins is not told of past losses, and would draw such a hop as if it had arrived. Routers that only
+        relay a message to a distant node (`is_far`) do not count as receivers, so the hops of such a message stay.
         """
         if not self.run.publications:
             return rows
         latest, messages = self.run.publications[-1], self.run.protocol.messages
-        reached = self.run.simulation.receivers_of(latest)
+        receivers = self.run.simulation.receivers_of(latest)
         copies = all_copies(self.run.simulation.readable()) if self._knows_flights else ()
-        flying = {(copy.sender, copy.receiver, copy.kind) for copy in copies}
+        hops_in_flight = {(copy.sender, copy.receiver, copy.kind) for copy in copies}
 
         def is_lost(row: Send) -> bool:
             """Whether this hop of the latest publication is over, although its receiver never got the publication."""
-            start, flight, v, w, _, _, number, kind = row
-            has_ended = start + flight < self.run.now or (self._knows_flights and (v, w, kind) not in flying)
-            return number == latest.number and has_ended and w not in reached and not messages[kind].is_far
+            start, duration, sender, receiver, _, _, number, kind = row
+            has_ended = start + duration < self.run.now or (
+                self._knows_flights and (sender, receiver, kind) not in hops_in_flight
+            )
+            return (
+                number == latest.number
+                and has_ended
+                and receiver not in receivers
+                and not messages[kind].is_far
+            )
 
         return [row for row in rows if not is_lost(row)]
 
@@ -202,12 +225,15 @@ class Frames:
         latest = self.run.publications[-1:]
         if not latest or self._takes_off == AIRBORNE:
             return []
+        # This fills in the publication's `sends`, which the compiled engine lists only on request.
         self.run.simulation.list_sends(latest)
         sends = latest[0].sends[:MAX_SENDS]
         return [
             row
-            for t, v, to, m in sends
-            for row in self._rows(t, self._delay_s, v, to, self._kinds[type(m)], m, latest[0].number)
+            for t, sender, receiver, message in sends
+            for row in self._rows(
+                t, self._delay_s, sender, receiver, self._kinds[type(message)], message, latest[0].number
+            )
         ]
 
     def _rows(self, t: float, delay: float, v: int, to: int, kind: int, m: Any, only: int = -1) -> list[Send]:
@@ -216,12 +242,14 @@ class Frames:
         Node v sends the message `m` at time t to node `to` (negative for a broadcast), and it travels for `delay` seconds.
         If `only` is a publication's number, the rows are limited to that publication.
         """
-        goal = m.to if self.run.protocol.messages[kind].is_far else getattr(m, "goal", -1)
-        first, position = getattr(m, "publication", -1), getattr(m, "from_pos", -1)
-        numbers = (only,) if only >= 0 else publications_in(m) or (first,)
-        carried = [(position if number == first else IN_BATCH, goal, number) for number in numbers]
-        targets = (to,) if to >= 0 else views.receivers(self.run.simulation, v, kind)
-        return [(t, delay, v, w, *fields, kind) for w in targets for fields in carried]
+        # `to_pos` is the destination of a message to a distant node, or else a ring position. -1 marks an absent field.
+        to_pos = m.to if self.run.protocol.messages[kind].is_far else getattr(m, "goal", -1)
+        first_number, from_pos = getattr(m, "publication", -1), getattr(m, "from_pos", -1)
+        numbers = (only,) if only >= 0 else publications_in(m) or (first_number,)
+        # A message may carry several publications. The rows of all but the first have IN_BATCH instead of `from_pos`.
+        carried = [(from_pos if number == first_number else IN_BATCH, to_pos, number) for number in numbers]
+        receivers = (to,) if to >= 0 else views.receivers(self.run.simulation, v, kind)
+        return [(t, delay, v, receiver, *fields, kind) for receiver in receivers for fields in carried]
 
     def _frame(self, complete: bool, sections: list[bytes], left_out: int) -> bytes:
         """Encode the sections as a complete or delta frame, with the header for the current state."""
@@ -241,17 +269,19 @@ class Frames:
         drops: list[Drop] = []
         left_out = 0
         for record in records:
+            # `record[0]` is the record's type, and `_takes_off` is the type that marks the start of a message's flight.
             if record[0] == self._takes_off and left_out:
                 left_out += 1  # a lower bound, which saves listing the receivers
             elif record[0] == self._takes_off:
-                _, t, _, until, v, to, kind, m = record
-                delay = until - t if record[0] == AIRBORNE else self._delay_s
-                rows = self._rows(t, delay, v, to, kind, m)
+                _, t, _, arrival_s, sender, receiver, kind, message = record
+                delay = arrival_s - t if record[0] == AIRBORNE else self._delay_s
+                rows = self._rows(t, delay, sender, receiver, kind, message)
                 if len(sends) + len(rows) > MAX_SENDS:
                     left_out += len(rows)
                 else:
                     sends += rows
             elif record[0] == DROP and len(drops) < MAX_SENDS:
+                # A `Drop` row has the time, sender, receiver, message kind and reason.
                 drops.append((record[1], record[4], record[3], record[5], record[6]))
         return sends, drops, left_out
 
@@ -260,8 +290,10 @@ class Frames:
 
         Publications and subscriptions (`traffic`) give False, because every viewer gets them anyway.
         """
+        # A record of the start of a flight has the message kind at index 6.
         if record[0] == self._takes_off:
             return record[6] in shown and record[6] not in self.traffic
+        # A drop record has the message kind at index 5, and the reason at index 6.
         if record[0] != DROP or record[5] in self.traffic:
             return False
         return record[5] in shown or (EVERY_LOSS in shown and record[6] in BY_RADIO)

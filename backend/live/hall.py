@@ -90,11 +90,14 @@ class Hall:
             raise ScenarioError(
                 "vote.answer", vote.answer, f"one {poll.asked.about}", "not an answer to this question"
             )
+        # The first voter id of a connection stays its id. The answer is sorted, so a link's ends may come in any order.
         self._answers[self._voters.setdefault(viewer, vote.voter)] = tuple(sorted(vote.answer))
         if len(self._answers) > MOST_VOTES:
             # Somebody votes from ever new connections. Keep the votes of those who are connected.
-            present = {self._voters.get(each) for each in self._broadcast.viewers}
-            self._answers = {voter: answer for voter, answer in self._answers.items() if voter in present}
+            connected_voters = {self._voters.get(other) for other in self._broadcast.viewers}
+            self._answers = {
+                voter: answer for voter, answer in self._answers.items() if voter in connected_voters
+            }
         poll.votes = len(self._answers)
         self._send("owner", Polled(poll=poll), "polled")
 

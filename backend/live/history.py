@@ -32,8 +32,10 @@ class Curves:
 
     def follow(self, t: float, brokers: Sequence[int]) -> None:
         """Record the nodes whose broker has changed. `brokers` gives the broker of each node at time t."""
-        before = {node: broker for _, node, broker in self.attached}
-        self.attached += [(t, v, broker) for v, broker in enumerate(brokers) if before.get(v) != broker]
+        broker_by_node = {node: broker for _, node, broker in self.attached}
+        self.attached += [
+            (t, v, broker) for v, broker in enumerate(brokers) if broker_by_node.get(v) != broker
+        ]
         if len(self.attached) > MAX_ATTACHED:
             del self.attached[: MAX_ATTACHED // 2]
 
@@ -43,6 +45,7 @@ class Curves:
         `stride` samples are merged into each row. When there are too many rows, they are merged in pairs.
         """
         row = tuple(wrong)
+        # `fill` counts the samples in the last row. A merged row has the latest time and the largest counts.
         if 0 < self.fill < self.stride:
             self.rows[-1] = (t, _larger(self.rows[-1][1], row))
             self.fill += 1
@@ -53,6 +56,7 @@ class Curves:
             pairs = [self.rows[i : i + 2] for i in range(0, len(self.rows), 2)]
             self.rows = [(pair[-1][0], _larger(pair[0][1], pair[-1][1])) for pair in pairs]
             self.stride *= 2
+            # A last row that had no partner is only half full.
             self.fill = self.stride if len(pairs[-1]) == 2 else self.stride // 2
 
     def until(self, t: float) -> Curves:
@@ -67,9 +71,10 @@ class Curves:
         Later rows, and differing rows of the same time, are removed because they belong to the previous branch.
         """
         rows, sample = self.rows, (t, tuple(wrong))
-        # A merged row also stands for earlier samples, so it stays.
+        # A row is (time, counts). If `stride` exceeds 1, a row of time t also stands for earlier samples, so it stays.
         while rows and (rows[-1][0] > t or (rows[-1][0] == t and rows[-1] != sample and self.stride == 1)):
             rows.pop()
+        # This makes the next sample start a row of its own.
         self.fill = 0
         if rows[-1:] != [sample]:
             self.add(*sample)
@@ -100,6 +105,7 @@ def thinned(samples: list[Sample], limit: int) -> list[Sample]:
 def reached(run: Run) -> Reached:
     """Count the expected, reached and still waiting subscribers of each of the latest publications."""
     latest = run.publications[-MAX_HISTORY:]
+    # For each publication, list the states of the expected deliveries that are in transit or stored for later.
     waiting = [awaited(run, p) for p in latest]
     return Reached(
         first=latest[0].number if latest else 1,
@@ -112,7 +118,11 @@ def reached(run: Run) -> Reached:
 
 
 def history(run: Run, curves: Curves, log: list[Line]) -> History:
-    """Return the `history` message, made from the curves, the log and the outcome of the run's publications."""
+    """Return the `history` message, which a viewer needs to draw the time line and the event log.
+
+    It has the wrong variables of each layer over time, the reach of the latest publications, the changes of broker,
+    and the log lines. Rows are turned into one list for each field.
+    """
     return History(
         t=[t for t, _ in curves.rows],
         wrong=[[row[k] for _, row in curves.rows] for k in range(len(run.layers))],

@@ -112,8 +112,8 @@ class SessionHost(ABC, Generic[Live]):
 
     def _unwatched(self) -> list[tuple[float, str]]:
         """Return (unwatched since, id) for each session without a viewer, the longest unwatched first."""
-        left = ((self._left_at(live), id) for id, live in self.live.items())
-        return sorted((since, id) for since, id in left if since is not None)
+        entries = ((self._left_at(live), id) for id, live in self.live.items())
+        return sorted((since, id) for since, id in entries if since is not None)
 
     def _hold(self, id: str, live: Live) -> None:
         """Put a session into `live`, and count its slot against the visitor who opened or woke it."""
@@ -126,17 +126,20 @@ class SessionHost(ABC, Generic[Live]):
         Unwatched sessions come first. Then come the sessions of visitors who hold more than their fair share of the slots.
         """
         holders = {id: self._holders[live] for id, live in self.live.items()}
-        places, now = [*holders.values(), *self._opening], self.clock()
-        for since, id in self._unwatched():
+        # The list has the visitor who holds each slot, including the slots reserved for sessions that are being opened.
+        slot_holders, now = [*holders.values(), *self._opening], self.clock()
+        for left_at, id in self._unwatched():
             # Skip a session that was watched just now if its holder could immediately claim the slot back.
-            after = places.copy()
-            after.remove(holders[id])
-            if now - since > RETURN_S or not Shares(after).must_yield(newcomer, holders[id]):
+            other_holders = slot_holders.copy()
+            other_holders.remove(holders[id])
+            if now - left_at > RETURN_S or not Shares(other_holders).must_yield(newcomer, holders[id]):
                 yield id
-        places.remove(newcomer)
-        shares, viewers = Shares(places), self.viewers_by_session()
-        surplus = [id for id, holder in holders.items() if shares.must_yield(holder, newcomer)]
-        yield from sorted(surplus, key=lambda id: (shares.rank(holders[id]), viewers[id]))
+        # Compare the shares without the slot that the newcomer has just reserved.
+        slot_holders.remove(newcomer)
+        shares, viewers = Shares(slot_holders), self.viewers_by_session()
+        over_share = [id for id, holder in holders.items() if shares.must_yield(holder, newcomer)]
+        # Take first from the visitors with the most slots, and then the sessions with the fewest viewers.
+        yield from sorted(over_share, key=lambda id: (shares.rank(holders[id]), viewers[id]))
 
     @asynccontextmanager
     async def _place(self) -> AsyncIterator[None]:
@@ -161,16 +164,17 @@ class SessionHost(ABC, Generic[Live]):
 
     async def _look_after(self, prune: bool) -> None:
         """Run the housekeeping loop: prune the store, park long-unwatched sessions, and save changes."""
-        s, pruned = self.settings, float("-inf")
-        limits = s.keep_links_days, s.keep_sessions_days, s.max_parked
+        settings, pruned_at = self.settings, float("-inf")
+        prune_limits = settings.keep_links_days, settings.keep_sessions_days, settings.max_parked
         while True:
             now = self.clock()
             try:
-                if prune and now - pruned >= PRUNE_S:
-                    pruned = now
-                    await asyncio.to_thread(self.store.prune, *limits)
-                while (alone := self._unwatched()) and now - alone[0][0] > s.park_s:
-                    await self.park(alone[0][1])
+                if prune and now - pruned_at >= PRUNE_S:
+                    pruned_at = now
+                    await asyncio.to_thread(self.store.prune, *prune_limits)
+                # The first entry is (unwatched since, id) of the session that has had no viewer for longest.
+                while (unwatched := self._unwatched()) and now - unwatched[0][0] > settings.park_s:
+                    await self.park(unwatched[0][1])
                 await self._save(now)
             except Exception as error:  # the next iteration may succeed
                 log.error("looking after the sessions failed", exc_info=error)

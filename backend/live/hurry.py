@@ -45,20 +45,25 @@ class Hurry:
         Return None once the normal speed should apply: the protocol's start-up is over and no command is due soon, or a
         command that the user wants to see is due within LEAD_S.
         """
-        # The start-up ends when the links are measured and the layers are correct, and at the latest at `settled`.
-        measured = measured_at(run)
-        settled = measured + AFTER_MEASURING_S
+        # The start-up ends when the links are measured and the layers are correct, and at the latest at `deadline`.
+        measurement_end = measured_at(run)
+        deadline = measurement_end + AFTER_MEASURING_S
         if not run.scenario.radio.shares_medium:
-            settled = max(SETTLE_S, settled)
-        # While nodes move, the layers may never be correct.
+            deadline = max(SETTLE_S, deadline)
+        # While nodes move, the layers may never be correct. `run.since` has None for each layer that is incorrect.
         is_correct = run.scenario.mobility.moves or (run.now > 0 and None not in run.since)
-        self._has_started |= run.now >= (measured if is_correct else settled)
-        due = run.schedule.due
-        if due is None or due > settled + AHEAD_S:
-            return None if self._has_started else settled
+        self._has_started |= run.now >= (measurement_end if is_correct else deadline)
+        next_command_t = run.schedule.due
+        # If no command is due soon, only the start-up decides.
+        if next_command_t is None or next_command_t > deadline + AHEAD_S:
+            return None if self._has_started else deadline
         index, command = run.schedule.peek()
         # A negative index marks a command of the generated workload. The cases below do not end the fast-forward.
         is_early_traffic = isinstance(command, Publish) and index < 0 and not self._has_started
-        if due == 0 or is_early_traffic or isinstance(command, Subscribe | Unsubscribe | ChangeLinks):
-            return due
-        return due - LEAD_S if run.now < due - LEAD_S else None
+        if (
+            next_command_t == 0
+            or is_early_traffic
+            or isinstance(command, Subscribe | Unsubscribe | ChangeLinks)
+        ):
+            return next_command_t
+        return next_command_t - LEAD_S if run.now < next_command_t - LEAD_S else None

@@ -26,20 +26,25 @@ def page(track: Track, names: Collection[str], node: str | None, held: bool, off
     that a command has delayed. The page is empty while the run advances. Raises Refusal if there are too many messages.
     """
     run = track.run
-    found = [] if track.shared.playback.state in (State.PLAYING, State.STEPPING) else _flights(run)
+    in_flight = [] if track.shared.playback.state in (State.PLAYING, State.STEPPING) else _flights(run)
     if node is not None:
-        v = run.network.index(node) if node in run.network else None
-        found = [one for one in found if v in (one.copy.sender, one.copy.receiver)]
-    matching = [one for one in found if (not names or one.name in names) and (one.is_held or not held)]
+        node_index = run.network.index(node) if node in run.network else None
+        in_flight = [
+            flight for flight in in_flight if node_index in (flight.copy.sender, flight.copy.receiver)
+        ]
+    matching = [
+        flight for flight in in_flight if (not names or flight.name in names) and (flight.is_held or not held)
+    ]
+    # An offset beyond the end is moved back to the start of the last page.
     offset = min(offset, max(0, len(matching) - 1) // PAGE * PAGE)
     return {
         "t": run.now,
         "shared_medium": run.scenario.radio.shares_medium,
-        "counts": Counter(one.name for one in found),
-        "held": sum(one.is_held for one in found),
+        "counts": Counter(flight.name for flight in in_flight),
+        "held": sum(flight.is_held for flight in in_flight),
         "matching": len(matching),
         "offset": offset,
-        "messages": [_row(run, one) for one in matching[offset : offset + PAGE]],
+        "messages": [_row(run, flight) for flight in matching[offset : offset + PAGE]],
     }
 
 
@@ -47,16 +52,17 @@ def _flights(run: Run) -> list[Flight]:
     """Return all messages in flight, cached for the run's current moment. Raises Refusal if there are too many."""
     moment = run.now, run.progress
     if run not in _latest or _latest[run][0] != moment:
+        # Asking for one more than the limit reveals whether the limit is exceeded.
         _latest[run] = moment, flights(run, MOST_COPIES + 1)
-    found = _latest[run][1]
-    if len(found) > MOST_COPIES:
+    in_flight = _latest[run][1]
+    if len(in_flight) > MOST_COPIES:
         problem = (
             f"more than {MOST_COPIES:,} messages are in flight, too many to list; pause at another moment"
         )
         raise Refusal(
             409, "session", run.now, f"a moment with at most {MOST_COPIES:,} messages in flight", problem
         )
-    return found
+    return in_flight
 
 
 def _row(run: Run, flight: Flight) -> dict[str, Any]:

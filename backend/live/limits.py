@@ -50,12 +50,12 @@ def build(scenario: Scenario, settings: Settings) -> Run:
 def check(scenario: Scenario, settings: Settings) -> Setup:
     """Validate a scenario as `build` does, without laying out the network or allocating node state. Return its setup."""
     _check_before_building(scenario, settings)
-    made = Setup(scenario, None, drawn=False, judged=False)
-    made.check_memory(compiled=made.is_large)
-    check_channels(scenario, made.protocol, made.room)
-    _check(len(made.network.ids), made.protocol, settings)
-    _check_movement(made.movement, len(made.network.ids))
-    return made
+    setup = Setup(scenario, None, drawn=False, judged=False)
+    setup.check_memory(compiled=setup.is_large)
+    check_channels(scenario, setup.protocol, setup.room)
+    _check(len(setup.network.ids), setup.protocol, settings)
+    _check_movement(setup.movement, len(setup.network.ids))
+    return setup
 
 
 def check_node_count(scenario: Scenario, settings: Settings) -> None:
@@ -82,6 +82,7 @@ def _check_before_building(scenario: Scenario, settings: Settings) -> None:
 
 def _check_movement(movement: Movement | None, nodes: int) -> None:
     """Raise ScenarioError if there are too many mobile nodes for a live session."""
+    # `slots` is set only if the network is so large that its mobile nodes must reuse their neighbour slots.
     if movement is not None and movement.slots is not None:
         from engine.run.movement import MOST_NODES, SLOTS_FOR_ALL  # imports numpy, already loaded here
 
@@ -91,9 +92,10 @@ def _check_movement(movement: Movement | None, nodes: int) -> None:
 
 def _check_links(links: int, nodes: int, spec: ProtocolSpec) -> None:
     """Raise ScenarioError if the network is too dense for a protocol with state for each neighbour and each node."""
-    for_neighbours = any({"slot", "node"} <= set(field.axes) for _, field in columns(spec))
+    # A field with the axes "slot" and "node" has an entry for each node at both ends of each link.
+    has_table_per_neighbour = any({"slot", "node"} <= set(field.axes) for _, field in columns(spec))
     most = MOST_ENTRIES // (2 * nodes)
-    if for_neighbours and links > most:
+    if has_table_per_neighbour and links > most:
         raise ScenarioError(
             "topology",
             links,
@@ -107,6 +109,7 @@ def _check(nodes: int, spec: ProtocolSpec, settings: Settings) -> None:
     most = most_nodes(spec, settings)
     if nodes <= most:
         return
+    # The message depends on whether the server's general limit or the lower limit for this protocol applies.
     if most == settings.max_nodes:
         raise ScenarioError("topology", nodes, f"at most {most:,} nodes on this server", "too many nodes")
     raise ScenarioError(

@@ -44,9 +44,11 @@ class _Lookahead:
     def advance(self, until: float) -> None:
         """Search until a breakpoint is hit, `until` is passed or the slice is used up. Call this in a worker thread."""
         deadline = cpu_time() + SLICE_S
-        for found in self._steps:
-            if found is not None:
-                step, is_hit = found
+        for result in self._steps:
+            # None means that the copy of the run is still catching up, and only gives a chance to check the deadline.
+            if result is not None:
+                step, is_hit = result
+                # All times strictly before this step are free of breakpoints.
                 self.clear_until = nextafter(step.t, -inf)
                 if is_hit:
                     self.hit = step
@@ -54,6 +56,7 @@ class _Lookahead:
                     return
             if cpu_time() > deadline:
                 return
+        # The steps have run out without a hit.
         self.clear_until = inf
 
 
@@ -91,6 +94,7 @@ class LineBreakpoints:
         """The virtual time up to which the session may advance without passing a breakpoint."""
         if not self._applies():
             return inf
+        # Without a search ahead for the current scenario, the session must not advance at all.
         is_current = self._scenario is self._track.present.scenario
         return self._ahead.clear_until if self._ahead and is_current else -inf
 
@@ -102,24 +106,28 @@ class LineBreakpoints:
         if not self._applies():
             self._ahead = None
             return
-        session, ahead = self._session, self._lookahead()
+        session, lookahead = self._session, self._lookahead()
         pace, now = session.playback.pace, session.run.now
+        # This is the most virtual time that the session's next slice can cover.
         slice_s = MAX_LAG_S * (pace.hurrying or pace.speed)
-        if ahead.hit is None and ahead.clear_until < now + slice_s:
+        if lookahead.hit is None and lookahead.clear_until < now + slice_s:
+            # ANSWERING marks the search as a replay, so that `print` calls in edited protocol code are not shown again.
             token = ANSWERING.set(True)
             try:
-                await session.load.build(lambda: ahead.advance(now + 2 * slice_s))
+                await session.load.build(lambda: lookahead.advance(now + 2 * slice_s))
             finally:
                 ANSWERING.reset(token)
-        if ahead.hit is None or now < ahead.clear_until:
+        # Continue if no breakpoint lies ahead, or if the session has not yet come up to it.
+        if lookahead.hit is None or now < lookahead.clear_until:
             return
         self._ahead = None
         session.stop_hurrying()
         session.playback.fire(Trigger.PAUSE)
         session.playback.at_breakpoint = True
-        events = ahead.hit.events if self._track is session.main else None
+        # Only the main run can stop at a single event. For a compared run, the end of the instant is shown.
+        events = lookahead.hit.events if self._track is session.main else None
         try:
-            await go_to_step(session, ahead.hit.t, events, back=False)
+            await go_to_step(session, lookahead.hit.t, events, back=False)
         except ScenarioError as error:  # the main track stops before a compared run's breakpoint
             session.playback.at_breakpoint = False
             session.playback.fire(Trigger.PLAY)
@@ -132,11 +140,11 @@ class LineBreakpoints:
         """
         track = self._track
         scenario, jumps = track.present.scenario, track.broadcast.jumps
-        went_on = self._ahead is not None and jumps == self._jumps
-        if self._ahead is None or not went_on or scenario is not self._scenario:
+        is_continuous = self._ahead is not None and jumps == self._jumps
+        if self._ahead is None or not is_continuous or scenario is not self._scenario:
             # A command runs its rules at once, so they lie between the previous check and the moment shown.
-            here = self._checked if went_on else self._position()
-            steps = self._steps_after(here, self._session.playback.end_s, scenario, track.snapshots)
+            search_start = self._checked if is_continuous else self._position()
+            steps = self._steps_after(search_start, self._session.playback.end_s, scenario, track.snapshots)
             self._ahead = _Lookahead(steps)
         self._scenario, self._jumps, self._checked = scenario, jumps, self._position()
         return self._ahead
@@ -144,15 +152,21 @@ class LineBreakpoints:
     def _steps_after(
         self, here: Position, until: float, scenario: Scenario, snapshots: Snapshots
     ) -> Iterator[tuple[Position, bool] | None]:
-        """Yield each step after `here` and whether it hits a breakpoint. Yield None while the copy is catching up."""
-        before = nextafter(here.t, -inf)
+        """Replay the scenario, and yield each step after `here` up to time `until`, with whether it hits a breakpoint.
+
+        Yield None at intervals while the replay is still catching up with `here`, so that the caller can interrupt it.
+        """
+        just_before = nextafter(here.t, -inf)
         with suppress(ScenarioError):  # the run reports the error when it gets there
-            run = snapshots.run_towards(scenario, before, judged=False)
-            is_fast_forwarding = run.engine == "compiled" and run.now < before
-            while run.now < before and not run.advance(before, EVENTS_AT_ONCE):
+            run = snapshots.run_towards(scenario, just_before, judged=False)
+            is_fast_forwarding = run.engine == "compiled" and run.now < just_before
+            while run.now < just_before and not run.advance(just_before, EVENTS_AT_ONCE):
                 yield None
+            # Keep a snapshot, so that the next search need not repeat this long replay.
             if is_fast_forwarding:
                 snapshots.add(run)
+            # The search uses the run that was just prepared, and has no time limit of its own.
             search = Search(lambda _: run, self._files, self._target, lambda: False)
+            # The event count -1 starts the search before all events of that time.
             for step, is_hit in search.ahead(Position(here.t, -1), until):
                 yield (step, is_hit) if step > here else None

@@ -15,6 +15,7 @@ def shared_run(run: Run, first_command: int | None = None, present_s: float = 0.
 
     `present_s`: the time that the session has reached, if `run` shows a moment of its past.
     """
+    # The scenario's expected outcome need not hold once the owner has added commands.
     is_changed = first_command is not None and len(run.scenario.events) > first_command
     scenario = run.scenario.without_expectation() if is_changed else run.scenario
     return sharing.shared(_including_later_events(scenario, run.now, present_s))

@@ -83,23 +83,24 @@ class Prepared:
 
         If the example is not cached, simulate the run that `build` returns, or wait for the thread that is doing so.
         """
+        # A lease lets only one thread simulate the example. `may_replay` takes the lease, and renews it when called again.
         path, holder = self._file("example", name), f"{os.getpid()}-{get_ident()}"
-        while (found := _read(path)) is None:
+        while (prepared := _read(path)) is None:
             if self.may_replay(name, holder):
-                found = _played(build(), t, lambda: self.may_replay(name, holder))
-                self._write(path, found)
+                prepared = _played(build(), t, lambda: self.may_replay(name, holder))
+                self._write(path, prepared)
                 break
             time.sleep(LOOK_S)
-        return found.resume()
+        return prepared.resume()
 
     def shared(self, key: str) -> PreparedRun | None:
         """Return the cached shared run with this key and mark it as recently used, or return None."""
         path = self._file("shared", key)
-        found = _read(path)
-        if found is not None:
+        prepared = _read(path)
+        if prepared is not None:
             with suppress(OSError):
                 path.touch()
-        return found
+        return prepared
 
     def may_replay(self, key: str, session: str) -> bool:
         """Return whether this session may simulate the run with this cache key, or False if it should wait for another.
@@ -108,10 +109,12 @@ class Prepared:
         lease, so the holder must keep calling it during its replay.
         """
         now, path = self.clock(), self._file("lease", key)
+        # A lease that this session wrote within the last quarter of its duration need not be written again yet.
         if now < self._renewed.get((key, session), -LEASE_S) + LEASE_S / 4:
             return True
-        holder, end = _lease(path)
-        if holder not in ("", session) and now < end < now + 2 * LEASE_S:  # a later end means a damaged file
+        # Wait if another session holds a lease that has not expired. An expiry too far ahead means a damaged file.
+        holder, expiry = _lease(path)
+        if holder not in ("", session) and now < expiry < now + 2 * LEASE_S:
             return False
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
@@ -162,14 +165,14 @@ class Prepared:
 
     def _write(self, path: Path, run: PreparedRun) -> None:
         """Write a prepared run atomically, with a checksum. If the write fails, nothing is cached."""
-        part = path.with_suffix(f".{os.getpid()}")
+        temporary = path.with_suffix(f".{os.getpid()}")
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
             content = marshal.dumps((run.data, asdict(run.curves)))
-            part.write_bytes(_checksum(path, content) + content)
-            part.replace(path)
+            temporary.write_bytes(_checksum(path, content) + content)
+            temporary.replace(path)
         except OSError:
-            _remove(part)
+            _remove(temporary)
 
 
 def key_of(scenario: Scenario, t: float) -> str:
@@ -210,8 +213,8 @@ def _played(run: Run, t: float, renew: Callable[[], object]) -> PreparedRun:
     while not run.advance(t, EVENTS_AT_ONCE):
         renew()
     curves = Curves()
-    for at, wrong in run.samples:
-        curves.add(at, wrong)
+    for sample_t, wrong in run.samples:
+        curves.add(sample_t, wrong)
     return PreparedRun(zlib.compress(run.kept(), 1), curves)
 
 

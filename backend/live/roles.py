@@ -33,6 +33,7 @@ def _brokers(simulation: Simulation, part: Sequence[int]) -> Finder:
 
     def find(key: int, component: int) -> int:
         """Return the first of the key's broker candidates that lies in this component, or NONE."""
+        # The candidates are the router of the key's zone, its SIDES neighbours, and then all routers in turn.
         choices = (candidate(state, 0, key, k) for k in range(1 + SIDES + len(part)))
         return next((v for v in choices if v != NONE and part[v] == component), NONE)
 
@@ -41,14 +42,14 @@ def _brokers(simulation: Simulation, part: Sequence[int]) -> Finder:
 
 def _rendezvous(_: Simulation, part: Sequence[int]) -> Finder:
     """Return a finder of a key's successor on a component's Chord ring. `part` has each node's component."""
-    circles: dict[int, list[int]] = {}
+    ring_by_component: dict[int, list[int]] = {}
     for v in sorted(range(len(part)), key=id_of):
-        circles.setdefault(part[v], []).append(v)
+        ring_by_component.setdefault(part[v], []).append(v)
 
     def find(key: int, component: int) -> int:
         """Return the component's first node at or after the key's position on the Chord ring, wrapping around."""
-        circle = circles[component]
-        return circle[bisect_left(circle, place_of(key), key=id_of) % len(circle)]
+        ring = ring_by_component[component]
+        return ring[bisect_left(ring, place_of(key), key=id_of) % len(ring)]
 
     return find
 
@@ -90,18 +91,21 @@ def special_nodes(run: Run) -> list[SpecialNode]:
     # A role that moves to another node would give a hidden fault away.
     if (hunt := hunt_of(run)) is not None and hunt.state == "open":
         return []
-    part = simulation.with_clients(simulation.trees().part)
-    find = role.finder(simulation, part)
+    # The list gives each node's connected component, or NONE.
+    component_of = simulation.with_clients(simulation.trees().part)
+    find_node = role.finder(simulation, component_of)
+    # For an edited copy of the role's layer, read its state to verify the result. The original layer needs no check.
     records = None if role.layer in run.protocol.layers else getattr(simulation.state(), role.layer.key)
-    filters: dict[int, list[int]] = {}
+    filters_by_node: dict[int, list[int]] = {}
     for wanted, subscribers in topics.subscribers.items():
-        for component in {part[v] for v in subscribers} - {NONE}:
-            node = find(topics.tables.filter_keys[wanted][0], component)
+        for component in {component_of[v] for v in subscribers} - {NONE}:
+            # The first key of a filter is the smallest hash of its attributes.
+            node = find_node(topics.tables.filter_keys[wanted][0], component)
             # An edited copy may choose its nodes by another rule, so the node must really keep the subscription.
             if node != NONE and (
                 records is None or any(find_record(records, node, v, wanted) != NONE for v in subscribers)
             ):
-                filters.setdefault(node, []).append(wanted)
+                filters_by_node.setdefault(node, []).append(wanted)
 
     def subject(wanted: list[int]) -> str:
         """Return the name of the filter, or the number of filters if there are several."""
@@ -109,5 +113,5 @@ def special_nodes(run: Run) -> list[SpecialNode]:
 
     return [
         SpecialNode(node=run.network.ids[v], role=role.title, of=subject(wanted))
-        for v, wanted in sorted(filters.items())
+        for v, wanted in sorted(filters_by_node.items())
     ]

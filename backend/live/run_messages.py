@@ -17,21 +17,25 @@ SHOWN_COMMANDS = 3
 
 
 def world(run: Run, epoch: int) -> World:
-    """Return the `world` message, which describes the run's current network."""
+    """Return the `world` message, which describes the run's current nodes, links and channels.
+
+    `epoch` is the version number by which state frames refer to this description. Pairs are sent as flat lists.
+    """
     network, movement = run.network, run.simulation.movement
-    by_place = network.range_m is not None or network.link_quality is not None
+    # Heights are sent only if the links depend on the positions of the nodes.
+    links_depend_on_position = network.range_m is not None or network.link_quality is not None
     return World(
         epoch=epoch,
         ids=list(network.ids),
         names=list(network.names),
         x=[_short(x) for x in network.x],
         y=[_short(y) for y in network.y],
-        z=[_short(z) for z in network.z or [0.0] * len(network.ids)] if by_place else None,
+        z=[_short(z) for z in network.z or [0.0] * len(network.ids)] if links_depend_on_position else None,
         links=[end for link in network.links for end in link],
         removed=sorted(network.removed_nodes),
         root=run.root,
         channels=list(run.channels),
-        components=[len(part) for part in components(len(network.ids), network.neighbours())],
+        components=[len(component) for component in components(len(network.ids), network.neighbours())],
         corners=[] if movement is None else [x for corner in movement.corners for x in corner],
         quality=[round(q, 3) for pair in run.link_quality() for q in pair],
     )
@@ -52,22 +56,22 @@ def recovery(run: Run) -> Recovery:
 
 def hunt(run: Run) -> messages.Hunt | None:
     """Return the status of the hunt for a hidden fault, or None if no fault was hidden."""
-    found = hunt_of(run)
-    if found is None:
+    current_hunt = hunt_of(run)
+    if current_hunt is None:
         return None
-    guesses = [list(where) for where in found.guesses]
+    guesses = [list(where) for where in current_hunt.guesses]
     return messages.Hunt(
-        t=found.plant.t,
-        state=found.state,
+        t=current_hunt.plant.t,
+        state=current_hunt.state,
         guesses=len(guesses),
         latest=guesses[-1] if guesses else [],
-        close=found.is_close,
+        close=current_hunt.is_close,
     )
 
 
 def publication(run: Run, p: deliveries.Publication) -> Publication:
     """Return the `publication` message, which describes a publication and the state of its deliveries."""
-    ids, waiting = run.network.ids, pending(run, p)
+    ids, pending_states = run.network.ids, pending(run, p)
     return Publication(
         id=p.id,
         number=p.number,
@@ -81,8 +85,8 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
         duplicates=p.duplicates,
         messages=p.messages,
         done=p.expected <= p.delivered.keys(),
-        on_its_way=[ids[v] for v, state in waiting.items() if state is DeliveryState.ON_ITS_WAY],
-        kept=[ids[v] for v, state in waiting.items() if state is DeliveryState.KEPT],
+        on_its_way=[ids[v] for v, state in pending_states.items() if state is DeliveryState.ON_ITS_WAY],
+        kept=[ids[v] for v, state in pending_states.items() if state is DeliveryState.KEPT],
         final=is_at_rest(run, p),
     )
 
@@ -98,28 +102,30 @@ def inspect(
 
 def branches(branches: Branches, run: Run) -> messages.Branches:
     """Return the `branches` message, which compares each branch with the current branch that `run` simulates."""
-    here = branches.current
-    here = replace(here, scenario=run.scenario, t=max(here.t, run.now))  # a replay has yet to get there
+    current = branches.current
+    # During a replay, the run has not yet reached the branch's time, so the later of the two times counts.
+    current = replace(current, scenario=run.scenario, t=max(current.t, run.now))
 
     def difference(branch: Branch, common: int) -> Difference:
         """Summarise the branch's commands after its first `common` events."""
-        own = branch.scenario.events[common:]
+        unshared = branch.scenario.events[common:]
         shown = [
-            event.model_dump(mode="json", by_alias=True, exclude_none=True) for event in own[:SHOWN_COMMANDS]
+            event.model_dump(mode="json", by_alias=True, exclude_none=True)
+            for event in unshared[:SHOWN_COMMANDS]
         ]
-        return Difference(events=shown, more=len(own) - len(shown))
+        return Difference(events=shown, more=len(unshared) - len(shown))
 
     return messages.Branches(
-        id=here.id,
-        name=here.name,
+        id=current.id,
+        name=current.name,
         others=[
             messages.Branch(
                 id=branch.id,
                 name=branch.name,
-                leaves=branch.leaves_at(here),
+                leaves=branch.leaves_at(current),
                 t=branch.t,
-                only_there=difference(branch, branch.common(here)),
-                only_here=difference(here, branch.common(here)),
+                only_there=difference(branch, branch.common(current)),
+                only_here=difference(current, branch.common(current)),
                 expected=branch.expected,
                 reached=branch.reached,
             )

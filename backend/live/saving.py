@@ -56,6 +56,7 @@ class Record:
         This is the session's latest time even while its past is shown. During any other replay it is the replay's goal.
         """
         id, playback = self.main.id, self.main.shared.playback
+        # `playback.present` is set only while the past is shown, and holds the status that the session had before.
         if playback.present is not None:
             return Progress(id, playback.present.t, playback.present.playing)
         if playback.replaying:
@@ -68,7 +69,9 @@ class Record:
         A compiled run is always replayed: another version of the program could not read its arrays.
         """
         main, playback, run = self.main, self.main.shared.playback, self.main.present
+        # While the latest state is being rebuilt by a replay, the run's snapshot and digest are of too early a time.
         replaying = playback.replaying and playback.present is None
+        # `Start` holds what is needed to restore the session. `playback.present` is set only while the past is shown.
         start = Start(
             note=self.note,
             play=playback.present is None and playback.state in (State.READY, State.CATCHING_UP),
@@ -83,10 +86,10 @@ class Record:
             plugins=self._plugins | changed_program.plugin_hashes(run),
             unknown=self._unknown,
         )
-        packed = None
+        packed_snapshot = None
         if snapshot and not replaying and run.engine == "interpreted":
             with suppress(ProtocolBug, PluginError):  # a node's object may hold what cannot be saved
-                packed = pack(run.snapshot())
+                packed_snapshot = pack(run.snapshot())
         return Parked(
             id=main.id,
             token=self.token,
@@ -95,7 +98,7 @@ class Record:
             t=self.progress().t,
             digest="" if replaying else run.digest,
             extra={**to_stored(start), "nodes": len(run.network.ids)},
-            snapshot=packed,
+            snapshot=packed_snapshot,
         )
 
 
@@ -115,8 +118,10 @@ class Saving:
 
     async def everything(self, record: Record) -> bool:
         """Write a whole session that remains in memory, without a snapshot. Return False if the write failed."""
+        # After an internal error, the stored copy must not be overwritten.
         if not record.sound:
             return True
+        # Clear the flag before the write, so that a change during the write sets it again.
         record.main.changed = False
         written = await self._write(
             [record], partial(self.store.save, record.parked(False), record.progress())
@@ -126,6 +131,7 @@ class Saving:
 
     async def park(self, record: Record, snapshot: bool) -> bool:
         """Write a session that has stopped and is leaving memory. Return False if the write failed."""
+        # After an internal error, the stored copy must not be overwritten.
         if not record.sound:
             return True
         stored = await asyncio.to_thread(record.parked, snapshot)
@@ -133,9 +139,11 @@ class Saving:
 
     async def progress(self, records: Iterable[Record]) -> None:
         """Write the virtual time and running state of each of these sessions in which either has changed."""
-        late = [record for record in records if record.progress() != record.saved_progress]
-        if late:
-            await self._write(late, partial(self.store.save_progress, [record.progress() for record in late]))
+        outdated = [record for record in records if record.progress() != record.saved_progress]
+        if outdated:
+            await self._write(
+                outdated, partial(self.store.save_progress, [record.progress() for record in outdated])
+            )
 
     async def delete(self, id: str) -> None:
         """Delete a session from the store, after its pending writes."""
@@ -151,8 +159,8 @@ class Saving:
             for record in records:
                 record.set_saved(False)
             return False
-        for record, reached in zip(records, progress, strict=True):
-            record.saved_progress = reached
+        for record, written_progress in zip(records, progress, strict=True):
+            record.saved_progress = written_progress
             if not record.main.changed:  # else the rest will be written soon
                 record.set_saved(True)
         return True

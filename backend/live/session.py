@@ -87,6 +87,11 @@ class Session(Actor):
         prepared: Prepared | None = None,
         replay_key: str | None = None,
     ) -> None:
+        """Set up the playback state, the main track, the compared tracks, the audience and the saving of a session.
+
+        `token` is the owner's secret. `load` limits the work of all sessions of the process, and `prepared` caches their
+        snapshots. `replay_key` is the key in that cache of the moment at which this session begins.
+        """
         super().__init__(f"session {id}")
         self.id, self.token, self.settings, self.clock = id, token, settings, clock
         self.load, self.prepared = load or Load(), prepared or Prepared(settings.data / "prepared", 0)
@@ -161,6 +166,7 @@ class Session(Actor):
             while True:
                 await self.handle_inbox()
                 busy = False
+                # The main run advances only when the compared runs have caught up with it.
                 if not self.comparison.is_behind():
                     await self.main.end_fast_forward(self.playback.goal if self.playback.replaying else None)
                     if self.breakpoints is not None:
@@ -177,19 +183,21 @@ class Session(Actor):
                     await asyncio.sleep(0)  # a snapshot may take as long again
                 for track in self.tracks:
                     track.take_snapshot()
+                # With more work due, only yield to other tasks. Otherwise sleep until a request or the next frame.
                 if busy:
                     await asyncio.sleep(0)
                 else:
                     await self.rest(min(self._next_frame - self.clock(), MAX_LAG_S / 2) if playing else None)
+        # After either kind of failure, clearing `sound` keeps the stored copy from being overwritten.
         except MemoryError:
             self.record.sound = False
             self._dismiss("this run needs more memory than a session may have", messages.Close.MISTAKE)
             raise
         except Exception as error:  # an internal error ends this session, but not the server
             self.record.sound = False
-            number = secrets.token_hex(4)
-            log.error("error %s in %s", number, self.name, exc_info=error)
-            text = str(plugin_mistake(error) or f"internal server error; its number in the log is {number}")
+            error_id = secrets.token_hex(4)
+            log.error("error %s in %s", error_id, self.name, exc_info=error)
+            text = str(plugin_mistake(error) or f"internal server error; its number in the log is {error_id}")
             self._dismiss(text, messages.Close.MISTAKE)
         finally:
             self._slices.busy(False)
@@ -198,6 +206,7 @@ class Session(Actor):
         """Open the compared tracks, and shorten the first replay with a cached snapshot or the compiled engine."""
         await self.comparison.open()
         self.main.changed = True
+        # Repeat until the snapshot is in the cache, or this session gets the lease that lets it do the replay itself.
         while (key := self._replay_key) is not None:
             if await self.main.resume(key):
                 self._replay_key = None
@@ -252,6 +261,7 @@ class Session(Actor):
                 return act()
             return None
 
+        # `call` hands over the wrapped action as `act`, which is queued so that `attempt` decides when it runs.
         return await self.call(lambda: action(self.track(id)), lambda act: self.post(lambda: attempt(act)))
 
     def replay(self, quiet_s: float = REPLAY_FRAME_S, on_arrival: Callable[[], None] | None = None) -> None:
@@ -278,10 +288,14 @@ class Session(Actor):
             limit = min(limit, self.breakpoints.limit)
         target = min(target, limit)
         if self._replay_key is not None:
+            # Renew the lease on this replay, so that other sessions keep waiting for its snapshot.
             self.prepared.may_replay(self._replay_key, self.id)
-        before, replayed, breakpoint = playback.state, playback.replaying, playback.breakpoint
+        # This breakpoint is the condition of an `until` request, and not a line breakpoint.
+        state_before, was_replaying, breakpoint = playback.state, playback.replaying, playback.breakpoint
         try:
-            done = self.main.advance(target, inf if breakpoint is None else breakpoint.next_look(run.now))
+            reached_target = self.main.advance(
+                target, inf if breakpoint is None else breakpoint.next_look(run.now)
+            )
         except ScenarioError as error:
             self.block(error)
             return False
@@ -290,19 +304,22 @@ class Session(Actor):
             playback.breakpoint = breakpoint  # so that viewers learn which breakpoint was reached
             self.emit(at_once=True)
             return False
-        if not done:
+        if not reached_target:
             return True
         playback.reached(run.now)
-        if replayed:
+        if was_replaying:
+            # The replay is over, so add its samples to the history before the viewers get the complete state.
             self.main.broadcast.take_in()
             if self._replay_key is not None:
                 self.main.keep(self._replay_key)  # for others that open the same link
             self.arrive()
         elif self.main.looks_back and run.now >= self.main.present.now:
+            # The run of the past has caught up with the latest state, which is shown again.
             self.look_up()
-        elif playback.state is not before:
+        elif playback.state is not state_before:
             self.emit(at_once=True)
-        self.main.changed |= playback.state is not before
+        self.main.changed |= playback.state is not state_before
+        # If a limit has shortened this slice, more simulation is due at once.
         return target == limit
 
     def _hurry_limit(self) -> float:
@@ -334,11 +351,12 @@ class Session(Actor):
 
     def block(self, error: ScenarioError) -> None:
         """Pause and report the error, because a rule has raised it or a command of the scenario cannot take effect."""
-        replayed = self.playback.replaying
+        was_replaying = self.playback.replaying
         self.playback.fire(Trigger.BLOCK)
         self.playback.problem = error.problem or str(error)
         self.main.changed = True
-        if replayed:
+        # The error ends the replay early, so viewers need the complete state of the moment reached.
+        if was_replaying:
             self.main.broadcast.emit(self.clock())
             self.arrive()
         else:
@@ -368,12 +386,15 @@ class Session(Actor):
             self.playback.pace.mark(now, self.run.now)
         for track in tracks:
             track.broadcast.emit(now, at_once)
-        took = self.clock() - now
-        pause = (
+        emit_s = self.clock() - now
+        interval_s = (
             REPLAY_FRAME_S if any(track.broadcast.replaying for track in tracks) else self.settings.frame_s
         )
-        # On time with the last frame, so that the pace is even, but never right behind it.
-        self._next_frame = max(self._next_frame + pause, now + max(0.6 * pause, FRAME_SHARE * took))
+        # Keep an even interval between frames. After a late frame, still wait for 60 % of the interval, and after a
+        # slow frame wait long enough that frames take at most 1 / FRAME_SHARE of the time.
+        self._next_frame = max(
+            self._next_frame + interval_s, now + max(0.6 * interval_s, FRAME_SHARE * emit_s)
+        )
 
     def send_state(self) -> None:
         """Send each track's `run` message to its viewers."""
@@ -385,25 +406,28 @@ class Session(Actor):
 
         `Playback.enter` has already counted the viewer. Call this in the session's task.
         """
-        count, record = len(self.viewers), self.record
+        viewers_before, record = len(self.viewers), self.record
         if track is self.main:
             moment = None if record.moment is None else asdict(record.moment)
-            about = {"note": self.note, "moment": moment, "set_back": self.set_back}
-            track.join(viewer, self.comparison.infos(), real_commands=self.real_commands, **about)
+            welcome_fields = {"note": self.note, "moment": moment, "set_back": self.set_back}
+            track.join(viewer, self.comparison.infos(), real_commands=self.real_commands, **welcome_fields)
             self.hall.join(viewer)
         elif track in self.tracks:
             track.join(viewer, [])
         else:
+            # The compared track was removed after the viewer had connected to it.
             viewer.dismiss("the comparison has ended", messages.Close.UNKNOWN_SESSION)
-        if (track is self.main or len(self.viewers) != count) and not self.plays_for_crowd:
+        # A running session with very many viewers leaves the update to its next regular `run` message.
+        if (track is self.main or len(self.viewers) != viewers_before) and not self.plays_for_crowd:
             self.send_state()
 
     def leave(self, viewer: Viewer, track: Track) -> None:
         """Remove a viewer who has disconnected. Call this in the session's task."""
-        count = self.playback.viewers
+        viewers_before = self.playback.viewers
         self.playback.leave(self.clock(), track.id)
         track.broadcast.leave(viewer)
-        if (track is self.main or self.playback.viewers != count) and not self.plays_for_crowd:
+        # A running session with very many viewers leaves the update to its next regular `run` message.
+        if (track is self.main or self.playback.viewers != viewers_before) and not self.plays_for_crowd:
             self.send_state()
 
     def notice(self) -> None:

@@ -111,6 +111,7 @@ class Sessions(SessionHost[Session]):
         Return the run, the adjusted `Start`, and the cache key under which to store the replay's result, or None.
         """
         build = partial(limits.build, scenario, self.settings)
+        # `goal` is the virtual time at which the session begins. A session that begins at time 0 needs no snapshot.
         if not start.goal:
             return await self.load.build(build), start, None
         if example is not None:
@@ -121,10 +122,11 @@ class Sessions(SessionHost[Session]):
             not self.prepared.most_bytes
         ):  # nothing is kept, so waiting for another session's replay is of no use
             return await self.load.build(build), start, None
+        # A shared run resumes from the cache if it is there. Otherwise the session replays it, and caches the result.
         key = await self.load.build(partial(key_of, scenario, start.goal))
-        if (found := self.prepared.shared(key)) is None:
+        if (cached := self.prepared.shared(key)) is None:
             return await self.load.build(build), start, key
-        run, curves = await self.load.build(found.resume)
+        run, curves = await self.load.build(cached.resume)
         return run, replace(start, curves=curves), None
 
     async def _wake(self, id: str) -> Session:
@@ -187,6 +189,7 @@ class Sessions(SessionHost[Session]):
 
         def forget(task: asyncio.Task[None]) -> None:
             """Remove the session from `live` if its task has failed, and note whether it ran out of memory."""
+            # `Session.work` handles every error except MemoryError, so an exception here means a lack of memory.
             if session.failed and task.exception() is not None:
                 self.out_of_memory = True
             if session.failed and self.live.get(session.id) is session:
@@ -203,6 +206,7 @@ class Sessions(SessionHost[Session]):
         run = await self._resume(parked)
         replayed = run is None
         if run is None:
+            # Build the run at time 0, with the scenario adapted to the engine version that stored it.
             run = await self.load.build(
                 lambda: Run(
                     as_simulated_by(parked.engine, load_scenario(parked.scenario)),
@@ -211,8 +215,10 @@ class Sessions(SessionHost[Session]):
                 )
             )
             start.goal = parked.t
+        # Tell the viewers if the engine or a plug-in has changed since the session was stored.
         start.note = changed_program.note(start, parked.engine, run, replayed=replayed)
         session = Session(parked.id, parked.token, run, self.settings, start, self.load, self.clock)
+        # After a crash, viewers are told the time to which the run was set back.
         session.set_back = parked.t if parked.interrupted else None
         return session
 
@@ -260,7 +266,8 @@ class Sessions(SessionHost[Session]):
 
     async def _park_all(self) -> None:
         """Park all sessions, small networks first. After `stop_s` seconds, write them without snapshots."""
-        end = time.monotonic() + self.settings.stop_s
+        deadline = time.monotonic() + self.settings.stop_s
+        # A session that shows a testbed of real processes cannot be restored, so it is ended instead.
         for id in [id for id, session in self.live.items() if session.real_commands]:
             await self._end(self.live.pop(id), "the operator has stopped the testbed")
         sessions = sorted(self.live.values(), key=lambda s: len(s.run.network.ids))
@@ -268,7 +275,7 @@ class Sessions(SessionHost[Session]):
         message = "the server is stopping; the session is saved, and returns when the server restarts"
         await asyncio.gather(*(session.stop(message, Close.RESTARTING) for session in sessions))
         for session in sessions:
-            await self.saving.park(session.record, snapshot=time.monotonic() < end)
+            await self.saving.park(session.record, snapshot=time.monotonic() < deadline)
 
 
 keep_constants(__name__, "Settings.stop_s", STOP_S=4.0)

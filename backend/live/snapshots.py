@@ -56,10 +56,15 @@ class Snapshot:
 
         The scenario must begin with the snapshot's commands, and have no further command before the snapshot's time.
         """
-        events, given = scenario.events, self.given
-        if self.t > t or len(events) < given or (given and events[given - 1] is not self.latest):
+        events, command_count = scenario.events, self.given
+        # Scenarios share the event objects of their common prefix, so comparing the last command compares them all.
+        if (
+            self.t > t
+            or len(events) < command_count
+            or (command_count and events[command_count - 1] is not self.latest)
+        ):
             return False
-        return len(events) == given or events[given].t >= self.t
+        return len(events) == command_count or events[command_count].t >= self.t
 
 
 class Snapshots:
@@ -82,45 +87,54 @@ class Snapshots:
 
     def take(self, run: Run) -> None:
         """Take a snapshot if enough CPU time was spent simulating since the last one, compared with a snapshot's cost."""
-        rarer = 1.0 if self.engine == "compiled" else max(1.0, self._cost_s / LONG_S)
-        if self._played_s >= max(REPLAY_S, COST * self._cost_s * rarer):
+        # A slow snapshot of the interpreted engine lengthens the interval more than in proportion to its cost.
+        slowness_factor = 1.0 if self.engine == "compiled" else max(1.0, self._cost_s / LONG_S)
+        if self._played_s >= max(REPLAY_S, COST * self._cost_s * slowness_factor):
             self.add(run)
 
     def add(self, run: Run) -> Snapshot | None:
-        """Take and return a snapshot now. Return None if the state is too large or cannot be saved, or is never sampled.
+        """Take and return a snapshot of the run, and record its cost in CPU time.
+
+        Return None if the state is too large or cannot be saved, or if the run does not check its layers (`sample_s`).
 
         Without snapshots, the past is replayed from the start.
         """
-        n = len(run.network.ids)
-        if run.sample_s == inf or BYTES_A_NODE[self.engine] * n > self.most_bytes or n > self.most_nodes:
+        node_count = len(run.network.ids)
+        if (
+            run.sample_s == inf
+            or BYTES_A_NODE[self.engine] * node_count > self.most_bytes
+            or node_count > self.most_nodes
+        ):
             return None
-        start = cpu_time()
-        given = commands_given(run, self.planned)
-        latest = run.scenario.events[given - 1] if given else None
+        cpu_start = cpu_time()
+        command_count = commands_given(run, self.planned)
+        last_command = run.scenario.events[command_count - 1] if command_count else None
         _ = run.digest  # hashes the messages that wait for it, which would be a third of the snapshot
-        taken = None
+        new_snapshot = None
         with suppress(ProtocolBug, PluginError):  # a node's object may hold anything, and any amount of it
             if len(data := zlib.compress(run.kept(), 1)) <= self.most_bytes:
-                taken = Snapshot(run.now, run.events, given, latest, data)
-                insort(self.all, taken, key=lambda snapshot: snapshot.t)
-                self._thin_out(n)
-        self._cost_s = cpu_time() - start
+                new_snapshot = Snapshot(run.now, run.events, command_count, last_command, data)
+                insort(self.all, new_snapshot, key=lambda snapshot: snapshot.t)
+                self._thin_out(node_count)
+        self._cost_s = cpu_time() - cpu_start
         self._played_s = 0.0
-        return taken
+        return new_snapshot
 
     def _thin_out(self, nodes: int) -> None:
         """Drop snapshots until they fit the memory limits. `nodes` is the size of the network. The newest always stays.
 
         Each iteration drops the snapshot whose removal leaves the smallest gap in time relative to its age.
         """
-        kept, size = self.all, sum(len(snapshot.data) for snapshot in self.all)
-        while (size > self.most_bytes or nodes * len(kept) > self.most_nodes) and len(kept) > 1:
-            now = kept[-1].t + RECENT_S
-            gaps = (
-                (kept[i + 1].t - kept[i - 1].t) / (now - kept[i].t) if i else kept[1].t / now
+        kept, total_bytes = self.all, sum(len(snapshot.data) for snapshot in self.all)
+        while (total_bytes > self.most_bytes or nodes * len(kept) > self.most_nodes) and len(kept) > 1:
+            # Ages are measured from a little after the newest snapshot, so that recent snapshots weigh about the same.
+            reference_t = kept[-1].t + RECENT_S
+            # Dropping snapshot i leaves a gap between its two neighbours. For the first snapshot, the gap starts at 0.
+            relative_gaps = (
+                (kept[i + 1].t - kept[i - 1].t) / (reference_t - kept[i].t) if i else kept[1].t / reference_t
                 for i in range(len(kept) - 1)
             )
-            size -= len(kept.pop(_smallest(gaps)).data)
+            total_bytes -= len(kept.pop(_smallest(relative_gaps)).data)
 
     def nearest(self, scenario: Scenario, t: float, events: float = inf) -> Snapshot | None:
         """Return the latest snapshot of this scenario up to time t and `events` engine events, or None."""
@@ -130,32 +144,34 @@ class Snapshots:
     def run_towards(self, scenario: Scenario, t: float, events: float = inf, *, judged: bool = True) -> Run:
         """Return a run of this scenario for the caller to advance to time t, from the nearest snapshot or from the start.
 
-        The run has processed at most `events` engine events. For `judged`, see `Run`.
-        Call this in a worker thread. Raises ScenarioError.
+        The run has processed at most `events` engine events. With `judged` False, it may skip the correctness checks of
+        its layers. Call this in a worker thread. Raises ScenarioError.
         """
-        found = self.nearest(scenario, t, events)
-        if run := self.compiled(scenario, 0.0 if found is None else found.t, t):
+        snapshot = self.nearest(scenario, t, events)
+        # A long replay may be faster on the compiled engine, even though that starts from time 0.
+        if run := self.compiled(scenario, 0.0 if snapshot is None else snapshot.t, t):
             return run
-        saved = None if found is None else zlib.decompress(found.data)
+        saved = None if snapshot is None else zlib.decompress(snapshot.data)
         judged |= self.engine == "compiled"  # it may leave a snapshot
         return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved)
 
     def run_before(self, scenario: Scenario, t: float, events: int) -> Run:
-        """Return a run that has processed at most `events` engine events, and that single steps soon take to that count.
+        """Return a run that is shortly before engine event number `events`, or at it, for the caller to step to that event.
 
         The event with that number occurs by time t. Call this in a worker thread.
         """
-        # How far before t the compiled engine stops. It is increased if the run has then passed the event.
-        before_s = STEPS / max(self.events_per_s, STEPS)
+        # The compiled engine stops about STEPS events, and at most 1 s, before t. This margin grows if it overshoots.
+        margin_s = STEPS / max(self.events_per_s, STEPS)
         while True:
             # A snapshot between two commands of time t would divide the step that they form in a replay.
             run = self.run_towards(scenario, nextafter(t, -inf), events)
-            if run.engine == "compiled" and run.now < t - before_s:
-                run.advance(t - before_s)
+            if run.engine == "compiled" and run.now < t - margin_s:
+                run.advance(t - margin_s)
                 self.add(run)
             if run.events <= events:
                 break
-            before_s *= 10
+            margin_s *= 10
+        # If the compiled engine served only to shorten the replay, the interpreted engine takes the single steps.
         if is_fast_forwarding(run):
             run.leave_compiled()
         return run
@@ -165,10 +181,11 @@ class Snapshots:
 
         Also None if the protocol would have to be compiled first, or if the session is compiled anyway. For worker threads.
         """
-        way = t - since
+        replay_s = t - since
         if self.engine == "compiled" or not HAS_NUMBA:
             return None
-        if way * self.events_per_s < LONG_EVENTS or way * SPEED_UP < t:
+        # The interpreted engine is better for a short replay, or for a replay that is a small part of the whole run.
+        if replay_s * self.events_per_s < LONG_EVENTS or replay_s * SPEED_UP < t:
             return None
 
         def refuse(title: str) -> None:

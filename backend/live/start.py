@@ -85,6 +85,6 @@ def to_stored(start: Start) -> dict[str, Any]:
 
 def from_stored(stored: dict[str, Any]) -> Start:
     """Rebuild a `Start` from the data that `to_stored` returned, and keep unknown fields in `unknown`."""
-    known = {one.name for one in fields(Start)} - {"unknown"}
+    known = {start_field.name for start_field in fields(Start)} - {"unknown"}
     unknown = {name: value for name, value in stored.items() if name not in known}
     return PLAIN_START.validate_python({**stored, "unknown": unknown})

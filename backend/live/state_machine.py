@@ -174,8 +174,9 @@ class Playback:
 
     def check(self, trigger: Trigger) -> None:
         """Raise ScenarioError if the trigger is illegal now."""
-        first_replay = trigger is Trigger.SEEK and self.replaying and self.present is None
-        if trigger not in TRANSITIONS[self.state] or first_replay:
+        # A seek may replace a replay into the past, but not a replay that is still rebuilding the latest state.
+        interrupts_rebuild = trigger is Trigger.SEEK and self.replaying and self.present is None
+        if trigger not in TRANSITIONS[self.state] or interrupts_rebuild:
             problem, allowed = f"not possible while the run is {self.state.value}", "another attempt later"
             if self.replaying:
                 problem, allowed = "the run is being replayed", "another attempt when the replay has finished"
@@ -197,10 +198,12 @@ class Playback:
             self.goal = min(goal, self.latest)
         elif self.state not in WITH_GOAL:
             self.goal = None
+        # Each transition cancels an `until` condition, and each except a pause clears the error that blocked the run.
         self.breakpoint = None
         if trigger is not Trigger.PAUSE:
             self.problem = ""
         self.pace.restart()
+        # READY only waits for a viewer, so the run starts at once if there is one.
         if self.state is State.READY and self.viewers:
             self.fire(Trigger.WATCH)
 
@@ -260,6 +263,7 @@ class Playback:
 
     def target(self, wall: float, t: float) -> float | None:
         """Return the virtual time that a run at time t should reach now, or None to wait for a message or a viewer."""
+        # A session that has had no viewer for too long stops simulating.
         if self.alone_s(wall) > self.pause_s:
             if self.state is State.PLAYING:
                 self.fire(Trigger.DESERT)

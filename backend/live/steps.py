@@ -35,10 +35,12 @@ class StepQuestion:
         """
         if self.answer is None:
             try:
+                # `mistake` is the error with which protocol code stopped the run. It is raised if the replay succeeds.
                 trace = trace_failure if self.mistake else trace_step
                 self.answer = trace(self.past.start, self.step, self.files) or self.mistake
             except ScenarioError as error:
                 self.answer = error.path, error.value, error.allowed, error.problem
+        # A cached tuple holds the arguments of an error.
         if not isinstance(self.answer, dict):
             raise ScenarioError(*self.answer or ())
         return self.answer
@@ -55,6 +57,7 @@ def step_question(track: Track) -> StepQuestion:
     run, step = track.run, Step.latest(track.run)
     error = mistake_of(run)
     mistake = (error.path, error.value, error.allowed, error.problem) if error else None
+    # The cached request stays valid until the run shows another step or another error.
     if run not in _latest or (_latest[run].step, _latest[run].mistake) != (step, mistake):
         past = Past(track.present.scenario, track.snapshots)
         _latest[run] = StepQuestion(step, past, shown_files(track), mistake=mistake)

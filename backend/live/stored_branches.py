@@ -40,18 +40,21 @@ class StoredBranches:
 
 
 def store(branches: Branches) -> StoredBranches:
-    """Convert the branches to plain data, with at most MAX_EVENTS events in total."""
-    current, left = branches.current, MAX_EVENTS
-    found: dict[int, StoredBranch] = {}
+    """Convert the branches to plain data. Each branch stores only the events that it does not share with the current one.
+
+    Once these events exceed MAX_EVENTS in total, the remaining branches are left out.
+    """
+    current, event_budget = branches.current, MAX_EVENTS
+    stored_by_id: dict[int, StoredBranch] = {}
     for branch in _reachable(branches):
-        common = branch.common(current)
-        events = branch.scenario.events[common:]
-        left -= len(events)
-        if left >= 0:
-            found[branch.id] = StoredBranch(
+        shared_count = branch.common(current)
+        events = branch.scenario.events[shared_count:]
+        event_budget -= len(events)
+        if event_budget >= 0:
+            stored_by_id[branch.id] = StoredBranch(
                 id=branch.id,
                 name=branch.name,
-                common=common,
+                common=shared_count,
                 events=[event.model_dump(mode="json", by_alias=True, exclude_none=True) for event in events],
                 t=branch.t,
                 own=branch.own,
@@ -60,9 +63,9 @@ def store(branches: Branches) -> StoredBranches:
                 reached=branch.reached,
             )
     return StoredBranches(
-        all=list(found.values()),
-        others=[branch.id for branch in branches.others if branch.id in found],
-        undone=[branch.id for branch in branches.undone if branch.id in found],
+        all=list(stored_by_id.values()),
+        others=[branch.id for branch in branches.others if branch.id in stored_by_id],
+        undone=[branch.id for branch in branches.undone if branch.id in stored_by_id],
     )
 
 
@@ -73,24 +76,29 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
     """
     if not stored.all:
         return
-    current, known = branches.current, dict[str, Any]()
+    current, event_by_json = branches.current, dict[str, Any]()
     by_id: dict[int, Branch] = {}
-    for s in stored.all:
-        # Equal events are one object: see `Branch.common`.
-        tail = [known.setdefault(json.dumps(event), load_event(event)) for event in s.events]
+    for entry in stored.all:
+        # Equal events must become one object, because `Branch.common` compares events by identity.
+        own_events = [
+            event_by_json.setdefault(json.dumps(event), load_event(event)) for event in entry.events
+        ]
         scenario = current.scenario
+        # `by_id` is empty only for the first entry, which updates the current branch instead of creating a branch.
         if by_id:
-            events = (*scenario.events[: s.common], *tail)
+            events = (*scenario.events[: entry.common], *own_events)
             scenario = scenario.model_copy(update={"events": type(scenario.events)(events)})
-        branch = Branch(scenario, s.t, s.own) if by_id else current
-        branch.id, branch.name, branch.own = s.id, s.name, s.own
-        branch.expected, branch.reached = s.expected, s.reached
+        branch = Branch(scenario, entry.t, entry.own) if by_id else current
+        branch.id, branch.name, branch.own = entry.id, entry.name, entry.own
+        branch.expected, branch.reached = entry.expected, entry.reached
+        # The history curves of other branches are not stored, so they get the part that they share with the current one.
         branch.curves = (
             branch.curves if branch is current else current.curves.until(branch.leaves_at(current))
         )
-        by_id[s.id] = branch
-    for s in stored.all:
-        by_id[s.id].before = None if s.before is None else by_id.get(s.before)
+        by_id[entry.id] = branch
+    for entry in stored.all:
+        # Link each branch to the branch that undo returns to, unless that branch was not stored.
+        by_id[entry.id].before = None if entry.before is None else by_id.get(entry.before)
     branches.others = [by_id[id] for id in stored.others]
     branches.undone = [by_id[id] for id in stored.undone]
     branches.ids = count(max(by_id) + 1)

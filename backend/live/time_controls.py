@@ -30,22 +30,26 @@ async def step(session: Session, what: str, back: bool) -> None:
         await seek(session, max(0.0, run.now - seconds))
     elif back:
         # Going back by one event means replaying up to the event count before the latest step.
-        t, before = run.now, run.before_step
-        events = run.simulation.sim.events_before
-        events = events if before is None else min(events, before.events)
-        if events >= 0:
+        t, before_step = run.now, run.before_step
+        target_events = run.simulation.sim.events_before
+        target_events = target_events if before_step is None else min(target_events, before_step.events)
+        # A negative count means that the run is at its start, with no step to undo.
+        if target_events >= 0:
             session.playback.look_back(t, main.present.now)
-            await main.seek_event(t, events)
-            if main.run.events > events and (before := main.run.before_step):  # that was within a step
-                await main.seek_event(t, before.events)
+            await main.seek_event(t, target_events)
+            # A step may comprise several events. If the replay has overshot, go to the start of that step instead.
+            if main.run.events > target_events and (before_step := main.run.before_step):
+                await main.seek_event(t, before_step.events)
             session.playback.reached(t)
             session.arrive()
     else:
+        # A single event is simulated here. For a round or a second, the session's main loop advances to the goal.
         session.playback.fire(Trigger.STEP, goal=run.now + seconds)
         if what == "event":
             run.step_event()
             session.playback.reached(run.now)
         session.main.changed = True
+        # A step in the past that reaches the latest state returns to the present.
         if main.looks_back and run.now >= main.present.now:
             session.look_up()
         else:

@@ -70,20 +70,25 @@ class TraceReader:
         for record in batch.records:
             code = record[0]
             if code in (SEND, AIRBORNE):
+                # Index 6 is the message kind. `traffic` has the kinds of publications and subscriptions.
                 if record[6] in traffic:
                     batch.traffic.append(record)
             elif code == DROP:
-                # A broadcast on an overlay also reaches nodes outside it. That they filter it out is not a loss.
+                # A drop record has the message kind at index 5 and the reason at index 6. A broadcast on an overlay
+                # (`spread`) also reaches nodes outside it. That they filter it out is not a loss.
                 is_overheard = record[6] == FILTERED and record[5] in self.spread
                 if record[5] in traffic and not is_overheard and not self._is_out_of_contact(record):
                     batch.traffic.append(record)
             elif code == DELIVER:
                 batch.traffic.append(record)
+                # A delivery row has the time, the node and the publication's number.
                 batch.deliveries.append((record[1], record[3], record[5]))
             elif code == COMMAND:
+                # Index 2 is the command's index in the scenario's events.
                 batch.commands.append(record[2])
             elif code == RESCHEDULE:
                 batch.rescheduled.append(record)
+        # Take the samples of wrong variables that are not read yet. `_sampled` counts those already read.
         samples = self.run.samples
         batch.samples = [(t, tuple(wrong)) for t, wrong in samples[self._sampled :]]
         self._sampled = len(samples)
@@ -98,16 +103,22 @@ class TraceReader:
 
         The map shows no link between such nodes, so the drop is not shown as a loss.
         """
-        network, (w, v) = self.run.network, drop[3:5]
-        return drop[6] == DEAD_LINK and network.is_silent(v, w) and network.is_silent(w, v)
+        # A drop record has the receiver and the sender at indices 3 and 4, and the reason at index 6.
+        network, (receiver, sender) = self.run.network, drop[3:5]
+        return (
+            drop[6] == DEAD_LINK
+            and network.is_silent(sender, receiver)
+            and network.is_silent(receiver, sender)
+        )
 
     def _traffic_lines(self, records: list[Record]) -> list[Line]:
         """Return log lines for at most MAX_LINES records, preferring those with the lowest `_rank`."""
         if len(records) > MAX_LINES:
-            order = sorted(range(len(records)), key=lambda i: (self._rank(records[i]), i))
-            records = [records[i] for i in sorted(order[:MAX_LINES])]
-        found = (event_log.of_record(record, self.kinds, self.run.simulation) for record in records)
-        return [line for line in found if line is not None]
+            # Choose the records by priority, but keep the chosen records in their original order.
+            by_priority = sorted(range(len(records)), key=lambda i: (self._rank(records[i]), i))
+            records = [records[i] for i in sorted(by_priority[:MAX_LINES])]
+        lines = (event_log.of_record(record, self.kinds, self.run.simulation) for record in records)
+        return [line for line in lines if line is not None]
 
     def _rank(self, record: Record) -> int:
         """Return a record's priority for the log, lowest first: deliveries, then publications, then subscriptions.
@@ -122,31 +133,39 @@ class TraceReader:
 
     def node_lines(self, v: int) -> list[Line]:
         """Return the latest log lines of node v, of every kind, newest last."""
-        found: list[Line] = []
+        newest_first: list[Line] = []
         for record in reversed(self.remembered):
             if self._concerns(record, v):
                 line = event_log.of_record(record, self.kinds, self.run.simulation)
                 if line is not None:
-                    found.append(line)
-                    if len(found) == LINES_OF_NODE:
+                    newest_first.append(line)
+                    if len(newest_first) == LINES_OF_NODE:
                         break
-        return found[::-1]
+        return newest_first[::-1]
 
     def structure_lines(self, batch: TraceBatch, v: int) -> list[Line]:
-        """Return log lines for the control messages that node v sent or lost in this batch, apart from subscriptions."""
-        chosen = [
-            r
-            for r in batch.records
-            if r[0] in (SEND, DROP)
-            and (r[6] if r[0] == SEND else r[5]) not in self.traffic
-            and self._concerns(r, v)
+        """Return log lines for the batch's latest control messages that node v sent, or that were lost on the way to v.
+
+        Publications and subscriptions (`traffic`) are left out, because every viewer gets their lines anyway.
+        """
+        # The message kind is at index 6 of a send record, and at index 5 of a drop record.
+        control_records = [
+            record
+            for record in batch.records
+            if record[0] in (SEND, DROP)
+            and (record[6] if record[0] == SEND else record[5]) not in self.traffic
+            and self._concerns(record, v)
         ]
-        found = (event_log.of_record(r, self.kinds, self.run.simulation) for r in chosen[-MAX_LINES // 4 :])
-        return [line for line in found if line is not None]
+        lines = (
+            event_log.of_record(record, self.kinds, self.run.simulation)
+            for record in control_records[-MAX_LINES // 4 :]
+        )
+        return [line for line in lines if line is not None]
 
     def _concerns(self, record: Record, v: int) -> bool:
         """Whether a record is a non-local send by node v, or a receipt, loss or delivery at node v."""
         code = record[0]
+        # A send record has the sender at index 4 and the message kind at index 6. The others have the node at index 3.
         if code == SEND:
             return bool(record[4] == v) and record[6] not in self.local
         return code in (RECV, DROP, DELIVER) and bool(record[3] == v)

@@ -95,10 +95,11 @@ class Track:
         """Update the current branch's scenario, time and delivery counts from the present run, and return the branch."""
         branch, run = self.branches.current, self.present
         branch.scenario, branch.t = run.scenario, run.now
-        for latest in reversed(run.publications[-RECENT:]):
-            reached = len(latest.expected & latest.delivered.keys())
-            if reached == len(latest.expected) or is_final(run, latest):
-                branch.reached, branch.expected = reached, len(latest.expected)
+        # The counts are those of the latest publication that has reached all its subscribers or has no copy left.
+        for publication in reversed(run.publications[-RECENT:]):
+            reached = len(publication.expected & publication.delivered.keys())
+            if reached == len(publication.expected) or is_final(run, publication):
+                branch.reached, branch.expected = reached, len(publication.expected)
                 break
         else:
             branch.reached = branch.expected = 0
@@ -111,20 +112,23 @@ class Track:
 
         Compares the digest if the run passes a time at which a digest is expected. Raises ScenarioError.
         """
-        run, expected = self.run, self.broadcast.expected
-        if expected is not None and not expected.is_due(run, goal, self.shared.first_command):
-            expected = None
-        stop = min(max(run.now, stop), goal if expected is None else expected.t)
+        run, expected_digest = self.run, self.broadcast.expected
+        # A share link or sweep result may give the digest (a hash of the run) for some time. Stop there to compare it.
+        if expected_digest is not None and not expected_digest.is_due(run, goal, self.shared.first_command):
+            expected_digest = None
+        stop = min(max(run.now, stop), goal if expected_digest is None else expected_digest.t)
+        # The compiled engine stops early, because the interpreted engine simulates the end of a fast-forward.
         if is_fast_forwarding(run):
             stop = min(stop, goal - LAST_S)
-        before, start, cpu = run.events, time.perf_counter(), cpu_time()
-        done = run.advance(stop, self.slices.budget)
-        self.slices.learn(run.events - before, time.perf_counter() - start)
-        self.snapshots.played(cpu_time() - cpu)
-        if done and expected is not None and stop == expected.t:
-            expected.verified, self.changed = run.digest == expected.digest, True
+        events_before, wall_start, cpu_start = run.events, time.perf_counter(), cpu_time()
+        reached_stop = run.advance(stop, self.slices.budget)
+        # The measured times determine the size of the next slice, and when the next snapshot is due.
+        self.slices.learn(run.events - events_before, time.perf_counter() - wall_start)
+        self.snapshots.played(cpu_time() - cpu_start)
+        if reached_stop and expected_digest is not None and stop == expected_digest.t:
+            expected_digest.verified, self.changed = run.digest == expected_digest.digest, True
             self.broadcast.send(self.broadcast.run_state(), "run")
-        return done and stop >= goal
+        return reached_stop and stop >= goal
 
     async def fast_forward(self, goal: float) -> None:
         """Replace the present by a run on the compiled engine, if that engine reaches `goal` sooner."""
@@ -162,9 +166,10 @@ class Track:
 
     async def seek_event(self, t: float, events: int) -> None:
         """Show the run after the step that completes `events` engine events, which happens by time t."""
-        scenario, before = self.present.scenario, max(0, events - 1)
-        run = await self.shared.load.build(lambda: self.snapshots.run_before(scenario, t, before))
+        scenario, previous_event = self.present.scenario, max(0, events - 1)
+        run = await self.shared.load.build(lambda: self.snapshots.run_before(scenario, t, previous_event))
         self.broadcast.show_run(run)
+        # Step event by event, and let other tasks run after every EVENTS_AT_ONCE events.
         while run.events < events:
             pause_at = min(events, run.events + EVENTS_AT_ONCE)
             while run.events < pause_at:
@@ -191,11 +196,11 @@ class Track:
 
     async def resume(self, key: str) -> bool:
         """Continue from the cached snapshot with this key, and return whether the cache had that snapshot."""
-        found, scenario = self.shared.prepared.shared(key), self.present.scenario
-        if found is not None:
-            run, self.branches.current.curves = await self.shared.load.build(lambda: found.resume(scenario))
+        cached, scenario = self.shared.prepared.shared(key), self.present.scenario
+        if cached is not None:
+            run, self.branches.current.curves = await self.shared.load.build(lambda: cached.resume(scenario))
             self.broadcast.replace_run(run)
-        return found is not None
+        return cached is not None
 
     def keep(self, key: str) -> None:
         """Store a snapshot of the moment shown in the server's cache, for other sessions that begin there."""

@@ -44,10 +44,10 @@ class VerdictQuestion:
 
         if self.answer is None:
             try:
-                found = None if self.scenario is None else verdict(self.scenario, check_time)
+                result = None if self.scenario is None else verdict(self.scenario, check_time)
             except (GivenUp, ScenarioError):
-                found = None
-            self.answer = {"verdict": None if found is None else asdict(found)}
+                result = None
+            self.answer = {"verdict": None if result is None else asdict(result)}
         return self.answer
 
 
@@ -65,6 +65,7 @@ def verdict_question(track: Track) -> VerdictQuestion:
             update={"events": run.scenario.events[: track.shared.first_command]}
         )
         events = scenario.events
+        # The limits apply to the nodes, to all commands, and to the commands within any one second of virtual time.
         is_small = (
             len(run.network.ids) <= MOST_NODES
             and len(events) <= MOST_IN_ALL

@@ -68,10 +68,10 @@ class Viewer:
     def send(self, message: BaseModel | str, key: str | None = None) -> None:
         """Queue a message; with a `key` it replaces an unsent one of the same key."""
         text = message if isinstance(message, str) else message.model_dump_json()
-        old = self._latest.pop(key, None) if key is not None else None
-        if old is not None:
-            self._queue.remove(old)
-            self._bytes -= len(old.data)
+        superseded = self._latest.pop(key, None) if key is not None else None
+        if superseded is not None:
+            self._queue.remove(superseded)
+            self._bytes -= len(superseded.data)
         self._put(Item(text, key))
 
     def send_log(self, text: str) -> None:
@@ -84,12 +84,15 @@ class Viewer:
 
         If too many frames are queued, they and the log lines are dropped. Deltas are then skipped until a complete frame.
         """
+        # `wants_full` means that the viewer lacks the previous frame, so a delta is of no use to it.
         if full:
             self.wants_full = False
         elif self.wants_full:
             return
-        waiting = [len(item.data) for item in self._queue if isinstance(item.data, bytes)]
-        if not full and (len(waiting) >= MAX_FRAMES or sum(waiting) + len(data) > MAX_FRAME_BYTES):
+        queued_frame_sizes = [len(item.data) for item in self._queue if isinstance(item.data, bytes)]
+        if not full and (
+            len(queued_frame_sizes) >= MAX_FRAMES or sum(queued_frame_sizes) + len(data) > MAX_FRAME_BYTES
+        ):
             self.wants_full = self.lagging = True
             self._queue = deque(item for item in self._queue if not item.skippable)
             self._bytes = sum(len(item.data) for item in self._queue)
@@ -116,7 +119,10 @@ class Viewer:
             self._filled.set()
 
     async def pump(self) -> None:
-        """Send what is queued until the viewer is dismissed, stuck or gone."""
+        """Send the queued messages and frames over the WebSocket until the viewer is dismissed, stuck or disconnected.
+
+        A dismissed viewer is sent its `bye` message, and then the connection is closed.
+        """
         try:
             while self._bye is None:
                 while self._queue:
@@ -129,6 +135,7 @@ class Viewer:
                             await self.connection.send_bytes(item.data)
                         else:
                             await self.connection.send_text(item.data)
+                # The queue is empty. Report that a lagging viewer can take a complete frame, and wait for the next item.
                 if self._bye is None:
                     self._filled.clear()
                     if self.lagging:

@@ -71,10 +71,17 @@ class Question:
         if not 1 <= number <= len(run.publications):
             allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
             raise ScenarioError("publication", number, allowed, "there is no such publication")
-        found = run.publications[number - 1]
-        copy = replace(found, delivered=dict(found.delivered), routed=set(found.routed), sends=[], hops={})
+        publication = run.publications[number - 1]
+        # The run keeps changing the publication, so the worker thread gets a copy of its current state.
+        copy = replace(
+            publication,
+            delivered=dict(publication.delivered),
+            routed=set(publication.routed),
+            sends=[],
+            hops={},
+        )
         past = Past(run.scenario, track.snapshots)
-        return cls(found, copy, past, run.now, pending(run, found), shown_files(track))
+        return cls(publication, copy, past, run.now, pending(run, publication), shown_files(track))
 
     def answer(self) -> dict[str, Any]:
         """Replay the publication, and return its explanation as plain data. For a worker thread. Raises ScenarioError."""
@@ -98,17 +105,21 @@ def who_set(
     ids, names = tuple(run.network.ids), tuple(run.network.names)
     if node not in ids:
         raise ScenarioError("node", node, "the id of a node", "there is no such node")
-    at = min(run.now if t is None else t, _latest(track.present))
+    value_t = min(run.now if t is None else t, _latest(track.present))
+    # `read` is a function that returns a node's displayed values by key, which the replay watches for changes.
     key: str | int
     if isinstance(shown, int):
         channels = run.simulation.topics.names
-        c = channels.index(channel) if channel in channels else 0
-        tables = [entries(layer, c, at) for layer in run.protocol.layers if layer.table is not None]
-        read, key = tables[0] if tables else lambda *_: {}, shown
+        channel_index = channels.index(channel) if channel in channels else 0
+        table_readers = [
+            entries(layer, channel_index, value_t) for layer in run.protocol.layers if layer.table is not None
+        ]
+        # Use the first layer that has a routing table. If there is none, the node shows no entries.
+        read, key = table_readers[0] if table_readers else lambda *_: {}, shown
     else:
-        name, key = shown
-        read = facts(_layer(run, name))
-    return lambda: origin_as_plain(origin(past.start, read, ids.index(node), key, at), ids, names)
+        layer_name, key = shown
+        read = facts(_layer(run, layer_name))
+    return lambda: origin_as_plain(origin(past.start, read, ids.index(node), key, value_t), ids, names)
 
 
 def what_was_said(track: Track, layer: str, t: float) -> Callable[[], dict[str, Any]]:
@@ -117,9 +128,9 @@ def what_was_said(track: Track, layer: str, t: float) -> Callable[[], dict[str, 
     Call this in the session's task. Raises ScenarioError for an unknown layer.
     """
     run, past = track.present, Past(track.present.scenario, track.snapshots)
-    found, at = _layer(run, layer), max(0.0, min(t, _latest(run)))
-    until = min(at + SAID_S, _latest(run))
-    return lambda: layer_messages(past.start, found, at, until)
+    protocol_layer, since = _layer(run, layer), max(0.0, min(t, _latest(run)))
+    until = min(since + SAID_S, _latest(run))
+    return lambda: layer_messages(past.start, protocol_layer, since, until)
 
 
 def _latest(run: Run) -> float:
@@ -146,8 +157,12 @@ class Kept:
 
     def fits(self, question: Question) -> bool:
         """Whether the question is about the same publication in the same state, so that the answer still holds."""
-        a, b = self.copy, question.copy
-        same = (a.messages, a.duplicates, a.delivered) == (b.messages, b.duplicates, b.delivered)
+        old, new = self.copy, question.copy
+        same = (old.messages, old.duplicates, old.delivered) == (
+            new.messages,
+            new.duplicates,
+            new.delivered,
+        )
         return same and self.waiting == question.waiting and self.publication() is question.publication
 
 
@@ -172,6 +187,7 @@ class Answers:
                 if kept.fits(question):
                     return kept.answer
             answer = await self._replay(question.answer)
+            # A hop without an end is still in flight, so the explanation will change and is not cached.
             if all(hop["end"] is not None for hop in answer["hops"]):
                 self._kept.append(Kept(ref(question.publication), question.copy, question.waiting, answer))
             return answer
