@@ -60,6 +60,7 @@ _MODULES = {
 if not TYPE_CHECKING:  # a type checker would accept any name
 
     def __getattr__(name: str) -> object:
+        """Import a public name from its module at its first use, and cache it in this module."""
         if name == "__version__":
             return import_module("engine").ENGINE_VERSION
         module = next((module for module, names in _MODULES.items() if name in names), None)

@@ -16,6 +16,7 @@ def check_packages(*names: str) -> None:
             continue
         path = Path(origin)
         is_package = path.stem == "__init__"
+        # The genuine package is a folder beside the folder `ringcast`.
         if not (is_package and (path.parents[1] / "ringcast" / "_packages.py").exists()):
             raise ImportError(
                 f"{path.parent if is_package else path} hides Ringcast's own package {name!r}. Rename "

@@ -94,10 +94,12 @@ class SweepResults:
         engine version, only the summary that was written at the time can tell the difference.
         """
         is_known = not self._sweep.plugins and self._engine == ENGINE_VERSION
+        # Only a metric with `null_is_worst` uses a missing value to say that the run never recovered.
         if is_known or not any(declaration(name).null_is_worst for name in self.metrics):
             return {}
         with suppress(OSError, ScenarioError):  # an exported file, or a damaged summary
             summary = current_summary(folder) or {}
+            # A summary that lags behind the rows is of no use.
             if summary.get("runs_done") == len(self._rows):
                 return {
                     (point["point"], name): statistics.get("unhealed")
@@ -132,11 +134,13 @@ class SweepResults:
             return 0
         if (point, metric) in self._stored_unhealed:
             return self._stored_unhealed[point, metric]
+        # The first run of the point tells which protocol the point uses.
         name = self._sweep.document(point * self._sweep.repetitions)["protocol"]["name"]
         try:
             self._sweep.check_plugins([name])
             return gaps if null_is_unhealed(metric, protocol(name)) else 0
         except ScenarioError:
+            # The protocol is missing or has changed, so it is unknown whether it measures recovery.
             return None
 
     @cached_property
@@ -205,23 +209,28 @@ class SweepResults:
     ) -> tuple[_runs.Run, list[str]]:
         """Simulate a run, with the `stored` plug-in if given. Return the run, and each difference from its row."""
         with nullcontext() if stored is None else _sources.loaded(stored):
-            again = _runs.run(document)
-            now = again._played.row(self.metrics)
+            rerun = _runs.run(document)
+            rerun_metrics = rerun._played.row(self.metrics)
         differences = []
+        # There is at most one such row: a run that has failed or is missing has nothing to compare.
         for row in self._rows[(self._rows["run"] == int(run)) & self._rows["error"].isna()].to_dict(
             "records"
         ):
-            if isinstance(row["digest"], str) and row["digest"] != again.digest:
-                differences.append(f"the digest {again.digest}, but its row has {row['digest']}")
+            if isinstance(row["digest"], str) and row["digest"] != rerun.digest:
+                differences.append(f"the digest {rerun.digest}, but its row has {row['digest']}")
             differences += [
-                f"{name} = {now.get(name)}, but its row has {row[name]}"
+                f"{name} = {rerun_metrics.get(name)}, but its row has {row[name]}"
                 for name in self.metrics
-                if not _is_same(now.get(name), row[name])
+                if not _is_same(rerun_metrics.get(name), row[name])
             ]
-        return again, differences
+        return rerun, differences
 
     def _needed_source(self, name: str, *, trust_plugins: bool) -> dict[str, Any] | None:
-        """Return the stored plug-in of this name, or None if the right protocol is registered. Raises: ScenarioError"""
+        """Return the stored plug-in that must be executed to simulate the protocol `name`; None if that is not necessary.
+
+        It is necessary if the sweep's version of the protocol is not registered. Raises: ScenarioError if the results then
+        have no copy of the plug-in, or if the caller does not allow its execution with `trust_plugins`.
+        """
         try:
             self._sweep.check_plugins([name])
         except ScenarioError as error:

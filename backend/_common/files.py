@@ -25,6 +25,7 @@ def read_file(name: str, max_bytes: int) -> bytes:
         with refusing(name, "a file that can be read, or - for standard input"), open(name, "rb") as file:
             return file.read(max_bytes + 1)
     except ValueError:
+        # `open` raises ValueError for a name that no file can have, such as a name with a null character.
         raise ScenarioError(
             "file", name, "the name of a file, or - for standard input", "not a file name"
         ) from None
@@ -50,6 +51,7 @@ def open_output(name: str) -> Iterator[TextIO]:
             with open(unnamed.fileno(), "w", encoding="utf-8", newline="", closefd=False) as text:
                 yield text
             unnamed.seek(0)
+            # The caller has written everything. A copy in the target's folder can be renamed atomically.
             part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
             try:
                 with part.open("wb") as file:

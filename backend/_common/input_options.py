@@ -113,27 +113,36 @@ def by_file(options: Iterable[Given], files: Iterable[str]) -> dict[str, dict[st
 
     Raises ScenarioError for an option that applies to none of the files, or is given twice for one file.
     """
-    found: dict[str, dict[str, Any]] = {file: {} for file in files}
+    options_by_file: dict[str, dict[str, Any]] = {file: {} for file in files}
     for option in options:
         flag = OPTIONS[option.name].flag
-        file = _meant(option) if len(found) != 1 or option.name in _OF_NETWORKS else next(iter(found))
-        if file not in found:
+        # A single file gets all options, except those that make sense only for a network.
+        file = (
+            _meant(option)
+            if len(options_by_file) != 1 or option.name in _OF_NETWORKS
+            else next(iter(options_by_file))
+        )
+        if file not in options_by_file:
             allowed = "with --topology" if option.name in _OF_NETWORKS else "with --topology or --mobility"
             raise ScenarioError(flag, option.value, allowed, "there is no file that this option applies to")
-        if option.name in found[file]:
+        if option.name in options_by_file[file]:
             raise ScenarioError(flag, option.value, "one for each file", f"given twice for --{file}")
-        found[file][option.name] = option.value
-    return found
+        options_by_file[file][option.name] = option.value
+    return options_by_file
 
 
 def _meant(option: Given) -> str:
-    """Return the file that an option applies to if there are two: "topology" or "mobility"."""
+    """Return which input file an option applies to: the network file ("topology") or the movement file ("mobility").
+
+    The values of --format and --columns reveal the kind of file. Options that only networks have apply to the network,
+    and any other option applies to the file that precedes it on the command line.
+    """
     if option.name == "format":
         from engine.mobility.formats.registry import FORMATS  # a scenario alone needs no reader
 
-        moves = option.value.lower() in {form.choice for form in FORMATS}
+        is_for_movements = option.value.lower() in {form.choice for form in FORMATS}
     elif option.name == "columns":
-        moves = "time" in option.value and "source" not in option.value
+        is_for_movements = "time" in option.value and "source" not in option.value
     else:
-        moves = option.name not in _OF_NETWORKS and option.after == "mobility"
-    return "mobility" if moves else "topology"
+        is_for_movements = option.name not in _OF_NETWORKS and option.after == "mobility"
+    return "mobility" if is_for_movements else "topology"

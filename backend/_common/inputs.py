@@ -52,25 +52,31 @@ class Loaded(NamedTuple):
 
 
 def load_network(given: Input) -> Loaded:
-    """Load the network in a file, or the built-in network of this name. Raises ScenarioError, Refusal."""
+    """Load the network in a file, or the built-in network of this name. Raises ScenarioError, Refusal.
+
+    The option `range_m` replaces the links by those within that radio range. `start_s` and `speed` say how a trace of
+    links is replayed, and all other options go to the file's reader. A built-in network accepts only `range_m`.
+    """
     from engine.scenario.read_file import open_file  # and all formats, which a scenario does not need
 
     name, options = given.name, dict(given.options)
     range_m = options.pop("range_m", None)
     entry = next((entry for entry in catalogue() if entry.name == name), None)
+    # A file takes precedence over a built-in network of the same name, but a folder does not.
     if (
         given.data is not None
         or name == "-"
         or (os.path.exists(name) and not (entry and os.path.isdir(name)))
     ):
-        data, most = _content(given, MAX_TRACE)
+        data, max_bytes = _content(given, MAX_TRACE)
         timing: dict[str, float] = {key: options.pop(key) for key in ("start_s", "speed") if key in options}
-        file, mobility = open_file(data, given.shown, most, **options)
+        file, mobility = open_file(data, given.shown, max_bytes, **options)
         if timing:
             file = replace(file, topology=_with_timing(file.topology, timing, given.shown))
         loaded = Loaded(file.topology, mobility, file.notes, file.read_as, file.format, file.lacks_ids)
         if range_m is None:
             return loaded
+        # The note that suggests giving a range is unnecessary, because the user has given a range.
         notes = tuple(note for note in file.notes if not note.startswith(OFFER))
         return loaded._replace(topology=with_range(file.topology, range_m), notes=notes)
     if entry is None:
@@ -85,21 +91,23 @@ def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:
     from engine.mobility.formats.registry import read_movements
 
     network = topology.for_moving_nodes().build(seed, drawn=False)
-    data, most = _content(given, MAX_DOCUMENT)
-    file = read_movements(data, given.shown, network.ids, most, origin=network.origin, **given.options)
+    data, max_bytes = _content(given, MAX_DOCUMENT)
+    file = read_movements(data, given.shown, network.ids, max_bytes, origin=network.origin, **given.options)
     return Loaded(topology, file.mobility, file.notes, file.network.read_as)
 
 
 def with_range(topology: Explicit, range_m: float) -> Explicit:
     """Return the topology with its links replaced by those within the radio range `range_m`. Raises ScenarioError."""
     nodes = topology.nodes
-    if unplaced := next((node.id for node in nodes if node.x is None), None):
-        problem = f"the node {unplaced} has no position"
+    if unplaced_id := next((node.id for node in nodes if node.x is None), None):
+        problem = f"the node {unplaced_id} has no position"
         raise ScenarioError("--range", range_m, "a range only if all nodes have positions", problem)
+    # The range is in metres, so the positions must be in metres too.
     if topology.unit == "km":
-        at = topology.build().in_metres()
+        in_metres = topology.build().in_metres()
         nodes = tuple(
-            v.model_copy(update={"x": x, "y": y}) for v, x, y in zip(nodes, at.x, at.y, strict=True)
+            v.model_copy(update={"x": x, "y": y})
+            for v, x, y in zip(nodes, in_metres.x, in_metres.y, strict=True)
         )
     return Explicit(kind="explicit", nodes=nodes, range_m=range_m, quality=None, origin=topology.origin)
 
@@ -111,6 +119,7 @@ def _with_timing(topology: Explicit, timing: dict[str, float], name: str) -> Exp
         raise ScenarioError(
             OPTIONS[option].flag, value, "a trace of links", f"the links of {name} never change"
         )
+    # `model_copy` does not validate, so the values are validated in an empty trace first.
     load_part(LinkTrace, {"ratios": [], **timing}, "topology.trace")
     return topology.model_copy(update={"trace": topology.trace.model_copy(update=timing)})
 

@@ -55,42 +55,50 @@ def play_to_end(
 
     Raises: ScenarioError
     """
-    first = run
+    original = run
     if may_switch and run.engine == "interpreted" and run.protocol.compiled and HAS_NUMBA:
         run = _interpret(run, end_s, slices[run.engine], show)
     while not run.advance(end_s, slices[run.engine]):
-        show(run if run.events >= first.events and run.now >= first.now else first)
+        show(run if run.events >= original.events and run.now >= original.now else original)
     return run
 
 
 def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object]) -> Run:
     """Advance an interpreted run, and return a new compiled run as soon as that is expected to finish sooner.
 
-    Returns `run` itself if it reaches the end first, or if it turns out that it cannot be compiled.
+    Returns `run` itself if it reaches the virtual time `end_s` first, or if it turns out that it cannot be compiled.
+    `show` is called after about every `events` events, to display the progress.
     """
     code = Code.of(run.protocol, run.scenario.radio)
-    start = measured = time.thread_time()  # CPU time: other programs slow both engines down alike
+    cpu_start = cpu_at_sample = time.thread_time()  # CPU time: other programs slow both engines down alike
     wall_start = time.perf_counter()
-    measured_at, left_s, shown = run.now, 0.0, 0
+    virtual_at_sample, previous_left_s, events_shown = run.now, 0.0, 0
     while not run.advance(end_s, min(events, MEASURE_EVENTS)):
-        if run.events - shown >= events:
+        if run.events - events_shown >= events:
             show(run)
-            shown = run.events
-        now = time.thread_time()
+            events_shown = run.events
+        cpu_now = time.thread_time()
         # Estimate the remaining CPU time only after a long enough interval in which virtual time has advanced.
-        if now - measured < max(MEASURE_S, (now - start) / 50) or run.now == measured_at:
+        if (
+            cpu_now - cpu_at_sample < max(MEASURE_S, (cpu_now - cpu_start) / 50)
+            or run.now == virtual_at_sample
+        ):
             continue
         # The lower of two projections counts, so that a single burst of messages decides nothing.
-        latest_s = (now - measured) / (run.now - measured_at) * (end_s - run.now)
-        expected_s, left_s = min(left_s, latest_s) - REPLAY * (now - start), latest_s
-        has_free_core = cores() > 1 and now - start > UNDISTURBED * (time.perf_counter() - wall_start)
+        latest_left_s = (cpu_now - cpu_at_sample) / (run.now - virtual_at_sample) * (end_s - run.now)
+        saving_s, previous_left_s = (
+            min(previous_left_s, latest_left_s) - REPLAY * (cpu_now - cpu_start),
+            latest_left_s,
+        )
+        # If this thread gets nearly all of the elapsed time as CPU time, the machine is not busy.
+        has_free_core = cores() > 1 and cpu_now - cpu_start > UNDISTURBED * (time.perf_counter() - wall_start)
         try:
-            if (compiled := _take_over(run, code, expected_s, has_free_core)) is not None:
+            if (compiled := _take_over(run, code, saving_s, has_free_core)) is not None:
                 return compiled
         except (OutsideSubset, ScenarioError):  # also if its arrays need too much memory
             return run
-        measured, measured_at = time.thread_time(), run.now
-    if time.thread_time() - start > HINT_S and is_terminal() and _is_ahead_of_time(run, code):
+        cpu_at_sample, virtual_at_sample = time.thread_time(), run.now
+    if time.thread_time() - cpu_start > HINT_S and is_terminal() and _is_ahead_of_time(run, code):
         clear_progress()
         print(f"After `ringcast compile {code.protocol}`, runs like this one are faster", file=sys.stderr)
     return run
@@ -104,15 +112,17 @@ def _is_ahead_of_time(run: Run, code: Code) -> bool:
 def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run | None:
     """Return the same scenario as a new compiled run if switching engines saves time, and otherwise None.
 
-    `left_s` is the time that the interpreted run is expected to need still, and `code` names the compiled code.
+    `left_s` is the time that the interpreted run is expected to need still. `code` identifies the compiled code, which
+    is "loaded", "cached" on disk or "missing"; `READY_S` says how long the compiled engine needs in each case.
 
     This may start a compiler process in the background. Raises: OutsideSubset, ScenarioError
     """
     if left_s <= READY_S["loaded"]:
         return None
-    if (place := code.place()) != "missing":
-        if left_s <= READY_S[place]:
+    if (availability := code.place()) != "missing":
+        if left_s <= READY_S[availability]:
             return None
+        # If the cache lacks the code after all, `_refuse` aborts the set-up, and the code counts as missing.
         with suppress(_NotCompiled):
             drawn = needs_layout(run.scenario)
             return Run(run.scenario, trace="none", engine="compiled", compiling=_refuse, drawn=drawn)
@@ -120,6 +130,7 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
     if code not in _compilers and left_s > BACKGROUND_S and run.protocol.origin is None and has_free_core:
         with suppress(OSError):
             _compilers[code] = _start_compiler(run.scenario)
+    # Keep interpreting if compiling would take longer than the rest of the run, or a background compiler is at work.
     if left_s <= READY_S["missing"] or (code in _compilers and _compilers[code].poll() is None):
         return None
     clear_progress()
@@ -137,17 +148,20 @@ def _refuse(title: str) -> None:
 
 def _start_compiler(scenario: Scenario) -> subprocess.Popen[bytes]:
     """Start a process that fills the cache of compiled code by simulating the first instant of the scenario."""
-    words = ("-P", "-m", "backend.cli", "run", "-", "--engine", "compiled", "--until", "1e-9")
-    path = os.pathsep.join(filter(None, (str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH"))))
+    arguments = ("-P", "-m", "backend.cli", "run", "-", "--engine", "compiled", "--until", "1e-9")
+    # The child must import this copy of Ringcast; `-P` keeps the working folder out of its import path.
+    python_path = os.pathsep.join(
+        filter(None, (str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH")))
+    )
     with tempfile.TemporaryFile() as document:
         document.write(json.dumps(as_document(scenario)).encode())
         document.seek(0)
         process = subprocess.Popen(
-            [sys.executable, *words],
+            [sys.executable, *arguments],
             stdin=document,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
-            env={**os.environ, "PYTHONPATH": path},
+            env={**os.environ, "PYTHONPATH": python_path},
         )
     atexit.register(_end, process)
     return process

@@ -31,6 +31,7 @@ def ensure(file: Path, hosts: Collection[str]) -> None:
     if not _covers(file, names):
         if file.exists() and not _is_own(file):
             file.rename(file.with_name(f"{file.name}.replaced-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"))
+        # The file contains the private key, so it is created with access for its owner only.
         with os.fdopen(os.open(file, os.O_CREAT | os.O_WRONLY | os.O_TRUNC, 0o600), "wb") as out:
             out.write(_make(names))
 

@@ -22,7 +22,11 @@ RESERVED_FILES = 600
 
 
 def most_connections(viewers: int, files: int) -> tuple[int, int]:
-    """Return the connection limits for one IP address and for the whole server. One address cannot take all of them."""
+    """Return the connection limits for one IP address and for the whole server. One address cannot take all of them.
+
+    `viewers` is the most viewers of a session, each of whom may need a socket for every compared run. `files` is the
+    process's limit of open file descriptors.
+    """
     in_all = files - min(RESERVED_FILES, files // 4)
     return min(viewers * (1 + MAX_COMPARED) + SPARE, in_all * 3 // 4), in_all
 
@@ -49,21 +53,27 @@ class PatientProtocol(H11Protocol):
     @classmethod
     def admitting(cls, viewers: int, is_proxy: Callable[[str | None], bool]) -> type["PatientProtocol"]:
         """Return a subclass whose limit per IP address lets `viewers` people each open a socket for every compared run."""
-        own = {"sockets": viewers * (1 + MAX_COMPARED), "is_proxy": staticmethod(is_proxy), "_silent": {}}
-        return type(cls.__name__, (cls,), own)
+        class_attributes = {
+            "sockets": viewers * (1 + MAX_COMPARED),
+            "is_proxy": staticmethod(is_proxy),
+            "_silent": {},
+        }
+        return type(cls.__name__, (cls,), class_attributes)
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         """Enforce the connection limit of the client's address, and start the timeout for its request."""
         super().connection_made(transport)
-        address, most = _address(self), self.sockets + self.spare
+        address, limit = _address(self), self.sockets + self.spare
         if self.is_proxy(address):
+            # A proxy serves many visitors, so only its connections without a request are limited; the oldest is closed.
             self._silent[self] = None
-            if len(self._silent) > most:
+            if len(self._silent) > limit:
                 oldest = next(iter(self._silent))
                 oldest._stop_waiting()
                 oldest.transport.abort()
-        elif (count := sum(_address(other) == address for other in self.connections)) > most:
-            if count > most + REFUSALS:
+        elif (count := sum(_address(other) == address for other in self.connections)) > limit:
+            # A few connections beyond the limit get a short time for their request, so that they can be told the reason.
+            if count > limit + REFUSALS:
                 transport.abort()
                 return
             self.header_s = min(self.header_s, REFUSAL_S)

@@ -33,11 +33,14 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
     """Create the application and a server for this socket, without starting the server."""
     app = create_app(settings, host=host)
     greeting = where(host, sock.getsockname()[1], https, settings.public_path("/"))
-    pem = settings.data / CERTIFICATE if https else None
-    if pem is not None:
-        greeting += "\n" + _certify(pem, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host})
-    most = most_connections(settings.max_viewers, allow_many_files())
-    forwarded = Forwarded(Admission(app, state_of(app).operator_key, *most), settings)
+    certificate_file = settings.data / CERTIFICATE if https else None
+    if certificate_file is not None:
+        greeting += "\n" + _certify(
+            certificate_file, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host}
+        )
+    connection_limits = most_connections(settings.max_viewers, allow_many_files())
+    # A request passes `Forwarded`, which applies a proxy's headers, and then `Admission`, which enforces the limits.
+    forwarded = Forwarded(Admission(app, state_of(app).operator_key, *connection_limits), settings)
     config = uvicorn.Config(
         forwarded,
         proxy_headers=False,  # `forwarded` applies them
@@ -49,7 +52,7 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
         ws_max_size=4
         * settings.max_message,  # beyond `max_message` the server answers itself; this is for far larger ones
         ws_per_message_deflate=False,
-        ssl_certfile=pem,
+        ssl_certfile=certificate_file,
         server_header=False,
         timeout_graceful_shutdown=GRACE_S,
     )
@@ -77,17 +80,17 @@ def own_url(host: str, port: int, https: bool) -> str:
 
 def where(host: str, port: int, https: bool = False, path: str = "/") -> str:
     """Return the start-up message, with the web UI's URL for this machine and for other machines."""
-    here = f"Ringcast is at {own_url(host, port, https)}{path}"
+    local_message = f"Ringcast is at {own_url(host, port, https)}{path}"
     if host not in ALL_ADDRESSES:
-        return here
-    lan = lan_host(host)
-    others = (
-        f"\nOthers on your network open\n\n    {http_url(lan, port, https)}{path}\n\nor scan the QR code "
+        return local_message
+    lan_address = lan_host(host)
+    remote_message = (
+        f"\nOthers on your network open\n\n    {http_url(lan_address, port, https)}{path}\n\nor scan the QR code "
         "that the key Q shows in the web UI, which leads them to your run."
-        if lan
+        if lan_address
         else "This machine's IP address was not found. To let others connect, give it with --host ADDRESS"
     )
-    return f"{here}\n{others}"
+    return f"{local_message}\n{remote_message}"
 
 
 class Server(uvicorn.Server):
@@ -118,6 +121,7 @@ class Server(uvicorn.Server):
             self.announce(self.greeting)
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
+        """Stop accepting connections, close the application's state, and only then let uvicorn close the connections."""
         for listener in self.servers:
             listener.close()
         await self.state.close()

@@ -32,10 +32,12 @@ class _Proactor(asyncio.IocpProactor):
         return asyncio.ensure_future(self._accept_next(listener))
 
     async def _accept_next(self, listener: socket.socket) -> Any:
+        """Return the next connection. Retry at once if a client has disconnected, and after a pause for any other error."""
         while True:
             try:
                 return await super().accept(listener)
             except OSError as error:
+                # The descriptor is -1 once the listening socket has been closed.
                 if listener.fileno() == -1:
                     raise
                 if not _is_gone(error):

@@ -13,20 +13,21 @@ NOTICEABLE_S = 10.0
 
 
 def warnings(made: Setup, own: Network) -> list[str]:
-    """Return warnings if unusable links or the protocol's limit of neighbours partition the network. `own` is the
-    network with the links of its topology, before the radio replaces them.
+    """Return warnings if unusable links or the protocol's limit of neighbours partition the network.
+
+    `made` is the set-up of the run. `own` is the network with the links of its topology, before the radio replaces them.
     """
     network = usable(made)
-    found, sizes = [], _sizes(network.components(), own.n)
-    if len(sizes) > len(own.components()):
-        found.append(f"{_why_unusable(made, network)} {_falls_apart(sizes, 'about ')}")
+    messages, partition_sizes = [], _sizes(network.components(), own.n)
+    if len(partition_sizes) > len(own.components()):
+        messages.append(f"{_why_unusable(made, network)} {_falls_apart(partition_sizes, 'about ')}")
     # Some protocols limit the neighbours of a node, and the links that they drop can split the network.
-    name = made.protocol.name_of(Role.MOST_NEIGHBOURS)
-    peers, most = network.adjacency, made.params.get(name, network.n)
-    if max(map(len, peers)) > most and must_cut(peers, most):
-        cut = _falls_apart(_sizes(likely_parts(peers, most), network.n), "about ")
-        found.append(f"Each node may use at most {most:,} of its links. {cut}")
-    return found
+    limit_name = made.protocol.name_of(Role.MOST_NEIGHBOURS)
+    peers, max_neighbours = network.adjacency, made.params.get(limit_name, network.n)
+    if max(map(len, peers)) > max_neighbours and must_cut(peers, max_neighbours):
+        partition_sentence = _falls_apart(_sizes(likely_parts(peers, max_neighbours), network.n), "about ")
+        messages.append(f"Each node may use at most {max_neighbours:,} of its links. {partition_sentence}")
+    return messages
 
 
 def weak_routes(made: Setup) -> list[str]:
@@ -35,15 +36,17 @@ def weak_routes(made: Setup) -> list[str]:
     Shortest paths prefer long links, which lose most frames. Routing by ETX avoids them, so it gets no warning.
     """
     network, spec = made.first_network, made.protocol
+    # The warning concerns only protocols that route messages to distant nodes, and radios that use distances.
     if not spec.has_far_messages or not made.scenario.radio.needs_metres:
         return []
     if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
         return []
-    if not (weak := sum(there < USABLE for there, _ in network.quality or ())):
+    # A link's quality is a pair of delivery ratios, one for each direction. The forward direction is counted.
+    if not (weak_links := sum(there < USABLE for there, _ in network.quality or ())):
         return []
     remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
     return [
-        f"{spec.title} sends along shortest paths, even over weak links. With this radio, {weak:,} of "
+        f"{spec.title} sends along shortest paths, even over weak links. With this radio, {weak_links:,} of "
         f"{len(network.links):,} links lose most frames, so many publications will be lost.{remedy}"
     ]
 
@@ -57,7 +60,11 @@ def of_range(own: Network) -> list[str]:
 
 
 def waiting_note(made: Setup) -> list[str]:
-    """Return a note on how long nodes measure perfect links before they use them, if the wait is noticeable."""
+    """Return a note on how long nodes measure even perfect links before they use them, as a list of at most one text.
+
+    That time is given only if it is noticeable and the protocol has the neighbourhood layer, whose state is `Hood`.
+    The sentence from `longer_wait`, if there is one, is included in any case.
+    """
     seconds = waiting_s(made)
     longer = longer_wait(made)
     if seconds < NOTICEABLE_S or all(layer.state is not Hood for layer in made.protocol.layers):

@@ -44,7 +44,7 @@ def propose(
     except ScenarioError as error:
         return Proposal(problem=Problem(**error.as_dict()))
     try:
-        made, own, power = _accept(scenario, chosen, settings, fit_power=fit_power)
+        setup, network, better_dbm = _accept(scenario, chosen, settings, fit_power=fit_power)
     except ScenarioError as error:
         remedy = remedy_for(error, scenario, chosen)
         return Proposal(
@@ -53,54 +53,61 @@ def propose(
             way_out=_way_out(document, remedy, chosen, settings),
         )
     proposal = Proposal(
-        notes=links.waiting_note(made), warnings=links.warnings(made, own), selected=made.selected
+        notes=links.waiting_note(setup), warnings=links.warnings(setup, network), selected=setup.selected
     )
-    if made.selected:
+    if setup.selected:
         proposal.notes.insert(0, SELECTED)
-    if power is not None and fit_power:
-        proposal.change = _with_power(document, power)
-        proposal.notes.insert(0, _power_note(scenario, power))
-    elif power is not None and proposal.warnings:
+    # A better transmit power is applied if the caller asks for that, and otherwise offered as a remedy for warnings.
+    if better_dbm is not None and fit_power:
+        proposal.change = _with_power(document, better_dbm)
+        proposal.notes.insert(0, _power_note(scenario, better_dbm))
+    elif better_dbm is not None and proposal.warnings:
         proposal.way_out = WayOut(
-            label=f"Start with more power ({_dbm(power)})", change=_with_power(document, power)
+            label=f"Start with more power ({_dbm(better_dbm)})", change=_with_power(document, better_dbm)
         )
-    if weak := links.weak_routes(made):
-        proposal.warnings += weak
+    if route_warnings := links.weak_routes(setup):
+        proposal.warnings += route_warnings
         proposal.way_out = _way_out(document, WITHOUT_WEAK_LINKS, chosen, settings)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
-        proposal.warnings += links.of_range(own)
+        proposal.warnings += links.of_range(network)
     return proposal
 
 
 def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power: bool) -> Accepted:
     """Check that a session could start the scenario, and find a suitable transmit power. Raises ScenarioError.
 
+    Return the run's set-up, the network of the topology, and that power in dBm, or None if the radio's own power stays.
     With `fit_power`, the check uses that power. Without it, the power is reported only if it exceeds the radio's own.
+    `chosen` is the part of the scenario that the user has just changed.
     """
     limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
-    own, radio, power = topology.build(scenario.seed, drawn=False), scenario.radio, None
-    if not radio.needs_metres or not own.metric:  # else the links that count are the radio's
-        limits.check_network(own, protocol(scenario.protocol.name), settings)
+    network, radio, power = topology.build(scenario.seed, drawn=False), scenario.radio, None
+    if not radio.needs_metres or not network.metric:  # else the links that count are the radio's
+        limits.check_network(network, protocol(scenario.protocol.name), settings)
     if chosen in ("network", "radio"):
-        check_measured(radio, own)
+        check_measured(radio, network)
     if (
         isinstance(radio, Propagation)
-        and (suitable := suitable_power(radio, own, scenario.seed)) != radio.tx_dbm
+        and (suitable_dbm := suitable_power(radio, network, scenario.seed)) != radio.tx_dbm
     ):
         if fit_power:
-            scenario = scenario.model_copy(update={"radio": radio.model_copy(update={"tx_dbm": suitable})})
-        power = suitable if fit_power or suitable > radio.tx_dbm else None
+            scenario = scenario.model_copy(
+                update={"radio": radio.model_copy(update={"tx_dbm": suitable_dbm})}
+            )
+        power = suitable_dbm if fit_power or suitable_dbm > radio.tx_dbm else None
     with radio_within(settings.session_mb * 1e6):
-        return Accepted(limits.check(scenario, settings), own, power)
+        return Accepted(limits.check(scenario, settings), network, power)
 
 
 def _way_out(
     document: dict[str, Any], remedy: Remedy | None, chosen: Chosen, settings: Settings
 ) -> WayOut | None:
-    """Apply this remedy and the remedies for any further refusals. Return the combined change, or None if the scenario
-    still cannot start.
+    """Apply `remedy` to the scenario document, and then further remedies for as long as the scenario is refused.
+
+    Return the combined change with the label for its button, or None if the scenario cannot start after `MOST_REMEDIES`
+    remedies. `chosen` is the part of the scenario that the user has just changed, which the remedies try to keep.
     """
     change: dict[str, Any] = {}
     applied: list[Remedy] = []

@@ -48,9 +48,13 @@ def label(remedies: list[Remedy]) -> str:
 
 
 def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
-    """Return a remedy for this error that keeps the user's latest choice if possible, or None if none is known."""
-    part, *rest = error.path.partition("[")[0].split(".")
-    match part, rest:
+    """Return a change that lets a refused scenario start, selected by the field that the error names; None if unknown.
+
+    `chosen` is the part of the scenario that the user has just changed, which the remedy keeps if possible.
+    """
+    # The path "protocol.params.root" gives "protocol" and ["params", "root"]. Everything from a list index on is ignored.
+    field, *subfields = error.path.partition("[")[0].split(".")
+    match field, subfields:
         case "radio", ["kind"]:
             return _for_radio(scenario, chosen)
         case "radio", []:
@@ -71,10 +75,12 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
             reason = f"An action of the current run cannot be repeated in the new run: {error.problem}."
             return Remedy(reason, "without the earlier actions", {"events": []})
         case "protocol", ["params", name]:
-            given = scenario.protocol.params
-            kept = {key: value for key, value in given.items() if key != name} if name in given else {}
-            phrase = "with the default value" if name in given else "with the default parameters"
-            return Remedy("", phrase, {"protocol": {"name": scenario.protocol.name, "params": kept}})
+            params = scenario.protocol.params
+            kept_params = (
+                {key: value for key, value in params.items() if key != name} if name in params else {}
+            )
+            phrase = "with the default value" if name in params else "with the default parameters"
+            return Remedy("", phrase, {"protocol": {"name": scenario.protocol.name, "params": kept_params}})
     return None
 
 
@@ -104,6 +110,7 @@ def _with_ideal_radio(reason: str) -> Remedy:
 def _for_size(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy:
     """Return the remedy for a network that is too large: a protocol that scales, or a smaller network."""
     spec, scalable = protocol(scenario.protocol.name), protocol(PROTOCOL)
+    # An error that begins with the protocol's title is about a limit of that protocol, so another protocol may help.
     is_about_protocol = error.problem.startswith(spec.title)
     reason = _sentence(error) if is_about_protocol else f"{_sentence(error)} Choose {error.allowed}."
     if is_about_protocol and chosen == "network" and spec is not scalable:
@@ -115,16 +122,21 @@ def _for_sparse_network(scenario: Scenario) -> Remedy:
     """Return the remedy for a disconnected random network: a higher mean degree."""
     topology = scenario.topology.model_dump(mode="json", exclude_none=True)
     nodes = scenario.topology.count if isinstance(scenario.topology, Geometric) else topology["n"]
+    # A random graph is almost surely connected once its mean degree is well above the logarithm of its size.
     degree = min(nodes - 1, ceil(max(log(nodes) + 5, topology["mean_degree"] + 2)))
     reason = f"With {topology['mean_degree']:g} links per node, no random network of this size was connected."
     return Remedy(reason, f"with {degree} links per node", {"topology": {**topology, "mean_degree": degree}})
 
 
 def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
-    """Return the remedy for nodes that cannot move: static nodes or another network. None means no remedy."""
+    """Return the remedy for nodes that cannot move: static nodes or another network. None means no remedy.
+
+    If the user has just `chosen` a network, a radio or a protocol, that choice stays and the nodes become static.
+    """
     if chosen != "other":
         reason = f"The nodes cannot move in this run: {error.problem}."
         events = [e.model_dump(mode="json", by_alias=True, exclude_none=True) for e in scenario.events]
+        # The commands `halt` and `go` stop and start mobile nodes, so they are dropped.
         kept = [event for event in events if event["do"] not in ("halt", "go")]
         return Remedy(reason, "with static nodes", {"mobility": {"kind": "static"}, "events": kept})
     if error.path == "mobility.kind":
@@ -138,9 +150,10 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
     The new scenario gets sample traffic. Commands, clients and parameters that refer to the old network are dropped.
     """
     spec = protocol(scenario.protocol.name)
-    own = {p.name for p in spec.all_params() if p.kind == "node" or p.size}
-    params = {name: value for name, value in scenario.protocol.params.items() if name not in own}
-    fresh: dict[str, Any] = {
+    # Parameters that name a node or set the size of a table depend on the network.
+    network_params = {p.name for p in spec.all_params() if p.kind == "node" or p.size}
+    params = {name: value for name, value in scenario.protocol.params.items() if name not in network_params}
+    change: dict[str, Any] = {
         "protocol": {"name": scenario.protocol.name, "params": params},
         "clients": None,
         "workload": None,
@@ -149,22 +162,23 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         "mobility": {"kind": "static"},
     }
     if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-        fresh["workload"] = proposed_workload(NODES).model_dump(mode="json", exclude_defaults=True)
-        fresh["duration_s"] = max(scenario.duration_s, DURATION_S)
-    dropped = " without automatic traffic" if scenario.workload else ""
-    traffic = " with sample traffic" if fresh["workload"] else dropped
+        change["workload"] = proposed_workload(NODES).model_dump(mode="json", exclude_defaults=True)
+        change["duration_s"] = max(scenario.duration_s, DURATION_S)
+    without_traffic = " without automatic traffic" if scenario.workload else ""
+    traffic_phrase = " with sample traffic" if change["workload"] else without_traffic
     mobility = scenario.mobility.model_dump(mode="json")
     # Choose the new network: within the area of movement, a measured mesh, or scaled to the radio's range.
     if keeps_mobility and "width_m" in mobility:
         side_m = min(mobility["width_m"], mobility["height_m"])
-        fresh["mobility"] = (
+        # A list of mobile nodes names nodes of the old network, so all nodes ("*") move instead.
+        change["mobility"] = (
             mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}
         )
     elif scenario.radio.needs_quality:
-        phrase = f"a new run on the {MEASURED_NETWORK['name']}{traffic}"
-        return Remedy(reason, phrase, fresh | MEASURED_NETWORK)
+        phrase = f"a new run on the {MEASURED_NETWORK['name']}{traffic_phrase}"
+        return Remedy(reason, phrase, change | MEASURED_NETWORK)
     else:
         side_m = ceil(MARGIN * (scenario.radio.range_m() or 100.0) / range_for_degree(NODES, MEAN_DEGREE))
     topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE, "side_m": side_m}
-    phrase = f"a new run on a random network{traffic}"
-    return Remedy(reason, phrase, fresh | {"name": Geometric.title, "topology": topology})
+    phrase = f"a new run on a random network{traffic_phrase}"
+    return Remedy(reason, phrase, change | {"name": Geometric.title, "topology": topology})

@@ -31,32 +31,43 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     scenario = load_scenario(document)
     limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
-    own = topology.build(scenario.seed, drawn=False)
+    topology_network = topology.build(scenario.seed, drawn=False)
+    # A radio that uses distances, or added clients, give the run other links than the topology has.
     with radio_within(settings.session_mb * 1e6):
-        linked = scenario.network(drawn=False) if scenario.radio.needs_metres or scenario.clients else own
-    found = Unavailable(networks={}, radios={}, protocols={})
+        run_network = (
+            scenario.network(drawn=False)
+            if scenario.radio.needs_metres or scenario.clients
+            else topology_network
+        )
+    obstacles = Unavailable(networks={}, radios={}, protocols={})
 
+    # Try each built-in network, each kind of radio and each protocol in place of the scenario's present choice.
     for entry in catalogue():
         builtin = Builtin(kind="builtin", name=entry.name, range_m=entry.range_m)
         network = builtin.build()
-        there = scenario.model_copy(update={"topology": builtin, "mobility": Static()})
-        size = partial(limits.check_network, network, protocol(scenario.protocol.name), settings)
-        found.networks |= _marked(entry.name, there, "network", [size, partial(_check_radio, there, network)])
+        with_network = scenario.model_copy(update={"topology": builtin, "mobility": Static()})
+        check_size = partial(limits.check_network, network, protocol(scenario.protocol.name), settings)
+        obstacles.networks |= _marked(
+            entry.name, with_network, "network", [check_size, partial(_check_radio, with_network, network)]
+        )
 
     for model in get_args(Models):
+        # The field `kind` of a radio model is a Literal with a single value, the model's name.
         (kind,) = get_args(model.model_fields["kind"].annotation)
         with_radio = scenario.model_copy(update={"radio": model(kind=kind)})
-        found.radios |= _marked(kind, with_radio, "radio", [partial(_check_radio, with_radio, own)])
+        obstacles.radios |= _marked(
+            kind, with_radio, "radio", [partial(_check_radio, with_radio, topology_network)]
+        )
 
     for name, spec in protocols().items():
         with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})
         checks = [
-            partial(limits.check_network, linked, spec, settings),
+            partial(limits.check_network, run_network, spec, settings),
             partial(check_workload, scenario, spec),
-            partial(_check_mobile_clients, scenario, linked, spec),
+            partial(_check_mobile_clients, scenario, run_network, spec),
         ]
-        found.protocols |= _marked(name, with_protocol, "protocol", checks)
-    return found
+        obstacles.protocols |= _marked(name, with_protocol, "protocol", checks)
+    return obstacles
 
 
 def _check_radio(scenario: Scenario, network: Network) -> None:

@@ -49,6 +49,7 @@ def parser(names: Collection[str] | None = None) -> argparse.ArgumentParser:
         if command.module not in modules:
             commands.add_parser(name, help=command.help, add_help=False)
             continue
+        # A module adds all of its commands at once, so it may have added this command already.
         if name not in commands.choices:
             import_module(f"{__name__}.{command.module}").add_to(commands)
         if name in WITH_PLUGINS:
@@ -95,6 +96,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         return _run(argv)
     except KeyboardInterrupt:
         _say("stopped")
+        # Shells report a process that Ctrl-C has ended as 128 + SIGINT.
         return 130
     except Exception as error:
         if (mistake := _as_mistake(error)) is None:
@@ -113,7 +115,9 @@ def _run(argv: list[str]) -> int:
         return bench(argv[1:])
     if argv[:1] and argv[0] in SPARK_COMMANDS:
         _start_spark_command(argv)
+    # The first word that is no option names the command, and only that command's module is imported.
     args = parser([word for word in argv if not word.startswith("-")][:1]).parse_args(argv)
+    # A command that sets `loads_plugins` loads the files itself.
     for file in () if "loads_plugins" in args else getattr(args, "plugin", ()):
         from engine.registry import register
 

@@ -170,6 +170,7 @@ def _check(args: argparse.Namespace) -> int:
             "only the check of a plug-in and an exhaustive check can have a timeout",
         )
     task, pool = _task(args), Pool(args.processes)
+    # A child process can be stopped at a timeout, and there is a report even if a plug-in hangs or crashes.
     if args.timeout or (args.plugin and (args.report or args.exercise)):
         timeout_s = args.timeout or (EXHAUSTIVE_TIMEOUT_S if task.exhaustive else TIMEOUT_S)
         report = check_apart(args.protocol, args.plugin, task, timeout_s, _show, pool)
@@ -182,6 +183,7 @@ def _check(args: argparse.Namespace) -> int:
     if report.outcome == "error":
         print(f"ringcast: {' '.join(report.sentence.split())}", file=sys.stderr)
         return 2
+    # If the JSON report goes to standard output, the readable result must not be mixed into it.
     with redirect_stdout(sys.stderr if args.report == "-" else sys.stdout):
         _print(report, args.out / COUNTEREXAMPLE)
     return 0 if report.outcome == "passed" else 1
@@ -209,9 +211,9 @@ def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
     """Print the failure and write its counterexample to `file`, or else print what was tested for each promise."""
     if (failure := report.failure) is not None:
         # The failing case follows all the cases that have passed.
-        number = sum(promise.cases for promise in report.promises) + 1
+        case_number = sum(promise.cases for promise in report.promises) + 1
         search = next((search for search in report.searches if search.family == failure.search), None)
-        case = f"case {number:,}" if number <= report.cases else "an additional case"
+        case = f"case {case_number:,}" if case_number <= report.cases else "an additional case"
         where = f"the search of {search.title.lower()}" if search else case
         print(f"{report.title} fails {where}: {failure.kind}\n{report.sentence}")
         print(f"link      {PAGE}#{failure.link}")
@@ -222,13 +224,14 @@ def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
         if failure.advice:
             print(failure.advice)
         return
-    for one in report.promises if report.outcome != "timeout" else ():
-        if one.state == "ok":
-            print(f"{one.promise:<13} ok  cases {one.cases:<5,} deliveries {one.deliveries:,}")
-            _print_detail("excused", one.reason)
-        elif report.exercise is None and (report.cases or one.state == "not promised"):
-            origin = " This weakness comes from Ringcast's reconstruction." if one.reconstructed else ""
-            print(f"{one.promise:<13} {one.state}{one.reason and '. ' + one.reason}{origin}")
+    # Without a failure, list the promises, unless the check has timed out. An exercise lists only those that passed.
+    for result in report.promises if report.outcome != "timeout" else ():
+        if result.state == "ok":
+            print(f"{result.promise:<13} ok  cases {result.cases:<5,} deliveries {result.deliveries:,}")
+            _print_detail("excused", result.reason)
+        elif report.exercise is None and (report.cases or result.state == "not promised"):
+            origin = " This weakness comes from Ringcast's reconstruction." if result.reconstructed else ""
+            print(f"{result.promise:<13} {result.state}{result.reason and '. ' + result.reason}{origin}")
     if report.short_cases:
         print(f"{'short cases':<13} ok  cases {report.short_cases:,}")
     for name, reason in report.assumptions.items() if report.exercise is None else ():
@@ -238,6 +241,7 @@ def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
     if report.messages is not None:
         print(f"{'messages':<13} {report.messages.sent:,} of at most {report.messages.budget:,}")
     print(report.sentence)
+    # This check has written no counterexample, so the user must not take an old file for its result.
     if file.exists():
         print(f"{file} is from an earlier check.")
 

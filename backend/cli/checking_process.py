@@ -45,44 +45,51 @@ def check_apart(
     on_progress: Callable[[CheckProgress], None],
     runner: Runner = in_this_process,
 ) -> CheckReport:
-    """Run a check in a child process. Return a report even if a plug-in does not load, hangs or ends that process."""
-    text = ""
+    """Run a check in a child process. Return a report even if a plug-in does not load, hangs or ends that process.
+
+    `name` is the protocol to check, by default the last protocol that `plugins` define. `runner` executes the check's
+    jobs, and may start worker processes for them.
+    """
+    plugin_source = ""
+    # Even a report without a verdict identifies the last plug-in by a hash of its source.
     with suppress(ScenarioError):  # the process reports it
-        text = load.read(plugins[-1]) if plugins else ""
+        plugin_source = load.read(plugins[-1]) if plugins else ""
 
     def without_result(outcome: Outcome, sentence: str) -> CheckReport:
         """Return the report of a check that ended without a verdict, with `sentence` as the reason."""
-        return unchecked(task, outcome, sentence, text)
+        return unchecked(task, outcome, sentence, plugin_source)
 
     context = multiprocessing.get_context("spawn")
-    answers, sender = context.Pipe(duplex=False)
-    watched, lifeline = context.Pipe(duplex=False)
-    arguments = name, plugins, task, runner, text, sender, watched, timeout_s
+    receiver, sender = context.Pipe(duplex=False)
+    # Nothing is sent through this pipe. It closes when this process dies, and the child then ends itself.
+    child_lifeline, lifeline = context.Pipe(duplex=False)
+    arguments = name, plugins, task, runner, plugin_source, sender, child_lifeline, timeout_s
     process = context.Process(target=_work, args=arguments, daemon=True)
-    end = time.monotonic() + timeout_s
+    deadline = time.monotonic() + timeout_s
     process.start()
     sender.close()
-    watched.close()
+    child_lifeline.close()
     progress = None
     try:
-        while (left := end - time.monotonic()) > 0 and answers.poll(left):
-            message = _MESSAGE.validate_json(answers.recv_bytes())
+        while (remaining_s := deadline - time.monotonic()) > 0 and receiver.poll(remaining_s):
+            message = _MESSAGE.validate_json(receiver.recv_bytes())
             if isinstance(message, CheckReport):
                 return message
             on_progress(progress := message)
     except (EOFError, OSError):
-        if time.monotonic() < end:
+        # The pipe has closed without a report. After the deadline, that counts as a timeout.
+        if time.monotonic() < deadline:
             return without_result("error", "The code ended its process before the check was over.")
     finally:
         with suppress(psutil.Error):
-            checking = psutil.Process(process.pid)
-            checking.suspend()  # so that it starts no further workers
-            for worker in checking.children(recursive=True):
+            child = psutil.Process(process.pid)
+            child.suspend()  # so that it starts no further workers
+            for worker in child.children(recursive=True):
                 with suppress(psutil.Error):
                     worker.kill()
         process.kill()
         process.join()
-        answers.close()
+        receiver.close()
         lifeline.close()
     advice = _advice(task, progress, is_built_in=not plugins)
     return without_result(
@@ -113,10 +120,15 @@ def _work(
     lifeline: Any,
     timeout_s: float,
 ) -> None:
-    """Run the check in the child process, and send its progress and its report to the parent."""
+    """Run the check in the child process, and send its progress and its report to the parent through the pipe `sender`.
+
+    The process ends itself when the parent closes the pipe `lifeline`, or shortly after `timeout_s`. An exception becomes
+    a report with the outcome "error", for which `text` is the plug-in's source.
+    """
     end_with_parent(lifeline)
-    # Like that of a worker, this watchdog needs no interpreter lock.
+    # This watchdog ends the process even if a plug-in never releases the interpreter lock.
     faulthandler.dump_traceback_later(timeout_s + GRACE_S, exit=True, file=os.open(os.devnull, os.O_WRONLY))
+    # The file descriptors 1 and 2 are standard output and standard error.
     if task.exercise is not None:  # an answer would print in every case; the workers inherit this
         os.dup2(os.open(os.devnull, os.O_WRONLY), 2)
     os.dup2(2, 1)  # what the code prints must not get into a report on standard output
@@ -128,6 +140,6 @@ def _work(
     try:
         send(finished(check(chosen(name, plugins), task, runner), send))
     except (Exception, SystemExit) as error:  # a plug-in may raise anything
-        known = plugin_mistake(error) or (error if isinstance(error, ScenarioError) else None)
-        sentence = str(known or f"{type(error).__name__}: {error}")
+        user_error = plugin_mistake(error) or (error if isinstance(error, ScenarioError) else None)
+        sentence = str(user_error or f"{type(error).__name__}: {error}")
         send(unchecked(task, "error", sentence.encode(errors="replace").decode(), text))

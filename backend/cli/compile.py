@@ -37,6 +37,7 @@ def _compile(args: argparse.Namespace) -> int:
         if not spec.compiled:
             print(f"{spec.name}: always interpreted")
             continue
+        # `Run` calls `compiling` only if it has to compile, so this list stays empty if the code is in the cache.
         compiled: list[str] = []
         start = time.perf_counter()
         network = {"kind": "gnp", "n": 2, "mean_degree": 1}

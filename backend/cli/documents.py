@@ -82,10 +82,10 @@ def _topology(args: argparse.Namespace) -> int:
     facts = networks.facts(network)
     print(f"nodes       {facts.nodes:,}")
     print(f"links       {facts.links:,}")
-    parts = ", ".join(f"{size:,}" for size in facts.components[:8]) + (
+    component_sizes = ", ".join(f"{size:,}" for size in facts.components[:8]) + (
         ", …" if len(facts.components) > 8 else ""
     )
-    print(f"components  {len(facts.components):,} ({parts} nodes)")
+    print(f"components  {len(facts.components):,} ({component_sizes} nodes)")
     print(f"degree      {facts.degree:.2f} on average, {facts.max_degree} at most")
     print(f"diameter    about {facts.diameter} hops")
     for note in notes:
@@ -134,11 +134,12 @@ def _protocols(args: argparse.Namespace) -> int:
     if args.json:
         _dump(descriptions)
         return 0
-    for p in descriptions:
-        print(f"{p['name']}: {p['summary']}")
-        for param in p["params"]:
-            values = " | ".join(c["value"] for c in param["choices"])
-            allowed = values or (
+    for description in descriptions:
+        print(f"{description['name']}: {description['summary']}")
+        for param in description["params"]:
+            choices = " | ".join(c["value"] for c in param["choices"])
+            # The column shows the choices, or else the numeric range. It is empty for a parameter that names a node.
+            allowed = choices or (
                 f"{param['lo']:g} … {param['hi']:g} {param['unit']}".rstrip()
                 if param["kind"] != "node"
                 else ""

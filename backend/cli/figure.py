@@ -41,6 +41,7 @@ def _figure(args: argparse.Namespace) -> int:
     with nullcontext() if args.master is None else on_spark(args.master):
         files = make(args.name, args.scale, args.out, lambda share: show_share(args.name, share))
     clear_progress()
+    # The last file lists the claims, each with its verdict.
     for verdict in json.loads(files[-1].read_text(encoding="utf-8")):
         print(f"{verdict['verdict']:<12} {verdict['claim']}")
         print(f"{'':<12} {'our own claim' if verdict['whose'] == 'own' else 'source'}: {verdict['source']}")

@@ -30,7 +30,7 @@ class Interruption(ExitStack):
     _may_force = False
 
     def postpone(self) -> None:
-        """Begin to catch the signals."""
+        """Catch Ctrl-C and SIGTERM until the `with` block ends. This does nothing on Windows or outside the main thread."""
         if sys.platform != "win32" and _may_handle_signals():
             handlers = {
                 signal.SIGINT: self._request,
@@ -38,7 +38,9 @@ class Interruption(ExitStack):
                 signal.SIGALRM: self._force,
             }
             for number, handler in handlers.items():
+                # Installing a handler returns the previous handler, which the callback restores on exit.
                 self.callback(signal.signal, number, signal.signal(number, handler))
+            # On exit, a pending alarm is cancelled.
             self.callback(signal.alarm, 0)
 
     @contextmanager

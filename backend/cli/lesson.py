@@ -45,6 +45,7 @@ def _check(args: argparse.Namespace) -> int:
         for warning in player.warnings:
             print(f"ringcast: {warning}", file=sys.stderr)
         _print(player.lesson)
+        # These are the attempts at the challenge that the lesson's lines `Fails:` require to be refused.
         for _, result in player.refused:
             print(f"Refused: {result.reason}")
     return 0

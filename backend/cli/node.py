@@ -131,6 +131,7 @@ def _node(args: argparse.Namespace) -> int:
     log.setLevel(logging.INFO)
     survive_closed_pipes()
     if args.publish is not None:
+        # Refuse an invalid topic before the node starts.
         check(args.publish, b"", args.qos)
     if args.plugin and args.protocol is None:
         log.warning("the node runs %s; choose the plug-in's protocol with --protocol NAME", PROTOCOL)
@@ -171,21 +172,27 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
         await node.publish(args.publish, line, qos=args.qos)
 
     def publish_lines() -> None:
+        """Publish each line of standard input, and skip lines that are too long for one message."""
         with open(0, "rb", closefd=False) as lines:
+            # The two extra bytes are for the line ending.
             while line := lines.readline(MOST_PAYLOAD + 2):
                 payload = line.removesuffix(b"\n").removesuffix(b"\r")
                 if len(payload) <= MOST_PAYLOAD:
                     call(publish(payload))
                     continue
                 log.warning("a line is not published, because it has more than %s bytes", f"{MOST_PAYLOAD:,}")
+                # Discard the rest of the long line.
                 while line and not line.endswith(b"\n"):
                     line = lines.readline(MOST_PAYLOAD)
 
     def print_messages() -> None:
+        """Print each received message on standard output, and stop the node when that output is closed."""
         with suppress(OSError), open(1, "wb", closefd=False) as out:
             while True:
-                m = call(node.__anext__())
-                line = f"{m.topic} {m.sender}: {m.payload.decode(errors='backslashreplace')}"
+                message = call(node.__anext__())
+                line = (
+                    f"{message.topic} {message.sender}: {message.payload.decode(errors='backslashreplace')}"
+                )
                 out.write(printable(line).encode() + b"\n")
                 out.flush()
         loop.call_soon_threadsafe(stop.set)  # nobody reads any more, as after `| head`
@@ -196,8 +203,9 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
             from backend.real.mqtt import Bridge  # other commands start faster without paho
 
             bridge = Bridge(node, *broker)
-        for wanted in args.subscribe or ["#"] * (broker is not None):
-            node.subscribe(wanted)
+        # Without --subscribe, a bridge to a broker subscribes to all topics ("#").
+        for topic_filter in args.subscribe or ["#"] * (broker is not None):
+            node.subscribe(topic_filter)
         if args.publish is not None:
             await node.ready_to_publish(args.qos)  # refuses a protocol that serves no applications
             _in_background(publish_lines)

@@ -43,7 +43,10 @@ def _end(args: argparse.Namespace) -> int:
 
 
 def _ask(method: str, id: str = "") -> Any:
-    """Send a request for /api/work to the server that uses the data folder, and return its JSON. Raises ScenarioError."""
+    """Send a request for /api/work to the server that uses the data folder, and return its JSON. Raises ScenarioError.
+
+    `id` names one session or sweep. The server's URL and the operator's key come from the lock file in that folder.
+    """
     import ssl  # slow to import, and no other command needs them
     from http.client import HTTPConnection, HTTPException, HTTPSConnection
 
@@ -57,6 +60,7 @@ def _ask(method: str, id: str = "") -> Any:
     url = urlsplit(address)
     connection = HTTPConnection(url.netloc, timeout=TIMEOUT_S)
     if url.scheme == "https":
+        # The server's certificate is self-signed, so it is trusted explicitly.
         context = ssl.create_default_context(cafile=folder / CERTIFICATE)
         connection = HTTPSConnection(url.netloc, timeout=TIMEOUT_S, context=context)
     try:

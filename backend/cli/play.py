@@ -126,13 +126,16 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
             message_names = [m.name for m in run.protocol.messages]
 
             def write_trace(run: Run, records: list[Record]) -> None:
+                """Write each trace record as one line of JSON, and add the content of commands that the document lacks."""
                 for record in records:
                     line = as_json(record, run.network.ids, message_names)
+                    # A record begins with its kind. The third item of a command's record identifies the command.
                     if record[0] == COMMAND and record[2] < 0:  # a command that is not in the document
                         index, event = run.event(record[2])
                         line |= {"index": index, "event": event.model_dump(mode="json", by_alias=True)}
                     out.write(json.dumps(line, separators=(",", ":")) + "\n")
 
+        # A run with a trace must not switch engines, because its compiled replacement would record no trace.
         run = _play(run, end_s, args.engine == "auto" and not args.trace, write_trace)
         with redirect_stdout(StringIO()):  # what a plug-in prints after the end is not part of the run
             document = run_report(run)
@@ -158,6 +161,7 @@ def _verdict(run: Run) -> list[str]:
 
     As in the web UI, a second simulation tests the expectation.
     """
+    # A scenario that is named like a counterexample of the checker may have an expectation without the field `expect`.
     if run.scenario.expect is None and not run.scenario.name.startswith(NAME):
         return []  # without loading the checker
     from engine.check.verdict import MOST_NODES, expectation_of, verdict
@@ -170,11 +174,11 @@ def _verdict(run: Run) -> list[str]:
         return [f"expectation not tested: the network has more than {MOST_NODES} nodes"]
     try:
         with redirect_stdout(StringIO()):  # what the rules print has already been shown
-            found = verdict(run.scenario)
+            outcome = verdict(run.scenario)
     except ScenarioError as error:
         return [f"expectation not tested: {error}"]
-    assert found is not None
-    return [f"expectation {'not met' if found.fails else 'met'}: {found.should} {found.happened}"]
+    assert outcome is not None
+    return [f"expectation {'not met' if outcome.fails else 'met'}: {outcome.should} {outcome.happened}"]
 
 
 def _link(args: argparse.Namespace) -> int:
@@ -198,17 +202,20 @@ def read_scenario(
     files = {
         field: file for field, file in (("topology", topology), ("mobility", mobility)) if file is not None
     }
-    inputs = {field: Input(files[field], own) for field, own in by_file(options, files).items()}
+    inputs = {
+        field: Input(files[field], file_options) for field, file_options in by_file(options, files).items()
+    }
     if name is None and topology is None:
         raise ScenarioError(
             "file", "nothing", "a scenario document, or --topology NAME_OR_FILE", "nothing to simulate"
         )
     scenario = None
     if name is not None:
-        what = "standard input" if name == "-" else name
-        text, note = decoded(read_file(name, MAX_DOCUMENT), what, MAX_DOCUMENT)
+        source_name = "standard input" if name == "-" else name
+        text, note = decoded(read_file(name, MAX_DOCUMENT), source_name, MAX_DOCUMENT)
         print_notes([note] if note else [])
-        scenario = load_scenario(text, what)
+        scenario = load_scenario(text, source_name)
+    # The topology comes first, because a movement file refers to its nodes.
     for field, given in inputs.items():
         if field == "mobility" and scenario is not None:
             loaded = load_movements(given, scenario.topology, scenario.seed)
@@ -217,6 +224,7 @@ def read_scenario(
         print_reading(given.shown, loaded.read_as)
         print_notes(loaded.notes)
         if scenario is None:
+            # The delivery ratios in an edge list count as measured link qualities.
             has_ratios = loaded.format == "edgelist" and bool(getattr(loaded.topology, "quality", None))
             scenario = proposed_scenario(loaded.topology, loaded.mobility, measured=has_ratios)
         else:

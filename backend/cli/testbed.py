@@ -60,24 +60,25 @@ def _testbed(args: argparse.Namespace) -> int:
     testbed.check(scenario)
     survive_closed_pipes()
     stop_as_with_ctrl_c()
-    name = args.report or (None if args.serve else "-")
-    end = scenario.duration_s if args.until is None else args.until
+    report_file = args.report or (None if args.serve else "-")
+    end_s = scenario.duration_s if args.until is None else args.until
     with Interruption() as interruption:
         with redirect_stdout(sys.stderr):
             run, simulated = (
                 (_serve(scenario, args, interruption), None)
                 if args.serve
-                else _run(scenario, end, interruption)
+                else _run(scenario, end_s, interruption)
             )
         report = testbed.real_report(run)
-        if name:
-            with open_output(name) as out:
+        if report_file:
+            with open_output(report_file) as out:
                 json.dump(report, out, indent=2, ensure_ascii=False)
                 out.write("\n")
-    if is_cut_short := not args.serve and (run.now < end or interruption.was_forced):
-        print(f"Stopped after {run.now:g} of {end:g} s; the report covers this time", file=sys.stderr)
+    if is_cut_short := not args.serve and (run.now < end_s or interruption.was_forced):
+        print(f"Stopped after {run.now:g} of {end_s:g} s; the report covers this time", file=sys.stderr)
     if interruption.was_forced:  # it stopped in the middle of an instant, which the simulator cannot do
         return INTERRUPTED
+    # With --serve there is no simulation yet, and after Ctrl-C the simulation covers too much time.
     if simulated is None or is_cut_short:
         with redirect_stdout(sys.stderr):
             simulated = _simulate(run.scenario, run.now)  # with all commands of the operator
@@ -127,24 +128,26 @@ def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interrupt
 
     with (
         listening(args.host, args.port) as sock,
-        TemporaryDirectory() as data,
+        TemporaryDirectory() as data_folder,
         real_run(scenario, drawn=True) as run,
     ):
         settings = Settings.from_env(
-            data=Path(data), processes=False, compile_ahead=False, root_path="", max_sweeps=0
+            data=Path(data_folder), processes=False, compile_ahead=False, root_path="", max_sweeps=0
         )
         server, port = make_server(settings, args.host, sock), sock.getsockname()[1]
         is_public = args.host in ALL_ADDRESSES
-        own = http_url("127.0.0.1" if is_public else args.host, port, https=False)
-        public = http_url(lan, port, https=False) if is_public and (lan := lan_host(args.host)) else own
+        local_url = http_url("127.0.0.1" if is_public else args.host, port, https=False)
+        public_url = (
+            http_url(lan, port, https=False) if is_public and (lan := lan_host(args.host)) else local_url
+        )
 
         def show_testbed() -> None:
             """Add a session for the testbed, and put its URLs into the server's start-up message."""
             server.state.sessions.add_testbed(session := RealSession(run, settings))
             server.greeting = (
                 f"{len(run.network.ids)} processes are ready, and start with the first viewer; Ctrl-C stops them.\n"
-                f"Control them at {own}/#watch.{session.id}.{session.token}\n"
-                f"Others watch at {public}/"
+                f"Control them at {local_url}/#watch.{session.id}.{session.token}\n"
+                f"Others watch at {public_url}/"
             )
 
         server.on_started = show_testbed

@@ -40,9 +40,11 @@ def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
     data = _all().get(f"{spec.name} {limit}")
     if data is None or spec.origin is not None:
         return None
+    # JSON has turned the tuples of the case into lists, and the kind of failure into text.
     fields: dict[str, Any] = {name: tuple(x) if isinstance(x, list) else x for name, x in data.items()}
     fields["links"] = tuple(map(tuple, data["links"]))
     failure = Failure(**fields.pop("failure") | {"kind": Kind(data["failure"]["kind"])})
+    # `promised_with` holds the parameter values under which the protocol makes its promises.
     params = {"params": dict(spec.promised_with)} if spec.promised_with else {}
     return Counterexample({"name": spec.name, **params}, Case(**fields), failure)
 
@@ -55,13 +57,13 @@ def demo(spec: ProtocolSpec, limit: Limit) -> Demo | None:
     """
     promised = spec.promised
     reason = promised.weaknesses.get(limit) if isinstance(limit, Promise) else promised.assumptions.get(limit)
-    found = stored(spec, limit)
-    if found is None or reason is None:
+    counterexample = stored(spec, limit)
+    if counterexample is None or reason is None:
         return None
-    scenario = found.case.document(found.protocol, found.failure.end_s + AFTER_S)
+    scenario = counterexample.case.document(counterexample.protocol, counterexample.failure.end_s + AFTER_S)
     return Demo(
-        look_for=f"{found.sentence()} {reason}",
-        from_s=max(0.0, found.failure.t - LEAD_S),
+        look_for=f"{counterexample.sentence()} {reason}",
+        from_s=max(0.0, counterexample.failure.t - LEAD_S),
         scenario={"name": f"{spec.title} breaks", **scenario},
     )
 
@@ -73,10 +75,11 @@ def store(found: Mapping[tuple[str, Limit], Counterexample], *, only: str = "") 
     """
     _all.cache_clear()
     cases = {key: data for key, data in _all().items() if only and key.split()[0] != only}
-    for (name, limit), one in found.items():
-        cases[f"{name} {limit}"] = asdict(one.case) | {"failure": asdict(one.failure)}
-    names = dict.fromkeys([*BUILT_IN, *(key.split()[0] for key in cases)])
-    keys = [key for name in names for key in cases if key.split()[0] == name]
-    lines = [f' "{key}": {json.dumps(cases[key])}' for key in keys]
+    for (name, limit), counterexample in found.items():
+        cases[f"{name} {limit}"] = asdict(counterexample.case) | {"failure": asdict(counterexample.failure)}
+    # The file has one line for each case, grouped by protocol in the order of the built-in protocols.
+    protocol_names = dict.fromkeys([*BUILT_IN, *(key.split()[0] for key in cases)])
+    ordered_keys = [key for name in protocol_names for key in cases if key.split()[0] == name]
+    lines = [f' "{key}": {json.dumps(cases[key])}' for key in ordered_keys]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
     _all.cache_clear()

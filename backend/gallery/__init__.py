@@ -110,7 +110,8 @@ def _code_line(exercise: Exercise) -> str:
 
     It belongs to the first function that the task or a hint names, or else to the last function of the starting code.
     """
-    lines = {name: line for line, name in _FUNCTION.findall(exercise.start)}
+    def_lines = {name: line for line, name in _FUNCTION.findall(exercise.start)}
     text = " ".join(paragraph for part in (exercise.text, *exercise.hints) for paragraph in part)
-    named = [name for name in re.findall(r"`(?:self\.)?(\w+)", text) if name in lines]
-    return str(lines[named[0]] if named else next(reversed(lines.values()), ""))
+    # The text names a function in backticks, perhaps as `self.name`.
+    mentioned = [name for name in re.findall(r"`(?:self\.)?(\w+)", text) if name in def_lines]
+    return str(def_lines[mentioned[0]] if mentioned else next(reversed(def_lines.values()), ""))

@@ -46,11 +46,15 @@ def of_scenario(scenario: Scenario) -> Thumbnail | None:
     subscribers = {getattr(event, "node", None) for event in scenario.events if event.do == "subscribe"}
     symbols: list[Symbol] = ["subscriber" if node in subscribers else "forwards" for node in network.ids]
     links = [(v, w) for v in range(network.n) for w in network.neighbours(v)]
+    # `home` gives the router of each client, and these pairs are drawn like links.
     return _thumbnail(network.x, network.y, symbols, [*links, *enumerate(network.home or ())])
 
 
 def of_map(run: Run, publication: Publication | None, special: Iterable[int] = ()) -> Thumbnail:
-    """Return a thumbnail of the current network. `special` are the nodes where subscriptions and publications meet."""
+    """Return a thumbnail of the current network with its spanning tree, and with the links that `publication` has crossed.
+
+    `special` are the nodes where subscriptions and publications meet.
+    """
     network, columns = run.network, views.node_columns(run.simulation)
     symbols = _symbols(columns, publication)
     for v in special:
@@ -58,33 +62,43 @@ def of_map(run: Run, publication: Publication | None, special: Iterable[int] = (
             symbols[v] = "special"
     neighbours = [run.simulation.receivers(v) for v in range(len(symbols))]
     links = {(v, w) for v, row in enumerate(neighbours) for w in row}
+    # Each client is also linked to its router, which `home` gives.
     links |= {pair for v, home in enumerate(network.home or ()) for pair in ((v, home), (home, v))}
     tree = [(v, parent) for v, parent in enumerate(columns.get("parent", [])) if parent in neighbours[v]]
     sends = publication.sends if publication else []
+    # A transmission without a receiver (`NONE`) is a broadcast to all neighbours of the sender `v`.
     route = {(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to])}
     # A mobile node may have left the range of its sender since.
     return _thumbnail(network.x, network.y, symbols, links, tree, route & links)
 
 
 def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
-    """Return a thumbnail of the virtual ring, which must be complete. Each node has its symbol at one position only."""
+    """Return a thumbnail of the virtual ring, which must be complete, with its shortcuts and the route of `publication`.
+
+    The ring is drawn as a circle of positions. A node may have several positions, but has its symbol at only one.
+    """
     positions, columns = views.positions(run.simulation), views.node_columns(run.simulation)
-    n = sum(map(len, positions))
-    route = [(m.from_pos, m.goal) for *_, m in publication.sends] if publication else []
+    ring_length = sum(map(len, positions))
+    route = [(message.from_pos, message.goal) for *_, message in publication.sends] if publication else []
     starts, goals = [a for a, _ in route], [b for _, b in route]
-    symbols: list[Symbol] = ["forwards"] * n
-    for own, symbol in zip(positions, _symbols(columns, publication), strict=True):
-        used = [p for p in (starts if symbol == "publisher" else goals) if p in own]
-        symbols[(used or own)[0]] = symbol
+    symbols: list[Symbol] = ["forwards"] * ring_length
+    for node_positions, symbol in zip(positions, _symbols(columns, publication), strict=True):
+        # Prefer a position at which the route leaves the publisher, or reaches another node.
+        on_route = [p for p in (starts if symbol == "publisher" else goals) if p in node_positions]
+        symbols[(on_route or node_positions)[0]] = symbol
     parent = columns["parent"]
+    # Each link outside the spanning tree is a shortcut, drawn between the first positions of its two nodes.
     shortcuts = [
-        (own[0], positions[w][0])
-        for v, own in enumerate(positions)
+        (node_positions[0], positions[w][0])
+        for v, node_positions in enumerate(positions)
         for w in run.simulation.receivers(v)
         if w != parent[v] and v != parent[w]
     ]
-    x, y = [sin(tau * p / n) for p in range(n)], [-cos(tau * p / n) for p in range(n)]
-    steps = [(p, (p + 1) % n) for p in range(n)]
+    x, y = (
+        [sin(tau * p / ring_length) for p in range(ring_length)],
+        [-cos(tau * p / ring_length) for p in range(ring_length)],
+    )
+    steps = [(p, (p + 1) % ring_length) for p in range(ring_length)]
     return _thumbnail(x, y, symbols, shortcuts, steps, route, is_ring=True)
 
 
@@ -94,6 +108,7 @@ def _symbols(columns: Mapping[str, Sequence[int]], publication: Publication | No
     def symbol(v: int, flags: int) -> Symbol:
         """Return the symbol of node `v`, given the bits of its status in `flags`."""
         role = role_of(v, flags, publication)
+        # A subscriber that had received the publication would have the role "delivered".
         if role == "subscriber" and publication:
             return "missed"
         if role != "root" and role != "forwards":

@@ -27,17 +27,17 @@ def files(own: Path | None) -> dict[str, LessonFile]:
     """Return all lessons and exercises by name, including those in the folder `own`. Raises ScenarioError."""
     paths = [*sorted(FOLDER.glob("*.md")), *sorted(FOLDER.glob("exercises/*.md"))]
     if own is not None:
-        if not (added := sorted(own.glob("[!.]*.md"))):
+        if not (own_paths := sorted(own.glob("[!.]*.md"))):
             raise ScenarioError("--lessons", str(own), "a folder with files *.md", "there is no lesson")
-        paths += added
-    found: dict[str, LessonFile] = {}
+        paths += own_paths
+    by_name: dict[str, LessonFile] = {}
     for path in paths:
         lesson = read_lesson(path.name, _content(path))
-        if lesson.name in found or not _NAME.fullmatch(lesson.name):
-            problem = "this name is taken" if lesson.name in found else "this name cannot be part of a URL"
+        if lesson.name in by_name or not _NAME.fullmatch(lesson.name):
+            problem = "this name is taken" if lesson.name in by_name else "this name cannot be part of a URL"
             raise ScenarioError(path.name, lesson.name, "a new file name of a-z, digits and -", problem)
-        found[lesson.name] = lesson
-    return found
+        by_name[lesson.name] = lesson
+    return by_name
 
 
 def _content(path: Path) -> bytes:

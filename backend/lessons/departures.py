@@ -17,11 +17,11 @@ def commands_from(run: Run, publication: Publication) -> list[Command]:
 
     def is_earlier(command: Command) -> bool:
         """Return whether the command precedes the publication. At the same time, all but its `publish` command do."""
-        own = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
-        return command.t < publication.t or (command.t == publication.t and not own)
+        is_its_command = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
+        return command.t < publication.t or (command.t == publication.t and not is_its_command)
 
-    played = (run.schedule.played.get(index) or run.event(index)[1] for index in run.applied)
-    return list(dropwhile(is_earlier, played))
+    executed = (run.schedule.played.get(index) or run.event(index)[1] for index in run.applied)
+    return list(dropwhile(is_earlier, executed))
 
 
 def _during(run: Run, publication: Publication) -> list[Command]:

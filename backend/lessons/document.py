@@ -124,6 +124,7 @@ class LessonFile:
         if self.format == 1:
             return ""
         last = self.steps[-1]
+        # Cutting at the comma leaves out `, else: …`, the message for a failed attempt.
         lines = [goal.text.split(",")[0] for goal in (last.until, last.best, *last.goal) if goal is not None]
         scenarios = [step.scenario for step in (self.intro, *self.steps)]
         return sha256(json.dumps([lines, scenarios]).encode()).hexdigest()[:8]
@@ -136,13 +137,16 @@ class LessonFile:
 
     def _read(self) -> None:
         """Parse the Markdown line by line into `self.steps`, whose first entry is the introduction."""
-        count = 0
+        text_lines = 0
         while self._at < len(self._lines):
+            # `_at` is the number of the current line, counted from 1.
             self._at += 1
             text = self._lines[self._at - 1].strip()
-            count += bool(text)
-            self._limit(count, MOST_LINES, "lines of text")
+            text_lines += bool(text)
+            self._limit(text_lines, MOST_LINES, "lines of text")
             self._limit(len(text), LONGEST_PARAGRAPH, "characters in a line")
+            # The line is blank, a heading, the `Format:` line above the title, a code fence, a horizontal rule,
+            # a `Key: value` line, an option of a question, or ordinary text.
             if not text:
                 self._paragraph = False
             elif text.startswith("#"):
@@ -191,14 +195,15 @@ class LessonFile:
 
     def _heading(self, found: Text) -> None:
         """Begin the introduction, a step or a question, depending on the level of the heading."""
-        marks, *words = found.text.split(maxsplit=1)
+        hashes, *words = found.text.split(maxsplit=1)
         title = _CLOSING_MARKS.sub("", "".join(words))
         self._paragraph = False
-        if marks == "###" and len(self.steps) > 1:
+        # `steps[0]` is the introduction, which cannot have a question.
+        if hashes == "###" and len(self.steps) > 1:
             if self.steps[-1].question is not None:
                 raise self.error(found.line, "a second question", "one question a step")
             self.steps[-1].question = Question(Text(found.line, title))
-        elif marks == ("##" if self.steps else "#"):
+        elif hashes == ("##" if self.steps else "#"):
             self._limit(len(self.steps), MOST_STEPS, "steps")
             self.steps.append(Step(Text(found.line, title)))
             self._part = self.steps[-1].before
@@ -208,26 +213,33 @@ class LessonFile:
 
     def _block(self, fence: str, language: str) -> None:
         """Read a fenced JSON block as the scenario of the current step."""
-        first = self._at
+        fence_line = self._at
         if language.lower() != "json":
-            raise self.error(first, "a code block may contain only a scenario", "```json")
+            raise self.error(fence_line, "a code block may contain only a scenario", "```json")
         lines = self._fenced(fence)
         try:
             scenario = json.loads("\n".join(lines))
             check_tree(scenario)
         except json.JSONDecodeError as error:
             raise self.error(
-                first + error.lineno, f"invalid JSON: {error.msg}", "a scenario as JSON"
+                fence_line + error.lineno, f"invalid JSON: {error.msg}", "a scenario as JSON"
             ) from None
         except RecursionError:
-            raise self.error(first, "nested too deeply", f"at most {MAX_DEPTH} levels of nesting") from None
+            raise self.error(
+                fence_line, "nested too deeply", f"at most {MAX_DEPTH} levels of nesting"
+            ) from None
         except ValueError:
-            raise self.error(first, "a number is too long", "numbers within ±1e300") from None
+            # Python refuses to convert an integer with thousands of digits.
+            raise self.error(fence_line, "a number is too long", "numbers within ±1e300") from None
         except ScenarioError as error:
-            raise self.error(first, f"{error.path}: {error.problem}", error.allowed, error.value) from None
+            raise self.error(
+                fence_line, f"{error.path}: {error.problem}", error.allowed, error.value
+            ) from None
         if not isinstance(scenario, dict):
-            raise self.error(first, "not a scenario", "an object: a scenario, or what is to change in it")
-        self.steps[-1].scenario, self.steps[-1].scenario_line = scenario, first
+            raise self.error(
+                fence_line, "not a scenario", "an object: a scenario, or what is to change in it"
+            )
+        self.steps[-1].scenario, self.steps[-1].scenario_line = scenario, fence_line
 
     def _fenced(self, fence: str) -> list[str]:
         """Consume a fenced code block up to its closing `fence`, and return the lines inside it."""
@@ -241,6 +253,7 @@ class LessonFile:
     def _key(self, key: str, value: Text, line: str) -> None:  # noqa: C901
         """Store a line `Key: value` in the current step. With an unknown key that is no typo, the line is text."""
         step = self.steps[-1]
+        # A key that the file's format does not have falls through to the last two cases.
         keys = _KEYS_BY_FORMAT[self.format]
         match key:
             case "Do":
@@ -327,4 +340,5 @@ def _misspelt(word: str, rest: str, keys: dict[str, str]) -> str | None:
     """
     if rest.endswith((".", "!", "?")):
         return None
+    # Take the most similar key with the same first letter, if the similarity is at least 0.65.
     return next(iter(get_close_matches(word, [key for key in keys if key[0] == word[0]], 1, 0.65)), None)

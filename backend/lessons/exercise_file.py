@@ -58,29 +58,33 @@ class ExerciseFile(LessonFile):
         self.code: dict[str, Text] = {}
         self._given: dict[str, Text] = {}
         super().__init__(file, data)
-        asked = self._asked()
+        settings = self._asked()
         try:
-            asked.scenario = as_document(load_scenario(asked.scenario))
-            self.task = asked.task()
+            settings.scenario = as_document(load_scenario(settings.scenario))
+            self.task = settings.task()
         except ScenarioError as error:
             problem = f"{error.path}: {error.problem or 'not allowed'}"
             raise self.error(self.intro.scenario_line, problem, error.allowed, error.value or None) from None
         assert self.task.example is not None
-        text = [paragraph for section in self._sections("task") for paragraph in section]
-        if not text or "start" not in self.code:
+        task_text = [paragraph for section in self._sections("task") for paragraph in section]
+        if not task_text or "start" not in self.code:
             remedy = "`## Task` with a text, and `## Start` with a block ```python"
-            raise self.error(len(self._lines), "no task" if not text else "no code to start from", remedy)
-        self.warning = asked.ignored()
+            raise self.error(
+                len(self._lines), "no task" if not task_text else "no code to start from", remedy
+            )
+        self.warning = settings.ignored()
+        # `rules` is a hash of the settings, so that stored results expire when the task changes.
+        # `from_s` opens the scenario a second before its first publication.
         self.exercise = Exercise(
             name=self.name,
             title=self.intro.title.text,
             summary=" ".join(paragraph.text for paragraph in self.intro.before),
-            rules=sha256(asked.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:8],
-            text=[*text, self.warning] if self.warning else text,
+            rules=sha256(settings.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:8],
+            text=[*task_text, self.warning] if self.warning else task_text,
             hints=self._sections("hint"),
             start=self.code["start"].text,
             from_s=max(0.0, window(self.task.example, 0)[0] - 1),
-            task=asked,
+            task=settings,
         )
 
     def _sections(self, title: str) -> list[list[str]]:
@@ -90,20 +94,24 @@ class ExerciseFile(LessonFile):
 
     def _asked(self) -> ExerciseTask:
         """Build the checker's task from the exercise's settings. Raises ScenarioError."""
+        # `KEYS` maps each setting of the file to (field of `ExerciseTask`, description of the allowed values).
         values = {KEYS[key][0]: _value(key, line.text) for key, line in self._given.items()}
         values["long_routes"] = self.format > 3
         try:
-            asked = ExerciseTask(name=self.name, scenario=self.intro.scenario or {}, **values)
+            task = ExerciseTask(name=self.name, scenario=self.intro.scenario or {}, **values)
         except ValidationError as error:
+            # Report pydantic's first error at the line of its setting, or at line 1 if the setting is missing.
             key = next(key for key in KEYS if KEYS[key][0] == error.errors()[0]["loc"][0])
             line, problem = (self._given[key].line, "wrong value") if key in self._given else (1, f"no {key}")
             raise self.error(line, problem, f"{key}: {KEYS[key][1]}") from None
-        if asked.trees and (cyclic := [p for p in asked.promises if p in (*NEED_CYCLES, Promise.JOIN)]):
-            raise self.error(self._given["Networks"].line, f"{cyclic[0]} needs cycles", "Networks: any")
-        if asked.cases < len(asked.promises):
+        if task.trees and (needing_cycles := [p for p in task.promises if p in (*NEED_CYCLES, Promise.JOIN)]):
+            raise self.error(
+                self._given["Networks"].line, f"{needing_cycles[0]} needs cycles", "Networks: any"
+            )
+        if task.cases < len(task.promises):
             line = self._given.get("Cases", self._given["Promises"]).line
             raise self.error(line, "too few cases", "at least one for each promise")
-        return asked
+        return task
 
     def _format(self, text: str) -> None:
         """Read the line above the title, which must be `Format: 3` or `Format: 4`."""
@@ -149,6 +157,7 @@ def _value(key: str, text: str) -> Any:
     """Parse the value of a setting. An invalid value is passed on, so that `ExerciseTask` refuses it."""
     if key == "Promises":
         return text.replace(",", " ").split()
+    # An unknown word is wrapped in a list, because pydantic would accept text such as "yes" as a bool.
     if key == "Networks":
         return {"trees": True, "any": False}.get(text.lower(), [text])
     if key == "Leases":

@@ -90,14 +90,17 @@ class ExerciseTask(BaseModel):
             model = Model(example)
         except InvalidCase as error:
             raise _unusable(str(error), "a connected network, and commands that the checker knows") from None
-        if not any(p.subscriptions for p in model.publications):
+        if not any(publication.subscriptions for publication in model.publications):
             raise _unusable("no publication has a subscriber", "a subscription, and later a publication")
-        for p in model.publications:
-            if missing := sorted(p.needs - {Promise.QUIET, *self.promises}):
-                raise _unusable(f"it needs the promise {missing[0]}", "this promise in the line `Promises:`")
-            last = max(t for t in model.changes if t <= p.t + self.deliver_s)
-            if p.t < last + self.settle_s:
-                problem = f"{p.node} publishes at {p.t:g} s, too close to the change at {last:g} s"
+        for publication in model.publications:
+            if missing_promises := sorted(publication.needs - {Promise.QUIET, *self.promises}):
+                raise _unusable(
+                    f"it needs the promise {missing_promises[0]}", "this promise in the line `Promises:`"
+                )
+            # The promises apply only if the network has had time to settle, and does not change during the delivery.
+            change_s = max(t for t in model.changes if t <= publication.t + self.deliver_s)
+            if publication.t < change_s + self.settle_s:
+                problem = f"{publication.node} publishes at {publication.t:g} s, too close to the change at {change_s:g} s"
                 raise _unusable(problem, f"{self.settle_s:g} s to settle before each publication")
 
 
@@ -134,6 +137,7 @@ def _as_case(scenario: Scenario) -> Case:
     events: list[Event] = []
     for command in sorted(commands, key=lambda command: command.t):
         event = command.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude={"data"})
+        # The checker knows only the commands in `CLAUSES`, with the fields in `_FIELDS`, and applied to all layers.
         if event["do"] not in CLAUSES or event.keys() - _FIELDS or event.get("layer", "*") != "*":
             allowed = f'{", ".join(CLAUSES)}; each with one node or link, a channel, and the layer "*"'
             raise _unusable(f"the checker cannot follow {event['do']} at {command.t:g} s", allowed)

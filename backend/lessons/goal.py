@@ -33,11 +33,15 @@ def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
     displayed, so 1.6 s is never less than 1.6 s.
     """
     # All are measured, so that an error in any of them is reported.
-    unmet = [one for one in goal if not one.wanted.admits(as_shown(one.wanted.name, one.wanted.value(now)))]
+    unmet = [
+        requirement
+        for requirement in goal
+        if not requirement.wanted.admits(as_shown(requirement.wanted.name, requirement.wanted.value(now)))
+    ]
     return unmet[0] if unmet else None
 
 
 def in_figures(wanted: Comparison, now: Moment) -> str:
     """Return a sentence on why a comparison fails, such as "8 transmissions, but the goal is less than 8"."""
-    found = quantity(wanted.name, as_shown(wanted.name, wanted.value(now)))
-    return f"{found}, but the goal is {_SIGNS[wanted.sign]} {wanted.number:g}."
+    achieved = quantity(wanted.name, as_shown(wanted.name, wanted.value(now)))
+    return f"{achieved}, but the goal is {_SIGNS[wanted.sign]} {wanted.number:g}."

@@ -70,18 +70,18 @@ def listed(names: Sequence[str]) -> str:
 
 def _broken_s(now: Moment) -> float:
     """Return for how many seconds of this step some variable has been wrong without interruption."""
-    right = next((t for t, wrong in reversed(now.run.samples) if not any(wrong)), 0.0)
-    return now.run.now - max(right, now.begin)
+    last_correct_s = next((t for t, wrong in reversed(now.run.samples) if not any(wrong)), 0.0)
+    return now.run.now - max(last_correct_s, now.begin)
 
 
 def _missed(now: Moment) -> int:
     """Count the missed deliveries. From format 2 on, subscribers that left meanwhile are not counted."""
     count = 0
-    for p in now.publications:
-        nodes = missed(now.run, p)
-        if nodes and now.format > 1:
-            nodes -= unsubscribed(now.run, p) | switched_off(now.run, p)
-        count += len(nodes)
+    for publication in now.publications:
+        subscribers = missed(now.run, publication)
+        if subscribers and now.format > 1:
+            subscribers -= unsubscribed(now.run, publication) | switched_off(now.run, publication)
+        count += len(subscribers)
     return count
 
 
@@ -109,6 +109,7 @@ def _last_s(now: Moment) -> float:
 
 def _targets(now: Moment) -> int:
     """Count the changes of this step; all commands on the same message in flight count once."""
+    # A message in flight is identified by its sequence number and its receiver.
     copies = [(seq, to) for t, seq, to in now.run.simulation.interventions.moved if t >= now.begin]
     return len(now.changes) - len(copies) + len(set(copies))
 
@@ -185,11 +186,14 @@ _GROWING = ("delivered", "missing", "messages", "sends", "duplicates", "deliveri
 
 def is_pending(name: str, now: Moment) -> bool:
     """Return whether the measure `name` may still change, because a publication that it counts is still in transit."""
-    word, _, of = name.partition(" ")
-    carriers = [message.name for message in now.run.protocol.messages if message.shape == "publication"]
+    keyword, _, argument = name.partition(" ")
+    publication_messages = [
+        message.name for message in now.run.protocol.messages if message.shape == "publication"
+    ]
     # These measures count all publications; those in `_GROWING` count only the latest.
-    of_all = word in ("missed", "lacks") or (word == "sent" and of in carriers)
-    concerned = now.publications if of_all else [now.latest] if name in _GROWING else []
+    counts_all = keyword in ("missed", "lacks") or (keyword == "sent" and argument in publication_messages)
+    concerned = now.publications if counts_all else [now.latest] if name in _GROWING else []
+    # The placeholder for "no publication yet" has the number 0.
     return any(p.number and is_travelling(now.run, p) for p in concerned)
 
 
@@ -221,10 +225,13 @@ def _kept(now: Moment, v: int) -> int:
 
 
 def _lacks(now: Moment, v: int) -> int:
-    """Count the publications that node `v` has missed, or that are still stored for it."""
+    """Count the publications that node `v` has missed, or that are still stored for it.
+
+    From lesson format 2 on, a publication does not count if the node unsubscribed while it was in transit.
+    """
     lacking = (DeliveryState.KEPT, DeliveryState.MISSED)
-    found = [p for p in now.publications if states(now.run, p).get(v) in lacking]
-    return sum(now.format == 1 or v not in unsubscribed(now.run, p) for p in found)
+    undelivered = [p for p in now.publications if states(now.run, p).get(v) in lacking]
+    return sum(now.format == 1 or v not in unsubscribed(now.run, p) for p in undelivered)
 
 
 def _did(now: Moment, name: str) -> int:
@@ -259,23 +266,27 @@ def _of(names: Sequence[str], name: str, what: str) -> int:
 
 
 def measure(text: str, now: Moment) -> Value:
-    """The value of a measure, such as `messages`, `positions d` or `lease_s`. Raises ScenarioError."""
-    word, _, name = text.strip().partition(" ")
+    """Return the current value of a lesson's measure, such as `messages`, `positions d` or `lease_s`. Raises ScenarioError.
+
+    `text` is a keyword followed by a node, layer, message or command; a keyword alone; or a parameter of the protocol.
+    """
+    keyword, _, argument = text.strip().partition(" ")
     run = now.run
-    if name and word in OF_NODE:
-        return OF_NODE[word][1](now, _of(run.network.ids, name, "node"))
-    if name and word in OF_LAYER:
-        return OF_LAYER[word][1](now, _of(run.layers, name, "layer"))
-    if name and word in OF_MESSAGE:
-        names = [message.name for message in run.protocol.messages]
-        return OF_MESSAGE[word][1](now, names[_of(names, name, "message")])
-    if name and word in OF_COMMAND:
-        _of([command.name() for command in COMMANDS], name, "command")
-        return OF_COMMAND[word][1](now, name)
-    if not name and word in MEASURES:
-        return MEASURES[word][1](now)
-    if not name and word in run.params:
-        value = run.params[word]
+    # Each table maps a keyword to (description, function). `_of` gives the index of the argument, or raises.
+    if argument and keyword in OF_NODE:
+        return OF_NODE[keyword][1](now, _of(run.network.ids, argument, "node"))
+    if argument and keyword in OF_LAYER:
+        return OF_LAYER[keyword][1](now, _of(run.layers, argument, "layer"))
+    if argument and keyword in OF_MESSAGE:
+        message_names = [message.name for message in run.protocol.messages]
+        return OF_MESSAGE[keyword][1](now, message_names[_of(message_names, argument, "message")])
+    if argument and keyword in OF_COMMAND:
+        _of([command.name() for command in COMMANDS], argument, "command")
+        return OF_COMMAND[keyword][1](now, argument)
+    if not argument and keyword in MEASURES:
+        return MEASURES[keyword][1](now)
+    if not argument and keyword in run.params:
+        value = run.params[keyword]
         if not isinstance(value, int | float | str):
             raise ScenarioError(
                 text, text, "a parameter that is a number or a word", "this has no single value"
@@ -319,10 +330,10 @@ def figure(name: str, value: Value) -> str:
 
 def quantity(name: str, value: float, words: Callable[[str, Value], str] = figure) -> str:
     """Format the value of the measure `name` with its unit, as in "8 transmissions". `words` formats the number."""
-    word, _, of = name.partition(" ")
-    units = {"sent": f"{of} messages", "lacks": "publications", "did": f"{of} commands"}
+    keyword, _, argument = name.partition(" ")
+    units = {"sent": f"{argument} messages", "lacks": "publications", "did": f"{argument} commands"}
     units["sends"] = "transmissions"
-    unit = "s" if name in SECONDS else units.get(word, name).removesuffix("s" if value == 1 else "")
+    unit = "s" if name in SECONDS else units.get(keyword, name).removesuffix("s" if value == 1 else "")
     return f"{words(name, value)} {unit}"
 
 
@@ -367,6 +378,6 @@ def comparison(text: str) -> Comparison:
 def holds(condition: str, now: Moment) -> bool:
     """Whether `delivered = 2 and time < 30 or wrong = 0` is the case. Raises ScenarioError."""
     return any(
-        all(one.admits(one.value(now)) for one in map(comparison, alternative.split(" and ")))
+        all(test.admits(test.value(now)) for test in map(comparison, alternative.split(" and ")))
         for alternative in condition.split(" or ")
     )

@@ -72,16 +72,27 @@ class Judged(NamedTuple):
     reached: bool  # whether `Until` has been true
 
     def leads_to(self, scenario: Scenario, end_s: float) -> bool:
-        """Return whether judging `scenario` until `end_s` can resume from this saved state."""
-        known = len(self.scenario.events)
-        same = scenario.events[:known] == self.scenario.events and scenario.protocol == self.scenario.protocol
-        return same and self.t <= end_s and all(event.t > self.t for event in scenario.events[known:])
+        """Return whether judging `scenario` until `end_s` can resume from this saved state.
+
+        It can if the scenario only adds commands after the time of the state, and `end_s` is not before that time.
+        """
+        known_events = len(self.scenario.events)
+        has_same_start = (
+            scenario.events[:known_events] == self.scenario.events
+            and scenario.protocol == self.scenario.protocol
+        )
+        return (
+            has_same_start
+            and self.t <= end_s
+            and all(event.t > self.t for event in scenario.events[known_events:])
+        )
 
 
 class Player:
     """Simulates one lesson to its end. Raises ScenarioError with file, line and remedy."""
 
     def __init__(self, lesson: LessonFile) -> None:
+        """Simulate each step of the lesson in turn, and store the result for the web UI in `self.lesson`."""
         self.file = lesson
         self.document: dict[str, Any] = {}
         self.runs: list[Run] = []
@@ -96,6 +107,7 @@ class Player:
         self.steps: list[LessonStep] = []
         self.challenge: Challenge | None = None
         self.end = self.score = ""  # when an attempt at the challenge ends, and what counts
+        # These two will hold the moment at which the challenge begins, and a snapshot of the run at that moment.
         self.challenged, self.saved = self._now(0.0), b""
         self._judged: Judged | None = None
         for step in lesson.steps:
@@ -123,8 +135,10 @@ class Player:
                 problem = f"{error.path.removeprefix('event.')}: {problem}"
             raise self.file.error(text.line, problem, error.allowed, error.value) from None
         except Refusal as refusal:
-            found = refusal.error
-            raise self.file.error(text.line, found.message, found.allowed, found.value) from None
+            error_details = refusal.error
+            raise self.file.error(
+                text.line, error_details.message, error_details.allowed, error_details.value
+            ) from None
 
     def _now(self, begin: float, *, fresh: bool = False) -> Moment:
         """Return the current run as a `Moment` of a step. With `fresh`, earlier publications do not count."""
@@ -154,6 +168,7 @@ class Player:
     def _advance(self, line: Text, run: Run, t: float) -> None:
         """Simulate up to time `t`. Errors, such as exceeding the lesson's event limit, are reported at this `line`."""
         before = run.events
+        # The run may execute one event more than the lesson has left, so that exceeding the limit is noticed.
         done = self._attempt(
             line, lambda: run.advance(round(t, 2), MOST_EVENTS - self._events + 1), fields=True
         )
@@ -190,18 +205,27 @@ class Player:
         """
         if step.best is not None:
             return self._judged_by
-        number = len(self.steps) + 1
-        later, texts = self.file.steps[number:], step.read_after
-        for other in takewhile(lambda other: other.scenario is None, later):
+        step_number = len(self.steps) + 1
+        later_steps, texts = self.file.steps[step_number:], step.read_after
+        # Until a later step simulates on or starts another run, its texts quote the state at the end of this step.
+        for other in takewhile(lambda other: other.scenario is None, later_steps):
             texts += [*other.before, *other.labels, *other.goal]  # read before anything else runs
             if other.until is not None:
                 break
         # A placeholder is `{measure}` for the current value, or `{3: measure}` for the value at the end of step 3.
-        names = [name for text in texts for of, name in _PLACEHOLDER.findall(text.text) if not of]
+        names = [
+            name for text in texts for quoted_step, name in _PLACEHOLDER.findall(text.text) if not quoted_step
+        ]
         for text in (
-            text for other in later for text in (*other.before, *other.labels, *other.goal, *other.read_after)
+            text
+            for other in later_steps
+            for text in (*other.before, *other.labels, *other.goal, *other.read_after)
         ):
-            names += [name for of, name in _PLACEHOLDER.findall(text.text) if of and int(of) == number]
+            names += [
+                name
+                for quoted_step, name in _PLACEHOLDER.findall(text.text)
+                if quoted_step and int(quoted_step) == step_number
+            ]
         if step.question is not None and step.question.answer is not None:
             names.append(step.question.answer.text)
         return [name.strip() for name in names]
@@ -210,6 +234,7 @@ class Player:
         """Execute the commands of a step at their times, and simulate to the end of the step."""
         assert step.until is not None
         run = now.run
+        # The commands are sorted by their time since the start of the step.
         for text, after_s, command in sorted(map(self._command, step.do), key=lambda found: found[1]):
             self._advance(text, run, now.begin + LEAD_S + after_s)
             self._attempt(text, lambda command=command: run.command(command), fields=True)  # type: ignore[misc]
@@ -220,9 +245,9 @@ class Player:
         """Parse a line such as `publish t=2 node=a channel=news`. Return the line, the seconds since the start of the
         step, and the command.
         """
-        do, *rest = _PART.findall(text.text) or [""]
-        fields: dict[str, Any] = {"do": do}
-        for part in rest:
+        command_name, *assignments = _PART.findall(text.text) or [""]
+        fields: dict[str, Any] = {"do": command_name}
+        for part in assignments:
             name, sign, value = part.partition("=")
             if not sign:
                 raise self.file.error(
@@ -246,34 +271,36 @@ class Player:
         for line in step.goal:
             self.goal += self._requirements(line, self._now(begin))
         before = self._filled(step.before, self._now(begin))
-        point = step.point.text.split() if step.point is not None else []
-        for node in point:
+        marked_nodes = step.point.text.split() if step.point is not None else []
+        for node in marked_nodes:
             if node not in run.network:
                 assert step.point is not None
                 allowed = f"{did_you_mean(node, run.network.ids)}ids of this network"
                 raise self.file.error(step.point.line, "there is no such node", allowed, node)
         code = self._attempt(step.code, lambda: Function(step.code.text)) if step.code is not None else None  # type: ignore[union-attr]
-        show = self._parts(step)
-        labels = self._labels(step, show, self._now(begin))
+        screen_parts = self._parts(step)
+        labels = self._labels(step, screen_parts, self._now(begin))
         now = self._now(begin, fresh=step.best is not None)
+        # A step with `Best:` is a challenge, a step with only `Until:` is simulated, and any other step is just text.
         if step.best is not None:
             self._solve(step, now)
         elif step.until is not None:
             with code.recorded(run) if code is not None else nullcontext():
                 self._play(step, now)
+        # Later steps may quote the values that the measures have at the end of this step.
         self.seen.append({name: value(now) for name, (_, value) in MEASURES.items()})
         return LessonStep(
             title=step.title.text,
             run=len(self.runs) - 1,
             start=begin,
             end=begin if step.best is not None else run.now,
-            point=point,
+            point=marked_nodes,
             before=before,
             after=self._filled(step.after, now),
             prediction=self._prediction(step, now),
             code=[SourceLine(text=text, ran=ran) for text, ran in code.marked()] if code is not None else [],
             source=None if code is None else code.place(),
-            show=show,
+            show=screen_parts,
             labels=labels,
         )
 
@@ -301,13 +328,13 @@ class Player:
         for line in step.labels:
             if show and "map" not in show:
                 raise self.file.error(line.line, "a label in a step without the map", "`Show:` with map")
-            at, text = self._attempt(line, partial(label_of, line.text, now.run))
+            node_ids, text = self._attempt(line, partial(label_of, line.text, now.run))
             (text,) = self._filled([Text(line.line, text)], now)
             if len(text) > LONGEST_LABEL:
                 raise self.file.error(line.line, "too many characters in a label", f"at most {LONGEST_LABEL}")
-            if any(set(other.at) == set(at) for other in labels):
+            if any(set(other.at) == set(node_ids) for other in labels):
                 raise self.file.error(line.line, "a second label here", "one label for each node or link")
-            labels.append(LessonLabel(at=at, text=text))
+            labels.append(LessonLabel(at=node_ids, text=text))
         return labels
 
     def _words(self, name: str, value: Value) -> str:
@@ -343,14 +370,14 @@ class Player:
         if question is None:
             return None
         assert question.answer is not None
-        asked = question.answer
-        answer = self._attempt(asked, lambda: measure(asked.text, now))
+        answer_line = question.answer
+        answer = self._attempt(answer_line, lambda: measure(answer_line.text, now))
         options = self._filled(question.options, now)
-        words = self._words(asked.text, answer)
-        right = right_option(answer, options, words)
+        answer_text = self._words(answer_line.text, answer)
+        right = right_option(answer, options, answer_text)
         if right is None:
-            remedy = f"an option that begins with {words}, or options that begin with `about`"
-            raise self.file.error(asked.line, "no option is right", remedy, words)
+            remedy = f"an option that begins with {answer_text}, or options that begin with `about`"
+            raise self.file.error(answer_line.line, "no option is right", remedy, answer_text)
         return Prediction(
             question=self._filled([question.title], now)[0],
             options=options,
@@ -362,14 +389,16 @@ class Player:
     def _requirements(self, line: Text, now: Moment) -> list[Requirement]:
         """Parse a line `Goal:` into requirements. Its numbers may be placeholders."""
         condition, refusal = parts(line.text)
+        # A placeholder's value may contain thousands separators, which a condition must not have.
         filled = self._filled([Text(line.line, condition)], now)[0].replace(",", "")
-        found = self._attempt(line, lambda: requirements(filled, refusal))
-        self._attempt(line, lambda: first_unmet(found, now))
-        return found
+        parsed = self._attempt(line, lambda: requirements(filled, refusal))
+        # Evaluating the requirements once reports an unknown measure at this line.
+        self._attempt(line, lambda: first_unmet(parsed, now))
+        return parsed
 
     def _goal_of(self, name: str) -> str:
         """Return, as text, the number with which a line `Goal:` compares the measure `name`. Raises ScenarioError."""
-        numbers = {one.wanted.name: one.wanted.number for one in reversed(self.goal)}
+        numbers = {requirement.wanted.name: requirement.wanted.number for requirement in reversed(self.goal)}
         if name not in numbers:
             raise ScenarioError(
                 "text", name, "a measure in a line `Goal:` of this step", "this is not a goal"
@@ -383,28 +412,35 @@ class Player:
         """
         assert step.best is not None
         assert step.until is not None
-        better, _, name = step.best.text.partition(" ")
-        better = better.lower()
-        if better not in ("fewest", "least", "most"):
+        direction, _, score_measure = step.best.text.partition(" ")
+        direction = direction.lower()
+        if direction not in ("fewest", "least", "most"):
             raise self.file.error(
                 step.best.line, "this counts nothing", "fewest, least or most, and a measure"
             )
-        self.end, self.score, self.challenged, self.saved = step.until.text, name, now, now.run.kept()
+        # Remember what ends an attempt, what is scored, and the moment and snapshot from which each attempt starts.
+        self.end, self.score, self.challenged, self.saved = (
+            step.until.text,
+            score_measure,
+            now,
+            now.run.kept(),
+        )
         if self._attempt(step.until, lambda: holds(self.end, now)):
             raise self.file.error(
                 step.until.line, "solved from the start", "a condition that is not yet true"
             )
         for line in step.goal:  # an error in a refusal is reported now, not to a student
             self._filled([Text(line.line, parts(line.text)[1])], now)
-        solved, best = self._tried(step, step.do)
-        if best.state == "refused":
-            problem = f"the solution is refused: {best.reason.rstrip('.')}"
+        solution_run, solution_result = self._tried(step, step.do)
+        if solution_result.state == "refused":
+            problem = f"the solution is refused: {solution_result.reason.rstrip('.')}"
             raise self.file.error(step.title.line, problem, "lines `Do:` that reach the goal")
-        reorders = breaks_fifo(solved)
+        # This tells whether the solution lets messages overtake each other, although the protocol assumes FIFO links.
+        reorders = breaks_fifo(solution_run)
         self.challenge = Challenge(
-            less_is_better=better != "most",
-            best=best,
-            solution=as_document(solved.scenario),
+            less_is_better=direction != "most",
+            best=solution_result,
+            solution=as_document(solution_run.scenario),
             reorders=reorders,
             hides_closing_text=reorders or self.file.format >= 5,
         )
@@ -453,12 +489,13 @@ class Player:
         if not self.end or not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
             return OTHER
         # Resume from the snapshot of the previous call if this attempt continues it; else from the challenge's start.
-        latest, saved, reached = self._judged, self.saved, False
-        if latest and latest.leads_to(scenario, end_s):
-            saved, reached = latest.saved, latest.reached
-        run = Run(scenario, saved=saved)
+        previous, snapshot, reached = self._judged, self.saved, False
+        if previous and previous.leads_to(scenario, end_s):
+            snapshot, reached = previous.saved, previous.reached
+        run = Run(scenario, saved=snapshot)
         now = replace(self.challenged, run=run)
         while True:
+            # An attempt ends once its `Until:` condition has held, and no publication in transit can change the verdict.
             reached = reached or holds(self.end, now)
             ended = reached and not any(is_pending(name, now) for name in self._judged_by)
             if ended or (t := round(run.now + LOOK_S, 2)) > end_s:
@@ -471,16 +508,19 @@ class Player:
 
     def _is_challenge(self, scenario: Scenario) -> bool:
         """Return whether the scenario equals the lesson's own scenario until the challenge begins."""
-        own, start = self.runs[-1].scenario, self.challenged.begin
-        until, after = scenario.events[: len(own.events)], scenario.events[len(own.events) :]
-        if until != own.events or any(event.t < start for event in after):
+        original, start = self.runs[-1].scenario, self.challenged.begin
+        earlier_events, added_events = (
+            scenario.events[: len(original.events)],
+            scenario.events[len(original.events) :],
+        )
+        if earlier_events != original.events or any(event.t < start for event in added_events):
             return False
         params = {
             **scenario.protocol.params,
-            **own.protocol.params,
+            **original.protocol.params,
         }  # a live run may have written out a default
-        protocol = own.protocol.model_copy(update={"params": params})
-        return scenario == own.model_copy(update={"events": scenario.events, "protocol": protocol})
+        protocol = original.protocol.model_copy(update={"params": params})
+        return scenario == original.model_copy(update={"events": scenario.events, "protocol": protocol})
 
 
 def right_option(answer: Value, options: list[str], words: str = "") -> int | None:
@@ -489,28 +529,30 @@ def right_option(answer: Value, options: list[str], words: str = "") -> int | No
     If options begin with "about" and a number, the nearest wins. Otherwise the option must begin with `words`, the
     answer as text.
     """
-    about = [
+    # For each option such as "about 20", list (distance from the answer, index of the option).
+    distances = [
         (abs(float(found[0].replace(",", "")) - answer), k)
         for k, option in enumerate(options)
         if option.startswith("about ") and (found := _NUMBER.search(option)) and not isinstance(answer, str)
     ]
-    if about:
-        return min(about)[1]
-    text = re.escape(words or in_words(answer))
-    return next((k for k, option in enumerate(options) if re.match(rf"{text}(?![\w.])", option)), None)
+    if distances:
+        return min(distances)[1]
+    pattern = re.escape(words or in_words(answer))
+    # The lookahead keeps the answer "1" from matching an option that begins with "12" or "1.5".
+    return next((k for k, option in enumerate(options) if re.match(rf"{pattern}(?![\w.])", option)), None)
 
 
 def merged(document: Any, changes: Any) -> Any:
     """A JSON merge patch (RFC 7396): objects are merged, null removes, anything else replaces."""
     if not isinstance(changes, dict):
         return changes
-    kept = dict(document) if isinstance(document, dict) else {}
+    patched = dict(document) if isinstance(document, dict) else {}
     for name, value in changes.items():
         if value is None:
-            kept.pop(name, None)
+            patched.pop(name, None)
         else:
-            kept[name] = merged(kept.get(name), value)
-    return kept
+            patched[name] = merged(patched.get(name), value)
+    return patched
 
 
 def _value(field: str, value: str) -> Any:

@@ -17,19 +17,22 @@ def breaks_fifo(run: Run) -> bool:
 
 
 def search(name: str) -> Reordering:
-    """Run the checker's short search of message orders, without the protocol's assumption of FIFO links."""
+    """Search for an order of messages in which the protocol `name` delivers wrongly if its links are not FIFO.
+
+    This is the checker's short search. Return the number of visited states, and the first counterexample if there is one.
+    """
     promised = protocol(name).promised
     assumptions = dict(promised.assumptions)
     assumptions.pop(Assumption.FIFO, None)
-    # With `times`, the judges do not count, so only a wrong delivery ends the search.
+    # A task with `times` ignores wrong variables, so only a wrong delivery ends the search.
     task = Task(promised.made, times=replace(promised, assumptions=assumptions))
-    states, found = 0, None
+    states, counterexample = 0, None
     for job in exhaustive.jobs(name, task, short=True):
-        if job.family == "orders" and found is None:
+        if job.family == "orders" and counterexample is None:
             result = finished(exhaustive.run(job))
-            states, found = states + result.states, result.found
+            states, counterexample = states + result.states, result.found
     return Reordering(
         states=states,
-        sentence="" if found is None else found.sentence(),
-        scenario=None if found is None else found.document(),
+        sentence="" if counterexample is None else counterexample.sentence(),
+        scenario=None if counterexample is None else counterexample.document(),
     )

@@ -41,6 +41,7 @@ def declared_parts(text: str) -> list[ScreenPart]:
     if "unfolding" in pictures and len(pictures) > 1:
         problem = "the unfolding takes the place of the map and the ring"
         raise ScenarioError("Show", text, "unfolding without map and ring", problem)
+    # The part "layers" implies the part "time".
     return _in_order([*names, "time"] if "layers" in names else names)
 
 
@@ -74,18 +75,23 @@ def _ids(target: str, run: Run) -> list[str]:
     network = run.network
     if (node := _unquoted(target)) in network:
         return [node]
-    cuts = _BETWEEN_ENDS.finditer(target) if node == target else ()
-    pairs = [[_unquoted(target[: cut.start()]), _unquoted(target[cut.end() :])] for cut in cuts]
-    known = [pair for pair in pairs if all(end in network for end in pair)]
-    if not known:
-        halves = (end for pair in pairs if any(end in network for end in pair) for end in pair)
-        unknown = next((end for end in halves if end not in network), node)
+    # Try each separator as the boundary between two ids, unless the whole target is quoted.
+    separators = _BETWEEN_ENDS.finditer(target) if node == target else ()
+    pairs = [
+        [_unquoted(target[: separator.start()]), _unquoted(target[separator.end() :])]
+        for separator in separators
+    ]
+    node_pairs = [pair for pair in pairs if all(end in network for end in pair)]
+    if not node_pairs:
+        # If one end of a split is a node, the other end is probably the misspelt id.
+        likely_ids = (end for pair in pairs if any(end in network for end in pair) for end in pair)
+        unknown = next((end for end in likely_ids if end not in network), node)
         raise ScenarioError("Label", unknown, one_of(unknown, network.ids), "there is no such node")
-    if len(known) > 1:
-        allowed = " or ".join(f'"{a}"–"{b}"' for a, b in known[:2])
+    if len(node_pairs) > 1:
+        allowed = " or ".join(f'"{a}"–"{b}"' for a, b in node_pairs[:2])
         raise ScenarioError("Label", target, allowed, "this can mean more than one link")
-    a, b = map(network.index, known[0])
+    a, b = map(network.index, node_pairs[0])
     if network.link(a, b) is None:
         links = [f"{network.ids[a]}–{network.ids[peer]}" for peer in network.peers()[a]]
         raise ScenarioError("Label", target, one_of(target, links), "there is no such link")
-    return known[0]
+    return node_pairs[0]

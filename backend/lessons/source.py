@@ -19,6 +19,7 @@ class Function:
     """A function of a protocol or layer, such as `psvr.route`, and which of its lines have run. Raises ScenarioError."""
 
     def __init__(self, name: str) -> None:
+        """Look up `name`, written as MODULE.FUNCTION, in `engine.protocols` and then in `engine.layers`."""
         module, _, function = name.partition(".")
         found: Callable[..., Any] | None = None
         for package in ("protocols", "layers"):
@@ -67,6 +68,7 @@ class Function:
     def recorded(self, run: Run) -> Iterator[None]:
         """Record which lines of the function are executed within the `with` block."""
         code, module = self._function.__code__, self._function.__module__
+        # Fused handlers process all receivers of a broadcast at once, and would report lines that no receiver reaches.
         with (
             unfused(run.simulation.interpreted().sim),
             recorded(lambda frame: module if frame.f_code is code else None) as lines,

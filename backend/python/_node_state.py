@@ -55,10 +55,14 @@ class LayerState:
         return f"LayerState({', '.join(shown)})"
 
     def __converted(self, value: Any, axes: tuple[str, ...], kind: str) -> Any:
-        """Convert a table to a dict if its first axis is `slot` or `node`, and to a list otherwise."""
+        """Convert a node's value of a field with these `axes` (dimensions), whose entries are of this `kind`.
+
+        A table becomes a dict by node label if its first axis is `slot` (neighbours) or `node`, and a list otherwise.
+        """
         if not axes:
             return self.__entry(value, kind)
         entries = [self.__converted(x, axes[1:], kind) for x in value]
+        # A free neighbour slot holds the node's own index.
         if axes[0] == "slot":
             return {self.__labels[w]: x for w, x in zip(self.__peers, entries, strict=False) if w != self.__v}
         return dict(zip(self.__labels, entries, strict=False)) if axes[0] == "node" else entries
@@ -66,6 +70,7 @@ class LayerState:
     def __entry(self, value: Any, kind: str) -> Any:
         """Convert a stored value: a flag to a bool, and a node index or neighbour index (slot) to a label or None."""
         if kind == "slot":
+            # A free neighbour slot holds the node's own index.
             is_taken = 0 <= value < len(self.__peers) and self.__peers[value] != self.__v
             return self.__labels[self.__peers[value]] if is_taken else None
         if kind == "node":

@@ -37,12 +37,14 @@ def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | 
     """
     starts, names = _starts(run.now, interval_s), _chosen(run, names)
     ends = [*starts[1:], inf]  # the last interval includes the last instant of the run
+    # A ratio needs its numerator and denominator. The counts of wrong variables come from `_wrong_before` instead.
     needed = {part for name in names for part in (name, *(declaration(name).ratio or ()))}
     metrics = {declaration(name) for name in needed if declaration(name).name != "wrong"}
     is_recorded = all(COVERS[metric.name] == "publications" for metric in metrics)
-    measured = (Results(run) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
+    interval_results = (Results(run) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
     rows = []
-    for start_s, end_s, results in zip(starts, ends, measured, strict=True):
+    for start_s, end_s, results in zip(starts, ends, interval_results, strict=True):
+        # Restrict the results to the publications that were made in this interval.
         results._books, results.published = books, made_between(books.publications, start_s, end_s)
         row = with_ratios(dict(column for metric in metrics for column in metric.columns(results)))
         rows.append(row | delay_percentiles(results.delays_s, names) | _wrong_before(run, end_s))
@@ -62,6 +64,7 @@ def _starts(end_s: float, interval_s: float) -> list[float]:
 
 def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
     """Return the requested metrics, by default all that are quick to compute. Raises: ScenarioError"""
+    # Metrics that cover only a whole run have no value for an interval.
     offered = [name for name in metrics_of([run.protocol]) if COVERS[declaration(name).name] != "run"]
     if names is None:
         return [name for name in offered if not declaration(name).on_request]
@@ -88,17 +91,22 @@ def _wrong_before(run: Run, end_s: float) -> dict[str, int]:
 def _replayed(
     run: Run, starts: Sequence[float], ends: Sequence[float], names: Sequence[str]
 ) -> Iterator[Results]:
-    """Simulate the run again, and yield its results at the end of each interval. Raises: ScenarioError"""
-    again, reading, unknown = _restarted(run), None, set[str]()
+    """Simulate the run again, and yield its results for each interval from `starts[k]` to just before `ends[k]`.
+
+    At the end, warn about the requested metrics `names` whose value is unknown.
+    Raises: ScenarioError if the second simulation differs from the first.
+    """
+    replay, previous_reading, unknown_names = _restarted(run), None, set[str]()
     for start_s, end_s in zip(starts, ends, strict=True):
-        again.advance(min(just_before(end_s), run.now))
-        results = Results(again)
-        results.window = Window(again, start_s, reading)
-        reading = results.window.last
-        unknown.update(unknown_metrics(results.window.counters))
+        replay.advance(min(just_before(end_s), run.now))
+        results = Results(replay)
+        # The window covers what has happened since the counters were read at the end of the previous interval.
+        results.window = Window(replay, start_s, previous_reading)
+        previous_reading = results.window.last
+        unknown_names.update(unknown_metrics(results.window.counters))
         yield results
-    _check_same(run, again, names)
-    for name in sorted(unknown.intersection(names)):
+    _check_same(run, replay, names)
+    for name in sorted(unknown_names.intersection(names)):
         warn(unknown_warning(name))
 
 
@@ -120,6 +128,7 @@ def _check_same(run: Run, again: Run, names: Sequence[str]) -> None:
 def _restarted(run: Run) -> Run:
     """Return the run at time 0, with its own protocol even if that name now belongs to another protocol."""
     name = run.protocol.name
+    # `Run` looks its protocol up by name, so the registry's entry is swapped while the run is created.
     registered, PROTOCOLS[name] = PROTOCOLS.get(name), run.protocol
     try:
         return Run(

@@ -26,6 +26,8 @@ LONGEST_LABEL = 90
 def base_and_axes(base: Mapping[str, Any], axes: Sequence[Any]) -> tuple[dict[str, Any], list[Any]]:
     """Return the fields `base` and `axes` of a sweep document as JSON data. Raises: ScenarioError"""
     converter, axes = Converter(), list(map(_with_lists, axes))
+    # Find the axes that vary `topology` or `mobility`. Their values may be files, which depend on each other.
+    # An axis has one part, or several parts if it is a `zip` axis.
     varied = {
         part["path"]: (axis, part)
         for axis in axes
@@ -37,6 +39,7 @@ def base_and_axes(base: Mapping[str, Any], axes: Sequence[Any]) -> tuple[dict[st
     else:
         converted = converter.scenario(_own_fields(base, varied))
         _read_inputs(base, converted, varied, converter)
+    # The values of all other axes are converted independently.
     for part in (part for axis in axes for part in _parts(axis) if _is_listed(part)):
         if part["path"] not in FIELDS:
             part["values"] = [converter.value(value, part["path"]) for value in part["values"]]
@@ -94,6 +97,7 @@ def _read_inputs(  # noqa: C901
         """Return the converted fields `topology` and `mobility` for one pair of values, using the base's file options."""
         inherited = None if movements else base.get("mobility")
         given = {**base, "topology": topology, "mobility": mobility}
+        # If no file is involved, only the option `range_m` applies.
         if not any(
             map(is_file, (topology, mobility, inherited))
         ):  # the file options are meant for other values
@@ -102,11 +106,13 @@ def _read_inputs(  # noqa: C901
 
     # Paired values are on one `zip` axis, so the k-th movements belong to the k-th network.
     is_paired = network_axis is moving_axis and len(topologies) == len(movements["values"])
-    first = None if movements is None else movements["values"][0]
-    found = [read(x, movements["values"][k] if is_paired else first) for k, x in enumerate(topologies)]
+    first_movement = None if movements is None else movements["values"][0]
+    network_fields = [
+        read(x, movements["values"][k] if is_paired else first_movement) for k, x in enumerate(topologies)
+    ]
     if base.get("topology") is not None:
-        converted.setdefault("topology", found[0]["topology"])
-    mobilities = [fields.get("mobility", STATIC) for fields in found]
+        converted.setdefault("topology", network_fields[0]["topology"])
+    mobilities = [fields.get("mobility", STATIC) for fields in network_fields]
     # On separate axes, a movement file must give the same paths on every network.
     if movements and not is_paired:
         mobilities = []
@@ -123,7 +129,7 @@ def _read_inputs(  # noqa: C901
     if movements:
         _set_values(movements, mobilities)
     if networks:
-        _set_values(networks, [fields.get("topology") for fields in found])
+        _set_values(networks, [fields.get("topology") for fields in network_fields])
     # Network files that bring their own movements need a second column, `mobility`, on their axis.
     if networks and not movements and any(x != converted.get("mobility", STATIC) for x in mobilities):
         labels = [_name(x, 0) if x.get("kind") != "trace" else "recorded" for x in mobilities]
@@ -133,10 +139,14 @@ def _read_inputs(  # noqa: C901
 
 
 def _set_values(part: dict[str, Any], converted: list[Any]) -> None:
-    """Give an axis its converted values. Files, DataFrames and graphs get labels, as they are too long for a result row."""
+    """Replace the values of the sweep axis `part` by their JSON forms `converted`, in place.
+
+    Files, DataFrames and graphs are too long for a result row, so an axis with such values gets labels if it has none.
+    """
     pairs = zip(part["values"], converted, strict=True)
     if "labels" not in part and any(_has_content(value, plain) for value, plain in pairs):
         names = [_name(value, k)[:LONGEST_LABEL] for k, value in enumerate(part["values"])]
+        # Graphs keep their names only if all have distinct names; otherwise they are numbered.
         if all(map(is_graph, part["values"])):
             is_named = all(graph.name for graph in part["values"]) and len(set(names)) == len(names)
             names = names if is_named else [f"graph {k}" for k in range(len(names))]
@@ -165,5 +175,6 @@ def _name(value: Any, k: int) -> str:
         name = str(data["kind"])
     else:
         name = json.dumps(data, ensure_ascii=False, separators=(",", ":"), default=str)[:LONGEST_LABEL]
+    # If the value is a dict of the form {"data": …, option: …}, its options follow the name.
     options = [] if data is value else [f"{key}={x}" for key, x in value.items() if x is not data]
     return " ".join([name, *options])

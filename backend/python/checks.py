@@ -83,6 +83,7 @@ def check(
                 bar.update(progress.done / progress.total - bar.n)
 
         converter = Converter()
+        # This tells the converter which protocol the parameters belong to.
         converter.value(chosen, "protocol")
         task = Task(tuple(map(Promise, names)), params=converter.value(params or {}, "protocol.params"))
         task = task.with_options(cases, seed, exhaustive=exhaustive, nodes=nodes)

@@ -48,13 +48,16 @@ class Request(NamedTuple):
 
 
 def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
-    """Load the scenario from `source`, with `fields` replaced. For a share link of a run, stop at the shared moment.
+    """Load the scenario from `source`, with `fields` replaced. Return it with the time to stop at and the nodes' labels.
+
+    The run stops at the scenario's duration or, for a share link of a run, at the shared moment.
 
     Raises: ScenarioError
     """
     document, end_s = _scenario_fields(source, "scenario")
     converter = Converter()
     given = {**document, **fields}
+    # A replaced topology may bring its own movements, so the converter decides whether the source's mobility stays.
     inherited = given.pop("mobility", None) if "topology" in fields and "mobility" not in fields else None
     scenario = load_scenario(converter.scenario(given, inherited))
     if end_s is None or "duration_s" in fields:
@@ -67,13 +70,14 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
     axes: Any = document.get("axes")
-    base, converted = base_and_axes(
+    base, converted_axes = base_and_axes(
         _scenario_fields(document.get("base"), "base")[0], axes if is_list(axes) else ()
     )
+    # A missing base and invalid axes stay as they are, so that `load_sweep` reports them.
     if "base" in document:
         document["base"] = base
     if is_list(axes):
-        document["axes"] = converted
+        document["axes"] = converted_axes
     converter = Converter()
     sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
     for warning in checks.warnings(sweep):
@@ -115,6 +119,7 @@ def _document(
     try:
         tree = parse_json(read_file(name, MAX_DOCUMENT), name)
     except ScenarioError as error:
+        # A scenario file that is not JSON may be a network file, so the error says how to pass a network.
         if what != "scenario" or name.lower().endswith(".json") or "--plugin" in error.allowed:
             raise
         allowed = f"{error.allowed}; pass a network file as topology={name!r}"

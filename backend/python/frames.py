@@ -52,36 +52,47 @@ def as_rows(frame: Any, path: str) -> list[Any]:
 
     Each row becomes a dict without its empty cells, or a list if the field is in LISTS.
     """
-    items = next((items for pattern, items in LISTS.items() if pattern.fullmatch(path)), None)
+    item_roles = next((item_roles for pattern, item_roles in LISTS.items() if pattern.fullmatch(path)), None)
     frame = _with_flat_columns(frame)
-    if items is None or len(frame.columns) != len(items) or _roles_of_index(frame).keys() & items:
+    # The index becomes columns, unless the columns alone can supply exactly the items of a list entry.
+    if (
+        item_roles is None
+        or len(frame.columns) != len(item_roles)
+        or _roles_of_index(frame).keys() & item_roles
+    ):
         frame = _with_index(frame, "id" if path == "topology.nodes" and "id" not in frame.columns else "")
     names, rows = list(map(str, frame.columns)), _cells(frame)
-    if items is None:
-        if twice := next((name for name in names if names.count(name) > 1), None):
+    if item_roles is None:
+        if duplicate := next((name for name in names if names.count(name) > 1), None):
             raise ScenarioError(
-                path, twice, "a DataFrame whose columns have different names", "column given twice"
+                path, duplicate, "a DataFrame whose columns have different names", "column given twice"
             )
         return [
             {name: cell for name, cell in zip(names, row, strict=True) if cell is not None} for row in rows
         ]
-    known = columns_of(names)
-    if set(items) <= known.keys():
-        return [[row[known[item]] for item in items] for row in rows]
-    if len(names) != len(items):
-        allowed = f"a DataFrame with the columns {', '.join(items)}"
+    # The items of a list entry are found by the names of the columns, or else taken in the order of the columns.
+    column_of_role = columns_of(names)
+    if set(item_roles) <= column_of_role.keys():
+        return [[row[column_of_role[item]] for item in item_roles] for row in rows]
+    if len(names) != len(item_roles):
+        allowed = f"a DataFrame with the columns {', '.join(item_roles)}"
         raise ScenarioError(path, ", ".join(names), allowed, "unknown columns")
     return rows
 
 
 def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
-    """Convert a DataFrame to a CSV file in memory, with the options for reading it. Raises: ScenarioError"""
+    """Convert a DataFrame to a CSV file in memory, with the options for reading it. Raises: ScenarioError
+
+    An adjacency matrix is written with its row labels. In any other table, an index with a meaning becomes columns.
+    """
     if frame.empty:
         raise ScenarioError("DataFrame", "no rows", "a row for each link, node or position", "empty")
     options = dict(options)
     if "columns" not in options and (matrix := _as_matrix(frame, options.get("format"))) is not None:
         frame = matrix
+        # The name of an axis may say that the cells are losses. The corner cell of the CSV passes that on to the reader.
         has_losses = any(is_loss(str(axis.name)) for axis in frame.axes)
+        # If an extreme entry such as -1 may mean "no link", the reader is left to detect the kind of matrix.
         if not has_losses and not mark_in(frame.select_dtypes("number").fillna(0).to_numpy().tolist()):
             options.setdefault("format", "matrix")
         frame = frame.rename_axis(index=["loss" if has_losses else ""]).reset_index()
@@ -91,6 +102,7 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
             frame = _with_index(frame, _meaning_of_index(frame))
     has_header = any(isinstance(name, str) for name in frame.columns)
     rows = [list(frame.columns)] * has_header + _cells(frame)
+    # `rows[has_header:]` are the rows below the header, if there is a header.
     _write_neighbours(list(map(str, frame.columns)), options.get("columns", ()), rows[has_header:])
     text = io.StringIO()
     csv.writer(text, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\n").writerows(
@@ -107,14 +119,15 @@ def _write_neighbours(names: list[str], roles: Sequence[str], rows: list[list[An
     `names` are the column names, and `roles` is the option `columns`. Raises: ScenarioError
     """
     # Find the columns with neighbours: the target column if it is known, and otherwise the likely columns.
-    known = {role: k for k, role in enumerate(roles[: len(names)])} or columns_of(names)
-    likely = [
+    column_of_role = {role: k for k, role in enumerate(roles[: len(names)])} or columns_of(names)
+    likely_columns = [
         k for k, name in enumerate(names) if not roles and (is_neighbour(name) or k == 1 == len(names) - 1)
     ]
-    has_sequences = any(isinstance(row[known.get("source", 0)], list | tuple) for row in rows)
-    for k in [known["target"]] if "target" in known else likely:
+    ids_are_sequences = any(isinstance(row[column_of_role.get("source", 0)], list | tuple) for row in rows)
+    for k in [column_of_role["target"]] if "target" in column_of_role else likely_columns:
         for row in (row for row in rows if isinstance(row[k], list | set)):
-            if has_sequences and row[k] and not any(isinstance(item, list | tuple) for item in row[k]):
+            # If node ids are sequences, such as (x, y), a flat list is one id and not a list of neighbours.
+            if ids_are_sequences and row[k] and not any(isinstance(item, list | tuple) for item in row[k]):
                 continue
             row[k] = _list_as_text(row[k], names[k], is_end="source" in roles)
 
@@ -126,6 +139,7 @@ def _list_as_text(nodes: list[Any] | set[Any], column: str, *, is_end: bool) -> 
     """
     items = [text_of(as_whole(node)) for node in nodes if sys.modules["pandas"].isna(node) is not True]
     text = f"[{', '.join(sorted(items) if isinstance(nodes, set) else items)}]"
+    # Parsing the text again reveals ids that would not survive, such as an id that contains a separator.
     if is_end or sorted(listed_in(text)) != sorted(items):
         allowed = f"a row for each link, as frame.explode({column!r}) gives; or --columns without this column"
         raise ScenarioError("DataFrame", text[:60], allowed, "a list in place of a node")
@@ -138,6 +152,7 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
     The names of the columns do not matter. Raises: ScenarioError if it is ambiguous whether the index holds the ids.
     """
     topology, index = loaded.topology, frame.index.to_flat_index()
+    # An index with duplicates, or with times (the dtype kinds "m" and "M"), cannot hold node ids.
     if not isinstance(topology, Explicit) or not index.is_unique or index.dtype.kind in "mM":
         return loaded
     # The reader has numbered the nodes itself, so the labels of the index replace these numbers.
@@ -148,15 +163,16 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
         notes = tuple(note for note in loaded.notes if note != NO_IDS)
         return loaded._replace(topology=topology.model_copy(update={"nodes": nodes}), notes=notes)
     # With a header, the reader took the first column for the ids, although it may be an attribute.
-    is_titled = given.options["header"] and "columns" not in given.options
-    if loaded.format == "csv" and is_titled and _may_lack_ids(frame):
-        first = builtin(frame.columns[0])
-        allowed = f'frame.set_index({first!r}).rename_axis("id") for the column; or frame.rename_axis("id") for the index'
+    uses_header = given.options["header"] and "columns" not in given.options
+    if loaded.format == "csv" and uses_header and _may_lack_ids(frame):
+        column = builtin(frame.columns[0])
+        allowed = f'frame.set_index({column!r}).rename_axis("id") for the column; or frame.rename_axis("id") for the index'
+        # An index of mere row numbers is unlikely to hold the ids, so it gets a note instead of an error.
         if not _is_default(index.sort_values()):
             raise ScenarioError(
-                "DataFrame", first, allowed, "ambiguous: the index or this column may hold the ids"
+                "DataFrame", column, allowed, "ambiguous: the index or this column may hold the ids"
             )
-        note = f'the column {first} was read as the ids; frame.rename_axis("id") takes them from the index'
+        note = f'the column {column} was read as the ids; frame.rename_axis("id") takes them from the index'
         return loaded._replace(notes=(*loaded.notes, note))
     # Without a header or options, a text index beside numeric columns may name the nodes.
     is_guessed = not given.options["header"] and not {"columns", "format"} & given.options.keys()
@@ -173,6 +189,7 @@ def _lists_neighbours(frame: Any, topology: object) -> bool:
     `topology` is what the reader made of it. A numeric index counts only if all its nodes list each other, and a text
     index if one of its labels also occurs in a cell.
     """
+    # If the index has a name or the column names have known meanings, the reader has not guessed.
     if (
         not isinstance(topology, Explicit)
         or _named_levels(frame)
@@ -181,6 +198,7 @@ def _lists_neighbours(frame: Any, topology: object) -> bool:
         return False
     rows = zip(_texts(frame.index), _cells(frame), strict=True)
     pairs = {(node, text_of(as_whole(cell))) for node, row in rows for cell in row if cell is not None}
+    # A node that lists itself rules out an adjacency list. If both readings give the same links, nothing was lost.
     if any(a == b for a, b in pairs) or set(map(frozenset, pairs)) == set(map(frozenset, topology.links)):
         return False
     if frame.index.dtype.kind in "iuf":
@@ -191,6 +209,7 @@ def _lists_neighbours(frame: Any, topology: object) -> bool:
 def _may_lack_ids(frame: Any) -> bool:
     """Whether the first column, which was read as the ids, may be an attribute such as `battery`."""
     names, first = list(map(str, frame.columns)), frame.iloc[:, 0]
+    # The first column is in doubt only if no name identifies the ids, and it holds numbers that differ from the index.
     is_named = (
         is_id(names[0]) or "id" in columns_of(names) or _named_levels(frame) or _meaning_of_index(frame)
     )
@@ -204,10 +223,11 @@ def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
         columns = []
     else:
         columns += [frame.index.get_level_values(k).tolist() for k in _named_levels(frame)]
+    # A column or index is taken to hold node labels if all its values occur among the ids.
     for column in (*columns, frame.index.tolist()):
-        found = {text_of(cell): cell for cell in map(as_whole, column) if cell is not None}
-        if all(text in ids for text in found):
-            for label in found.values():
+        label_by_text = {text_of(cell): cell for cell in map(as_whole, column) if cell is not None}
+        if all(text in ids for text in label_by_text):
+            for label in label_by_text.values():
                 labels.add(tuple(label) if isinstance(label, list) else label)
 
 
@@ -227,16 +247,16 @@ def _as_matrix(frame: Any, chosen: str | None) -> Any:
     A matrix has the same labels on both axes, as in `networkx.to_pandas_adjacency`. With default labels, a short list of
     links may be square too, so the cells decide. `chosen` is the format that the user gave.
     """
-    if len(frame) != len(frame.columns) or sorted(rows := _texts(frame.index)) != sorted(
+    if len(frame) != len(frame.columns) or sorted(row_labels := _texts(frame.index)) != sorted(
         _texts(frame.columns)
     ):
         return None
-    places = {text: k for k, text in enumerate(_texts(frame.columns))}
-    matrix = frame.iloc[sorted(range(len(rows)), key=lambda k: places[rows[k]])]
+    column_of_label = {text: k for k, text in enumerate(_texts(frame.columns))}
+    matrix = frame.iloc[sorted(range(len(row_labels)), key=lambda k: column_of_label[row_labels[k]])]
     if chosen in MATRICES or not _is_default(frame.columns) or frame.index.dtype.kind not in "iuf":
         return matrix
     # With default labels, require an empty diagonal, and either symmetry or a reordered index.
-    cells, is_reordered = _cells(matrix), len(rows) > 2 and not _is_default(frame.index)
+    cells, is_reordered = _cells(matrix), len(row_labels) > 2 and not _is_default(frame.index)
     is_regular = is_reordered or cells == list(map(list, zip(*cells, strict=True)))
     return matrix if is_regular and not any(row[k] for k, row in enumerate(cells)) else None
 
@@ -246,10 +266,10 @@ def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
 
     That can happen to an adjacency list with its nodes in the index, and to a matrix whose axes have different labels.
     """
-    is_chosen = "columns" in given.options or given.options.get("format") == "edgelist"
+    is_explicit = "columns" in given.options or given.options.get("format") == "edgelist"
     if (
         loaded.format in ("edgelist", "adjlist")
-        and not is_chosen
+        and not is_explicit
         and _lists_neighbours(frame, loaded.topology)
     ):
         allowed = "frame.reset_index() with --format adjlist for neighbours; or --format edgelist for links"
@@ -260,25 +280,31 @@ def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
         return
     if _as_matrix(frame, given.options.get("format")) is not None:
         return
-    has_rows = _is_default(frame.index) or None not in frame.index.names
-    if not (has_rows and (given.options["header"] or _is_default(frame.columns))):
-        found = " and ".join(", ".join(_texts(labels[:3])) for labels in (frame.index, frame.columns))
+    # The table was read as a matrix, although its axes have different labels. That is safe only if the row labels
+    # are default numbers or a named index, and the column labels are default numbers or were written as a header.
+    rows_are_understood = _is_default(frame.index) or None not in frame.index.names
+    if not (rows_are_understood and (given.options["header"] or _is_default(frame.columns))):
+        sample_labels = " and ".join(", ".join(_texts(labels[:3])) for labels in (frame.index, frame.columns))
         allowed = (
             "the same labels on both axes, with --format matrix; if rows and columns are in the same order, "
             "copy the labels with frame.set_axis(frame.index, axis=1) or frame.set_axis(frame.columns)"
         )
-        raise ScenarioError("DataFrame", found, allowed, "ambiguous: the labels of the rows and columns")
+        raise ScenarioError(
+            "DataFrame", sample_labels, allowed, "ambiguous: the labels of the rows and columns"
+        )
 
 
 def _meaning_of_index(frame: Any) -> str:
     """Guess what an unnamed index holds: "time", "id" for the ids of positions, or "" for mere row numbers."""
-    known = columns_of(list(map(str, frame.columns)))
+    column_of_role = columns_of(list(map(str, frame.columns)))
+    # The dtype kinds "m" and "M" are durations and dates.
     if frame.index.dtype.kind in "mM":
-        return "" if "time" in known else "time"
-    has_positions = {"x", "y"} <= known.keys() or {"latitude", "longitude"} <= known.keys()
-    if not has_positions or {"id", "source", "time"} & known.keys():
+        return "" if "time" in column_of_role else "time"
+    has_positions = {"x", "y"} <= column_of_role.keys() or {"latitude", "longitude"} <= column_of_role.keys()
+    if not has_positions or {"id", "source", "time"} & column_of_role.keys():
         return ""
-    return "id" if len(known) == len(frame.columns) or frame.index.dtype.kind not in "iu" else ""
+    # An integer index counts as ids only if no column of unknown meaning could hold them instead.
+    return "id" if len(column_of_role) == len(frame.columns) or frame.index.dtype.kind not in "iu" else ""
 
 
 def _with_flat_columns(frame: Any) -> Any:
@@ -307,8 +333,8 @@ def _counts_index(frame: Any, roles: Sequence[str]) -> bool:
     """
     if len(roles) != len(frame.columns):
         return True
-    levels, known = _named_levels(frame), _roles_of_index(frame)
-    if known and all(role in roles[k : k + 1] for role, k in known.items()):
+    levels, index_roles = _named_levels(frame), _roles_of_index(frame)
+    if index_roles and all(role in roles[k : k + 1] for role, k in index_roles.items()):
         return True
     if levels and {"id", "source"} & {*roles}:
         names = ", ".join(map(str, _with_index(frame, "").columns))

@@ -108,8 +108,8 @@ def of_run(
     for v, position in enumerate(zip(*coordinates, strict=True)):
         graph.add_node(nodes[v], pos=position, alive=bool(alive[v]))
     if kind == "ring":
-        for node, own in zip(nodes, views.positions(simulation), strict=True):
-            graph.nodes[node]["positions"] = list(own)
+        for node, ring_positions in zip(nodes, views.positions(simulation), strict=True):
+            graph.nodes[node]["positions"] = list(ring_positions)
     edges = {"links": _working_links, "tree": _tree_edges, "ring": _ring_edges}[kind](simulation)
     graph.add_edges_from((nodes[v], nodes[w]) for v, w in edges if alive[v] and alive[w])
     return graph
@@ -133,10 +133,11 @@ def _ring_edges(simulation: Simulation) -> Iterator[tuple[int, int]]:
     positions, n = views.positions(simulation), simulation.sim.n
     roots = simulation.overlay("tree", "root") or [NONE] * n
     lengths = simulation.overlay("ring", "length") or [0] * n
+    # Map (root, position) to the nodes that claim this position. There may be several while the ring is incorrect.
     owners = defaultdict[tuple[int, int], list[int]](list)
-    for v, own in enumerate(positions):
-        for position in own:
+    for v, node_positions in enumerate(positions):
+        for position in node_positions:
             owners[roots[v], position].append(v)
-    for v, own in enumerate(positions):
-        for position in own if lengths[v] > 0 else ():
+    for v, node_positions in enumerate(positions):
+        for position in node_positions if lengths[v] > 0 else ():
             yield from ((v, w) for w in owners[roots[v], (position + 1) % lengths[v]] if w != v)

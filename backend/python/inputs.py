@@ -61,29 +61,35 @@ class Inputs:
         values = {"topology": given.get("topology"), "mobility": mobility}
         with errors_with_keywords():
             options = _options(values, given)
-            found = self._network(data_of(values["topology"]), options.get("topology", {}))
+            converted = self._network(data_of(values["topology"]), options.get("topology", {}))
+            # A movement file refers to the nodes of the network, so it is read after the network.
             if is_file(mobility):
-                topology = load_topology(found.get("topology", {}))
+                topology = load_topology(converted.get("topology", {}))
                 seed = as_whole(builtin(given.get("seed")))
                 file = self._input(data_of(mobility), options["mobility"])
                 loaded = load_movements(file, topology, seed if isinstance(seed, int) else 1)
-                return found | {"mobility": self._plain(loaded, file)["mobility"]}
+                return converted | {"mobility": self._plain(loaded, file)["mobility"]}
+        # No mobility was given, so the inherited mobility applies. Unless it is a model, movements from the
+        # topology's file replace it.
         if mobility is None and inherited is not None:
             is_model = isinstance(inherited, Mapping) and inherited.get("kind") not in (
                 None,
                 "static",
                 "trace",
             )
-            if "mobility" in found and is_model:
+            if "mobility" in converted and is_model:
                 self._warn(
                     "the movements in the file of the topology were left out: the scenario has a mobility model"
                 )
-            if "mobility" not in found or is_model:
+            if "mobility" not in converted or is_model:
                 mobility = inherited
-        return found if mobility is None else found | {"mobility": self._convert(mobility, "mobility")}
+        return (
+            converted if mobility is None else converted | {"mobility": self._convert(mobility, "mobility")}
+        )
 
     def _network(self, value: Any, options: Mapping[str, Any]) -> dict[str, Any]:
         """Convert a topology value to the field `topology`, and also to `mobility` if its file contains movements."""
+        # A graph or a dict needs no file reader, and only the option `range_m` applies to it.
         if not is_file(value):
             plain = self._convert(value, "topology")
             for note in ignored_link_properties(value) if is_graph(value) else ():
@@ -101,6 +107,7 @@ class Inputs:
             allowed = f"a NetworkX graph, a DataFrame, a dict, a file, or a built-in network: {refusal.error.allowed}"
             raise ScenarioError("topology", file.name, allowed, "no such file or network") from None
         if frames.is_frame(value):
+            # The reader has seen only the DataFrame's CSV form, so the labels of its index and columns are handled here.
             frames.check_labels(value, loaded, file)
             loaded = frames.with_ids_of_index(value, loaded, file)
         if frames.is_frame(value) and isinstance(loaded.topology, Explicit):
@@ -119,6 +126,7 @@ class Inputs:
         if loaded.read_as:
             log.info("%s: %s", file.name, loaded.read_as)
         for note in loaded.notes:
+            # The advice to use the measured radio is unnecessary if the scenario uses it already.
             if not (self._is_measured and note == _NEEDS_MEASURED):
                 self._warn(f"{file.name}: {with_keywords(note)}")
         parts = {"topology": loaded.topology, "mobility": loaded.mobility}
@@ -140,25 +148,31 @@ def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, d
     """Return the reading options by field, from the keywords in `given` and from a dict around the field's value."""
     # First the top-level keywords, which `by_file` assigns to the topology or to the mobility.
     keywords = [_parsed(name, given[name]) for name in OPTIONS if given.get(name) is not None]
-    of_files = [option for option in keywords if option.name != "range_m"]
-    found = by_file(of_files, [field for field, value in values.items() if is_file(value)])
+    file_keywords = [option for option in keywords if option.name != "range_m"]
+    options_by_field = by_file(file_keywords, [field for field, value in values.items() if is_file(value)])
+    # `range_m` is assigned separately, because it also applies to a graph, which is not a file.
     if is_graph(data_of(values["topology"])):
-        found["topology"] = {}
-    for field, options in by_file([option for option in keywords if option not in of_files], found).items():
-        found[field] |= options
+        options_by_field["topology"] = {}
+    for field, options in by_file(
+        [option for option in keywords if option not in file_keywords], options_by_field
+    ).items():
+        options_by_field[field] |= options
     # Then the options in a value of the form {"data": file, option: …}, which belong to that field.
     for field, value in values.items():
         if data_of(value) is value:
             continue
-        if field not in found:
+        if field not in options_by_field:
             allowed = "a file or a DataFrame; for the topology, also a graph"
             raise ScenarioError(f"{field}.{DATA}", type(value[DATA]).__name__, allowed)
-        own = [_parsed(name, x, f"{field}.") for name, x in value.items() if name != DATA and x is not None]
+        inline = [
+            _parsed(name, x, f"{field}.") for name, x in value.items() if name != DATA and x is not None
+        ]
+        # A graph takes only a range. Without files, `by_file` raises the error for any other option.
         if not is_file(value):
-            by_file([option for option in own if option.name != "range_m"], [])  # a graph takes only a range
-        before = [Given(*option) for option in found[field].items()]
-        found |= by_file([*before, *own], [field])
-    return found
+            by_file([option for option in inline if option.name != "range_m"], [])
+        earlier_options = [Given(*option) for option in options_by_field[field].items()]
+        options_by_field |= by_file([*earlier_options, *inline], [field])
+    return options_by_field
 
 
 def _parsed(name: str, value: Any, prefix: str = "") -> Given:
@@ -170,4 +184,5 @@ def _parsed(name: str, value: Any, prefix: str = "") -> Given:
     try:
         return Given(name, OPTIONS[name].parse(text))
     except ArgumentTypeError as error:
+        # A parser's message ends with what is allowed, after "; ".
         raise ScenarioError(f"{prefix}{name}", value, str(error).rpartition("; ")[2]) from None

@@ -7,6 +7,7 @@ from typing import Any
 
 def builtin(value: Any) -> Any:
     """Convert a NumPy or pandas scalar or array to a built-in number or list. Return any other value unchanged."""
+    # The modules are looked up instead of imported: if a module is not loaded, no value can have its types.
     is_foreign = any(
         isinstance(value, getattr(sys.modules.get(module), name, ()))
         for module, name in (
@@ -57,8 +58,10 @@ class Labels:
         is_new: the node joins the graph, so its label is remembered.
         """
         label = _hashable(label)
+        # True equals 1 as a dict key, so a bool matches only a label that is itself a bool.
         if label in self and (not isinstance(label, bool) or self._ids[label] == str(label)):
             return self._ids[label]
+        # Of the unknown labels, only integers and tuples are converted to text.
         if isinstance(label, bool) or not isinstance(label, int | tuple):
             return label
         return self.add(label) if is_new and self._ids else text_of(label)

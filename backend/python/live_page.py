@@ -52,6 +52,7 @@ def show(fragment: str, wait: bool | None) -> LivePage:
     if not is_notebook():
         webbrowser.open(page.url)
     if wait is None:
+        # Only a script has to wait, because the server ends with the process. `sys.ps1` exists at an interactive prompt.
         wait = not (is_notebook() or hasattr(sys, "ps1") or sys.flags.interactive)
     if wait:
         with suppress(KeyboardInterrupt):
@@ -63,13 +64,17 @@ def show(fragment: str, wait: bool | None) -> LivePage:
 
 @cache
 def _server() -> str:
-    """Start the server, once, and return its address. Its data lasts as long as this process."""
+    """Start the web server in a background thread, once, and return its URL when it is ready.
+
+    Its data is in a temporary folder that lasts as long as this process.
+    """
     data = tempfile.TemporaryDirectory(prefix="ringcast-page-", ignore_cleanup_errors=True)
     atexit.register(data.cleanup)
     settings = Settings.from_env(data=Path(data.name), processes=False, compile_ahead=False, root_path="")
     sock = listening(HOST, 0)
     address = f"http://{HOST}:{sock.getsockname()[1]}/"
     server, ready = make_server(settings, HOST, sock), threading.Event()
+    # The server announces its URL once it has started, which serves as the signal that it is ready.
     server.announce = lambda text: ready.set()  # type: ignore[method-assign]
 
     def serve() -> None:

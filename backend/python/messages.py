@@ -30,11 +30,15 @@ def warn(text: str) -> None:
 
 def with_keywords(text: str) -> str:
     """Replace command-line flags in a message by keyword arguments, such as `--columns id,x,y` by `columns="id,x,y"`."""
+    # A flag that is directly followed by another flag gets a comma, as between arguments.
     return _FLAG.sub(lambda found: _as_keyword(found) + "," * text.startswith(" --", found.end()), text)
 
 
 def _as_keyword(found: re.Match[str]) -> str:
-    """Rewrite one matched flag and its value as a keyword argument."""
+    """Rewrite a matched command-line flag (group 1) and the word after it (group 2) as a Python keyword argument.
+
+    If the word is not recognised as a value of the flag, it may be part of the sentence, so it stays as it is.
+    """
     name, word = _KEYWORDS[found[1]], found[2] or ""
     match name:
         case "format" if word == "list":

@@ -55,13 +55,15 @@ def svg(played: Played) -> str | None:
         if len(points) <= MOST_LABELS
     )
     title = f"{run.scenario.name}: {played.title()}" if run.scenario.name else played.title()
-    way = f" Coloured: {publication.id} on {run.channels[publication.channel]}." if publication else ""
+    route_caption = (
+        f" Coloured: {publication.id} on {run.channels[publication.channel]}." if publication else ""
+    )
     width, height = picture.WIDTH, HEAD + picture.HEIGHT + FOOT
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" class="ringcast" role="img" width="{width}" height="{height}" '
         f'viewBox="0 0 {width} {height}"><title>{_safe(title)}</title><style>{STYLE}</style>'
         f'<rect class="panel" x=".5" y=".5" width="{width - 1}" height="{height - 1}" rx="8"/>'
-        f"{_text('title', 16, 26, title, MOST_CHARACTERS - 8)}{_text('', 16, 44, played.outcome() + way)}"
+        f"{_text('title', 16, 26, title, MOST_CHARACTERS - 8)}{_text('', 16, 44, played.outcome() + route_caption)}"
         f'<g transform="translate(0 {HEAD})">{shapes}{labels}</g>{_legend(shapes, height - 22)}</svg>'
     )
 

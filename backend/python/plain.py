@@ -69,6 +69,7 @@ class Converter:
         role = self._role(path)
         if role in (ONE_NODE, NEW_NODE):
             return self.labels.id_of(value, is_new=role is NEW_NODE)
+        # A tuple may be the label of a single node, as in a grid graph, instead of a list of nodes.
         if role is NODE_CHOICE and isinstance(value, tuple) and value in self.labels:
             value = [value]
         if role is not None and is_list(value):
@@ -91,6 +92,7 @@ class Converter:
         if not (isinstance(value, ProtocolSpec) or is_protocol_class(value)):
             return value
         name = register(value)[0].name
+        # Within one document, a second class of the same name would silently replace the first.
         if isinstance(value, type) and self._classes.setdefault(name, value) is not value:
             allowed = 'classes with different names, or with a class attribute such as name = "other"'
             raise ScenarioError(path, name, allowed, "two classes give a protocol of this name")
@@ -109,10 +111,11 @@ class Converter:
 
     def _role(self, path: str) -> re.Pattern[str] | None:
         """Return the pattern that says how this field refers to nodes, such as ONE_NODE, or None if it does not."""
-        if found := PARAMETER.fullmatch(path):
+        if param_match := PARAMETER.fullmatch(path):
             known = protocols()
+            # Look the parameter up in the current protocol first, and then in all other protocols.
             specs = sorted(known.values(), key=lambda spec: spec.name != self._protocol)
-            param = next((p for spec in specs for p in spec.all_params() if p.name == found[1]), None)
+            param = next((p for spec in specs for p in spec.all_params() if p.name == param_match[1]), None)
             if param is None or param.kind != "node":
                 return None
             return NODE_CHOICE if param.chooses_nodes else ONE_NODE

@@ -112,16 +112,21 @@ class Played:
         return f"{PAGE}#{self.fragment()}"
 
     def deliveries(self) -> list[tuple[Any, ...]]:
-        """Rows of DELIVERY_COLUMNS, by publication and time. Times are rounded as in the report."""
+        """Return a row for each delivery of a publication to a node, ordered by publication, time and node.
+
+        The values are in the order of `DELIVERY_COLUMNS`. Times are rounded as in the report.
+        """
         nodes, channels = self.nodes, self.run.channels
         return [
             (
-                *(p.id, channels[p.channel], nodes[p.node], nodes[v]),
-                *(round(seconds, 9) for seconds in (p.t, t, t - p.t)),
-                *(hops, v in p.expected),
+                *(publication.id, channels[publication.channel], nodes[publication.node], nodes[subscriber]),
+                *(round(seconds, 9) for seconds in (publication.t, delivered_s, delivered_s - publication.t)),
+                *(hops, subscriber in publication.expected),
             )
-            for p in self.books.publications
-            for v, (t, hops) in sorted(p.delivered.items(), key=lambda entry: (entry[1][0], entry[0]))
+            for publication in self.books.publications
+            for subscriber, (delivered_s, hops) in sorted(
+                publication.delivered.items(), key=lambda entry: (entry[1][0], entry[0])
+            )
         ]
 
     def radio_use(self) -> dict[str, list[Any]]:

@@ -26,10 +26,12 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     """
     is_export = folder.local and folder.path.is_file()
     sweep, table = _read_export(folder.path) if is_export else _read_folder(folder)
-    texts = table.select([name for name in ("run", "error", "warnings") if name in table.column_names])
-    problems = Problems.of_rows(texts.to_pydict()).warnings(table.num_rows)
-    measured = [name for name in sweep.metrics if _has_values(table, name)]
-    for warning in filter(None, (format_warning(_format_of(table), measured), *problems)):
+    message_columns = table.select(
+        [name for name in ("run", "error", "warnings") if name in table.column_names]
+    )
+    problems = Problems.of_rows(message_columns.to_pydict()).warnings(table.num_rows)
+    measured_metrics = [name for name in sweep.metrics if _has_values(table, name)]
+    for warning in filter(None, (format_warning(_format_of(table), measured_metrics), *problems)):
         warnings.warn(warning, stacklevel=4)
     return sweep, table
 
@@ -60,22 +62,25 @@ def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
         exists = folder.path.exists() if folder.local else folder.files.entries()
         problem = "this folder has no sweep.json" if exists else "no such file or folder"
         raise ScenarioError("path", name, ALLOWED, problem)
-    while (found := _read_unless_changed(folder)) is None:
+    # Read again for as long as another process moves rows during the reading.
+    while (contents := _read_unless_changed(folder)) is None:
         pass
-    sweep, table, done = found
-    runs, firsts = np.unique(table["run"].to_numpy(), return_index=True)
-    firsts = firsts[(runs >= 0) & (runs < sweep.runs)]
-    surplus, missing = table.num_rows - len(firsts), sweep.runs - len(firsts)
-    if surplus or (done and missing):
+    sweep, table, is_complete = contents
+    # Keep only the first row of each run, and only run numbers that the sweep has.
+    runs, first_rows = np.unique(table["run"].to_numpy(), return_index=True)
+    first_rows = first_rows[(runs >= 0) & (runs < sweep.runs)]
+    surplus, missing = table.num_rows - len(first_rows), sweep.runs - len(first_rows)
+    if surplus or (is_complete and missing):
         problem = (
             f"{missing:,} of its {sweep.runs:,} runs are missing, and {surplus:,} surplus rows were left out"
         )
         warnings.warn(f"The sweep in {name} is damaged: {problem}. Run {REPAIR}.", stacklevel=5)
     elif missing:
         warnings.warn(
-            f"The sweep in {name} is unfinished: it has {len(firsts):,} of {sweep.runs:,} runs.", stacklevel=5
+            f"The sweep in {name} is unfinished: it has {len(first_rows):,} of {sweep.runs:,} runs.",
+            stacklevel=5,
         )
-    return sweep, table.take(firsts)
+    return sweep, table.take(first_rows)
 
 
 def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
@@ -84,18 +89,20 @@ def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
     Return None if an extension of the sweep has moved rows meanwhile, so that the folder must be read again.
     """
     sweep, done = folder.sweep(), folder.done  # before the listing, because a writer may be at work
-    earlier, numbers = _extension.earlier_files(folder), list(folder.chunks())
+    earlier_files, chunk_numbers = _extension.earlier_files(folder), list(folder.chunks())
 
     def has_changed() -> bool:
+        """Return whether chunk files have vanished, or the earlier results or the sweep document have changed."""
         return (
-            not set(numbers) <= set(folder.chunks())
-            or _extension.earlier_files(folder) != earlier
+            not set(chunk_numbers) <= set(folder.chunks())
+            or _extension.earlier_files(folder) != earlier_files
             or Folder(folder.files).sweep().plain != sweep.plain
         )
 
     try:
-        table = _read_tables(folder, sweep, numbers)
+        table = _read_tables(folder, sweep, chunk_numbers)
     except ScenarioError:
+        # A file may be unreadable only because it was moved after the listing.
         if has_changed():
             return None
         raise
@@ -133,6 +140,7 @@ def _read_earlier(folder: Folder, sweep: Sweep) -> dict[str, pa.Table]:
         if not matches_checksum(data):
             raise DamagedFile(str(folder), name, "its checksum does not match")
         table = pq.ParquetFile(pa.BufferReader(data)).read().replace_schema_metadata()
+        # Runs are numbered by point (parameter combination) and then by seed, so more repetitions change the numbers.
         runs = table["point"].to_numpy() * sweep.repetitions + table["seed"].to_numpy() - sweep.first_seed
         tables[name] = table.set_column(0, table.field("run"), pa.array(runs))
     return tables
@@ -148,6 +156,7 @@ def _joined(folder: Folder, tables: dict[str, pa.Table]) -> pa.Table:
 
 
 def _read_export(path: Path) -> tuple[Sweep, pa.Table]:
+    """Return the sweep and its rows from an exported Parquet file, whose metadata hold the sweep. Raises: ScenarioError"""
     name = str(path)
     try:
         table = pq.ParquetFile(path).read()

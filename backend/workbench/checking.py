@@ -34,6 +34,7 @@ class Checking:
         try:
             self.progress = next(self._steps)
         except StopIteration as end:
+            # The checker is a generator that yields its progress and returns its report.
             self.report = end.value
             if end.value.outcome == "passed":
                 self.progress = self.progress.model_copy(update={"done": self.progress.total})

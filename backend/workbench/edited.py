@@ -28,6 +28,7 @@ class Edited:
     """One version of the edited file. `spec` is None if the file cannot be loaded; `mistake` then holds the error."""
 
     def __init__(self, code: Code) -> None:
+        """Execute the code as a plug-in with `print` captured, and keep its last protocol or its error."""
         self.code = code
         self.spec: ProtocolSpec | None = None
         self.mistake: Mistake | None = None

@@ -41,7 +41,10 @@ class Printout:
         self._logs: list[_Log] = []
 
     def add(self, line: Line) -> None:
-        """Log a line for the run that has called the printing code."""
+        """Append a printed line to the log of the run on the call stack, and create that log if necessary.
+
+        A line from outside any run is logged only if no run has printed anything yet.
+        """
         run = _calling_run()
         if run is None:
             if not self._logs:  # later lines would repeat with each replay
@@ -49,6 +52,7 @@ class Printout:
             return
         log = next((log for log in self._logs if log.run() is run), None)
         if log is None:
+            # `log.run` is a weak reference. The logs of runs that no longer exist are limited by dropping the shortest.
             ended = [log for log in self._logs if log.run() is None]
             if len(ended) >= MOST_ENDED:
                 self._logs.remove(min(ended, key=lambda log: len(log.lines)))
@@ -72,16 +76,24 @@ class Printout:
         return [*self._outside, *(line for t in sorted(moments) for line in moments[t])][-MOST_SHOWN:]
 
     def _moments(self, shown: Run) -> dict[Moment, list[Line]]:
-        """Return the printed lines by moment, from all logs that share that moment with the run `shown`."""
+        """Return the lines that were printed in the history of the run `shown`, by moment: (time, commands executed).
+
+        The log of any run counts up to the moment at which that run diverges from `shown`. If several logs have a moment,
+        the log with the most lines for it is used.
+        """
         moments: dict[Moment, list[Line]] = {}
         for log in self._logs:
             if (run := log.run()) is not None:
                 log.scenario = run.scenario  # a live command writes the sizes of tables into its parameters
-            end, common = _same_until(log, shown)
+            same_until_s, same_commands = _same_until(log, shown)
             # A single step stops within a moment, and another run may have gone further.
-            has_now = log.run() is shown or shown.before_step is None
+            includes_present = log.run() is shown or shown.before_step is None
             for moment, group in groupby(log.lines, itemgetter(0)):
-                if moment[0] <= end and moment[1] <= common and (has_now or moment != _moment_of(shown)):
+                if (
+                    moment[0] <= same_until_s
+                    and moment[1] <= same_commands
+                    and (includes_present or moment != _moment_of(shown))
+                ):
                     moments[moment] = max(moments.get(moment, []), [line for _, line in group], key=len)
         return moments
 
@@ -94,6 +106,7 @@ def _moment_of(run: Run) -> Moment:
 def _calling_run() -> Run | None:
     """Return the nearest `Run` on the call stack, or None outside a run."""
     for frame, _ in walk_stack(sys._getframe(1)):
+        # A run that is still being constructed does not count.
         is_method = frame.f_code.co_varnames[:1] == ("self",) and frame.f_code.co_name != "__init__"
         if is_method and isinstance(run := frame.f_locals.get("self"), Run) and hasattr(run, "simulation"):
             return run
@@ -109,7 +122,7 @@ def _same_until(log: _Log, shown: Run) -> Moment:
         if getattr(log.scenario, part) != getattr(shown.scenario, part):
             return -inf, 0
     logged = iter(log.commands.items())
-    for common, (index, command) in enumerate(shown.schedule.played.items()):
+    for same_commands, (index, command) in enumerate(shown.schedule.played.items()):
         if next(logged, None) != (index, command):
-            return command.t, common
+            return command.t, same_commands
     return _moment_of(shown)

@@ -32,27 +32,29 @@ class Workbench:
 
         If the file has an error, the response describes it and the previous version stays loaded.
         """
+        # Unchanged code is not executed again; only its output is reset.
         if self._edited is not None and self._edited.code == code:
             self._edited.start_again()
             return _loaded(self._edited)
-        new = Edited(code)
+        edited = Edited(code)
         try:
-            loaded = _loaded(new)
-            if new.spec is not None:
-                registry.check_names([new.spec])
+            response = _loaded(edited)
+            if edited.spec is not None:
+                registry.check_names([edited.spec])
         except PluginError as error:
-            new.spec = None
-            new.note(error)
-            loaded = _loaded(new)
-        if new.spec is None:
-            new.forget()
-            return loaded
+            edited.spec = None
+            edited.note(error)
+            response = _loaded(edited)
+        if edited.spec is None:
+            edited.forget()
+            return response
         await self._end_sessions()
         self.unload()
-        self._edited = new
-        registry.add([new.spec])
+        self._edited = edited
+        registry.add([edited.spec])
+        # From here on, errors that the code raises in a run are reported to `_note`.
         blame.LISTENERS.append(self._note)
-        return loaded
+        return response
 
     def unload(self) -> None:
         """Forget the loaded code."""
@@ -67,6 +69,7 @@ class Workbench:
         edited = self._edited
         if edited is None or edited.spec is None:
             return Output(mistake=None, printed=[])
+        # The output follows the newest live run that uses the edited protocol.
         runs = (track.run for session in reversed(self._sessions.live.values()) for track in session.tracks)
         return edited.output(
             next((run for run in runs if run.scenario.protocol.name == edited.spec.name), None)
@@ -84,6 +87,7 @@ class Workbench:
 
     def continue_check(self) -> Checking:
         """Simulate a few more cases of the check. Raises Refusal, or ScenarioError, which ends the check."""
+        # The check is taken out and put back only after success, so that an exception ends it.
         checking, self._checking = self._checking, None
         if checking is None:
             raise Refusal(
@@ -133,6 +137,7 @@ def _loaded(edited: Edited) -> Loaded:
             protocol = Protocol.model_validate(registry.describe(spec))
             protocol.model_dump_json()
         except Exception as error:  # a declaration may hold any object
+            # Keep only the field and the message of pydantic's first error, without its technical details.
             problem = " ".join(line.strip() for line in str(error).partition(" [type=")[0].splitlines()[-2:])
             remedy = "Give titles, summaries and help as text in quotes, and limits as numbers"
             raise PluginError(
