@@ -57,23 +57,28 @@ class Pool:
 
     def __init__(self, processes: int | None = None) -> None:
         given = str(processes or os.environ.get(VARIABLE) or min(cores(), MAX_PROCESSES))
+        # Comparing as text rejects in one step whatever is not a plain whole number in the range.
         if given not in map(str, range(1, MAX_PROCESSES + 1)):
             allowed = f"a whole number from 1 to {MAX_PROCESSES}"
             raise ScenarioError("--processes" if processes else VARIABLE, processes or given, allowed)
         self.processes = int(given)
 
     def __call__(self, worker: Worker, jobs: Sequence[Job]) -> Results:
-        """Yield the result of each job in order, and None as a sign of life while a job is running."""
-        team, began = _Team(jobs), time.monotonic()
-        shown, to_start = began, min(self.processes, len(jobs))
+        """Yield the result of each job in order, and None as a sign of life while a job is running.
+
+        Worker processes start only after `START_AFTER_S`, so a short check runs entirely in this process.
+        """
+        team, began_s = _Team(jobs), time.monotonic()
+        last_yield_s, workers_to_start = began_s, min(self.processes, len(jobs))
         try:
             for result in team.results(worker):
                 now = time.monotonic()
-                if to_start > 1 and now >= began + START_AFTER_S:
-                    team.start(to_start, worker)
-                    to_start = 0
-                if result is not None or now >= shown + PAUSE_S:
-                    shown = now
+                if workers_to_start > 1 and now >= began_s + START_AFTER_S:
+                    team.start(workers_to_start, worker)
+                    workers_to_start = 0
+                # Every result is passed on, but a sign of life only after `PAUSE_S` without a yield.
+                if result is not None or now >= last_yield_s + PAUSE_S:
+                    last_yield_s = now
                     yield result
         finally:
             team.stop()
@@ -95,6 +100,7 @@ class _Team:
         """Yield each job's result in order, or None while waiting. A job that no worker process completes runs here."""
         for index, job in enumerate(self._jobs):
             with self._changed:
+                # If no worker has taken this job, mark it as finished without a result, so that it runs here.
                 if self._waiting and self._waiting[0] == index:
                     self._finished[self._waiting.popleft()] = None
             while not self._has_finished(index):
@@ -111,6 +117,7 @@ class _Team:
 
     def start(self, count: int, worker: Worker) -> None:
         """Start up to `count` worker processes, or none if the protocol cannot be sent to another process."""
+        # A worker imports a built-in protocol itself, but a plug-in (which has an `origin`) must be sent to it.
         spec = registry.protocol(worker.name)
         if spec.origin is None and spec is not registry.BUILT_IN.get(spec.name):
             return  # it was put into the registry directly, so no other process can get it
@@ -128,10 +135,10 @@ class _Team:
 
     def _start_worker(self) -> subprocess.Popen[bytes]:
         """Start a worker process, with a pipe (the lifeline) whose closing tells it that this process has ended."""
-        watched, held = Pipe(duplex=False)
-        self._lifelines.enter_context(held)
-        with watched:
-            lifeline = NO_LIFELINE if sys.platform == "win32" else watched.fileno()
+        child_end, parent_end = Pipe(duplex=False)
+        self._lifelines.enter_context(parent_end)
+        with child_end:
+            lifeline = NO_LIFELINE if sys.platform == "win32" else child_end.fileno()
             return subprocess.Popen(
                 [sys.executable, "-P", "-c", PROGRAM, str(lifeline), *map(str, sys.path)],
                 stdin=subprocess.PIPE,
@@ -153,7 +160,10 @@ class _Team:
         self._lifelines.close()
 
     def _feed(self, process: subprocess.Popen[bytes], setup: bytes) -> None:
-        """Send jobs to one worker process and collect its results, until no job is left or the worker fails."""
+        """Send the pickled `setup` and then jobs to one worker process, and collect its results.
+
+        This runs in a thread until no job is left or the worker fails.
+        """
         if sys.platform != "win32":  # the `ringcast` command would die from writing to a dead worker
             signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGPIPE])
         assert process.stdin is not None
@@ -165,8 +175,10 @@ class _Team:
             result = _receive(answers)  # the worker is ready
             while (index := self._exchange(index, result)) is not None:
                 _send(requests, self._jobs[index])
+                # None is only a sign of life, so keep waiting for the result.
                 while (result := _receive(answers)) is None:
                     pass
+        # The worker has failed during this job. The missing result makes this process run the job itself.
         if index is not None:
             with self._changed:
                 self._finished[index] = None
@@ -189,6 +201,7 @@ def work(lifeline: int = NO_LIFELINE) -> None:
     if lifeline != NO_LIFELINE:
         end_with_parent(Connection(lifeline))
     gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command
+    # The parent's pipes are standard input and output. The worker talks to the parent over duplicates of them.
     with (
         suppress(BaseException),
         open(os.dup(0), "rb") as requests,
@@ -204,18 +217,20 @@ def work(lifeline: int = NO_LIFELINE) -> None:
             # This watchdog needs no interpreter lock, so it also ends a call such as sum(range(10**15)).
             faulthandler.dump_traceback_later(STUCK_S, exit=True, file=nowhere)
 
-        plugin, name, task, code = _receive(requests)
+        plugin, name, task, parent_code = _receive(requests)
         if plugin is not None:
             with redirect_stdout(nowhere):  # the plug-in has already printed this once
                 plugin_transfer.unpack(plugin)
-        if any(code.get(key, value) != value for key, value in _built_in_code().items()):
+        # If this worker has loaded other protocol code than its parent, it must not run any job.
+        if any(parent_code.get(key, value) != value for key, value in _built_in_code().items()):
             return
-        worker, shown = Worker(name, task), time.monotonic()
+        worker, last_answer_s = Worker(name, task), time.monotonic()
+        # This first answer tells the parent that the worker is ready.
         answer(None)
         for job in _requested(requests):
             for result in in_this_process(worker, [job]):
-                if result is not None or time.monotonic() >= shown + PAUSE_S:
-                    shown = time.monotonic()
+                if result is not None or time.monotonic() >= last_answer_s + PAUSE_S:
+                    last_answer_s = time.monotonic()
                     answer(result)
 
 
@@ -231,16 +246,16 @@ def _built_in_code() -> dict[str, object]:
     A worker must check the same code as its parent. The two differ if a program has patched a module, or if a file was
     edited after it had been imported.
     """
-    found: dict[str, object] = {}
+    fingerprints: dict[str, object] = {}
     for module in [name for name in sys.modules if name.startswith(("engine.protocols.", "engine.layers."))]:
         for name, value in vars(sys.modules[module]).items():
             if isinstance(value, FunctionType):
                 code = value.__code__
                 numbers = [x for x in code.co_consts if isinstance(x, int | float)]
-                found[f"{module}.{name}"] = (code.co_code, code.co_names, repr(numbers))
+                fingerprints[f"{module}.{name}"] = (code.co_code, code.co_names, repr(numbers))
             elif isinstance(value, int | float):
-                found[f"{module}.{name}"] = repr(value)
-    return found
+                fingerprints[f"{module}.{name}"] = repr(value)
+    return fingerprints
 
 
 def _send(pipe: IO[bytes], message: object) -> None:

@@ -55,6 +55,7 @@ def open_database(
             raise sqlite3.DatabaseError("the file is empty, but its write-ahead log is not")
         return _connect(path, tables, check)
     except (sqlite3.DatabaseError, UnicodeDecodeError) as error:  # SQLite's message may quote damaged text
+        # An OperationalError means damage only if `_DAMAGE` matches its message. The other errors always do.
         if isinstance(error, sqlite3.OperationalError) and not _DAMAGE.search(str(error)):
             raise  # the file itself may be fine
         damaged, rows = _replace_damaged(path, tables, spare or {})
@@ -84,7 +85,10 @@ def _beside(path: Path, suffix: str) -> Path:
 
 
 def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
-    """Open and configure the database, and create its tables. With `check`, raise sqlite3.DatabaseError for damage."""
+    """Open and configure the database, and run the SQL script `tables`, which creates the missing tables.
+
+    Raises ScenarioError for a file of a newer Ringcast, and with `check` sqlite3.DatabaseError for damage.
+    """
     db = _connection(path)
     try:
         version = db.execute("PRAGMA user_version").fetchone()[0]
@@ -112,10 +116,13 @@ def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
 def _has_columns(db: sqlite3.Connection, tables: str) -> bool:
     """Return whether all columns of `tables` exist. SQLite's integrity check misses damage in the name of a column."""
     query = "SELECT name FROM pragma_table_info(?)"
-    with closing(_connection(":memory:")) as model:
-        model.executescript(tables)
-        names = model.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
-        return all(set(model.execute(query, name)) <= set(db.execute(query, name)) for name in names)
+    # An empty database that is made from the same script shows which tables and columns are expected.
+    with closing(_connection(":memory:")) as reference:
+        reference.executescript(tables)
+        table_names = reference.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
+        return all(
+            set(reference.execute(query, name)) <= set(db.execute(query, name)) for name in table_names
+        )
 
 
 def _connection(address: Path | str, *, uri: bool = False) -> sqlite3.Connection:
@@ -127,13 +134,16 @@ def _connection(address: Path | str, *, uri: bool = False) -> sqlite3.Connection
 
 
 def _drop_strict(db: sqlite3.Connection) -> None:
-    """Make the STRICT tables of a newer SQLite ordinary ones. Their rows are stored in the same way."""
+    """Remove the keyword STRICT from the stored table definitions, so that an SQLite older than 3.37 can read the file.
+
+    The rows of STRICT and ordinary tables are stored in the same way, so they need no change.
+    """
     db.execute("PRAGMA writable_schema = ON")  # reads also a schema that it cannot parse
     tables = db.execute("SELECT name, sql FROM sqlite_master WHERE type = 'table'").fetchall()
-    if strict := [(_STRICT.sub(")", sql), name) for name, sql in tables if _STRICT.search(str(sql))]:
+    if rewritten := [(_STRICT.sub(")", sql), name) for name, sql in tables if _STRICT.search(str(sql))]:
         db.execute("BEGIN IMMEDIATE")
         version = db.execute("PRAGMA schema_version").fetchone()[0]
-        db.executemany("UPDATE sqlite_master SET sql = ? WHERE type = 'table' AND name = ?", strict)
+        db.executemany("UPDATE sqlite_master SET sql = ? WHERE type = 'table' AND name = ?", rewritten)
         db.execute(f"PRAGMA schema_version = {version + 1}")  # every connection reads the schema again
         db.execute("COMMIT")
     db.execute("PRAGMA writable_schema = OFF")
@@ -160,21 +170,23 @@ def _replace_damaged(path: Path, tables: str, spare: Mapping[str, object]) -> tu
 
     The files are renamed last, so a rescue that fails or is interrupted before then begins again at the next start.
     """
-    new = _beside(path, ".rescued")
-    new.unlink(missing_ok=True)
+    rescued = _beside(path, ".rescued")
+    rescued.unlink(missing_ok=True)
     try:
-        with closing(_connection(new)) as db:
+        with closing(_connection(rescued)) as db:
             db.executescript(tables)
             rows = _copy_readable(path, db, spare)
+        # The damaged file is kept under the first free name that ends in a Unix time, counting up from the clock.
         names = (_beside(path, f".broken-{second}") for second in count(int(time.time())))
         damaged = next(name for name in names if not name.exists())
+        # The write-ahead log moves with the damaged file. Its shared-memory index holds no data, and is deleted.
         for suffix in ("-wal", ""):
             with suppress(FileNotFoundError):
                 _beside(path, suffix).rename(_beside(damaged, suffix))
         _beside(path, "-shm").unlink(missing_ok=True)
-        new.rename(path)
+        rescued.rename(path)
     finally:
-        new.unlink(missing_ok=True)
+        rescued.unlink(missing_ok=True)
     return damaged, rows
 
 
@@ -189,33 +201,44 @@ def _copy_readable(damaged: Path, db: sqlite3.Connection, spare: Mapping[str, ob
     # First pass: recreate further tables from the surviving rows of the schema.
     db.execute("BEGIN")
     for row in readable_rows(damaged):
+        # A row of SQLite's schema table has the type, the name, the table's name, the root page and the SQL.
         match row:
             case ["table", str(), str(), int(), str(sql)] if sql.startswith("CREATE TABLE "):
                 with suppress(sqlite3.Error, ValueError):  # it exists, or its definition is damaged
                     db.execute(sql)
     # Second pass: find the table of each row by the types of its values.
     names = [name for (name,) in db.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
+    # For each column, this query gives the arguments of `_fits`: its name and type, whether it is required,
+    # and whether it has a default.
     query = 'SELECT name, type, "notnull" OR pk, dflt_value IS NOT NULL FROM pragma_table_info(?)'
-    columns = {name: db.execute(query, (name,)).fetchall() for name in names if name.isidentifier()}
+    columns_by_table = {name: db.execute(query, (name,)).fetchall() for name in names if name.isidentifier()}
     for row in readable_rows(damaged):
-        for table, declared in columns.items():
+        for table, table_columns in columns_by_table.items():
+            # Name the row's values after this table's columns, and replace unreadable values where `spare` allows it.
             values = {
                 column: spare.get(f"{table}.{column}", LOST) if value is LOST else value
-                for (column, *_), value in zip(declared, row, strict=False)
+                for (column, *_), value in zip(table_columns, row, strict=False)
             }
-            if len(row) <= len(declared) and all(_fits(values, *column) for column in declared):
-                into, marks = ", ".join(f'"{column}"' for column in values), ", ".join("?" * len(values))
+            if len(row) <= len(table_columns) and all(_fits(values, *column) for column in table_columns):
+                column_list, placeholders = (
+                    ", ".join(f'"{column}"' for column in values),
+                    ", ".join("?" * len(values)),
+                )
                 with suppress(sqlite3.IntegrityError):
                     db.execute(
-                        f'INSERT OR REPLACE INTO "{table}" ({into}) VALUES ({marks})', [*values.values()]
+                        f'INSERT OR REPLACE INTO "{table}" ({column_list}) VALUES ({placeholders})',
+                        [*values.values()],
                     )
                 break
     db.execute("COMMIT")
-    return sum(db.execute(f'SELECT count(*) FROM "{table}"').fetchone()[0] for table in columns)
+    return sum(db.execute(f'SELECT count(*) FROM "{table}"').fetchone()[0] for table in columns_by_table)
 
 
 def _fits(values: dict[str, object], column: str, kind: str, is_required: bool, has_default: bool) -> bool:
-    """Return whether the row's value suits this column. A row may lack a column that was added later with a default."""
+    """Return whether a row's `values`, by column name, suit this column, whose SQL type is `kind`.
+
+    A row may lack a column that was added later with a default.
+    """
     if column not in values:
         return has_default
     return not is_required if values[column] is None else isinstance(values[column], _TYPES.get(kind, ()))

@@ -86,12 +86,13 @@ def _sweep(name: str) -> dict[str, Any]:
 
 def listed(*, sweeps: bool = True) -> list[Example]:
     """Return the example scenarios, beginning with that for a first visit, and then the sweeps if `sweeps` is set."""
-    runs = [
-        Example(name=name, title=found["title"], summary=found["summary"]) for name, found in _all().items()
+    scenarios = [
+        Example(name=name, title=example["title"], summary=example["summary"])
+        for name, example in _all().items()
     ]
     if not sweeps:
-        return runs
-    return runs + [
+        return scenarios
+    return scenarios + [
         Example(name=name, title=_sweep(name)["name"], summary=summary, is_sweep=True)
         for name, summary in SWEEPS.items()
     ]

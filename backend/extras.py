@@ -33,16 +33,20 @@ def _packages(extra: str) -> str:
         installed = distribution("ringcast")
     except PackageNotFoundError:
         return ""
+    # pip records in this file what it has installed the package from (PEP 610).
     origin = json.loads(installed.read_text("direct_url.json") or "{}")
     if origin.get("url", "").endswith(".whl") or origin.get("dir_info", {}).get("editable"):
         return ""
+    # A requirement looks like `NAME>=1.0; extra == "research"`, with its conditions after the semicolon.
     requirements = (line.partition(";") for line in installed.requires or ())
-    own = f'extra == "{extra}"'
+    extra_marker = f'extra == "{extra}"'
     # A further condition, such as a version of Python, stays for pip to evaluate.
     lines = (
-        f"{name.strip()};{marker.replace(own, '').removesuffix(' and ')}".rstrip("; ").replace('"', "'")
+        f"{name.strip()};{marker.replace(extra_marker, '').removesuffix(' and ')}".rstrip("; ").replace(
+            '"', "'"
+        )
         for name, _, marker in requirements
-        if own in marker
+        if extra_marker in marker
     )
     return " ".join(f'"{line}"' for line in lines)
 

@@ -49,20 +49,22 @@ class RefusedFile(Exception):
         header: int | None = None,
         columns: Sequence[str] = (),
     ) -> None:
+        """Build the response from the `error` that reading the file has raised. The other arguments are for `preview`."""
         super().__init__(str(error))
+        # The error may offer the user a choice: the formats that could fit, or several ways to read the file.
         candidates = list(error.candidates) if isinstance(error, UnclearFormat) else []
         readings = error.readings if isinstance(error, Question) else ()
-        beginning = preview(
+        file_preview = preview(
             data, filename, max_size, candidates, readings[0].sheet if readings else sheet, header, columns
         )
-        beginning.readings = [FileCandidate(**reading._asdict()) for reading in readings]
-        self.body = ErrorBody(error=Problem(**error.as_dict()), preview=beginning)
+        file_preview.readings = [FileCandidate(**reading._asdict()) for reading in readings]
+        self.body = ErrorBody(error=Problem(**error.as_dict()), preview=file_preview)
 
 
 def listed() -> list[NetworkFormat]:
     """Return all formats of network and movement files that Ringcast can read."""
     writable = {form.name for form in FORMATS if form.write is not None}
-    of_movements = {form.choice for form in MOVEMENT_FORMATS}
+    movement_formats = {form.choice for form in MOVEMENT_FORMATS}
     return [
         NetworkFormat(
             name=form.name,
@@ -70,7 +72,7 @@ def listed() -> list[NetworkFormat]:
             writable=form.name in writable,
             extensions=list(form.extensions),
             has_columns=form.has_columns,
-            moves=form.name in of_movements,
+            moves=form.name in movement_formats,
         )
         for form in all_formats()
     ]
@@ -87,27 +89,30 @@ def preview(
 ) -> FilePreview:
     """Return the first lines and rows of a file, as far as it can be read, and the role of each column.
 
-    `columns` are the roles that the user has chosen.
+    A role is a column's meaning, such as "source" or "x". `columns` are the roles that the user has chosen, `sheet` and
+    `header` select the table in the file, and `candidates` are the names of the formats to offer. The preview also lists
+    the sheets of a workbook, and the radio channels of a K7 connectivity trace.
     """
-    found = FilePreview(
+    result = FilePreview(
         first_lines=[], first_rows=[], columns=[], candidates=candidates, readings=[], sheets=[]
     )
     with suppress(ScenarioError):
         content = Content(data, shown_name(filename), max_size, sheet=sheet, header=header, reads_k7=True)
-        found.sheets = [title for title, text in content.sheets.items() if text]
+        result.sheets = [title for title, text in content.sheets.items() if text]
         lines = islice(io.StringIO(content.text, newline=None), LINES)
-        found.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
+        result.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
         if content.is_k7:
-            found.channels = channels_in(content)
+            result.channels = channels_in(content)
+        # Text that is neither XML nor JSON is shown as a table, beginning with its header row if it has one.
         elif not content.is_xml and not content.text.lstrip().startswith("{"):
             table = table_of(content.sample)
             rows = [table.titles] * bool(table.titles) + [row.cells for row in table.rows[:ROWS]]
-            found.first_rows = [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
-            found.columns = ["-"] * max(map(len, found.first_rows), default=0)
+            result.first_rows = [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
+            result.columns = ["-"] * max(map(len, result.first_rows), default=0)
             for role, k in _roles(content.sample, columns).items():
                 # Set the role of column k, unless that column is beyond the preview.
-                found.columns[k : k + 1] = [role] * (k < len(found.columns))
-    return found
+                result.columns[k : k + 1] = [role] * (k < len(result.columns))
+    return result
 
 
 def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
@@ -118,6 +123,7 @@ def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
     chosen = [role if (role := given.strip().lower()) in ROLES else "-" for given in columns]
     try:
         table = table_of(content.chosen(chosen, None))
+        # A table without coordinates lists links, so its columns for link states and delivery ratios count too.
         return table.columns if table.is_placed else with_measures(without_odd_ratios(table), table.columns)
     except ScenarioError:
         return {role: k for k, role in enumerate(chosen) if role != "-"}

@@ -46,12 +46,13 @@ class MessageServer:
         self._stopped: asyncio.Future[None] | None = None
 
     async def start(self) -> None:
-        """Start the application. Raises RuntimeError if it refuses."""
+        """Start the application with ASGI's lifespan protocol, and wait for it. Raises RuntimeError if it fails."""
         loop = asyncio.get_running_loop()
         started, stopped = loop.create_future(), loop.create_future()
         self._stopped = stopped
 
         async def send(message: Message) -> None:
+            """Complete the future for the start-up or the shutdown, according to the application's report."""
             phase = started if message["type"].startswith("lifespan.startup") else stopped
             if message["type"].endswith(".failed"):
                 phase.set_exception(RuntimeError(message.get("message", "")))
@@ -87,12 +88,14 @@ class MessageServer:
         answered = asyncio.Event()
 
         async def receive() -> Message:
+            """Give the application the whole request, and then a disconnect once the response is complete."""
             if requests:
                 return requests.pop()
             await answered.wait()
             return {"type": "http.disconnect"}
 
         async def send(message: Message) -> None:
+            """Collect the status, the headers and the body, and reply after the last piece of the body."""
             nonlocal status, headers
             if message["type"] == "http.response.start":
                 status = message["status"]
@@ -125,6 +128,7 @@ class MessageServer:
         """Run the application for one WebSocket connection, and pass what it sends to `reply`."""
 
         async def send(message: Message) -> None:
+            """Translate an ASGI WebSocket event of the application into a call of `reply`."""
             if id not in self._connections:
                 raise ConnectionResetError("the other end closed the connection")
             match message["type"]:
@@ -133,6 +137,7 @@ class MessageServer:
                 case "websocket.send":
                     text = message.get("text")
                     sent = self._reply(id, "message", message["bytes"] if text is None else text, 0, {})
+                    # A future means that the client has no room for another message yet.
                     if isinstance(sent, asyncio.Future):
                         await sent
                 case "websocket.close":
@@ -146,6 +151,7 @@ class MessageServer:
         except Exception:
             log.exception("a connection failed: %s", scope["path"])
         finally:
+            # If the application has ended without closing the connection, the client must still be told.
             if self._connections.pop(id, None) is not None:
                 self._reply(id, "close", "", ABNORMAL, {})
 

@@ -30,6 +30,7 @@ def end_with_parent(lifeline: Any) -> None:
 
         # SIGIO ends even a rule that never releases the interpreter's lock, such as sum(range(10**15)).
         signal.signal(signal.SIGIO, signal.SIG_DFL)
+        # These two calls make the kernel send SIGIO to this process when the pipe closes.
         fcntl.fcntl(lifeline.fileno(), fcntl.F_SETOWN, os.getpid())
         fcntl.fcntl(lifeline.fileno(), fcntl.F_SETFL, os.O_ASYNC)
         if lifeline.poll():  # the parent has ended already

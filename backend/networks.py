@@ -82,18 +82,18 @@ def built(name: str, range_m: float | None = None) -> Network:
 
     Raises Refusal for an unknown name, and ScenarioError for a range if the network has fixed links.
     """
-    found = next((entry for entry in catalogue() if entry.name == name), None)
-    if found is None:
+    network_entry = next((entry for entry in catalogue() if entry.name == name), None)
+    if network_entry is None:
         names = [entry.name for entry in catalogue()]
         raise Refusal(404, "network", name, one_of(name, names), "there is no such built-in network")
-    return Builtin(kind="builtin", name=name, range_m=range_m or found.range_m).build()
+    return Builtin(kind="builtin", name=name, range_m=range_m or network_entry.range_m).build()
 
 
 def network(name: str, range_m: float | None) -> BuiltinNetwork:
     """Return a built-in network as an explicit topology, with its title and facts."""
-    found = built(name, range_m)
+    graph = built(name, range_m)
     title = next(entry.title for entry in catalogue() if entry.name == name)
-    return BuiltinNetwork(name=name, title=title, topology=_plain(to_explicit(found)), facts=facts(found))
+    return BuiltinNetwork(name=name, title=title, topology=_plain(to_explicit(graph)), facts=facts(graph))
 
 
 def read(
@@ -108,7 +108,11 @@ def read(
     sheet: str = "",
     header: int | None = None,
 ) -> UploadedNetwork:
-    """Read an uploaded file, and return its network and any node movements. Raises RefusedFile."""
+    """Read an uploaded file, and return its network and any node movements. Raises RefusedFile.
+
+    `most_nodes` and `most_bytes` are the server's limits. The remaining arguments are the user's choices of how to read
+    the file: its format, the meaning of its columns, the radio channel of a trace, and the sheet and header of a table.
+    """
     try:
         opened = open_file(
             data,
@@ -120,10 +124,10 @@ def read(
             header=header,
             channel=channel,
         )
-        beginning = preview(
+        file_preview = preview(
             data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header, columns
         )
-        return _described(opened, most_nodes, beginning)
+        return _described(opened, most_nodes, file_preview)
     except ScenarioError as error:
         raise RefusedFile(error, data, filename, most_bytes, sheet, header, columns) from error
 
@@ -141,7 +145,10 @@ def read_movement_file(
     sheet: str = "",
     header: int | None = None,
 ) -> UploadedNetwork:
-    """Read an uploaded movement file for the given `nodes`, or for the file's own nodes if None. Raises RefusedFile."""
+    """Read an uploaded movement file for the given `nodes`, or for the file's own nodes if None. Raises RefusedFile.
+
+    `origin` is the reference point for latitudes and longitudes. The other arguments are as in `read`.
+    """
     try:
         file = read_movements(
             data,
@@ -155,10 +162,10 @@ def read_movement_file(
             origin=origin,
         )
         opened = OpenedFile(file.network, file.mobility)
-        beginning = preview(
+        file_preview = preview(
             data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header, columns
         )
-        return _described(opened, most_nodes, beginning)
+        return _described(opened, most_nodes, file_preview)
     except ScenarioError as error:
         raise RefusedFile(error, data, filename, most_bytes, sheet, header, columns) from error
 
@@ -170,13 +177,17 @@ def _choice(opened: OpenedFile) -> str:
 
 
 def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> UploadedNetwork:
-    """Build the response for an uploaded file. Raises ScenarioError if it has more than `most_nodes` nodes."""
+    """Build the response for an uploaded file, of which `beginning` is the preview.
+
+    Raises ScenarioError if the file has more than `most_nodes` nodes.
+    """
     file, mobility = opened
     if len(file.topology.nodes) > most_nodes:
         allowed = f"at most {most_nodes:,} nodes on this server"
         raise ScenarioError("nodes", len(file.topology.nodes), allowed, "too many nodes")
     network = file.topology.build(1)
-    weak = None if network.quality is None else sum(0 < min(pair) < 0.5 for pair in network.quality)
+    # A link is weak if its worse direction delivers some frames, but less than half of them.
+    weak_links = None if network.quality is None else sum(0 < min(ratios) < 0.5 for ratios in network.quality)
     return UploadedNetwork(
         topology=_plain(file.topology),
         facts=facts(network),
@@ -188,7 +199,7 @@ def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> U
         drawing=Drawing(
             x=list(network.x), y=list(network.y), links=[v for link in network.links for v in link]
         ),
-        weak_links=weak,
+        weak_links=weak_links,
         workload=proposed_workload(network.n).model_dump(mode="json", exclude_defaults=True),
         mobility=None if mobility is None else mobility.model_dump(mode="json"),
     )
@@ -205,21 +216,22 @@ def node_count(topology: Mapping[str, Any]) -> int:
         return int(topology["n"])
     if isinstance(groups := topology.get("groups"), Mapping):
         return sum(size for size in map(as_whole, groups.values()) if isinstance(size, int))
+    # A topology has Z × Z zones, or rows × cols nodes, or a list of nodes. The keys that it lacks count as 0.
     routers = int(topology.get("Z", 0)) ** 2 + int(topology.get("rows", 0)) * int(topology.get("cols", 0))
     return len(topology.get("nodes", ())) + routers + int(topology.get("clients", 0))
 
 
 def facts(network: Network) -> NetworkFacts:
     """Return the network's numbers of nodes and links, its components, its degrees and its diameter."""
-    parts = network.components()
-    degrees = [len(row) for row in network.adjacency]
+    components = network.components()
+    degrees = [len(neighbours) for neighbours in network.adjacency]
     return NetworkFacts(
         nodes=network.n,
         links=len(network.links),
-        components=[len(part) for part in parts],
+        components=[len(component) for component in components],
         degree=round(sum(degrees) / network.n, 3),
         max_degree=max(degrees),
-        diameter=_diameter(network, parts[0]),
+        diameter=_diameter(network, components[0]),
     )
 
 

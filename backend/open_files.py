@@ -15,6 +15,7 @@ def allow_many_files() -> int:
         soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
         if hard != resource.RLIM_INFINITY:
             limit = min(hard, limit)
+        # Halve the requested limit until the system accepts it, or it is no higher than the present (soft) limit.
         while soft != resource.RLIM_INFINITY and soft < limit:
             try:
                 resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard))

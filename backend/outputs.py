@@ -24,6 +24,7 @@ def output_file(text: str) -> str:
         name = local_name(text, "")
         if name not in ("", "-"):  # an empty name asks for no file
             with refusing(name, FILE):
+                # A trailing slash names a folder, and `Path` would drop that slash.
                 if name.endswith(("/", os.sep)):
                     raise OSError(errno.EISDIR, "")
                 _examine_file(Path(name))
@@ -41,6 +42,7 @@ def output_folder(text: str, *files: str) -> Path:
 def examine_folder(folder: Path, *files: str) -> None:
     """Raise ScenarioError unless the folder can be written or created, and these files in it can be overwritten."""
     with refusing(str(folder), FOLDER):
+        # A missing folder would be created inside its nearest existing ancestor, so that ancestor is tested.
         nearest = next(path for path in (folder, *folder.parents) if _exists(path))
         if nearest == folder and folder.is_file():
             raise ScenarioError("file", str(folder), FOLDER, "this is a file")
@@ -67,6 +69,7 @@ def refusing(name: str, allowed: str) -> Iterator[None]:
 
 def _examine_file(path: Path) -> None:
     """Raise OSError unless a file can be written at this path."""
+    # A pipe or device is written directly. A regular file is created or replaced, which needs a writable folder.
     if _exists(path) and is_stream(path):
         _examine_existing(path)
     else:

@@ -20,22 +20,25 @@ def shapes(run: Run, publication: Publication | None, points: list[Point]) -> st
     columns = views.node_columns(run.simulation)
     neighbours = [run.simulation.receivers(v) for v in range(len(points))]
     links = {_pair(v, w) for v, row in enumerate(neighbours) for w in row}
+    # A client is also linked to its router. The `home` of any other node is the node itself.
     links |= {_pair(v, router) for v, router in enumerate(run.network.home) if v != router}
     tree = {_pair(v, parent) for v, parent in enumerate(columns.get("parent", []))} & links
     sends = publication.sends if publication else []
-    way = {_pair(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to]) if v != w}
+    # The route consists of the links on which the publication was sent. A broadcast (to NONE) uses all its sender's links.
+    route = {_pair(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to]) if v != w}
+    # The symbols shrink as the network grows, from 10 down to 3 pixels.
     radius = round(max(3.0, min(10.0, 36 / sqrt(len(points)))), 1)
-    parts = [
+    elements = [
         _lines("link", links - tree, points),
         _lines("tree", tree, points),
-        _lines("way", way & links, points),
-        _lines("way gone", way - links, points),
+        _lines("way", route & links, points),
+        _lines("way gone", route - links, points),
         *(
             node(role_of(v, flags, publication), points[v], radius)
             for v, flags in enumerate(columns["flags"])
         ),
     ]
-    return "".join(parts)
+    return "".join(elements)
 
 
 def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
@@ -86,5 +89,7 @@ def _fit(
     left, top = min(xs), min(ys)
     span_x, span_y = max(xs) - left, max(ys) - top
     scale = min((width - 2 * margin) / (span_x or 1), (height - 2 * margin) / (span_y or 1))
-    dx, dy = (width - scale * span_x) / 2, (height - scale * span_y) / 2
-    return [(dx + scale * (x - left), dy + scale * (y - top)) for x, y in zip(xs, ys, strict=True)]
+    offset_x, offset_y = (width - scale * span_x) / 2, (height - scale * span_y) / 2
+    return [
+        (offset_x + scale * (x - left), offset_y + scale * (y - top)) for x, y in zip(xs, ys, strict=True)
+    ]

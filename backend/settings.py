@@ -252,19 +252,20 @@ class Settings(BaseModel):
     def from_env(cls, env: Mapping[str, str] | None = None, **over: Any) -> Self:
         """Read the settings from the environment; `over` overrides them. Raises ScenarioError, naming the variable."""
         env = os.environ if env is None else env
-        given: dict[str, Any] = {
+        values: dict[str, Any] = {
             name: env[PREFIX + name.upper()] for name in cls.model_fields if env.get(PREFIX + name.upper())
         }
-        for name in given.keys() & {"data", "lessons"}:
-            given[name] = local_path(given[name], PREFIX + name.upper())
-        given.update(over)
+        for name in values.keys() & {"data", "lessons"}:
+            values[name] = local_path(values[name], PREFIX + name.upper())
+        values.update(over)
         try:
-            return cls.model_validate(given)
+            return cls.model_validate(values)
         except ValidationError as error:
-            first = error.errors()[0]
-            name = str(first["loc"][0])
-            allowed = f"{cls.model_fields[name].description}; {first['msg'].removeprefix('Value error, ')}"
-            value = first["input"] if cls.model_fields[name].repr else "(not shown)"
+            # Report the first invalid setting. A secret, whose field has `repr=False`, is not quoted.
+            problem = error.errors()[0]
+            name = str(problem["loc"][0])
+            allowed = f"{cls.model_fields[name].description}; {problem['msg'].removeprefix('Value error, ')}"
+            value = problem["input"] if cls.model_fields[name].repr else "(not shown)"
             raise ScenarioError(
                 PREFIX + name.upper(), value, allowed, "this setting cannot be used"
             ) from None

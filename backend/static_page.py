@@ -44,16 +44,19 @@ def with_values(page: str, **values: str) -> str:
 def publish(file: Path, out: Path, address: str = "", site: Path | None = None) -> None:
     """Write the folder `out` for a static host, including a copy of the standalone HTML `file`.
 
-    `site` is the folder of the documentation, which is copied too.
+    The folder's own HTML pages load their assets from separate files. `address` is the URL at which the folder will be
+    served, and `site` is the folder of the documentation, which is copied too.
     Raises ScenarioError, before anything is written, if a file that Ringcast did not write would be replaced.
     """
     page = with_values(file.read_text("utf-8"), address=address)
     if site is not None and address:  # the standalone HTML file is shared without its folder
         page = with_values(page, docs=address.removesuffix("index.html").rstrip("/") + "/docs/index.html")
-    found = DOCUMENT.search(page)
-    assert found is not None
-    document: dict[str, Any] = json.loads(found[0])
-    names = {
+    # The HTML embeds a JSON document that holds all assets as `data:` URLs.
+    embedded = DOCUMENT.search(page)
+    assert embedded is not None
+    document: dict[str, Any] = json.loads(embedded[0])
+    # Check all paths that will be written, before the first file changes.
+    output_paths = {
         "index.html",
         "ringcast.html",
         f"{ENGINE_VERSION}.html",
@@ -61,8 +64,10 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
         f"python/{ENGINE_VERSION}",
     }
     if site is not None and (out / "docs").resolve() != site.resolve():
-        names |= {f"docs/{path.relative_to(site).as_posix()}" for path in site.rglob("*") if path.is_file()}
-    _claim(out, names)
+        output_paths |= {
+            f"docs/{path.relative_to(site).as_posix()}" for path in site.rglob("*") if path.is_file()
+        }
+    _claim(out, output_paths)
     (out / "python" / ENGINE_VERSION).mkdir(parents=True, exist_ok=True)
     (out / "ringcast.html").write_text(page, "utf-8")
     (out / "python" / "LICENSES.txt").write_text(document["licences"], "utf-8")
@@ -72,32 +77,34 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
             shutil.copytree(site, out / "docs", dirs_exist_ok=True)
     # Move each embedded asset into its own file, and let the document refer to that file.
     document["worker"] = _write(out, "worker.js", _content(document["worker"]))
-    for name, part in document["files"].items():
-        content = _content(part["url"])
+    for name, asset in document["files"].items():
+        content = _content(asset["url"])
         if name == WASM:  # stored uncompressed, so that browsers cache the compiled code
             content = gzip.decompress(content)
         # Not .gz, for some servers would have browsers unpack it.
-        part["url"] = _write(out, name if name == WASM else f"{Path(name).stem}.bin", content)
-        part["bytes"] = len(content)
-    page = page[: found.start()] + _in_script(document) + page[found.end() :]
+        asset["url"] = _write(out, name if name == WASM else f"{Path(name).stem}.bin", content)
+        asset["bytes"] = len(content)
+    page = page[: embedded.start()] + _in_script(document) + page[embedded.end() :]
     for name in ("index", ENGINE_VERSION):
         (out / f"{name}.html").write_text(page, "utf-8")
 
 
 def _claim(out: Path, names: set[str]) -> None:
     """Record these files as written by Ringcast. Raises ScenarioError if one exists that Ringcast did not write."""
-    mark = out / MARK
-    own = set(mark.read_text("utf-8").splitlines()) if mark.exists() else _written_by_2_0(out)
-    for name in sorted(names - own):
+    # The marker file lists the files that earlier calls have written. Version 2.0 left no such file.
+    marker = out / MARK
+    our_files = set(marker.read_text("utf-8").splitlines()) if marker.exists() else _written_by_2_0(out)
+    for name in sorted(names - our_files):
         if (out / name).exists():
             allowed = "another folder, or this folder after you have moved the file away"
             raise ScenarioError(
                 "--out", str(out / name), allowed, "this would overwrite a file that Ringcast did not write"
             )
     out.mkdir(parents=True, exist_ok=True)
-    part = mark.with_name(f"{MARK}.part")
-    part.write_text("".join(f"{name}\n" for name in sorted(own | names)), "utf-8")
-    part.replace(mark)
+    # The list is written under a temporary name, so that an interruption cannot leave half of it.
+    temporary = marker.with_name(f"{MARK}.part")
+    temporary.write_text("".join(f"{name}\n" for name in sorted(our_files | names)), "utf-8")
+    temporary.replace(marker)
 
 
 def _written_by_2_0(out: Path) -> set[str]:
@@ -105,13 +112,13 @@ def _written_by_2_0(out: Path) -> set[str]:
 
     Its HTML files contain our JSON document, which refers to the assets and the documentation.
     """
-    own: list[Path] = []
+    our_files: list[Path] = []
     for page in filter(Path.is_file, out.glob("*.html")):
-        if found := DOCUMENT.search(page.read_text("utf-8", "replace")):
-            own.append(page)
-            own += out.glob("python/*") if '"worker":"python/' in found[0] else ()
-            own += out.glob("docs/**/*") if '"docs":"docs/index.html"' in found[0] else ()
-    return {path.relative_to(out).as_posix() for path in own}
+        if embedded := DOCUMENT.search(page.read_text("utf-8", "replace")):
+            our_files.append(page)
+            our_files += out.glob("python/*") if '"worker":"python/' in embedded[0] else ()
+            our_files += out.glob("docs/**/*") if '"docs":"docs/index.html"' in embedded[0] else ()
+    return {path.relative_to(out).as_posix() for path in our_files}
 
 
 def _content(url: str) -> bytes:

@@ -102,6 +102,10 @@ class Store:
     def __init__(
         self, folder: Path, clock: Callable[[], float] = time.time, *, server: str | None = None
     ) -> None:
+        """Open or create the database in `folder`. Raises ScenarioError if that fails.
+
+        A server passes no `server`: it draws an id and takes the database over. A session process passes its server's id.
+        """
         self.path = folder / "ringcast.sqlite3"
         self.clock = clock
         self.server = server or secrets.token_hex(8)
@@ -156,12 +160,14 @@ class Store:
     def _transaction(self) -> Iterator[sqlite3.Connection]:
         """Yield the connection within a transaction. Raises sqlite3.Error, also if another server has taken over."""
         with self._lock:
+            # The disk was full when the file was opened. Opening it for writing raises if there is still no room.
             if self._read_only:
-                readable, self._db = self._db, open_database(self.path, TABLES, spare=SPARE)
+                read_only_db, self._db = self._db, open_database(self.path, TABLES, spare=SPARE)
                 self._read_only = False
-                readable.close()
+                read_only_db.close()
             self._db.execute("BEGIN IMMEDIATE")
             try:
+                # A session process may write only while the server that started it owns the database.
                 if not self._is_ours and self._db.execute("SELECT id FROM server").fetchone() != (
                     self.server,
                 ):
@@ -235,19 +241,23 @@ class Store:
                 f"{'snapshot' if snapshot else 'NULL'} FROM sessions WHERE id = ?",
                 (id,),
             ).fetchone()
-            added = self._db.execute(
+            # The commands and the progress are what has happened since the session was last saved as a whole.
+            commands = self._db.execute(
                 "SELECT number, CAST(event AS BLOB) FROM commands WHERE session = ? ORDER BY number", (id,)
             ).fetchall()
             progress = self._db.execute("SELECT t, playing FROM progress WHERE session = ?", (id,)).fetchone()
         if row is None:
             return None
-        token, engine, scenario, t, digest, extra, packed = row
+        token, engine, scenario, t, digest, extra, packed_snapshot = row
         if (document := _object(id, scenario)) is None:
             return None
-        parked = Parked(id, token, engine, document, t, digest.decode(errors="replace"), snapshot=packed)
-        start = _object(id, extra)
-        parked.extra = {"note": DAMAGED, "nodes": 0} if start is None else start
-        _go_on(parked, [(number, _object(id, event)) for number, event in added], progress)
+        parked = Parked(
+            id, token, engine, document, t, digest.decode(errors="replace"), snapshot=packed_snapshot
+        )
+        extra_data = _object(id, extra)
+        # The session can do without its extra data, so damage there only leaves a note for the user.
+        parked.extra = {"note": DAMAGED, "nodes": 0} if extra_data is None else extra_data
+        _go_on(parked, [(number, _object(id, event)) for number, event in commands], progress)
         return parked
 
     # --- links
@@ -261,8 +271,9 @@ class Store:
         name = share_link.content_id(fragment)
         try:
             with self._transaction() as db:
-                opened = db.execute("UPDATE links SET opened = ? WHERE hash = ?", (self.clock(), name))
-                if not opened.rowcount:
+                # A link that is stored already only gets a fresh timestamp. Otherwise it is inserted, if the quota allows.
+                update = db.execute("UPDATE links SET opened = ? WHERE hash = ?", (self.clock(), name))
+                if not update.rowcount:
                     if self._links_bytes is None:
                         query = "SELECT coalesce(sum(length(fragment)), 0) FROM links"
                         self._links_bytes = int(db.execute(query).fetchone()[0])
@@ -323,12 +334,14 @@ def _go_on(parked: Parked, added: list[tuple[int, Any]], progress: tuple[float, 
     """
     for number, event in added:
         events = parked.scenario.setdefault("events", [])
+        # A damaged command, or a gap in the indices, loses events. A lower index is in the scenario already.
         if event is None or number > len(events):
             parked.extra["note"] = DAMAGED
         elif number == len(events):
             events.append(event)
     if progress is not None:
         t, playing = progress
+        # The saved snapshot and digest describe an earlier state, so the session has to be replayed.
         if added or t != parked.t:
             parked.t, parked.digest, parked.snapshot = t, "", None
         parked.interrupted = bool(playing)

@@ -96,7 +96,10 @@ def _tqdm(title: str, total: float | None, form: str, **options: Any) -> tqdm[No
 
 
 def _line(title: str, total: float | None, form: str) -> tqdm[NoReturn]:
-    """Return the command's progress line, which is replaced if the format or a bar's title has changed."""
+    """Return the command's single tqdm progress line, with `form` as its bar format, and create the line if necessary.
+
+    An existing line is replaced if its format differs, or if it is a bar (it has a `total`) with another title.
+    """
     if _lines and (_lines[0].bar_format != form or (total and _lines[0].desc != title)):
         clear_progress()
     if not _lines:

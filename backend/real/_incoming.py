@@ -50,12 +50,15 @@ class Incoming:
         This also lowers `owed` to the first part that is known to have been published after `subscribed_at`. Only such
         parts count as lost if they never arrive.
         """
+        # `clock_s` is the age of the whole stream, `age_s` that of this part, and `subscribed_s` that of the subscription.
         (clock_s, _, age_s), subscribed_s = part.ages_s, now - subscribed_at
         first, before_first_s = part.older or (part.first, part.ages_s[1])
         # Pairs of a part number and its age: part 0, the last discarded part, this part and the next part.
         ages = (0, clock_s), (first - 1, before_first_s), (part.number, age_s), (part.number + 1, 0.0)
         self.owed = min(self.owed, *(number for number, age in ages if age <= subscribed_s))
+        # Transit delays make the stream's start seem later, so the earliest estimate is kept, with an allowance for drift.
         self.began_s = min(now - clock_s, self.began_s + CLOCK_DRIFT * (now - self.heard_s))
         self.since_s = max(self.since_s, clock_s - subscribed_s)
         self.end, self.heard_s, self.latest_s = max(self.end, part.number + 1), now, clock_s
+        # Only a publisher that runs Ringcast 2.2.0 leaves this field out.
         self.is_of_2_2 = part.confirmed is None

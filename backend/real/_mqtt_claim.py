@@ -60,12 +60,12 @@ class Claimant:
         Raise ScenarioError if the broker's claim names this node as the loser. If a later node wrote that claim, name
         it as the loser (`rival_ns`) in this node's next claim.
         """
-        own, found = self._own, self.found
-        if found and found.rival_ns == own.started_ns:
-            problem = f"the node {printable(found.name[:64])} uses this broker already"
+        own_claim, broker_claim = self._own, self.found
+        if broker_claim and broker_claim.rival_ns == own_claim.started_ns:
+            problem = f"the node {printable(broker_claim.name[:64])} uses this broker already"
             raise ScenarioError("--mqtt", self._broker, "one node for each broker", problem)
-        if found and found.started_ns > own.started_ns:
-            own.rival_ns = found.started_ns
+        if broker_claim and broker_claim.started_ns > own_claim.started_ns:
+            own_claim.rival_ns = broker_claim.started_ns
 
     def resign(self, next_packet_id: int) -> None:
         """Mark the claim as that of a cleanly stopping node, by adding the first packet id that it has not acknowledged."""
@@ -88,10 +88,15 @@ class Claimant:
         return (self.found or self._own).retained_s
 
     def absence_s(self) -> float | None:
-        """Return how long the broker has been without a node, or None if the machine has restarted since."""
+        """Return the seconds for which the broker has been without a node, or None if the machine has restarted since.
+
+        The time counts from the stamp in the latest claim, and is `OLDEST_S` if there is no stamp.
+        """
         claim = self.found or self._own
         if claim.stamp_s is None:  # the broker may forbid the claim's topic
             return OLDEST_S
         passed_s = time.monotonic() - claim.stamp_s
+        # A node that did not stop cleanly may have run for up to `STAMP_S` after its last stamp.
         unstamped_s = STAMP_S if claim.next_packet_id is None else 0.0
+        # A stamp in the future shows that the monotonic clock has started again.
         return None if passed_s < 0 else max(0.0, passed_s - unstamped_s)

@@ -69,10 +69,12 @@ class _Client(Client):
         """Override paho's packet dispatch: pass a PUBLISH on raw, and strip a PUBACK's reason code into `problem`."""
         self.packets += 1
         header, body = self._in_packet["command"], self._in_packet["packet"]
+        # The upper four bits of the first byte are the packet's type.
         if header & 0xF0 == PUBLISH:
             self.on_packet(header, bytes(body))
             return MQTTErrorCode.MQTT_ERR_SUCCESS
         if header & 0xF0 == PUBACK and len(body) > 2:
+            # The reason code follows the two bytes of the packet id. paho gets only the id, which means success.
             self.problem = refusal(body[2])
             self._in_packet["packet"], self._in_packet["remaining_length"] = body[:2], 2
         result = super()._packet_handle()
@@ -94,6 +96,7 @@ class Connection:
     """A connection that resumes the broker's session. `limits` is valid from `Listener.on_connect` on."""
 
     def __init__(self, listener: Listener) -> None:
+        """Create a paho client that runs on the current event loop and reports to `listener`. It does not connect yet."""
         self._listener, self._loop, self.limits = listener, asyncio.get_running_loop(), Limits()
         self._closed, self._problem = asyncio.Event(), "has closed the connection"
         self._client = client = _Client(
@@ -101,6 +104,7 @@ class Connection:
         )
         client.connect_timeout = CONNECT_TIMEOUT_S
         client.max_inflight_messages = 0  # the caller obeys the broker's Receive Maximum
+        # These callbacks let the event loop watch paho's socket, so that paho needs no thread.
         client.on_socket_open, client.on_socket_close = self._on_socket_open, self._on_socket_close
         client.on_socket_register_write = lambda _, __, sock: self._loop.add_writer(sock, client.loop_write)
         client.on_socket_unregister_write = self._on_written
@@ -109,12 +113,15 @@ class Connection:
         client.on_publish = lambda _, __, packet_id, *___: listener.on_published(packet_id, client.problem)
 
     async def run(self, host: str, port: int) -> str:
-        """Connect, and serve the connection until it ends. Return what the broker has done, for a warning."""
-        wishes = _properties(
+        """Connect, and serve the connection until it ends.
+
+        Return why it ended, as a phrase such as "cannot be reached" that follows the broker's name in a warning.
+        """
+        connect_properties = _properties(
             PacketTypes.CONNECT, ReceiveMaximum=RECEIVE_MAXIMUM, SessionExpiryInterval=SESSION_S
         )
         try:
-            self._client.connect(host, port, clean_start=False, properties=wishes)
+            self._client.connect(host, port, clean_start=False, properties=connect_properties)
         except OSError:
             return "cannot be reached"
         try:
@@ -130,9 +137,13 @@ class Connection:
         return self._problem
 
     def subscribe(self, wanted: str, qos: int, *, fetch_retained: bool = True, identifier: int = 0) -> int:
-        """Subscribe to the messages of all other clients, and return the packet id of the request."""
-        retained = 0 if fetch_retained else SubscribeOptions.RETAIN_DO_NOT_SEND
-        options = SubscribeOptions(qos, noLocal=True, retainAsPublished=True, retainHandling=retained)
+        """Subscribe to other clients' messages that match the topic filter `wanted`, and return the request's packet id.
+
+        With `fetch_retained`, the broker first sends its retained messages. A broker that supports subscription identifiers
+        marks each matching message with `identifier`, unless that is 0.
+        """
+        retain_handling = 0 if fetch_retained else SubscribeOptions.RETAIN_DO_NOT_SEND
+        options = SubscribeOptions(qos, noLocal=True, retainAsPublished=True, retainHandling=retain_handling)
         values = {"SubscriptionIdentifier": identifier} if identifier and self.limits.has_identifiers else {}
         properties = _properties(PacketTypes.SUBSCRIBE, **values)
         return self._client.subscribe(wanted, options=options, properties=properties)[1] or 0
@@ -166,6 +177,7 @@ class Connection:
             for _ in range(READS_AT_ONCE):
                 before = self._client.packets
                 self._client.loop_read()
+                # Stop when the socket has no further complete packet.
                 if self._client.packets == before:
                     return
         except (ValueError, LookupError) as error:
@@ -179,13 +191,16 @@ class Connection:
             if reason == "Not authorized":
                 self._problem += ", so it needs a listener on loopback with `allow_anonymous true`"
             return
+        # A limit that the broker does not announce keeps its default.
         announced: list[Any] = [
-            getattr(properties, name, x) for name, x in zip(LIMIT_PROPERTIES, Limits(), strict=True)
+            getattr(properties, name, default)
+            for name, default in zip(LIMIT_PROPERTIES, Limits(), strict=True)
         ]
         self.limits = Limits(*announced)
         self._listener.on_connect(flags.session_present)
 
     def _on_disconnect(self, _: Client, __: None, flags: Any, reason: Any, ___: Any) -> None:
+        """Record why the connection has ended, if it timed out or the broker gave a reason."""
         if reason == "Keep alive timeout":
             self._problem = "does not answer"
         elif flags.is_disconnect_packet_from_server and reason.is_failure:
@@ -199,6 +214,7 @@ class Connection:
 
 
 def _properties(packet_type: int, **values: int) -> Any:
+    """Return paho's MQTT properties for a packet of this type, with these values by property name."""
     made = Properties(packet_type)  # type: ignore[no-untyped-call]
     for name, value in values.items():
         setattr(made, name, value)

@@ -77,11 +77,13 @@ class Exporter:
             self._recent.clear()
 
     def date_backlog(self, absence_s: float | None, retained_s: dict[int, float]) -> None:
-        """Give the messages that have waited in the session the time at which the broker lost its node.
+        """Estimate how long each undated message in the queue has waited at the broker, and let `run` publish it.
 
-        A message that the broker has sent before is older, and gets its time from the earlier `retained_times`.
-        After a restart of the machine, that time is unknown. A message that the broker has sent before then counts as
-        very old, and the other messages count from the start of the machine's clock.
+        A message counts as `absence_s` old, which is the time for which the broker had no node. A message that the broker
+        has sent before is older, and gets its time from `retained_s`, an earlier result of `retained_times`.
+
+        `absence_s` is None after a restart of the machine. A message that the broker has sent before then counts as very
+        old, and the other messages count from the start of the machine's clock.
         """
         for queued in self._queue:
             if queued.waited_s is not None:
@@ -110,21 +112,27 @@ class Exporter:
 
     def register(self, delivery: Delivery) -> Receipt | None:
         """Schedule the acknowledgement of a message. Return its receipt, or None if the bridge has the message already."""
-        m, packet_id = delivery.message, delivery.packet_id
-        receipt = new = Receipt(
-            packet_id, hash((m.topic, m.payload)), m.cost, is_repeated=delivery.is_repeated
+        message, packet_id = delivery.message, delivery.packet_id
+        receipt = fresh_receipt = Receipt(
+            packet_id, hash((message.topic, message.payload)), message.cost, is_repeated=delivery.is_repeated
         )
-        if m.qos:
-            known = self._recent.get(packet_id)
-            if delivery.is_repeated and known and known.digest == new.digest:
-                receipt = known
+        if message.qos:
+            # A redelivery has the DUP flag, and the packet id and the content of a recent message. It reuses that receipt.
+            earlier = self._recent.get(packet_id)
+            if delivery.is_repeated and earlier and earlier.digest == fresh_receipt.digest:
+                receipt = earlier
             put_bounded(self._recent, packet_id, receipt, RECEIVE_MAXIMUM)
             self._unacknowledged.append(receipt)
             self._unacknowledged_bytes += receipt.cost
-        return new if receipt is new else None
+        return fresh_receipt if receipt is fresh_receipt else None
 
     def add(self, m: Publication, receipt: Receipt, *, stored: bool, waited_s: float | None = 0.0) -> bool:
-        """Queue a message, and return whether the network can carry it. Every dropped message is counted."""
+        """Queue a broker's message for the network. Return False only if the network cannot carry such a message at all.
+
+        `stored` says that the message was only found among the broker's retained messages. `waited_s` is its time at the
+        broker, or None until `date_backlog` estimates it. A long queue refuses messages with QoS 0, and a full queue drops
+        its oldest messages. Every dropped message is counted.
+        """
         try:
             check(m.topic, m.payload, m.qos, m.properties)
         except ScenarioError as error:
@@ -156,6 +164,7 @@ class Exporter:
     async def run(self) -> None:
         """Publish the queued messages as fast as the network takes them."""
         while True:
+            # A message cannot be published before `date_backlog` has estimated its age.
             while not self._queue or self._queue[0].waited_s is None:
                 self._has_work.clear()
                 await self._has_work.wait()
@@ -163,7 +172,10 @@ class Exporter:
             self._publish(self._pop())
 
     def _publish(self, queued: Queued) -> None:
-        """Publish a queued broker message into the network. An expired message is lost, or a deletion if retained."""
+        """Publish a queued broker message into the network, and keep the ticket that tracks its confirmation.
+
+        An expired message is counted as lost. If it is retained, a deletion of its topic is published instead.
+        """
         m, now_s = queued.message, self._context.time()
         if m.has_expired(now_s):
             self._context.lose(
@@ -184,7 +196,10 @@ class Exporter:
         )
 
     def acknowledge(self) -> None:
-        """Acknowledge the messages that need no copy at the broker any more, and warn about a backlog."""
+        """Acknowledge, in order, the broker's messages that have left the queue and need no further confirmation.
+
+        Also warn if the oldest queued message has waited for more than `BACKLOG_S`.
+        """
         if self._queue and self._context.time() - self._queue[0].since_s > BACKLOG_S:
             text = (
                 f"MQTT messages wait for more than {BACKLOG_S:g} s, because the network is too slow for them"
@@ -192,6 +207,7 @@ class Exporter:
             self._context.warn("backlog", text)
         while self._connection and self._unacknowledged:
             receipt = self._unacknowledged[0]
+            # The broker should keep its copy of an unfinished message, unless too many bytes are unacknowledged.
             if receipt.is_queued or self._awaits_confirmation(receipt):
                 if self._unacknowledged_bytes <= MOST_BYTES:
                     return
@@ -225,15 +241,19 @@ class Exporter:
     def close(self, *, has_rival: bool = False) -> None:
         """Leave the unacknowledged messages to the broker's session, and count the other queued messages as lost.
 
-        If another node keeps the broker, that node has also received the messages of the earlier connections.
+        `has_rival` says that another node keeps the broker. That node has also received the messages of the earlier
+        connections.
         """
-        left = sum(x.is_queued or self._awaits_confirmation(x) for x in self._unacknowledged)
-        if left and not has_rival:
+        unconfirmed = sum(x.is_queued or self._awaits_confirmation(x) for x in self._unacknowledged)
+        if unconfirmed and not has_rival:
             risk = (
                 "they are lost if the broker restarts without saving them (persistence true), or after a day"
             )
-            text = f"the node stops and leaves unconfirmed messages ({left:,}) to its MQTT broker; {risk}"
-            self._context.warn("left to the broker", text, left)
+            text = (
+                f"the node stops and leaves unconfirmed messages ({unconfirmed:,}) to its MQTT broker; {risk}"
+            )
+            self._context.warn("left to the broker", text, unconfirmed)
+        # Another node gets these messages from the broker, so they neither count as lost nor need a confirmation.
         for receipt in self._recent.values() if has_rival else self._unacknowledged:
             receipt.is_queued = False
             if receipt.ticket is not None:

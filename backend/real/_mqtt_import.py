@@ -90,7 +90,10 @@ class Importer:
         self._send()
 
     def on_disconnect(self) -> None:
-        """Queue the unacknowledged messages with QoS 1 again."""
+        """Queue the unacknowledged messages with QoS 1 again, in their original order.
+
+        Messages with QoS 0 are dropped, and so are messages that were in flight on `MOST_FAILURES` broken connections.
+        """
         self._connection = None
         while self._in_flight:
             _, pending = self._in_flight.popitem()
@@ -104,7 +107,7 @@ class Importer:
         self._is_drained.clear()
 
     def on_published(self, packet_id: int, problem: str | None) -> None:
-        """Finish a message that the broker has accepted or refused."""
+        """Finish the message with this packet id, and send further messages. `problem`: why the broker refused it."""
         if (pending := self._in_flight.pop(packet_id, None)) is None:
             return
         if problem:
@@ -135,32 +138,34 @@ class Importer:
 
     def _adapt(self, pending: Pending, limits: Limits) -> bool:
         """Fit a message to its expiry and the broker's limits. If that is impossible, drop it and return False."""
-        m = pending.message
+        message = pending.message
         try:
-            check(m.topic, m.payload, m.qos, m.properties)
+            check(message.topic, message.payload, message.qos, message.properties)
         except ScenarioError as error:  # only a faulty node sends such a message
             self._drop(pending, str(error))
             return False
-        if m.has_expired(self._context.time()):
+        if message.has_expired(self._context.time()):
             self._context.lose(
-                "expired", f"a message on {m.topic[:80]} has expired before the broker took it"
+                "expired", f"a message on {message.topic[:80]} has expired before the broker took it"
             )
-            if not m.retain:
+            if not message.retain:
                 self._settle(pending)
                 return False
-            m = Publication(m.topic, b"", m.qos, retain=True)  # the previous retained value must still go
-        if m.qos > limits.qos:
+            message = Publication(
+                message.topic, b"", message.qos, retain=True
+            )  # the previous retained value must still go
+        if message.qos > limits.qos:
             self._context.warn("QoS lowered", "the MQTT broker accepts only QoS 0, so messages may get lost")
-            m = m._replace(qos=0)
-        if m.retain and not limits.has_retain:
+            message = message._replace(qos=0)
+        if message.retain and not limits.has_retain:
             self._context.warn(
                 "not retained", "the MQTT broker retains nothing, so it gets ordinary messages"
             )
-            m = m._replace(retain=False)
-        if m.packet_bytes > limits.packet_bytes:
+            message = message._replace(retain=False)
+        if message.packet_bytes > limits.packet_bytes:
             self._drop(pending, f"the broker accepts packets of at most {limits.packet_bytes:,} bytes")
             return False
-        pending.message = m
+        pending.message = message
         return True
 
     def _drop(self, pending: Pending, reason: str) -> None:

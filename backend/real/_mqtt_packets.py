@@ -41,7 +41,9 @@ class Publication(NamedTuple):
     def packet_bytes(self) -> int:
         """The size of the message's PUBLISH packet."""
         properties = packed_properties(self.properties, None if self.expires_s is None else 1)
+        # The body has the topic's length, the topic, a packet id unless the QoS is 0, the properties and the payload.
         body = 2 + len(self.topic.encode()) + 2 * bool(self.qos) + len(properties) + len(self.payload)
+        # The fixed header has one byte for the type and flags, followed by the body's length.
         return 1 + len(_write_integer(body)) + body
 
     def has_expired(self, now_s: float) -> bool:
@@ -59,21 +61,31 @@ class Delivery(NamedTuple):
 
 
 def read_publish(header: int, body: bytes, now_s: float) -> Delivery:
-    """Decode a PUBLISH packet (section 3.3). Raises ValueError or LookupError if the packet is malformed."""
+    """Decode a PUBLISH packet (section 3.3). Raises ValueError or LookupError if the packet is malformed.
+
+    `header` is the packet's first byte, with RETAIN in bit 0, the QoS in bits 1 and 2, and DUP in bit 3. `body` has the
+    topic after its two-byte length, a packet id unless the QoS is 0, the properties after their length, and the payload.
+    """
     qos, topic_end = header >> 1 & 3, 2 + int.from_bytes(body[:2])
     id_end = topic_end + 2 * bool(qos)
-    length, start = _read_integer(body, id_end)
+    properties_length, properties_start = _read_integer(body, id_end)
     forwarded, expires_s, identifier = [], None, 0
-    for item in _split_properties(body[start : start + length]):
-        if item[0] in FORWARDED:
-            forwarded.append(item)
-        elif item[0] == EXPIRY:
-            expires_s = now_s + int.from_bytes(item[1:])
-        elif item[0] == SUBSCRIPTION_IDENTIFIER:
-            identifier = _read_integer(item, 1)[0]
+    for encoded in _split_properties(body[properties_start : properties_start + properties_length]):
+        # The first byte of a property says which property it is.
+        if encoded[0] in FORWARDED:
+            forwarded.append(encoded)
+        elif encoded[0] == EXPIRY:
+            expires_s = now_s + int.from_bytes(encoded[1:])
+        elif encoded[0] == SUBSCRIPTION_IDENTIFIER:
+            identifier = _read_integer(encoded, 1)[0]
     topic = body[2:topic_end].decode(errors="surrogateescape")  # `topics.check` refuses invalid text
     message = Publication(
-        topic, body[start + length :], qos, bool(header & 1), b"".join(forwarded), expires_s
+        topic,
+        body[properties_start + properties_length :],
+        qos,
+        bool(header & 1),
+        b"".join(forwarded),
+        expires_s,
     )
     return Delivery(message, int.from_bytes(body[topic_end:id_end]), bool(header & 8), identifier)
 
@@ -104,6 +116,7 @@ def _split_properties(data: bytes) -> Iterator[bytes]:
             end = _read_integer(data, end)[1]
         elif kind in FIXED_BYTES:
             end += FIXED_BYTES[kind]
+        # All other properties consist of strings, each of which begins with its length in two bytes.
         else:
             for _ in range(STRINGS[kind]):
                 end += 2 + int.from_bytes(data[end : end + 2])
@@ -112,7 +125,10 @@ def _split_properties(data: bytes) -> Iterator[bytes]:
 
 
 def _read_integer(data: bytes, start: int) -> tuple[int, int]:
-    """Return a Variable Byte Integer (section 1.5.5) and the position after it."""
+    """Return the Variable Byte Integer (section 1.5.5) at offset `start`, and the offset after it.
+
+    Each byte holds seven bits, the lowest bits first, and has its top bit set if another byte follows.
+    """
     value = 0
     for k in range(4):
         value |= (data[start + k] & 127) << 7 * k

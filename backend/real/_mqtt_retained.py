@@ -58,14 +58,17 @@ class RetainedCopies:
     def compare(self, stored: Publication, *, has_claim: bool) -> Verdict:
         """Return whether a retained message from the broker is the same as, newer or older than the bridge's copy.
 
+        The verdict is UNKNOWN if the bridge has no copy and cannot tell that the message is new.
+
         `has_claim` says that the broker has kept state from an earlier connection of a node. If it has not, it has
         restarted empty or from an old file, so a value that it did not have at the first connection must be new.
         """
         topic, digest = stored.topic, hash((stored.topic, stored.payload))
-        copy, is_first = self._copies.get(topic), self._connections == 1
-        if is_first and len(self._initial) < MOST_INITIAL:
+        copy, is_first_connection = self._copies.get(topic), self._connections == 1
+        # Remember the values that the broker had at the first connection, so that they never count as new later.
+        if is_first_connection and len(self._initial) < MOST_INITIAL:
             self._initial.add(digest)
-        is_new = not (is_first or has_claim or digest in self._initial)
+        is_new = not (is_first_connection or has_claim or digest in self._initial)
         if copy is None:
             return Verdict.NEWER if is_new else Verdict.UNKNOWN
         if copy.payload == stored.payload:

@@ -14,7 +14,10 @@ UNFINISHED_BYTES = 16 << 20
 
 
 def split(whole: Whole, serial: int) -> list[bytes]:
-    """Return the parts of a message. `serial` counts the sender's messages."""
+    """Encode a message, and cut it into parts of at most `PART_BYTES`. `serial` counts the sender's messages.
+
+    Each part begins with its index, the number of parts, and the lowest two bytes of `serial`.
+    """
     data, label = encode(whole), (serial % 65_536).to_bytes(2)
     count = -(-len(data) // PART_BYTES)
     return [bytes((k, count)) + label + data[k * PART_BYTES : (k + 1) * PART_BYTES] for k in range(count)]
@@ -33,10 +36,15 @@ class Assembler:
         self._unfinished = ByteTable[tuple[int, int, int], tuple[bytes, dict[int, bytes]]](UNFINISHED_BYTES)
 
     def add(self, source: tuple[int, int, int], part: bytes) -> Whole | None:
-        """Return the message that this part completes, if any."""
+        """Collect one part of a message from `source`, and return the decoded message if it is complete.
+
+        Return None while parts are missing, and for a malformed message. Byte 0 of a part is its index, byte 1 is the
+        number of parts, and the next two bytes are the message's serial number.
+        """
         data = part[HEADER_BYTES:]
         if len(part) >= HEADER_BYTES and part[1] > 1:
             label, parts = self._unfinished.get(source) or (b"", {})
+            # The part belongs to another message than the collected parts, so the unfinished message is abandoned.
             if label != part[1:HEADER_BYTES]:
                 label, parts = part[1:HEADER_BYTES], {}
             parts[part[0]] = data

@@ -65,19 +65,26 @@ class Publisher:
         self.on_skip: Callable[[int, int], None] = lambda channel, number: None
 
     def publish(self, channel: int, parts: list[bytes], *, is_repetition: bool) -> Ticket:
-        """Send and store the parts of a message. The caller waits until `store.make_room` succeeds."""
+        """Send and store the parts of a message, and return the range of their numbers in the channel's stream.
+
+        The caller waits until `store.make_room` succeeds. Subscribers have to confirm the message, unless it only repeats a
+        retained message (`is_repetition`).
+        """
         for data in parts:
-            out = self.store.append(channel, data)
-            self._send_part(channel, out.end - 1)
+            stream = self.store.append(channel, data)
+            self._send_part(channel, stream.end - 1)
         if not is_repetition:
-            out.goal, out.goal_s = out.end, self._context.time()
-            out.reached.clear()
-        return Ticket(channel, out.end - len(parts), out.end)
+            # Move the confirmation goal to the end of this message, and forget who had reached the previous goal.
+            stream.goal, stream.goal_s = stream.end, self._context.time()
+            stream.reached.clear()
+        return Ticket(channel, stream.end - len(parts), stream.end)
 
     def _header(self, out: Outgoing, number: int) -> Part:
         """Return the `Part` record for part `number` of a stream, with the stored range and the ages but no data."""
         now, first = self._context.time(), max(out.first, out.end - OLD_WINDOW)
+        # These are the ages of the stream, of the part before `first`, and of this part.
         ages_s = now - out.began_s, now - out.published_s(first - 1), now - out.published_s(number)
+        # Ringcast 2.2.0 accepts only a range of `OLD_WINDOW` parts, so a longer range goes into a separate field.
         older = (out.first, now - out.discarded_s) if out.first < first else None
         return Part(self._origin, first, number, None, ages_s, confirmed=out.confirmed, older=older)
 
@@ -97,15 +104,15 @@ class Publisher:
         if not self._link.neighbours:
             self._alone_s = now
         self._forget_silent_sessions()
-        for channel, out in self._streams.items():
-            self._count_discarded(channel, out)
-            out.confirmed = min(self._reachable_positions(channel), default=0)
-            wants_answer = self._wants_answer(out)
-            is_active = now - out.kept[-1].published_s < KEEP_S
-            if wants_answer or is_active or now - out.announced_s >= IDLE_PERIOD_S:
-                part, out.announced_s = self._header(out, out.end - 1), now
+        for channel, stream in self._streams.items():
+            self._count_discarded(channel, stream)
+            stream.confirmed = min(self._reachable_positions(channel), default=0)
+            wants_answer = self._wants_answer(stream)
+            is_active = now - stream.kept[-1].published_s < KEEP_S
+            if wants_answer or is_active or now - stream.announced_s >= IDLE_PERIOD_S:
+                part, stream.announced_s = self._header(stream, stream.end - 1), now
                 part.sender, part.wants_answer, part.is_last = self._link.name, wants_answer, self._is_closing
-                out.polled_s = now if wants_answer else out.polled_s
+                stream.polled_s = now if wants_answer else stream.polled_s
                 self._send(channel, part)
 
     def _forget_silent_sessions(self) -> None:
@@ -115,9 +122,13 @@ class Publisher:
                 continue
             del self.sessions[name]
             channels = session.channels & self._streams.keys()
-            if count := sum(max(0, self._streams[c].goal - session.positions.get(c, 0)) for c in channels):
+            # On each channel, the session may lack the parts between its confirmed position and the stream's goal.
+            if unconfirmed := sum(
+                max(0, self._streams[channel].goal - session.positions.get(channel, 0))
+                for channel in channels
+            ):
                 text = f"messages with QoS 1 for {name} may be lost, because it has been silent for a day"
-                self._context.lose("session expired", text, count)
+                self._context.lose("session expired", text, unconfirmed)
 
     def _wants_answer(self, out: Outgoing) -> bool:
         """Return whether the stream's next announcement should ask all subscribers how far they have received it.
@@ -137,9 +148,13 @@ class Publisher:
         return [channel for channel, out in self._streams.items() if out.old_subscriber_s > recently]
 
     def _count_discarded(self, channel: int, out: Outgoing) -> None:
-        """Count the discarded parts that a session has not confirmed, because that session may never return."""
+        """Count as lost the parts that the store has discarded before a subscribed bridge (a session) confirmed them.
+
+        The bridge may never return to count the loss itself. Its position advances, so that each part is counted once.
+        """
         for name, session in self._subscribed(channel).items():
             position = session.positions.get(channel, 0)
+            # A bridge that may have subscribed after the stream began is not known to have missed anything.
             was_subscribed = channel in session.positions or session.known_since_s <= out.began_s
             if was_subscribed and position < out.first:
                 session.advance(channel, out.first)
@@ -150,18 +165,26 @@ class Publisher:
 
     def answer(self, ask: Ask) -> None:
         """Answer a subscriber's retransmission request: tell it which old parts to skip, and resend the missing parts."""
-        if ask.origin != self._origin or (out := self._streams.get(ask.channel)) is None:
+        if ask.origin != self._origin or (stream := self._streams.get(ask.channel)) is None:
             return
+        # Only Ringcast 2.2.0 leaves this field out.
         if ask.gap_end is None:
-            out.old_subscriber_s = self._context.time()
-        start = self._start_for(ask, out)
-        self._note_progress(ask, out, start)
-        skipped = start if start > out.first else 0  # discarded parts are lost, not skipped
-        if ask.first < skipped or ask.gap_end:
-            self._send(ask.channel, Skip(self._origin, ask.asker, skipped, ask.gap_end or 0))
+            stream.old_subscriber_s = self._context.time()
+        start = self._start_for(ask, stream)
+        self._note_progress(ask, stream, start)
+        skip_before = start if start > stream.first else 0  # discarded parts are lost, not skipped
+        # The subscriber asks for parts from before its subscription, or reports a gap. `on_skip` then lets the retained
+        # messages among those parts be repeated.
+        if ask.first < skip_before or ask.gap_end:
+            self._send(ask.channel, Skip(self._origin, ask.asker, skip_before, ask.gap_end or 0))
             self.on_skip(ask.channel, start)
         for number, lacks in enumerate(ask.lacks, ask.first):
-            if lacks and start <= number < out.end and out.kept[number - out.first].sent_s < ask.latest_s:
+            # A part sent after the subscriber's latest received record may still be in transit, so it is not resent.
+            if (
+                lacks
+                and start <= number < stream.end
+                and stream.kept[number - stream.first].sent_s < ask.latest_s
+            ):
                 self._context.counters["parts sent again"] += 1
                 self._send_part(ask.channel, number)
                 if self._link.is_busy:  # the subscriber will ask again for the rest
@@ -179,6 +202,8 @@ class Publisher:
         if session.is_resumed:
             return max(out.first, session.positions.setdefault(ask.channel, 0))
         start = out.first_since(ask.since_s)
+        # Parts from before the subscription need no confirmation. But a known position must not pass over discarded
+        # parts, which have yet to be counted as lost.
         if start > out.first or ask.channel not in session.positions:
             session.advance(ask.channel, start)
         return start
@@ -190,10 +215,12 @@ class Publisher:
         """
         if not ask.session:  # a session confirms only with receipts
             out.delivered = max(out.delivered, min(ask.taken, out.end))
+        # The store keeps old parts while the fastest subscriber is still catching up.
         if ask.taken >= out.fastest:
             out.fastest = ask.taken
             if ask.is_progressing and ask.first < out.end:
                 out.awaited_s = self._context.time()
+        # Record a subscriber that has all parts up to the goal, and while the node stops also one that still needs some.
         if ask.taken >= out.goal or (self._closing and max(start, ask.first) < out.goal):
             put_bounded(
                 out.reached, ask.asker, max(ask.taken, out.reached.get(ask.asker, 0)), MOST_SUBSCRIBERS
@@ -202,7 +229,11 @@ class Publisher:
             out.reached.pop(ask.asker, None)
 
     def note_receipt(self, origin: int, receipt: Receipt) -> None:
-        """Remember the subscriptions of a session, and its positions in this node's streams."""
+        """Record from a bridge's receipt which channels it subscribes to, and how far it has received this node's streams.
+
+        `origin` is the random id of the bridge's current process. Warn if the bridge has restarted with a broker that has
+        lost its session.
+        """
         session = self._session(receipt.session, origin, receipt.is_resumed)
         session.channels = set(receipt.channels)
         if receipt.is_fresh and origin != session.first_origin:
@@ -211,10 +242,15 @@ class Publisher:
             text = f"node {receipt.session} has restarted, and its broker has lost its session, so {risk}"
             self._context.warn("sessions lost", printable(text))
         for publisher, channel, number in receipt.positions:
-            out = self._streams.get(channel)
-            if publisher == self._origin and out and session.positions.get(channel, 0) < number <= out.end:
+            # A receipt covers the streams of all publishers. Only progress within this node's own streams counts.
+            stream = self._streams.get(channel)
+            if (
+                publisher == self._origin
+                and stream
+                and session.positions.get(channel, 0) < number <= stream.end
+            ):
                 session.advance(channel, number)
-                out.delivered = max(out.delivered, number)
+                stream.delivered = max(stream.delivered, number)
 
     def _session(self, name: str, origin: int, is_resumed: bool) -> Session:
         """Return the session with this name, which has just been heard. A new origin means that its node restarted."""
@@ -243,12 +279,16 @@ class Publisher:
         That is the case when all reachable sessions have confirmed the message. If one subscriber has confirmed it, the
         others can delay this by at most `KEEP_S`. A node that knows no session has no receipts to wait for.
         """
-        out, now = self._streams[ticket.channel], self._context.time()
-        if ticket.end <= out.first:
+        stream, now = self._streams[ticket.channel], self._context.time()
+        # The store has discarded the message, so waiting cannot help.
+        if ticket.end <= stream.first:
             return True
-        age_s = now - out.published_s(ticket.end - 1)
-        if ticket.end <= out.delivered:
-            return age_s > KEEP_S or all(x >= ticket.end for x in self._reachable_positions(ticket.channel))
+        age_s = now - stream.published_s(ticket.end - 1)
+        if ticket.end <= stream.delivered:
+            return age_s > KEEP_S or all(
+                position >= ticket.end for position in self._reachable_positions(ticket.channel)
+            )
+        # Nobody has confirmed the message. Stop waiting only if there was time to hear of sessions, and none subscribes.
         return now - self._alone_s > DISCOVERY_S and age_s > 1.0 and not self._subscribed(ticket.channel)
 
     def withdraw(self, ticket: Ticket) -> None:
@@ -257,10 +297,13 @@ class Publisher:
         out.goal = min(out.goal, ticket.first)
 
     def close(self) -> bool:
-        """Ask the subscribers for their positions, and return whether recent messages need their confirmation."""
+        """Announce that the node stops, and ask the subscribers how far they have received each stream.
+
+        Return whether a stream has had a message within the last `KEEP_S`, so that the node should wait for confirmations.
+        """
         recently = self._context.time() - KEEP_S
         self._closing = [
-            channel for channel, out in self._streams.items() if out.goal and out.goal_s > recently
+            channel for channel, stream in self._streams.items() if stream.goal and stream.goal_s > recently
         ]
         self._is_closing = True
         self.announce()
@@ -285,8 +328,10 @@ class Publisher:
     def unconfirmed(self) -> tuple[int, list[str]]:
         """Return the number of parts that some subscriber may lack, and the names of the sessions that lack any."""
         count, names = 0, set()
-        for channel, out in self._streams.items():
-            positions = {name: x.positions.get(channel, 0) for name, x in self._subscribed(channel).items()}
-            count += max(0, out.goal - self._lowest_position(channel, list(positions.values())))
-            names |= {name for name, position in positions.items() if position < out.goal}
+        for channel, stream in self._streams.items():
+            positions = {
+                name: session.positions.get(channel, 0) for name, session in self._subscribed(channel).items()
+            }
+            count += max(0, stream.goal - self._lowest_position(channel, list(positions.values())))
+            names |= {name for name, position in positions.items() if position < stream.goal}
         return count, sorted(names)

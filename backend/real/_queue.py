@@ -73,10 +73,17 @@ class Backlogs:
         queues = self.queues.values()
         if max(map(len, queues), default=0) < BUSY_ITEMS:
             return False
-        recently = min(x.busy_since_s for x in queues if len(x) >= BUSY_ITEMS) - SERVED_S
-        if sender is not None and self.delivered_s > recently:
+        # A receiver is active if it has had application data during the oldest backlog, or up to `SERVED_S` before it.
+        active_since_s = min(queue.busy_since_s for queue in queues if len(queue) >= BUSY_ITEMS) - SERVED_S
+        # Slowing a neighbour would also delay the messages for this node's own application.
+        if sender is not None and self.delivered_s > active_since_s:
             return False
-        return not any(x.served_s > recently for x in queues if x is not sender and len(x) < BUSY_ITEMS)
+        # It would also delay the messages for any other active neighbour whose queue is short.
+        return not any(
+            queue.served_s > active_since_s
+            for queue in queues
+            if queue is not sender and len(queue) < BUSY_ITEMS
+        )
 
     def delays_background(self) -> bool:
         """Return whether background traffic should wait. It does not wait for a neighbour that is far behind."""

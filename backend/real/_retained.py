@@ -80,6 +80,7 @@ class Value:
     def repetition(self, now: float) -> Whole:
         """Return the message as it is sent again at this time. An expired message loses its payload."""
         whole, passed_s = replace(self.whole, is_repetition=True), now - self.sent_s
+        # The age and the remaining lifetime refer to the time of sending, so both move by the time that has passed.
         if whole.age_s is not None:
             whole.age_s += passed_s
         if whole.lifetime_s is not None:
@@ -94,15 +95,23 @@ def replaces(new: Value, known: Value, now: float) -> bool:
     or one message was published with knowledge of the other. Of two messages that were only found in brokers' stores,
     a message that has been in the network for `ESTABLISHED_S` wins first.
     """
-    a, b = new.whole, known.whole
+    new_message, known_message = new.whole, known.whole
     if new.is_stored and known.is_stored:
-        ranks = [(now - x.published_s > ESTABLISHED_S, x.whole.version, x.content) for x in (new, known)]
+        # The tuples compare by being established, then by version, and then by content to break a tie.
+        ranks = [
+            (now - value.published_s > ESTABLISHED_S, value.whole.version, value.content)
+            for value in (new, known)
+        ]
         return ranks[0] > ranks[1]
-    is_undated = new.is_stored or known.is_stored or a.age_s is None or b.age_s is None
-    is_sequence = new.publisher == known.publisher or a.replaces == b.version or b.replaces == a.version
+    is_undated = new.is_stored or known.is_stored or new_message.age_s is None or known_message.age_s is None
+    is_sequence = (
+        new.publisher == known.publisher
+        or new_message.replaces == known_message.version
+        or known_message.replaces == new_message.version
+    )
     later_by_s = new.published_s - known.published_s
     if is_undated or is_sequence or abs(later_by_s) <= CLOSE_S:
-        return a.version > b.version
+        return new_message.version > known_message.version
     return later_by_s > 0
 
 
@@ -142,20 +151,23 @@ class Retained:
     # --- this node's messages
 
     def publish(self, whole: Whole, channel: int, age_s: float | None) -> Value | None:
-        """Give a message its version and remember it. Return None if the known message wins.
+        """Give this node's retained message a version, store it as its topic's latest value, and return that value.
 
-        `age_s` is None for a message from a broker's store.
+        Return None if the topic's known message wins. `age_s` is the time since the publication, or None for a message that
+        was only found in a broker's store.
         """
         known, now = self.get(whole.topic), self._context.time()
+        # The known message wins if this message has no age, or if the known message was clearly published later.
         if known and (age_s is None or (not known.is_stored and known.published_s > now - age_s + CLOSE_S)):
             return None
-        whole.is_repetition, whole.age_s, moment = age_s is None, age_s or 0.0, STORED
+        whole.is_repetition, whole.age_s, version_ms = age_s is None, age_s or 0.0, STORED
         if age_s is not None:
             whole.replaces = known.whole.version if known else 0
+            # The version's time never goes back with the wall clock, and exceeds that of the replaced message.
             self._moment = max(self._moment, time.time_ns() // 1_000_000)
-            moment = min(LAST_TIME, max(self._moment, (whole.replaces >> ORIGIN_BITS) + 1))
+            version_ms = min(LAST_TIME, max(self._moment, (whole.replaces >> ORIGIN_BITS) + 1))
         # The version is a time in milliseconds, with bits of the origin below it to break ties.
-        whole.version = moment << ORIGIN_BITS | self._origin % (1 << ORIGIN_BITS)
+        whole.version = version_ms << ORIGIN_BITS | self._origin % (1 << ORIGIN_BITS)
         value = Value(whole, self._origin, channel, now, is_backdated=whole.age_s > CLOSE_S)
         self._remember(self.own, value)
         if known and value.is_backdated:
@@ -196,24 +208,26 @@ class Retained:
         self._delayed[topic] = None
 
     def _repeat_due(self) -> None:
-        """Send the next few repetitions, and schedule the rest so that they leave room for other messages."""
-        size = 0
-        while self._due and size < RETRY_S * REPEATED_BYTES_PER_S:
+        """Resend the next few queued retained messages, and schedule the rest within `REPEATED_BYTES_PER_S`."""
+        sent_bytes = 0
+        while self._due and sent_bytes < RETRY_S * REPEATED_BYTES_PER_S:
             topic = next(iter(self._due))
             if value := self.get(topic):
-                if (number := self._repeat(value.repetition(self._context.time()))) is None:
+                # None means that the network is busy, so the topic stays queued for the next attempt.
+                if (part_number := self._repeat(value.repetition(self._context.time()))) is None:
                     break
-                value.number, size = number, size + value.size - ENTRY_BYTES
+                value.number, sent_bytes = part_number, sent_bytes + value.size - ENTRY_BYTES
+                # By resending another node's message, this node becomes responsible for keeping it available.
                 if value.origin != self._origin:
                     value.origin = self._origin
                     self._remember(self.own, value)
             del self._due[topic]
         self._is_repeating = bool(self._due)
         if self._due:
-            self._context.later(max(RETRY_S, size / REPEATED_BYTES_PER_S), self._repeat_due)
+            self._context.later(max(RETRY_S, sent_bytes / REPEATED_BYTES_PER_S), self._repeat_due)
 
     def _tend(self) -> None:
-        """Start the delayed repetitions, and take over the messages of silent keepers."""
+        """Start the delayed resends, and offer to resend the retained messages of nodes that have fallen silent."""
         for topic in self._delayed:
             self.repeat_soon(topic)
         self._delayed.clear()
@@ -234,26 +248,31 @@ class Retained:
         put_bounded(self._heard_s, origin, self._context.time(), MOST_ORIGINS)
 
     def receive(self, value: Value) -> tuple[bool, bool]:
-        """Remember a message if it is the latest of its topic. Return whether it is, and whether its content is new."""
+        """Store another node's retained message if it supersedes the known message of its topic.
+
+        Return whether it does, and whether its content is news, which includes the renewal of an expired value.
+        """
         topic, known, now = value.whole.topic, self.get(value.whole.topic), self._context.time()
         self.note_alive(value.origin)
         value.arrived_s = now
         if known is None:
             self._remember(self.foreign, value)
             return True, True
-        is_same = value.content == known.content
-        if value.whole.version == known.whole.version and (is_same or not known.is_stored):
+        has_same_content = value.content == known.content
+        # This is the known message again. Messages from brokers' stores can share a version, so their content decides.
+        if value.whole.version == known.whole.version and (has_same_content or not known.is_stored):
             self._note_keeper(known, value.origin)
             return False, False
+        # The message is outdated, so this node offers to correct its sender by resending the known message.
         if not replaces(value, known, now):
             if value.origin != known.origin:  # otherwise, the keeper's own later message has overtaken it
                 self._volunteer(topic)
             return False, False
         self._remember(self.foreign, value)
         self._due.pop(topic, None)
-        if not is_same:
+        if not has_same_content:
             self._note_replacement(value, known)
-        return True, not is_same or known.has_expired(now)
+        return True, not has_same_content or known.has_expired(now)
 
     def _note_keeper(self, known: Value, origin: int) -> None:
         """Decide which node is responsible for resending a retained message, after node `origin` has resent it.
@@ -273,6 +292,7 @@ class Retained:
 
         If this node was responsible for the old message, it resends the winner, so that all nodes agree on the result.
         """
+        # The order is certain if the new message's publisher knew the old message, or has published both.
         if new.whole.replaces == old.whole.version or new.publisher == old.publisher:
             return
         if self._wants(new.whole.topic):  # otherwise, the broker keeps its value

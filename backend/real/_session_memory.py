@@ -30,18 +30,21 @@ def save(publisher: Publisher, context: Context) -> Memory:
     The result rarely changes while all bridges are reachable, so it rarely has to be written to the broker.
     """
     memory, now = Memory(), context.time()
-    sessions = {name: x for name, x in publisher.sessions.items() if x.channels}
+    subscribed = {name: session for name, session in publisher.sessions.items() if session.channels}
     memory.sessions = {
-        name: (sorted(x.channels), int((now - x.heard_s) / 60), x.first_origin)
-        for name, x in sessions.items()
+        name: (sorted(session.channels), int((now - session.heard_s) / 60), session.first_origin)
+        for name, session in subscribed.items()
     }
     waiting: set[str] = set()
-    for channel, out in publisher.store.streams.items():
+    for channel, stream in publisher.store.streams.items():
         positions = {
-            name: x.positions.get(channel, 0) for name, x in sessions.items() if channel in x.channels
+            name: session.positions.get(channel, 0)
+            for name, session in subscribed.items()
+            if channel in session.channels
         }
-        memory.owed += out.released - min([out.released, *positions.values()])
-        waiting |= {name for name, position in positions.items() if position < out.released}
+        # The broker has no copy of the parts before `released`, so those that a bridge lacks exist only in this node.
+        memory.owed += stream.released - min([stream.released, *positions.values()])
+        waiting |= {name for name, position in positions.items() if position < stream.released}
     memory.waiting = sorted(waiting)
     return memory
 

@@ -89,6 +89,7 @@ class Store:
         return True
 
     def _may_discard(self, out: Outgoing) -> bool:
+        """Return whether the stream's oldest part may go: it is older than `KEEP_S`, not the only part, and not awaited."""
         is_old = out.kept[0].published_s < self._context.time() - KEEP_S
         return is_old and len(out.kept) > 1 and not self.is_awaited(out)
 

@@ -50,11 +50,12 @@ class Streams:
         self.subscriber.send_receipts()
 
     def receive(self, channel: int, record: Part | Ask | Skip) -> None:
-        """Handle a record that the protocol has delivered."""
+        """Pass a received record to the publisher (requests and receipts) or to the subscriber (parts and skips)."""
         if isinstance(record, Ask):
             self.publisher.answer(record)
         elif isinstance(record, Part):
             self.subscriber.receive_part(channel, record)
+        # What remains is a `Skip`, which also serves as the envelope of a receipt.
         elif record.receipt is None:
             self.subscriber.skip(channel, record)
         else:

@@ -41,16 +41,20 @@ class Subscriber:
 
     def subscribe(self, channel: int, on: bool) -> None:
         """Start or stop receiving the streams of a channel."""
+        # Make the next receipt due at once, because it tells the publishers this node's channels.
         self._receipt_s = NEVER
         if on:
             self._subscribed_at[channel] = self._context.time()
             return
         del self._subscribed_at[channel]
-        for key, x in self._streams.items():
-            if x.channel == channel:
+        # Reset the channel's streams, but keep the position in each.
+        for key, stream in self._streams.items():
+            if stream.channel == channel:
                 # A later subscription needs the retained messages, but not the same parts.
-                gap_end = 0 if x.is_of_2_2 else x.next
-                self._streams[key] = Incoming(*key, x.next, taken=x.taken, gap_end=gap_end, heard_s=x.heard_s)
+                gap_end = 0 if stream.is_of_2_2 else stream.next
+                self._streams[key] = Incoming(
+                    *key, stream.next, taken=stream.taken, gap_end=gap_end, heard_s=stream.heard_s
+                )
 
     def receive_part(self, channel: int, part: Part) -> None:
         """Buffer a received message part, pass on the parts that are now in order, and request the missing parts.
@@ -63,15 +67,19 @@ class Subscriber:
         stream = self._streams.get(key) or Incoming(*key)
         put_bounded(self._streams, key, stream, MOST_STREAMS)
         stream.note_times(part, self._context.time(), self._subscribed_at[channel])
-        first = part.older[0] if part.older else part.first
+        oldest_stored = part.older[0] if part.older else part.first
+        # Only an announcement names its sender.
         if part.sender:
             self._note_announcement(stream, part)
-        if part.data is not None and self._has_room_for(stream, part.number - max(first, stream.next)):
+        if part.data is not None and self._has_room_for(
+            stream, part.number - max(oldest_stored, stream.next)
+        ):
+            # The part's time of publication on the stream's clock is the stream's age less the part's age.
             stream.early[part.number] = part.data, part.ages_s[0] - part.ages_s[2]
             self._early_parts += 1
-        if stream.next < first:
-            stream.gap_end = 0 if stream.is_of_2_2 else first
-            self._skip_to(stream, first, *self._reason_for_gap())
+        if stream.next < oldest_stored:
+            stream.gap_end = 0 if stream.is_of_2_2 else oldest_stored
+            self._skip_to(stream, oldest_stored, *self._reason_for_gap())
         self._take_in_order(stream)
         self._ask(stream, always=part.wants_answer)
 
@@ -89,6 +97,7 @@ class Subscriber:
         `origin` is the random id that the node named `sender` has drawn at its latest start.
         """
         earlier = [x for x in self._streams.values() if x.sender == sender and x.origin != origin]
+        # A publisher that stops cleanly announces it, which shortens `patience_s`. Ringcast 2.2.0 never announces it.
         if any(x.patience_s == GIVE_UP_S and not x.is_of_2_2 for x in earlier):
             risk = "its last messages with QoS 1 may be lost, unless its broker sends them again"
             text = f"node {sender} has restarted after it was killed or out of reach; {risk}"
@@ -113,23 +122,29 @@ class Subscriber:
         stream = self._streams.get((skip.origin, channel))
         if stream is None or skip.asker != self._origin or channel not in self._subscribed_at:
             return
+        # Parts before this number do not count as lost.
         stream.owed = skip.number
         self._skip_to(stream, skip.number, *self._reason_for_gap())
         stream.complete = max(stream.complete, skip.number, skip.gap_end)
+        # The publisher has answered the report of this gap, so later requests need not mention it.
         if skip.gap_end == stream.gap_end:
             stream.gap_end = 0
         self._take_in_order(stream)
 
     def _skip_to(self, stream: Incoming, start: int, reason: str, why: str) -> None:
-        """Stop waiting for the parts before `start`, and count the missing parts that were meant for this node."""
+        """Stop waiting for the parts before `start`, and count the missing parts that were meant for this node.
+
+        `reason` names the counter for the loss, and `why` explains it in the warning.
+        """
         if start <= stream.next:
             return
-        owed = max(stream.next, stream.owed)
-        missing, skipped, stream.next = start - owed, range(stream.next, start), start
+        # Parts before `stream.owed` may be older than the subscription, so they do not count as missing.
+        first_expected = max(stream.next, stream.owed)
+        missing, skipped, stream.next = start - first_expected, range(stream.next, start), start
         # Buffered parts in the skipped range are still passed on. The loop runs over the shorter collection.
         for number in skipped if len(skipped) < len(stream.early) else sorted(stream.early):
             if number < start and (part := stream.early.pop(number, None)) and self._has_room():
-                missing -= number >= owed
+                missing -= number >= first_expected
                 self._take_part(stream, number, *part)
         if missing > 0:
             self._context.counters["parts lost"] += missing
@@ -137,6 +152,7 @@ class Subscriber:
             self._context.lose(reason, text, missing)
 
     def _take_in_order(self, stream: Incoming) -> None:
+        """Pass on the stream's buffered parts in order, until a part is missing or the inbox is full."""
         while stream.next in stream.early and self._has_room():
             stream.next += 1
             self._taken_s = self._context.time()
@@ -149,7 +165,10 @@ class Subscriber:
             stream.complete = number + 1
 
     def request_missing_parts(self) -> None:
-        """Take the parts that the inbox has room for now, and ask for missing parts or give them up."""
+        """Pass on the buffered parts of each stream that the inbox has room for, and deal with the missing parts.
+
+        They are requested while the publisher is heard. Its silence causes a warning, and after `patience_s` their loss.
+        """
         now = self._context.time()
         for stream in list(self._streams.values()):
             self._take_in_order(stream)
@@ -177,11 +196,12 @@ class Subscriber:
         With `always`, the request is sent even if nothing is missing, because it also reports this node's progress.
         """
         now = self._context.time()
+        # A gap that the publisher has not answered yet needs a request too, for the retained messages in that gap.
         is_lacking = stream.next < stream.end or (stream.gap_end and stream.end)
         if not (always or (is_lacking and now - stream.asked_s >= ASK_EVERY_S)):
             return
         stream.asked_s, is_progressing = now, now - self._taken_s < KEEP_S
-        # A stopped reader causes no repairs.
+        # If the application has stopped reading and its inbox is full, no parts are requested.
         window = ASKED_AT_ONCE if is_progressing or self._has_room() else 0
         numbers = range(stream.next, min(stream.end, stream.next + window))
         ask = Ask(
@@ -190,6 +210,7 @@ class Subscriber:
             self._origin,
             stream.since_s,
             stream.next,
+            # Each part in the window has one byte, which is 1 if the part is missing.
             bytes(number not in stream.early for number in numbers),
             stream.latest_s,
             is_progressing,
@@ -225,9 +246,11 @@ class Subscriber:
         for stream in streams:
             stream.needs_receipt = False
         positions = [(x.origin, x.channel, x.settled) for x in streams]
-        for k in range(0, max(1, len(positions)), POSITIONS_PER_RECEIPT):
-            batch = positions[k : k + POSITIONS_PER_RECEIPT]
+        # At least one receipt is sent, even without positions, because it also lists the channels.
+        for start in range(0, max(1, len(positions)), POSITIONS_PER_RECEIPT):
+            batch = positions[start : start + POSITIONS_PER_RECEIPT]
             receipt = Receipt(self.session, self.is_resumed, channels, batch, self.is_fresh)
+            # The receipt travels in a `Skip` that is addressed to this node itself, which Ringcast 2.2.0 ignores.
             self._send(EVERYBODY, Skip(self._origin, self._origin, 0, receipt=receipt))
 
     def close(self, ends_session: bool) -> None:
@@ -235,17 +258,22 @@ class Subscriber:
 
         With `ends_session`, the node will not return under its name, so publishers stop waiting for its confirmations.
         """
-        streams = [x for x in self._streams.values() if self._context.time() - x.heard_s < KEEP_S]
-        for stream in streams:
+        reachable = [
+            incoming
+            for incoming in self._streams.values()
+            if self._context.time() - incoming.heard_s < KEEP_S
+        ]
+        for stream in reachable:
             self._ask(stream, always=True)
-        self._send_receipts(streams, [] if ends_session else list(self._subscribed_at))
+        self._send_receipts(reachable, [] if ends_session else list(self._subscribed_at))
         if not self.session:
             return
         if ends_session:
             self.session = ""
             self._count_unsettled(list(self._streams.values()), "with a fixed --name it would get them again")
         else:
-            ended = [x for x in self._streams.values() if x.patience_s < GIVE_UP_S]
+            # The node can fetch messages again after a restart, except from publishers that have stopped or restarted.
+            ended = [incoming for incoming in self._streams.values() if incoming.patience_s < GIVE_UP_S]
             self._count_unsettled(ended, "their publisher has stopped too")
 
     def _count_unsettled(self, streams: list[Incoming], remark: str) -> None:

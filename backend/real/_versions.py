@@ -28,10 +28,23 @@ LATER_PARAMETERS = {
 
 
 def introduction(spec: ProtocolSpec, env: Env, values: Mapping[str, Any]) -> Settings:
-    """Return the settings of a node that runs this protocol with these parameter values."""
+    """Return the settings that a node sends in its handshake, and that must equal its neighbours' settings.
+
+    They are the protocol, the version of its messages or a plug-in's hash, the node limit and the parameter `values`.
+    """
     version = MESSAGE_VERSIONS.get(spec.name, CROWDED_VERSION if env.crowded else FIRST_VERSION)
-    digest = registry.digest_of(spec.name)
-    omitted = {} if digest else LATER_PARAMETERS.get(spec.name, {})
-    stated = {name: x for name, x in values.items() if name not in omitted or x != omitted[name]}
-    settings = {"protocol": spec.name, "source": digest or f"Ringcast {version}", "nodes": env.n, **stated}
-    return {name: str(x) for name, x in settings.items()}
+    plugin_hash = registry.digest_of(spec.name)
+    # Older releases lack some parameters. These are left out at their defaults, so that the settings still match.
+    later_defaults = {} if plugin_hash else LATER_PARAMETERS.get(spec.name, {})
+    stated = {
+        name: value
+        for name, value in values.items()
+        if name not in later_defaults or value != later_defaults[name]
+    }
+    settings = {
+        "protocol": spec.name,
+        "source": plugin_hash or f"Ringcast {version}",
+        "nodes": env.n,
+        **stated,
+    }
+    return {name: str(value) for name, value in settings.items()}

@@ -50,7 +50,10 @@ class Context:
             action(*args)
 
     def warn(self, counter: str, text: str, count: int = 1) -> None:
-        """Count an incident, and log the text unless it was logged recently."""
+        """Add `count` to a counter, and log the text as a warning unless it was logged recently.
+
+        After `MOST_WARNINGS` different texts for one counter, a last warning says that the rest are suppressed.
+        """
         self.counters[counter] += count
         texts = self._warned[counter]
         if text in texts or len(texts) > MOST_WARNINGS:

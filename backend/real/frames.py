@@ -51,17 +51,19 @@ class Cipher:
 
     def __init__(self, key: bytes, sender: int, boot: int) -> None:
         self.sender, self.boot = sender, boot
-        own = blake2b(HEADER.pack(VERSION, sender, boot, 0), key=key, digest_size=KEY_BYTES).digest()
-        self._aead = ChaCha20Poly1305(own)
+        derived_key = blake2b(HEADER.pack(VERSION, sender, boot, 0), key=key, digest_size=KEY_BYTES).digest()
+        self._aead = ChaCha20Poly1305(derived_key)
 
     def seal(self, counter: int, body: bytes) -> bytes:
         """Return the encrypted frame with this body. Each counter may be used only once."""
         header = HEADER.pack(VERSION, self.sender, self.boot, counter)
+        # The nonce is the header's last 12 bytes, which end in the counter. The whole header is authenticated.
         return header + self._aead.encrypt(header[-12:], body, header)
 
     def open(self, frame: bytes) -> bytes:
         """Return the decrypted body of a frame. Raises InvalidTag."""
         header = frame[: HEADER.size]
+        # The nonce is the header's last 12 bytes, as in `seal`.
         return self._aead.decrypt(header[-12:], frame[HEADER.size :], header)
 
 
@@ -91,6 +93,7 @@ def read_key(path: str | os.PathLike[str]) -> bytes:
         key = bytes.fromhex(text)
     except ValueError:
         key = b""
+    # The loopback key consists of zeros and is no secret, so a key file must not hold it.
     if len(key) != KEY_BYTES or key == LOOPBACK_KEY:
         raise ScenarioError("key file", os.fspath(path), allowed, "the file holds no key")
     return key

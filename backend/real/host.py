@@ -89,12 +89,14 @@ def wire_bounds(program: Program, field: Field) -> tuple[int, int]:
     send larger hop counts and publication numbers. A value is therefore limited only where a rule uses it as an index.
     """
     spec, env, kind = program.spec, program.env, field.kind
+    # A content-based protocol uses these fields as indices into its tables of filters and events.
     if spec.by_content and field.name in ("channel", "event", "filter", "filters"):
         return kind.lo, program.contents - 1
     if kind.hi == "channel":
         return kind.lo, env.channels - 1
     if kind.hi == "node" and needs_small_ids(spec):
         return kind.lo, env.n - 1
+    # Any other field may hold any 64-bit value, but a field without negative values none below NONE (-1).
     return NONE if kind.lo >= 0 else -LARGEST, LARGEST
 
 
@@ -113,20 +115,24 @@ class Host:
         inputs: Mapping[str, Any],
         peers: list[list[int]] | None = None,
     ) -> None:
+        """Allocate the protocol's state for node v alone, prepare the decoding of its messages, and attach to the link."""
         spec, env, par, _ = program
         self._context, self._spec, self._link, self.v = context, spec, link, v
         self.peers = [] if peers is None else peers[v]  # in the order of their ids, as rules expect
         # Storage sizes some rows by the degree of a neighbour, for which the largest possible degree has to stand in.
-        unknown: Any = defaultdict(lambda: range(env.n - 1), {v: self.peers})
-        self._network: storage.Peers = peers or unknown
+        assumed_peers: Any = defaultdict(lambda: range(env.n - 1), {v: self.peers})
+        self._network: storage.Peers = peers or assumed_peers
         self._has_fixed_slots, self._ids = peers is not None, env.n if needs_small_ids(spec) else IDS
+        # Each variable of each layer gets a dictionary with the single key v, where the simulator has a row for every node.
         declared = list(storage.columns(spec))
         rows: dict[str, dict[int, Any]] = {}
-        for key, f in declared:  # `inputs` names a field with or without the key of its layer
-            start = inputs.get(f.name, storage.make(f, v, self._network, env, par))
-            rows[f"{key}.{f.name}"] = {v: inputs.get(f"{key}.{f.name}", start)}
+        for key, variable in declared:  # `inputs` names a field with or without the key of its layer
+            initial = inputs.get(variable.name, storage.make(variable, v, self._network, env, par))
+            rows[f"{key}.{variable.name}"] = {v: inputs.get(f"{key}.{variable.name}", initial)}
         self.st = storage.create(spec, env, par, self._network, content=_channels_as_content(env), given=rows)
-        self._inputs = [(f, rows[f"{key}.{f.name}"]) for key, f in declared if _is_input(f)]
+        self._inputs = [
+            (variable, rows[f"{key}.{variable.name}"]) for key, variable in declared if _is_input(variable)
+        ]
         self._fill_neighbours()
         # Look-up tables for decoding each type of message, and for finding its rule.
         self._wires = _wires(program, rows)
@@ -148,11 +154,13 @@ class Host:
         """Start the link and the timers. `epoch`: the time of the context at which `net.now()` was 0."""
         self._epoch = self._context.time() if epoch is None else epoch
         self._link.start()
+        # A protocol that is written as a Python class learns of the start from a message.
         if self._spec.objects is not None:
             self._handle_own(self._spec.objects.at_start)
         for layer in self._spec.layers:
             for rule, name in layer.every.items():
                 period_s = getattr(self.st.par, name)
+                # Each periodic rule first runs at a random moment of its period, so that nodes do not act in step.
                 self._context.later(period_s * self.uniform(self.v), self._tick, rule, period_s)
         self._context.every(CHECK_TABLES_S, self._check_tables)
 
@@ -173,11 +181,14 @@ class Host:
         Other overflows are usual in a burst and cause no warning, because a node itself removes duplicates, stops
         echoes and repairs the losses of QoS 1.
         """
-        for f, column in self._inputs:
-            if isinstance(f.kind, TooSmall) and column[self.v]:
-                self._context.warn("table full", f"a table was full; raise the parameter {f.kind.parameter}")
-            elif isinstance(f.kind, Overflows) and column[self.v]:
-                self._context.counters[f"overflows of {f.kind.parameter}"] = column[self.v]
+        # Rules report a full table in special fields of the state. A field's kind names the parameter that sizes the table.
+        for variable, column in self._inputs:
+            if isinstance(variable.kind, TooSmall) and column[self.v]:
+                self._context.warn(
+                    "table full", f"a table was full; raise the parameter {variable.kind.parameter}"
+                )
+            elif isinstance(variable.kind, Overflows) and column[self.v]:
+                self._context.counters[f"overflows of {variable.kind.parameter}"] = column[self.v]
 
     def _act(self, cause: int, rule: Callable[..., None], *args: Any) -> None:
         """Run a rule, and then the rules for the messages that it sends to the node itself, all at one `net.now()`.
@@ -230,7 +241,7 @@ class Host:
         self._payloads[publication] = payload
 
     def _still_held(self) -> dict[int, bytes]:
-        """Return the older payloads whose publications the node's Python object still refers to."""
+        """Return up to `PAYLOADS` of the older payloads whose publications the node's Python object still refers to."""
         if self._spec.objects is None:
             return {}
         held = set(self._spec.objects.publications(self.st, self.v))
@@ -253,20 +264,21 @@ class Host:
         """Give the new neighbour w a slot in the protocol's tables. Return False if there is no room for it."""
         if w in self.peers:
             return True
+        # There is no room if the neighbours are preset, all slots are taken, or the id is too large for the tables.
         if self._has_fixed_slots or len(self.peers) >= self.st.env.n - 1 or w >= self._ids:
             return False
-        j = bisect_left(self.peers, w)
-        self.peers.insert(j, w)
-        storage.insert_slot(self._spec, self.st, self.v, j, self._network)
+        slot = bisect_left(self.peers, w)
+        self.peers.insert(slot, w)
+        storage.insert_slot(self._spec, self.st, self.v, slot, self._network)
         self._fill_neighbours()
         return True
 
     def part(self, w: int) -> None:
         """Remove the slot of the departed neighbour w from the protocol's tables, unless the slots are fixed."""
         if not self._has_fixed_slots:
-            j = self.peers.index(w)
-            del self.peers[j]
-            storage.remove_slot(self._spec, self.st, self.v, j, self._network)
+            slot = self.peers.index(w)
+            del self.peers[slot]
+            storage.remove_slot(self._spec, self.st, self.v, slot, self._network)
             self._fill_neighbours()
 
     def _fill_neighbours(self) -> None:
@@ -280,20 +292,22 @@ class Host:
     def receive(self, w: int, item: Raw) -> None:
         """Decode a message from neighbour w and run its rule, unless a lower layer does not accept that neighbour."""
         try:
-            kind, m, mark = self._unpack(item)
+            kind, message, trace_id = self._unpack(item)
         except UNREADABLE:
             self._context.warn("malformed", f"node {w} sends messages that do not fit their declaration")
             return
-        if m is None:
+        # The item was only a payload for a later message, and `_unpack` has stored it.
+        if message is None:
             return
-        j = bisect_left(self.peers, w)
+        slot = bisect_left(self.peers, w)
+        # A gate is a lower layer's flag for each neighbour, which says whether this layer may hear that neighbour.
         gate = self._wires[kind].gate
-        passes = gate is None or bool(gate[self.v][j])
-        if mark:
-            self._note_arrival(mark, w, kind, passes)
+        passes = gate is None or bool(gate[self.v][slot])
+        if trace_id:
+            self._note_arrival(trace_id, w, kind, passes)
         if passes:
             self._is_receiving = True
-            self._act(mark, self._rules[type(m)], j, m)
+            self._act(trace_id, self._rules[type(message)], slot, message)
             self._is_receiving = False
         else:
             self._context.counters["filtered"] += 1
@@ -301,28 +315,32 @@ class Host:
     def came_back(self, w: int, item: Raw) -> None:
         """Run the protocol's rule for a failed unicast, if it has one, on a message that w has not acknowledged."""
         try:
-            kind, m, mark = self._unpack(item)
+            kind, message, trace_id = self._unpack(item)
         except UNREADABLE as error:
             self._context.warn(
                 "malformed", f"this node sends messages that do not fit their declaration: {error}"
             )
             return
-        if m is not None and (returned := self._spec.returned[kind]) != NONE:
-            self._act(mark, self._spec.handler(returned), self.peers.index(w), m)
+        if message is not None and (failure_kind := self._spec.returned[kind]) != NONE:
+            self._act(trace_id, self._spec.handler(failure_kind), self.peers.index(w), message)
 
     def _unpack(self, item: Raw) -> tuple[int, Any, int]:
-        """Store an item's payload, and return its kind, message and mark. The message is None for a bare payload."""
-        kind, values, payload, mark = _decode_item(item)
+        """Decode an item from the link, store its payload, and return the message's kind, the message and its trace id.
+
+        The message is None if the item is only a payload. Raises one of `UNREADABLE` for a malformed item.
+        """
+        kind, values, payload, trace_id = _decode_item(item)
+        # The kind after the last message type marks a bare payload, whose only value is its publication's number.
         if kind == len(self._wires) and payload and self._spec.objects is not None:
             self._keep(_decode_number(values), payload)
-            return kind, None, mark
+            return kind, None, trace_id
         wire = self._wires[kind]
-        m = _new_tuple(self._spec.messages[kind].type, wire.decode(values))
-        if wire.ends_in_list and m.size != len(m[-1]):
+        message = _new_tuple(self._spec.messages[kind].type, wire.decode(values))
+        if wire.ends_in_list and message.size != len(message[-1]):
             raise ValueError("the list has another size")
         if payload and wire.has_payload:
-            self._keep(m.publication, payload)
-        return kind, m, mark
+            self._keep(message.publication, payload)
+        return kind, message, trace_id
 
     # --- for a testbed, which traces messages
 
@@ -337,6 +355,7 @@ class Host:
     # --- net
 
     def broadcast(self, v: int, m: Any) -> None:
+        """Send message m to all neighbours, unless it belongs to a message storm."""
         if self._has_fixed_slots or not self._is_storm(m):  # a testbed shows storms as the simulator does
             for item in self._pack(NONE, m)[0]:
                 self._link.broadcast(item)
@@ -350,7 +369,13 @@ class Host:
         """
         if (isinstance(m, Packed) or "queue" in self._spec.overlays) and not self._is_receiving:
             return False
-        counts = {x: self._broadcasts.get(x, 0) + 1 for x in publications_in(m) if self._payload(x)}
+        # Each publication may be broadcast once per neighbour, and `SPARE_BROADCASTS` times more. The message is a storm
+        # only if all its publications exceed that.
+        counts = {
+            number: self._broadcasts.get(number, 0) + 1
+            for number in publications_in(m)
+            if self._payload(number)
+        }
         for publication, count in counts.items():
             put_bounded(self._broadcasts, publication, count, 2 * PAYLOADS)
         if min(counts.values(), default=0) <= SPARE_BROADCASTS + len(self.peers):
@@ -373,10 +398,11 @@ class Host:
             raise ProtocolBug(f"there is no slot {j}")
 
     def _pack(self, to: int, m: Any) -> tuple[list[Raw], bytes | None]:
-        """Return the items that carry a message on the link, and the payload of its first publication."""
+        """Encode message m for node `to` (NONE for all). Return the link's items and its first publication's payload."""
         kind, _, ends_in_list, has_payload, _ = self._wire_of[type(m)]
         values: list[Any]
         if ends_in_list:
+            # Only the first `m.size` entries of the list in the last field are in use.
             values = [*map(int, m[:-1]), list(map(int, m[-1][: m.size]))]
         else:
             values = list(map(int, m))  # a rule may pass True for 1
@@ -393,10 +419,18 @@ class Host:
                 "too long", f"a message {name} is too long for a datagram; send fewer values at once"
             )
             return [], None
-        payloads = [(x, self._needed_payload(x)) for x in publications_in(m)]
-        ahead = [Raw(encode((len(self._wires), x, payload, 0))) for x, payload in payloads[1:] if payload]
-        first = payloads[0][1] if payloads else None
-        return [*ahead, Raw(encode((kind, values, first, self._mark(to, m, values))))], first
+        payloads = [(publication, self._needed_payload(publication)) for publication in publications_in(m)]
+        # The first payload travels in the message. Each further payload precedes it as an item of a special kind.
+        payload_items = [
+            Raw(encode((len(self._wires), publication, payload, 0)))
+            for publication, payload in payloads[1:]
+            if payload
+        ]
+        first_payload = payloads[0][1] if payloads else None
+        return [
+            *payload_items,
+            Raw(encode((kind, values, first_payload, self._mark(to, m, values)))),
+        ], first_payload
 
     def after(self, v: int, delay: float, m: Any) -> None:
         """Deliver message m to this node itself after `delay` seconds, which is how rules set a timer."""
@@ -434,7 +468,10 @@ class Host:
         return self._link.name if w == self.v else str(w) if neighbour is None else neighbour.name
 
     def slot_of(self, v: int, w: int) -> int | None:
-        """Return the index of node w among the neighbours, or None if it is not a neighbour."""
+        """Return the index of node w among the neighbours, or None if it is not a neighbour, which is counted.
+
+        Raises ProtocolBug if w is the node v itself.
+        """
         if w == v:
             remedy = "self.to() reaches only a neighbour, such as `sender` or a node in self.neighbours"
             raise ProtocolBug(f"node {self.node_name(v)} sends to itself", remedy=remedy)
@@ -468,27 +505,39 @@ def _explained(error: Exception, spec: ProtocolSpec) -> str:
 
 
 def _wires(program: Program, rows: Mapping[str, dict[int, Any]]) -> list[Wire]:
-    """Return a `Wire` for each kind of message. A layer's messages pass the nearest gate of a lower layer."""
+    """Return how to decode and filter each kind of message, as a list of `Wire`. `rows` is the state by `LAYER.FIELD`.
+
+    A gate is a layer's flag for each neighbour. A message is filtered by the nearest gate below the layer that handles it.
+    """
     layers = program.spec.layers
     gates: dict[type, dict[int, Any] | None] = {}
     for height, layer in enumerate(layers):
-        below = [rows[f"{lower.key}.{lower.gate}"] for lower in layers[:height] if lower.gate]
-        gates.update(dict.fromkeys(layer.on, below[-1] if below else None))
+        lower_gates = [rows[f"{lower.key}.{lower.gate}"] for lower in layers[:height] if lower.gate]
+        gates.update(dict.fromkeys(layer.on, lower_gates[-1] if lower_gates else None))
     types = [message.type for message in program.spec.messages]
     return [
-        Wire(kind, _decoder(program, x), has_list(x), "publication" in x.__annotations__, gates.get(x))
-        for kind, x in enumerate(types)
+        Wire(
+            kind,
+            _decoder(program, message_type),
+            has_list(message_type),
+            "publication" in message_type.__annotations__,
+            gates.get(message_type),
+        )
+        for kind, message_type in enumerate(types)
     ]
 
 
 def _decoder(program: Program, message: Any) -> Callable[[Raw], Any]:
     """Return a decoder for the fields of a message. It raises DecodeError for a value outside its `wire_bounds`."""
+    # A protocol that is written as a Python class packs its messages into words, which have their own decoder.
     if issubclass(message, Packed):
         return packed.decoder(message, program.env.channels, IDS)
     if program.spec.objects is not None and message in program.spec.layers[-1].on:
         return _refuse  # a neighbour must not restart the node, fire its timers or act as its application
     bounds = (wire_bounds(program, f) for f in fields(message))
     types: list[Any] = [Annotated[int, Meta(ge=lo, le=hi)] for lo, hi in bounds]
+    # The decoder's type is a tuple of bounded integers, whose last entry may be a tuple of any length. This alias
+    # hides from mypy that the type is built at run time.
     sequence: Any = tuple
     if has_list(message):
         types[-1] = sequence[types[-1], ...]

@@ -104,6 +104,10 @@ class Link:
         *,
         multicast: bool = False,
     ) -> None:
+        """Create the link without sending anything yet.
+
+        `settings` must be equal on all neighbours, `key` is the network's shared key, and `send` transmits one datagram.
+        """
         self._context, self._counters, self._v, self._key = context, context.counters, v, key
         self.name = name
         self._settings, self._introduction = settings, [Raw(encode((name, settings)))]
@@ -130,15 +134,18 @@ class Link:
         if now - self._broadcast_s >= KEEPALIVE_S:
             self._broadcast([])
         self.backlogs.check(self._broadcasts, "broadcasts")
-        for w, x in list(self.neighbours.items()):
-            self.backlogs.check(x.queue, f"messages for {x.name}")
-            if now - x.heard_s > FORGET_S and x.timer is None and not x.queue:
+        for w, neighbour in list(self.neighbours.items()):
+            self.backlogs.check(neighbour.queue, f"messages for {neighbour.name}")
+            if now - neighbour.heard_s > FORGET_S and neighbour.timer is None and not neighbour.queue:
                 del self.neighbours[w], self.backlogs.queues[w]
                 self.upper.part(w)
-                log.info("neighbour %s is gone", x.name)
+                log.info("neighbour %s is gone", neighbour.name)
 
     def warn_about_silence(self) -> None:
-        """Name the peers that have not answered since the start. A node with another key never answers."""
+        """Warn about each configured peer that has not answered since the start; with multicast, if nobody has answered.
+
+        A node with another key never answers.
+        """
         advice = "check that a node with the same key runs there, and that no firewall blocks the port"
         if not self._multicast:
             heard = {x.address for x in self.neighbours.values()}
@@ -164,15 +171,22 @@ class Link:
         self._enqueue(self._broadcasts, item, QUEUE_BYTES)
 
     def unicast(self, w: int, item: Raw, is_data: object = False) -> None:
-        """Send to one neighbour. `is_data` is true if the item carries an application's message."""
-        if (x := self.neighbours.get(w)) is None:  # a testbed gives slots to nodes that were never heard
+        """Queue an item for neighbour w. If w is unknown, the item soon returns to the layer above as unacknowledged.
+
+        `is_data` is true if the item carries an application's message. Such items have a lower queue limit, which leaves
+        room for control messages.
+        """
+        if (
+            neighbour := self.neighbours.get(w)
+        ) is None:  # a testbed gives slots to nodes that were never heard
             self._context.later(ACK_WAITS_S[0], self.upper.came_back, w, item)
             return
-        self._waiting[w] = x
-        queue = x.queue
+        self._waiting[w] = neighbour
+        queue = neighbour.queue
         if is_data:
             queue.served_s = self._context.time()
         self._enqueue(queue, item, DATA_BYTES if is_data else QUEUE_BYTES)
+        # `Backlogs` needs to know since when a queue has been long, to decide whom to slow down.
         if len(queue) == BUSY_ITEMS:
             queue.busy_since_s = self._context.time()
 
@@ -193,16 +207,22 @@ class Link:
         """Send queued broadcasts up to the rate limit, and the next frame to each neighbour that has none in flight."""
         self._flush_is_due = False
         while self._broadcasts and not self._is_paced:
+            # Each broadcast moves `_broadcast_s` on. Pause when it is more than a burst ahead of the clock.
             ahead_s = self._broadcast_s - self._context.time()
             if ahead_s > BROADCAST_BURST / BROADCASTS_PER_S:
                 self._is_paced = True
                 self._context.later(1 / BROADCASTS_PER_S, self._resume_broadcasts)
             else:
                 self._broadcast(self._broadcasts.take_frame())
-        for w, x in self._waiting.items():
-            if x.queue and x.timer is None:
-                x.in_flight, x.number, x.sent_s = x.queue.take_frame(), self._counter, self._context.time()
-                self._try(w, x, 0)
+        for w, neighbour in self._waiting.items():
+            # A neighbour has a timer while a frame awaits its acknowledgement, and during a pause.
+            if neighbour.queue and neighbour.timer is None:
+                neighbour.in_flight, neighbour.number, neighbour.sent_s = (
+                    neighbour.queue.take_frame(),
+                    self._counter,
+                    self._context.time(),
+                )
+                self._try(w, neighbour, 0)
         self._waiting.clear()
         self.on_progress()
 
@@ -217,7 +237,11 @@ class Link:
         self._send(list(dict.fromkeys((*self._listed, *others))), What.BROADCAST, -1, 0, items)
 
     def _try(self, w: int, x: Neighbour, tries: int) -> None:
-        """Send the frame in flight, or return all items for this neighbour to the host after the last try."""
+        """Send the unacknowledged frame to neighbour x, whose id is w, and schedule a retry.
+
+        `tries` counts the earlier attempts. After the last attempt, the frame's items and all queued items return to the
+        layer above as undelivered.
+        """
         if tries < len(ACK_WAITS_S):
             if tries:
                 self._counters["retries"] += 1
@@ -249,6 +273,7 @@ class Link:
 
     def receive(self, frame: bytes, address: Address) -> None:
         """Handle a datagram. Whatever is not a fresh frame of a neighbour is counted and dropped."""
+        # Pretend that a flush is scheduled, so that the answers to this frame queue up and leave together below.
         was_due, self._flush_is_due = self._flush_is_due, True  # answers leave at once, and together
         if refusal := self._take(frame, address):
             self._counters[refusal] += 1
@@ -257,14 +282,18 @@ class Link:
             self._flush()
 
     def _take(self, frame: bytes, address: Address) -> str | None:  # noqa: C901
-        """Handle a frame. Return the reason for dropping it, or None if it was accepted."""
+        """Decrypt a frame, check that it is fresh, and handle it as a handshake, unicast, broadcast or acknowledgement.
+
+        Return the name of the counter for a dropped frame, or None if nothing remains to be counted.
+        """
         if len(frame) < OVERHEAD:
             return "not authentic"
-        _, w, boot, counter = HEADER.unpack_from(frame)
-        x = self.neighbours.get(w)
-        if x is not None and x.cipher.boot != boot:
-            x = None
-        cipher = Cipher(self._key, w, boot) if x is None else x.cipher
+        _, sender, boot, counter = HEADER.unpack_from(frame)
+        neighbour = self.neighbours.get(sender)
+        # Another boot number means that the neighbour has restarted, so it has to repeat the handshake.
+        if neighbour is not None and neighbour.cipher.boot != boot:
+            neighbour = None
+        cipher = Cipher(self._key, sender, boot) if neighbour is None else neighbour.cipher
         try:
             what, to, number, items = decode_body(cipher.open(frame))
         except InvalidTag:
@@ -274,7 +303,7 @@ class Link:
         except (DecodeError, RecursionError):
             return "malformed"
         # The frame has this node's id: it is our own frame, or comes from a node with the same name.
-        if w == self._v:
+        if sender == self._v:
             if boot != self._cipher.boot:
                 self._context.warn("own name", f"a node at {shown(address)} has the same name as this node")
             elif address in self._unheard:
@@ -284,18 +313,23 @@ class Link:
         is_broadcast = what is What.BROADCAST
         if not is_broadcast and to != self._v:
             return "for another node"
-        if x is None:
+        if neighbour is None:
             return self._shake_hands(cipher, counter, address, what, number, items)
-        if counter <= x.counters[is_broadcast]:
+        # Counters must rise. Broadcasts have their own latest counter, because they can overtake other frames.
+        if counter <= neighbour.counters[is_broadcast]:
             return "replayed"
-        x.counters[is_broadcast], x.address, x.heard_s = counter, address, self._context.time()
+        neighbour.counters[is_broadcast], neighbour.address, neighbour.heard_s = (
+            counter,
+            address,
+            self._context.time(),
+        )
         if what is What.UNICAST:
-            return self._take_unicast(w, x, number, items)
+            return self._take_unicast(sender, neighbour, number, items)
         if is_broadcast:
             for item in items:
-                self.upper.receive(w, item)
+                self.upper.receive(sender, item)
         else:
-            self._control(w, x, what, number)
+            self._control(sender, neighbour, what, number)
         return None
 
     def _take_unicast(self, w: int, x: Neighbour, number: int, items: list[Raw]) -> str | None:
@@ -310,7 +344,11 @@ class Link:
         return None
 
     def _control(self, w: int, x: Neighbour, what: What, number: int) -> None:
-        """Handle a neighbour's challenge or acknowledgement."""
+        """Answer a challenge of neighbour x, whose id is w, or handle its acknowledgement (ACK or BUSY) of frame `number`.
+
+        An acknowledgement of the frame in flight ends the retries and updates the round-trip estimate. The next frame may
+        follow at once, or after a pause if the answer was BUSY.
+        """
         if what is What.CHALLENGE:
             self._send((x.address,), What.REPLY, w, number, self._introduction)
         elif what is not What.REPLY and x.timer is not None and x.in_flight and number == x.number:
@@ -333,19 +371,21 @@ class Link:
         The frame may be a replay, so the sender is challenged. After a correct reply with equal settings, the sender
         becomes a neighbour. Return the reason for dropping the frame, or None.
         """
-        w, now = cipher.sender, self._context.time()
-        stranger = self._strangers.get(w) or Stranger(self._context.random.getrandbits(63))
-        put_bounded(self._strangers, w, stranger, MOST_STRANGERS)
+        sender, now = cipher.sender, self._context.time()
+        stranger = self._strangers.get(sender) or Stranger(self._context.random.getrandbits(63))
+        put_bounded(self._strangers, sender, stranger, MOST_STRANGERS)
         self._unheard.pop(address, None)
+        # The sender checks this node in the same way, so its challenge is answered, at a limited rate.
         if what is What.CHALLENGE and now - stranger.answered_s >= HANDSHAKE_S:
             stranger.answered_s = now
-            self._send((address,), What.REPLY, w, number, self._introduction)
+            self._send((address,), What.REPLY, sender, number, self._introduction)
         if stranger.refused_boot == cipher.boot:
             return "other settings"
+        # Anything but a reply with this node's nonce proves nothing, so the sender is challenged (again).
         if what is not What.REPLY or number != stranger.nonce:
             if now - stranger.challenged_s >= HANDSHAKE_S:
                 stranger.challenged_s = now
-                self._send((address,), What.CHALLENGE, w, stranger.nonce, [])
+                self._send((address,), What.CHALLENGE, sender, stranger.nonce, [])
             return "before handshake"
         stranger.nonce = self._context.random.getrandbits(63)  # a reply counts only once
         try:
@@ -357,17 +397,26 @@ class Link:
             stranger.refused_boot = cipher.boot
             text = f"node {name} at {shown(address)} is ignored: {_differences(settings, self._settings)}"
             self._context.warn("other settings", printable(text))
-        elif (x := self.neighbours.get(w)) is not None:  # it has restarted, or has a namesake
-            if cipher.boot in x.earlier_boots:  # a process that has ended cannot answer a new challenge
+        elif (neighbour := self.neighbours.get(sender)) is not None:  # it has restarted, or has a namesake
+            if (
+                cipher.boot in neighbour.earlier_boots
+            ):  # a process that has ended cannot answer a new challenge
                 text = (
                     f"several neighbours are named {name}, so messages are lost; give each node its own name"
                 )
                 self._context.warn("same name", text)
-            x.earlier_boots.append(x.cipher.boot)
-            x.cipher, x.address, x.counters, x.heard_s, x.taken = cipher, address, [counter] * 2, now, -1
-        elif self.upper.meet(w):
-            self.neighbours[w] = Neighbour(name, cipher, address, [counter] * 2, now)
-            self.backlogs.queues[w] = self.neighbours[w].queue
+            neighbour.earlier_boots.append(neighbour.cipher.boot)
+            # Start afresh with the new process, which has its own cipher and counters, and has sent no unicast yet.
+            neighbour.cipher, neighbour.address, neighbour.counters, neighbour.heard_s, neighbour.taken = (
+                cipher,
+                address,
+                [counter] * 2,
+                now,
+                -1,
+            )
+        elif self.upper.meet(sender):
+            self.neighbours[sender] = Neighbour(name, cipher, address, [counter] * 2, now)
+            self.backlogs.queues[sender] = self.neighbours[sender].queue
             log.info("neighbour %s is at %s", name, shown(address))
         else:
             why = f"the network has more nodes than --nodes, counting nodes that left within {FORGET_S:g} s"
@@ -382,12 +431,13 @@ def shown(address: Address) -> str:
 
 def _differences(theirs: Settings, ours: Settings) -> str:
     """Describe the settings in which two nodes differ."""
-    names = [name for name in {**ours, **theirs} if theirs.get(name) != ours.get(name)]
-    if "protocol" in names:
-        names = ["protocol"]
+    differing = [name for name in {**ours, **theirs} if theirs.get(name) != ours.get(name)]
+    # Different protocols have different parameters, so listing those would not help.
+    if "protocol" in differing:
+        differing = ["protocol"]
     default = "its default"  # an introduction omits the newer parameters that have their default values
     return "; ".join(
-        f"it has {x} = {theirs.get(x, default)}, and this node has {ours.get(x, default)}" for x in names
+        f"it has {x} = {theirs.get(x, default)}, and this node has {ours.get(x, default)}" for x in differing
     )
 
 

@@ -54,18 +54,22 @@ class Process:
     """Starts the process of one node, and holds the connection that controls it."""
 
     def __init__(self, briefing: Briefing, sock: socket.socket) -> None:
+        """Start a Python process for the node that `briefing` describes, and send it that briefing.
+
+        The process inherits a control connection, the UDP socket `sock`, and a pipe that closes when this process ends.
+        """
         self._name = briefing.name
         ours, theirs = socket.socketpair()
         watched_end, self._lifeline = Pipe(duplex=False)
         with theirs, watched_end:
-            shared = theirs.fileno(), sock.fileno(), watched_end.fileno()
+            descriptors = theirs.fileno(), sock.fileno(), watched_end.fileno()
             code = f"import sys; sys.path.append({str(PACKAGES)!r}); from backend.real.watched import main; main()"
             # In its own session, so that Ctrl-C reaches only the testbed. What a plug-in prints is not part of a report.
             self.popen = subprocess.Popen(
-                [sys.executable, "-P", "-c", code, *map(str, shared)],
+                [sys.executable, "-P", "-c", code, *map(str, descriptors)],
                 stdin=subprocess.DEVNULL,
                 stdout=2,
-                pass_fds=shared,
+                pass_fds=descriptors,
                 start_new_session=True,
             )
         self._connection = Connection(ours.detach())
@@ -139,14 +143,18 @@ class Mirror(Simulator):
             sock.close()
 
     def _spawn(self, v: int) -> None:
-        """Start a new process for node v, which waits for `_go`."""
+        """Start a new process for node v, and send it the protocol, its parameters and the network.
+
+        The node runs no rule before `_go` is called.
+        """
         spec, st, self._spawned = self.spec, self.st, self._spawned + 1
-        chosen = {p.name for p in spec.all_params() if p.chooses_nodes}
+        # A parameter that selects nodes has a field of the same name, which says whether this node is selected.
+        node_selections = {p.name for p in spec.all_params() if p.chooses_nodes}
         # A new process takes over the totals of the node's previous process, because a crash does not reset them.
         inputs = {
-            f"{key}.{f.name}": column[v]
-            for (key, f), column in zip(storage.columns(spec), self._columns, strict=True)
-            if f.name in chosen or isinstance(f.kind, Count | Mean | Overflows)
+            f"{key}.{variable.name}": column[v]
+            for (key, variable), column in zip(storage.columns(spec), self._columns, strict=True)
+            if variable.name in node_selections or isinstance(variable.kind, Count | Mean | Overflows)
         }
         briefing = Briefing(
             spec.name,
@@ -200,15 +208,22 @@ class Mirror(Simulator):
         `budget` is ignored, and the result is always True: the requested time has been reached.
         """
         time.sleep(max(0.0, until - self.clock()))
+        # Fetch reports unless the previous reports are recent enough, and note how far this call is behind the clock.
         if until > self._reported_s + FRESH_S:
             self.lag_s = max(self.lag_s, self.clock() - until)
             self._read_reports()
         self.now = max(self.now, float(until))
-        # A later record may follow from a record that its node has yet to report.
-        complete = min(self.now, self._reported_s)
-        self.trace += [record for record in self._held if record[1] <= complete]
-        self._held = [record for record in self._held if record[1] > complete]
-        self.travelling = {k: x for k, x in self.travelling.items() if x[0] > self.now - TRAVEL_S}
+        # Only records up to the latest report enter the trace, because a later record may follow from a record that its
+        # node has yet to report. Index 1 of a record is its time.
+        complete_until_s = min(self.now, self._reported_s)
+        self.trace += [record for record in self._held if record[1] <= complete_until_s]
+        self._held = [record for record in self._held if record[1] > complete_until_s]
+        # A publication no longer counts as in transit once `TRAVEL_S` has passed since it was last sent.
+        self.travelling = {
+            publication: last_send
+            for publication, last_send in self.travelling.items()
+            if last_send[0] > self.now - TRAVEL_S
+        }
         return True
 
     def _read_reports(self) -> None:
@@ -222,28 +237,34 @@ class Mirror(Simulator):
                 self._discard_frames(v)
         for name, reason in DROP_COUNTERS.items():
             self.dropped[reason] = self.counters[name]
+        # Order the records of all nodes by their time.
         self._held.sort(key=lambda record: record[1])
 
     def _take(self, v: int, report: Report) -> None:
         """Merge the report of node v into the state, the pending trace records and the counters."""
-        for k, data in report.rows.items():
+        for column_index, data in report.rows.items():
             row = marshal.loads(data)
+            # The Python object of a node arrives serialised as text.
             if self.spec.objects is not None and isinstance(row, str):
                 row = self.spec.objects.restored(row, self.st, self.net)
-            self._columns[k][v] = row
+            self._columns[column_index][v] = row
         for record in report.records:
+            # A SEND record has its time at index 1, and ends in the message's kind and field values. Rebuild the message.
             if record[0] == SEND:
-                m = self.spec.messages[record[6]].type(
-                    *(tuple(x) if type(x) is list else x for x in record[7])
+                message = self.spec.messages[record[6]].type(
+                    *(tuple(value) if type(value) is list else value for value in record[7])
                 )
-                record = (*record[:7], m)
-                self._note_travel(record[1], m)
+                record = (*record[:7], message)
+                self._note_travel(record[1], message)
             self._held.append(record)
-        sums = zip(report.sent, report.entries, report.payloads or [0] * len(report.sent), strict=True)
-        for kind, (count, entries, payloads) in enumerate(sums):
-            row, size, entry = self.sizes[kind]
+        # The sent bytes follow from the numbers of messages, list entries and payloads for each kind of message.
+        totals = zip(report.sent, report.entries, report.payloads or [0] * len(report.sent), strict=True)
+        for kind, (count, entries, payloads) in enumerate(totals):
+            row, message_bytes, entry_bytes = self.sizes[kind]
             self.counts[kind] += count
-            self.traffic[row][v] += count * size + entries * entry + payloads * self.payload_bytes
+            self.traffic[row][v] += (
+                count * message_bytes + entries * entry_bytes + payloads * self.payload_bytes
+            )
         self.sent_by[v] += sum(report.sent)
         self.events += sum(report.sent)
         self.counters.update(report.counters)
@@ -267,6 +288,7 @@ class Mirror(Simulator):
         if self.spec.objects is not None and m is self.spec.objects.at_corruption:
             self.processes[v].tell("corrupt_object")
             return
+        # A request may refer to a filter or event that the processes do not know yet, so changed tables are sent first.
         if self.spec.by_content:
             tables = {name: getattr(self.st.content, name) for name in Content._fields}
             if (content := plain(tables)) != self._content:
@@ -277,6 +299,7 @@ class Mirror(Simulator):
             self._note_travel(self.now, m)
             self.processes[v].tell("publish_number", *m)
         else:
+            # Track the node's channels, so that `_go` can subscribe again after a restart. `m[0]` is the channel.
             (self._wanted[v].add if service == "subscribe" else self._wanted[v].discard)(m[0])
             self.processes[v].tell("request", service, *m)
             self._read_reports()
@@ -314,6 +337,7 @@ class Mirror(Simulator):
     def _tell_losses(self, receivers: Sequence[int]) -> None:
         """Send each of these nodes the loss rates of its incoming links."""
         for w in receivers if self.processes else ():
+            # Each pair is a neighbour v of w, and the index j of w among the neighbours of v.
             incoming = zip(self.peers[w], self.reverse_slots[w], strict=True)
             losses = {v: self.loss[v][j] if self.works[v][j] else FAILED_LINK for v, j in incoming}
             self.processes[w].tell("set_losses", {v: share for v, share in losses.items() if share})
@@ -322,11 +346,16 @@ class Mirror(Simulator):
         """Corrupt the local copy of these nodes' state as the simulator does, and send the changes to their processes."""
         self._read_reports()
         declared = enumerate(storage.columns(self.spec))
-        columns = {k: self._columns[k] for k, (_, field) in declared if not self._is_object(field)}
-        before = {v: {k: plain(column[v]) for k, column in columns.items()} for v in nodes}
+        columns = {
+            index: self._columns[index] for index, (_, field) in declared if not self._is_object(field)
+        }
+        # Serialise the rows before the fault, so that only the rows that it changes are sent.
+        before = {v: {index: plain(column[v]) for index, column in columns.items()} for v in nodes}
         super().corrupt(stream, nodes, **which)
         for v in nodes:
-            rows = {k: column[v] for k, column in columns.items() if plain(column[v]) != before[v][k]}
+            rows = {
+                index: column[v] for index, column in columns.items() if plain(column[v]) != before[v][index]
+            }
             if self.alive[v]:
                 self.processes[v].tell("set_rows", rows)
 

@@ -60,25 +60,33 @@ class Bridge:
     async def run(self, stop: asyncio.Event) -> None:
         """Pass messages in both directions until `stop` is set. Raise ScenarioError if another node has the broker."""
         async with asyncio.TaskGroup() as group:
-            pumps = group.create_task(self._exporter.run()), group.create_task(self._importer.run())
-            services = group.create_task(self._stay_connected()), group.create_task(self._acknowledge())
+            forwarders = group.create_task(self._exporter.run()), group.create_task(self._importer.run())
+            connection_tasks = (
+                group.create_task(self._stay_connected()),
+                group.create_task(self._acknowledge()),
+            )
             stopped: asyncio.Future[Any] = group.create_task(stop.wait())
             try:
+                # `_ended` gets an exception if another node wins the broker.
                 await asyncio.wait([stopped, self._ended], return_when=asyncio.FIRST_COMPLETED)
             finally:  # Ctrl-C cancels this coroutine
-                for task in pumps:
+                # Take no further messages, but keep the connection until the messages in transit are confirmed.
+                for task in forwarders:
                     task.cancel()
                 if not self._ended.done():
                     await self._finish()
                 self._exporter.close(has_rival=self._ended.done())
                 if self._is_ready:  # a stopping node counts its losses itself
+                    # Tell the next node which packet id to expect, so that it can detect losses. Ids wrap around to 1,
+                    # and 0 means that none was seen.
                     following_id = self._last_packet_id and self._last_packet_id % PACKET_IDS + 1
                     self._claimant.resign(self._exporter.oldest_packet_id or following_id)
                     self._claim(Memory(self._memory().sessions))
                 stopped.cancel()
-                for task in services:
+                for task in connection_tasks:
                     task.cancel()
         if self._ended.done():
+            # This raises the error that has ended the bridge.
             self._ended.result()
 
     async def _finish(self) -> None:
@@ -115,6 +123,7 @@ class Bridge:
         self._connection.publish(claim._replace(retain=limits.has_retain))
 
     async def _stay_connected(self) -> None:
+        """Run the connection to the broker, and reconnect whenever it ends, with an exponential back-off."""
         while True:
             problem = await self._connection.run(self._host, self._port)
             self._is_ready = False
@@ -131,21 +140,31 @@ class Bridge:
     # --- the events of the connection
 
     def on_connect(self, has_session: bool) -> None:
-        """Subscribe, also in a resumed session, so that the broker sends its retained messages."""
+        """Reset the state of the connection, and subscribe to the claim, the broker's version and all topics.
+
+        A resumed session (`has_session`) subscribes too, so that the broker sends its retained messages.
+        """
         self._has_session = has_session
         self._first_packet_id = self._last_packet_id = self._skipped_ids = 0
         self._exporter.on_connect(self._connection, has_session)
         self._copies.on_connect()
+        # The age of the messages that have waited in a session is unknown until the previous node's claim has arrived.
         self._has_claim, self._waited_s = False, None if has_session else 0.0
         self._connection.subscribe(_mqtt_claim.TOPIC, qos=0)
         self._backlog_subscription = self._connection.subscribe(VERSION_TOPIC, qos=1)
+        # The first subscription to # fetches the retained messages, and the second replaces it at once. Their identifiers
+        # tell stored messages from live messages.
         self._connection.subscribe("#", qos=1, identifier=STORED)
         self._last_subscription = self._connection.subscribe(
             "#", qos=1, fetch_retained=False, identifier=LIVE
         )
 
     def on_subscribe(self, packet_id: int, problem: str | None) -> None:
-        """Claim the broker and begin to import after the last SUBACK, which follows the retained messages."""
+        """Handle a SUBACK, which shows that the messages for the earlier subscriptions have arrived.
+
+        After the session's waiting messages, estimate their ages. After the last subscription, claim the broker for this
+        node and begin to send to it, or end the bridge if another node has won the broker.
+        """
         if packet_id == self._backlog_subscription:
             self._waited_s = 0.0
             self._exporter.date_backlog(self._claimant.absence_s(), self._claimant.retained_s)
@@ -174,6 +193,7 @@ class Bridge:
         if not self._has_session and (self._has_been_ready or claim):
             risk = "an unknown number of its clients' messages may be lost"
             self._warn(f"has lost the node's session, so {risk}", "sessions lost")
+        # The remaining checks concern the previous node, so they apply only to the first connection.
         if self._has_been_ready:
             return
         # Only the other bridges can tell a node's first start from a restart with a broker that has lost everything.
@@ -181,6 +201,7 @@ class Bridge:
         if not (self._has_session and claim):
             return
         self._importer.left_s = self._node.context.time() - (self._claimant.absence_s() or 0.0)
+        # A node that stops cleanly leaves the packet id that the broker should use next.
         if claim.next_packet_id is None:
             risk = (
                 "if the broker has crashed, it has lost the messages since its last save (autosave_interval)"
@@ -190,18 +211,22 @@ class Bridge:
             self._count_skipped(self._first_packet_id - claim.next_packet_id)
 
     def on_message(self, delivery: Delivery) -> None:
-        """Export a client's message, or read a message that is meant for the bridge."""
-        m, receipt = delivery.message, self._exporter.register(delivery)
-        if m.topic == _mqtt_claim.TOPIC:
-            self._claimant.read(m.payload)
+        """Handle a message from the broker: a node's claim, the broker's version, or a client's message for the network.
+
+        With QoS 1, its packet id also shows whether the broker has dropped earlier messages.
+        """
+        message, receipt = delivery.message, self._exporter.register(delivery)
+        if message.topic == _mqtt_claim.TOPIC:
+            self._claimant.read(message.payload)
             self._has_claim = True
             if self._claimant.found and not self._has_been_ready:
                 self._succeed(self._claimant.found)
-        elif m.topic == VERSION_TOPIC:
-            self._is_mosquitto = self._exporter.has_serial_ids = m.payload.startswith(b"mosquitto")
+        elif message.topic == VERSION_TOPIC:
+            self._is_mosquitto = self._exporter.has_serial_ids = message.payload.startswith(b"mosquitto")
+        # A redelivery of a message that the bridge has already gets no receipt.
         elif receipt:
             self._export(delivery, receipt)
-        if m.qos:
+        if message.qos:
             self._count_gap(delivery.packet_id)
 
     def _succeed(self, claim: _mqtt_claim.Claim) -> None:
@@ -217,21 +242,23 @@ class Bridge:
 
     def _export(self, delivery: Delivery, receipt: Receipt) -> None:
         """Queue a broker's message for the network, unless it is a retained value that is already known or outdated."""
-        m = delivery.message
+        message = delivery.message
         verdict = Verdict.NEWER
-        if m.retain and delivery.identifier == STORED:
-            verdict = self._copies.compare(m, has_claim=self._has_claim or self._has_session)
+        # A live message is always new, but a value from the broker's store must be compared with the bridge's copy.
+        if message.retain and delivery.identifier == STORED:
+            verdict = self._copies.compare(message, has_claim=self._has_claim or self._has_session)
         if verdict is Verdict.OUTDATED:
-            warn_of_conflict(self._node.context, m.topic)
+            warn_of_conflict(self._node.context, message.topic)
         if verdict in (Verdict.SAME, Verdict.OUTDATED):
             return
         is_carried = self._exporter.add(
-            m, receipt, stored=verdict is Verdict.UNKNOWN, waited_s=self._waited_s
+            message, receipt, stored=verdict is Verdict.UNKNOWN, waited_s=self._waited_s
         )
-        if m.retain and is_carried:
-            self._copies.remember(m)
-        elif m.retain:
-            self._copies.forget(m.topic)
+        # Keep the copies in step with the broker, so that they can be restored if it restarts.
+        if message.retain and is_carried:
+            self._copies.remember(message)
+        elif message.retain:
+            self._copies.forget(message.topic)
 
     def _count_gap(self, packet_id: int) -> None:
         """Count the packet ids skipped since the previous message, because each is a message that Mosquitto dropped."""

@@ -79,12 +79,13 @@ class Node:
         self.name = f"{socket.gethostname()[:40]}-{secrets.token_hex(3)}" if name is None else str(name)
         self._has_fixed_name = name is not None
         self._id = node_id(spec, self.name, nodes)
-        listed = (
+        # `peers` is either a single address or a collection of addresses.
+        peer_addresses = (
             list(map(str, peers))
             if isinstance(peers, Iterable) and not isinstance(peers, str)
             else [str(peers)]
         )
-        self._endpoint = Endpoint(None if listen is None else str(listen), listed, interface)
+        self._endpoint = Endpoint(None if listen is None else str(listen), peer_addresses, interface)
         if key_file is None and not self._endpoint.is_loopback:
             allowed = "--key-file FILE with the same file on all nodes; `ringcast key FILE` creates it"
             raise ScenarioError("key file", "nothing", allowed, "a key is required beyond loopback")
@@ -95,6 +96,7 @@ class Node:
         self._is_open, self._published, self.confirm_s = False, 0, KEEP_S
 
     async def __aenter__(self) -> Self:
+        """Open the socket, build the layers (link, protocol host and topics), and start the protocol."""
         if self._is_open:
             raise RuntimeError("the node is running already")
         spec, endpoint = self._program.spec, self._endpoint
@@ -114,6 +116,7 @@ class Node:
         )
         link.on_progress = self._has_progressed.set
         context.every(PERIOD_S, self._has_progressed.set)  # stored parts become old enough to discard
+        # On a real network, a parameter that selects nodes always selects all of them, and thus this node.
         chosen = {p.name: 1 for p in spec.all_params() if p.chooses_nodes}
         self._host = host = Host(context, self._program, self._id, link, chosen)
         self._datagrams.listen(link.receive)
@@ -121,6 +124,7 @@ class Node:
             self._datagrams.follow_interface(endpoint)
         host.start()
         context.later(SILENCE_S, link.warn_about_silence)
+        # Only a publish/subscribe protocol can carry an application's topics.
         if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
             self._topics = Topics(context, host, link, self.name, self._arrived, self._inbox.has_room)
         self._is_open, self._started_s = True, context.time()
@@ -142,6 +146,7 @@ class Node:
             self._count_unconfirmed()
             self._is_open, self.context.stopped = False, True
             self._datagrams.close()
+            # Wake all waiting readers and publishers, so that they notice the end.
             self._has_mail.set()
             self._has_progressed.set()
 
@@ -152,6 +157,7 @@ class Node:
         """
         with suppress(TimeoutError):
             async with asyncio.timeout(most_s):
+                # Wait for one period of announcements, and longer if the node is too young to have found its routes.
                 await asyncio.sleep(max(PERIOD_S, self._started_s + ROUTES_S - self.context.time()))
                 while self._link.neighbours and not streams.is_confirmed:
                     await self._progress()

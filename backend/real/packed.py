@@ -18,6 +18,8 @@ def is_too_long(values: list[Any]) -> bool:
 
 def decoder(message: Any, channels: int, ids: int) -> Callable[[Raw], Any]:
     """Return a decoder for this type of message. It raises DecodeError or ValueError for what no correct node sends."""
+    # The decoder's type is a tuple with a word for each field, and a tuple of words for the last field. This alias
+    # hides from mypy that the type is built at run time.
     sequence: Any = tuple
     decode = msgpack.Decoder(sequence[(*[_Word] * (len(message._fields) - 1), _Words)]).decode
 

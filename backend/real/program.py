@@ -23,17 +23,18 @@ DEPTH, TABLE_SIZE, CHANNELS = 16, 256, 8
 
 def obstacle(spec: ProtocolSpec) -> str | None:
     """Return the reason why a protocol runs only in the simulator, or None if it can run on a real network."""
-    given = {(field.name, field.axes) for _, field in storage.columns(spec) if _is_input(field)}
-    from_scenario = {name for name, _ in given & VALUES.keys()} - {"degree", "peer"}
-    needs = {
+    # Input fields are filled from outside the protocol. A real node knows its neighbours, but nothing else of the network.
+    input_fields = {(field.name, field.axes) for _, field in storage.columns(spec) if _is_input(field)}
+    from_scenario = {name for name, _ in input_fields & VALUES.keys()} - {"degree", "peer"}
+    obstacles = {
         "it relies on the simulator for routes to distant nodes": spec.has_far_messages,
-        "it needs a global list of the subscriptions": ALL_WANTS in given,
+        "it needs a global list of the subscriptions": ALL_WANTS in input_fields,
         "it waits for a global signal that the tree is finished": [
-            x for x in spec.layers if x.waits_for_tree
+            layer for layer in spec.layers if layer.waits_for_tree
         ],
         "it needs a map of the whole network": from_scenario,
     }
-    return next((reason for reason, applies in needs.items() if applies), None)
+    return next((reason for reason, applies in obstacles.items() if applies), None)
 
 
 def real_protocol(name: str) -> ProtocolSpec:
@@ -61,6 +62,7 @@ def node_id(spec: ProtocolSpec, name: str, nodes: int) -> int:
 def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tuple[Program, Settings]:
     """Return the program for a network of at most `nodes` nodes, and the settings that neighbours compare.
 
+    The program is the protocol with all its parameter values. Warnings about unsuitable choices are logged.
     Raises ScenarioError.
     """
     if type(nodes) is not int or not 2 <= nodes <= MOST_NODES:
@@ -68,6 +70,8 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
     root = str(params.get(spec.name_of(Role.ROOT), ""))
     values = registry.parameters(spec, params, [root])
     channels = values.get(spec.name_of(Role.CHANNELS), CHANNELS)
+    # The simulator derives the tree's depth and the sizes of tables from the scenario. A real node has none, so it uses
+    # fixed defaults where the user has not set them.
     for p in spec.all_params():
         if p.chooses_nodes and values[p.name] != ALL_NODES:
             problem = "a real node cannot choose among nodes that it does not know"

@@ -100,33 +100,45 @@ def real_report(run: Run) -> dict[str, Any]:
 def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
     """Return the lines of a table that compares two reports of one scenario."""
     rows = [("", "simulated", "real")]
-    rows += [(a, x, y) for (a, x), (_, y) in zip(_results(simulated), _results(real), strict=True)]
+    rows += [
+        (label, simulated_value, real_value)
+        for (label, simulated_value), (_, real_value) in zip(_results(simulated), _results(real), strict=True)
+    ]
+    # The row of unfinished deliveries is left out if neither run has any.
     rows = [row for row in rows if row != (UNFINISHED, "0", "0")]
-    widths = [max(len(row[k]) for row in rows) for k in range(3)]
-    return [f"{a:<{widths[0]}}  {x:>{widths[1]}}  {y:>{widths[2]}}" for a, x, y in rows]
+    widths = [max(len(row[column]) for row in rows) for column in range(3)]
+    return [
+        f"{label:<{widths[0]}}  {simulated_value:>{widths[1]}}  {real_value:>{widths[2]}}"
+        for label, simulated_value, real_value in rows
+    ]
 
 
 def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield the label and the formatted value of each row of a comparison, for one report."""
-    delivery, everything = report["delivery"], report["publications"]
-    published = everything[len(everything) - delivery["publications"] :]  # without the warm-up
-    # A latency counts from the first send, because the testbed's command takes a while to reach the publisher.
+    delivery, all_publications = report["delivery"], report["publications"]
+    published = all_publications[len(all_publications) - delivery["publications"] :]  # without the warm-up
+    # Each arrival is a pair of its time and its latency. A latency counts from the first send, because the testbed's
+    # command takes a while to reach the publisher.
     arrivals = [
-        (x["t"], x["t"] - (p["sends"] or [p])[0]["t"]) for p in published for x in p["delivered"].values()
+        (x["t"], x["t"] - (publication["sends"] or [publication])[0]["t"])
+        for publication in published
+        for x in publication["delivered"].values()
     ]
     if published:
         yield "delivered", f"{delivery['delivered']:,} of {delivery['expected']:,}"
         yield UNFINISHED, f"{delivery['on_its_way']:,}"
-        yield "duplicates", f"{sum(p['duplicates'] for p in published):,}"
+        yield "duplicates", f"{sum(publication['duplicates'] for publication in published):,}"
         yield "first delivery", f"{min(arrivals)[0]:.1f} s" if arrivals else "none"
         yield "median latency", f"{1000 * median(x for _, x in arrivals):.1f} ms" if arrivals else "none"
     yield "messages sent", f"{sum(report['messages'].values()):,}"
+    # These are the metrics that the protocol defines itself.
     for prefix, part in (("count", "counters"), ("mean", "means")):
         for name, x in report.get(part, {}).items():
             yield f"{prefix}.{name}", "none" if x is None else f"{round(x, 3):,}"
     faults = report["stabilisation"]["faults"] if report["legitimacy"] else []
     # Power-on is left out if commands of the same moment replace it.
     faults = [f for f in faults if f["caused_by"] or all(other is f or other["t"] > 0 for other in faults)]
+    # List the recovery time after the start and after each fault that is more than a change of subscriptions.
     requests = {"subscribe", "unsubscribe"}
     for fault in [f for f in faults if f["t"] == 0 or f["caused_by"].keys() - requests][:MOST_FAULTS]:
         cause = (

@@ -70,10 +70,13 @@ class Topics:
     def subscribe(self, wanted: str) -> None:
         """Receive the messages that match this filter, beginning with known retained messages. Raises ScenarioError."""
         check_filter(wanted)
-        unwanted = [value for value in self._retained.foreign.values() if not self._wants(value.whole.topic)]
+        # Of the known retained messages, deliver only those that no earlier filter has matched.
+        undelivered = [
+            value for value in self._retained.foreign.values() if not self._wants(value.whole.topic)
+        ]
         self._filters.add(wanted)
         self._update_channels()
-        for value in unwanted:
+        for value in undelivered:
             if self._wants(value.whole.topic) and not value.has_expired(self._context.time()):
                 self._deliver(value.whole, value.sent_s, None, retain=True)
 
@@ -111,12 +114,14 @@ class Topics:
             *map(self._channel, self._filters),
             *(x.channel for x in self._retained.own.values()),
         }
+        # A topic's first level decides its channel, so a wildcard there can match on every channel.
         if any(map(topic_filters.begins_with_wildcard, self._filters)):
             wanted = set(range(self._host.st.env.channels))
         changed, self._channels = wanted ^ self._channels, wanted
         for channel in sorted(changed):
             self._subscriber.subscribe(channel, channel in wanted)
             self._host.request("subscribe" if channel in wanted else "unsubscribe", channel)
+        # Forget other nodes' retained messages on the channels that this node no longer receives.
         for value in self._retained.foreign.values():
             if value.channel not in wanted:  # it would become outdated
                 self._retained.foreign.discard(value.whole.topic)
@@ -160,10 +165,13 @@ class Topics:
             self._correct_source(known, whole, value, age_s)
             if value is None:
                 whole.replaces = known.whole.version
+        # A live message that has lost still goes to the present subscribers, as an ordinary message.
         if value is None:
             return None if stored else self._send_message(channel, whole)
+        # This node has to hear the channel, in case another node replaces its retained message.
         if channel not in self._channels:
             self._update_channels()
+        # A value from a broker's store with QoS 0 is sent only as a repetition, which travels in the reliable stream.
         if not qos and whole.is_repetition:
             self._retained.repeat_soon(topic)
         elif ticket := self._send_message(channel, whole):
@@ -240,7 +248,9 @@ class Topics:
         except (DecodeError, UnicodeError, RecursionError):
             self._context.counters["malformed"] += 1
             return
+        # A `Plain` record is a part of a message with QoS 0. All other records belong to the reliable streams (QoS 1).
         if not isinstance(record, Plain):
+            # A part without data is a periodic announcement, which shows that its publisher is alive.
             if isinstance(record, Part) and record.data is None:
                 self._retained.note_alive(record.origin)
             # The streams may publish, which a rule that is running does not expect.
@@ -252,11 +262,12 @@ class Topics:
             self._accept(whole, record.origin, self._context.time(), None)
 
     def _take(self, position: Position, part: bytes, sent_s: float) -> bool:
-        """Handle the next part of a stream, and return whether it ends a message."""
+        """Collect a stream's next part, and accept its message once complete. Return whether the part ends a message."""
         origin, channel, number = position
-        if whole := self._assembler.add((origin, channel, 1), part):
-            first = (origin, channel, number - part[0]) if self._subscriber.session else None
-            self._accept(whole, origin, sent_s, first)
+        if message := self._assembler.add((origin, channel, 1), part):
+            # A bridge confirms a message later, by the position of its first part. Byte 0 of a part is its index.
+            first_position = (origin, channel, number - part[0]) if self._subscriber.session else None
+            self._accept(message, origin, sent_s, first_position)
         return ends_message(part)
 
     def _accept(self, whole: Whole, origin: int, sent_s: float, position: Position | None) -> None:
@@ -265,6 +276,7 @@ class Topics:
             self._accept_retained(Value(whole, origin, self._channel(whole.topic), sent_s), position)
         elif self._wants(whole.topic):
             self._deliver(whole, sent_s, position, retain=False)
+            # The message was meant to be retained, but has lost against a later value at its publisher.
             if whole.replaces:
                 self._follow_with_winner(whole)
 
@@ -278,6 +290,7 @@ class Topics:
         may_replace = self._subscriber.is_resumed or self._retained.get(whole.topic) is not None
         is_latest, is_news = self._retained.receive(value)
         retain = is_latest and (may_replace or not value.has_expired(self._context.time()))
+        # A repetition is delivered only if it gives the application a retained value that it does not have yet.
         if not self._wants(whole.topic) or (whole.is_repetition and not (retain and is_news)):
             return
         if whole.is_repetition and self._subscriber.session:
@@ -327,6 +340,7 @@ class Topics:
         if delivery.expires_s is None or self._context.time() < delivery.expires_s:
             return delivery
         message = delivery.message
+        # Only messages with QoS 1 count as lost. A deletion (retained and empty) still takes effect, so it is no loss.
         if message.qos and (message.payload or not message.retain):
             self._context.lose(
                 "expired", f"messages with QoS 1 from {message.sender} have expired on their way"

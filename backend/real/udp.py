@@ -42,13 +42,14 @@ def split_address(text: str, option: str, default_port: int = PORT) -> tuple[str
 def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC, port: int = PORT) -> tuple[int, Address]:
     """Return the address family and socket address for `text`, preferring IPv4. `option` names it in a ScenarioError."""
     try:
-        found = socket.getaddrinfo(*split_address(text, option, port), family, socket.SOCK_DGRAM)
+        candidates = socket.getaddrinfo(*split_address(text, option, port), family, socket.SOCK_DGRAM)
     except (OSError, UnicodeError):
+        # The messages mention the IP version only if a `family` is required.
         allowed = "a known host" + ", with the same IP version as the listening address" * bool(family)
         raise ScenarioError(
             option, text, allowed, "the host is not known" + ", or has another IP version" * bool(family)
         ) from None
-    family, _, _, _, address = min(found, key=lambda entry: entry[0] != socket.AF_INET)
+    family, _, _, _, address = min(candidates, key=lambda entry: entry[0] != socket.AF_INET)
     return family, address
 
 
@@ -72,12 +73,14 @@ class Endpoint:
     """
 
     def __init__(self, listen: str | None, peers: Sequence[str], interface: str | None) -> None:
+        """Resolve and check the addresses: either `listen` and unicast `peers`, or a multicast `interface` and a port."""
         self.interface, self._index = interface, 0
         self.listed: list[Address]
         if interface is None:
             self._family, self._own = _resolve(listen or str(PORT), "listen")
             self.listed = [_resolve(peer, "peer", self._family)[1] for peer in peers]
             for peer, address in zip(peers, self.listed, strict=True):
+                # A socket address begins with the host and the port.
                 if address[1] == 0 or ip_address(address[0]).is_multicast:
                     raise ScenarioError("peer", peer, "the address and port of one node", "not a peer")
                 if self.is_loopback and not ip_address(address[0]).is_loopback:
@@ -95,6 +98,7 @@ class Endpoint:
             allowed = ", ".join(name for _, name in socket.if_nameindex())
             raise ScenarioError("interface", interface, allowed, "no such interface") from None
         _, port = split_address(listen or str(PORT), "listen")
+        # Listen on all IPv6 addresses, and broadcast to the group. The interface's index is the scope of its address.
         self._family, self._own, self.listed = socket.AF_INET6, ("::", port), [(GROUP, port, 0, self._index)]
 
     @property
@@ -154,6 +158,7 @@ class Datagrams:
 
     def follow_interface(self, endpoint: Endpoint) -> None:
         """Open a new socket whenever the endpoint's interface has disappeared and returned, as a USB adapter may."""
+        # The last field of the group's IPv6 socket address is the interface's index.
         self._index = endpoint.listed[0][3]
         self._context.every(CHECK_INTERFACE_S, lambda: self._check_interface(endpoint))
 
@@ -195,6 +200,7 @@ class Datagrams:
         self._loop.add_reader(self._socket, self._read, receive)
 
     def _read(self, receive: Callable[[bytes, Address], None]) -> None:
+        """Pass up to `READS_AT_ONCE` waiting datagrams to `receive`."""
         self._quiet_checks = 0
         for _ in range(READS_AT_ONCE):
             try:

@@ -81,6 +81,7 @@ class Watched(Host):
     """A host that reports its state and its messages, and whose incoming links can fail."""
 
     def __init__(self, briefing: Briefing, connection: Connection, sock: socket.socket) -> None:
+        """Build the node that `briefing` describes on the UDP socket `sock`. `connection` leads to the testbed."""
         spec, context = _protocol(briefing), Context(asyncio.get_running_loop())
         self._connection, self._addresses = connection, briefing.addresses
         self._datagrams = Datagrams(context, sock)
@@ -93,6 +94,7 @@ class Watched(Host):
         self._columns = columns_of(spec, self.st)
         self._reported: dict[int, bytes] = {}
         self._records: list[Record] = []
+        # For each kind of message, these lists count the sent messages, their list entries and their payloads.
         self._sent, self._entries, self._carried = ([0] * len(spec.messages) for _ in range(3))
         self._traced, self._marks = [wire.has_payload for wire in self._wires], briefing.marks
         self._losses: dict[Address, float] = {}
@@ -129,7 +131,10 @@ class Watched(Host):
             setattr(getattr(self.st, part), name, value)
 
     def report(self, traced: list[bool]) -> None:
-        """Send a `Report`, and trace these kinds of messages from now on."""
+        """Send the testbed a `Report` of the changed state, the trace and the counts, and reset the last two.
+
+        `traced` says for each kind of message whether to trace it from here on.
+        """
         rows = {k: plain(self._as_data(column[self.v])) for k, column in enumerate(self._columns)}
         changed = {k: row for k, row in rows.items() if self._reported.get(k) != row}
         counters = self._context.counters
@@ -168,6 +173,7 @@ class Watched(Host):
     # --- tracing
 
     def _receive_unless_lost(self, frame: bytes, address: Address) -> None:
+        """Pass a frame to the link, or drop and count it at random according to the loss rate of its sender's link."""
         share = self._losses.get(address)
         if share is None or self.uniform(self.v) >= share:
             self._link.receive(frame, address)
@@ -178,6 +184,7 @@ class Watched(Host):
         """Count a sent message. If its kind is traced, record it and return its trace id; otherwise return 0."""
         kind = self._wire_of[type(m)].kind
         self._sent[kind] += 1
+        # The testbed computes the sent bytes from the numbers of fields, payloads and list entries.
         if issubclass(type(m), Packed):
             self._entries[kind] += m.fields
             self._carried[kind] += m.payloads
@@ -186,6 +193,7 @@ class Watched(Host):
         if not self._traced[kind]:
             return 0
         self._marks += 1
+        # The sender's id in the lowest bits makes the trace id unique among all nodes.
         mark = self._marks << NODE_BITS | self.v
         self._records.append((SEND, self._now, mark, self._cause or -1, self.v, to, kind, values))
         return mark
@@ -220,6 +228,7 @@ async def _obey(connection: Connection, sock: socket.socket) -> None:
     ended: asyncio.Future[None] = loop.create_future()
 
     def read() -> None:
+        """Execute one command, which is the name of a method of the node and its arguments. Any error ends the node."""
         try:
             name, *args = marshal.loads(connection.recv_bytes())
             getattr(node, name)(*args)
