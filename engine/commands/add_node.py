@@ -37,6 +37,8 @@ class AddNode(Command):
         return 1
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
+        """Raise ScenarioError if the id is not available, the network is full, or the listed links are not possible."""
+        # Reserved ids belong to nodes that a fault storm will add. The id of a removed node is not reused.
         if registry.has(self.id) or self.id in registry.reserved | registry.removed_nodes:
             raise ScenarioError(f"{path}.id", self.id, "an id that no node has yet", "id already taken")
         if self.id == ANY:
@@ -48,8 +50,8 @@ class AddNode(Command):
             problem = "links on a network with a range"
             raise ScenarioError(f"{path}.links", list(self.links), allowed, problem)
         if self.id in self.links:
-            at = f"{path}.links[{self.links.index(self.id)}]"
-            raise ScenarioError(at, self.id, "other nodes", "a link from a node to itself")
+            link_path = f"{path}.links[{self.links.index(self.id)}]"
+            raise ScenarioError(link_path, self.id, "other nodes", "a link from a node to itself")
         registry.check_nodes(self.links, f"{path}.links")
 
     def check_state(self, simulation: World, path: str) -> None:

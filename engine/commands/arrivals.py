@@ -10,6 +10,7 @@ def poisson(stream: Stream, rate: float, start: float, end: float) -> Iterator[f
     """Yield the times of a Poisson process with `rate` events per second from `start` to `end`, rounded to microseconds."""
     t = start
     while rate > 0.0:
+        # The gaps are exponentially distributed. The logarithm is at most 0, so the subtraction advances the time.
         t -= log(1.0 - stream.uniform()) / rate
         if t > end:
             return

@@ -28,6 +28,7 @@ class Attach(Command):
     to: NodeId = Field(description="its new router")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
+        """Raise ScenarioError unless `node` is an existing static client and `to` is an existing router."""
         super().check_network(registry, path)
         registry.check_node(self.to, f"{path}.to")
         registry.check_client(self.node, f"{path}.node")

@@ -38,6 +38,7 @@ class ChangeLinks(Command):
                 (registry.silent.discard if ratio else registry.silent.add)(direction)
 
     def apply(self, simulation: World, index: int) -> None:
+        """Give the simulation the delivery ratio of each direction of the changed links, keyed by (sender, receiver)."""
         ratios = {}
         for first, second, there, back in self.ratios:
             a, b = simulation.network.index(first), simulation.network.index(second)

@@ -111,6 +111,7 @@ class Command(Part):
 
         `engine.run.outlook` adds the promises that depend on the network.
         """
+        # A command that acts on one direction of a link needs the guarantee for one-way links instead of its usual ones.
         if getattr(self, "oneway", False) and self.covered_by:
             return (Promise.ONE_WAY,)
         return self.covered_by if self.disturbs else ()
@@ -152,6 +153,7 @@ class Command(Part):
         choice = getattr(self, "nodes", None)
         if choice is None or isinstance(choice, tuple):
             return self
+        # The scenario's seed and the command's index among its events make the random choice reproducible.
         stream = Stream(seed, "nodes of a command", index)
         return self.model_copy(update={"nodes": tuple(draw(choice, registry.ids(), stream, f"{path}.nodes"))})
 

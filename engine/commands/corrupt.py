@@ -56,11 +56,15 @@ class Corrupt(NodeCommand):
         return True
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
-        names = [layer.name for layer in spec.layers]
-        if self.layer != ANY and self.layer not in names:
-            raise ScenarioError(f"{path}.layer", self.layer, f'{", ".join(names)} or "*"', "unknown layer")
-        if self.layer in (ANY, names[-1]) and (problem := why_not_corruptible(spec)):
-            allowed = ", or ".join([DEFINE_CORRUPT, *(f"only the layer {name}" for name in names[:-1])])
+        """Raise ScenarioError unless the protocol has the layer and variable to corrupt, and the fields fit together."""
+        layer_names = [layer.name for layer in spec.layers]
+        if self.layer != ANY and self.layer not in layer_names:
+            raise ScenarioError(
+                f"{path}.layer", self.layer, f'{", ".join(layer_names)} or "*"', "unknown layer"
+            )
+        # A protocol that is written as a Python class is the top layer, and needs a method `corrupt` of its own.
+        if self.layer in (ANY, layer_names[-1]) and (problem := why_not_corruptible(spec)):
+            allowed = ", or ".join([DEFINE_CORRUPT, *(f"only the layer {name}" for name in layer_names[:-1])])
             raise ScenarioError(f"{path}.layer", self.layer, allowed, problem)
         if self.field is None:
             if self.value is not None:
@@ -74,10 +78,11 @@ class Corrupt(NodeCommand):
             problem = f"the method corrupt of {spec.title} decides which attributes change"
             raise ScenarioError(f"{path}.field", self.field, "this command without `field`", problem)
         declared = fields(spec.layer(self.layer).state)
-        known = [f.name for f in declared if not isinstance(f.kind, Input)]
-        if self.field not in known:
+        # Variables of the kind `Input` are not targets of a corruption.
+        variable_names = [f.name for f in declared if not isinstance(f.kind, Input)]
+        if self.field not in variable_names:
             problem = f"no such variable in layer {self.layer}"
-            raise ScenarioError(f"{path}.field", self.field, ", ".join(known), problem)
+            raise ScenarioError(f"{path}.field", self.field, ", ".join(variable_names), problem)
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         if self.node != ANY:
@@ -88,11 +93,13 @@ class Corrupt(NodeCommand):
         if self.value is None:
             return
         kind = self._kind(simulation)
+        # A time may be any single number. All other variables hold whole numbers from a declared range.
         if kind.name == "seconds":
             if isinstance(self.value, tuple):
                 raise ScenarioError(f"{path}.value", self.value, "seconds", "not a number")
             return
         low, high = kind.lo, kind.top(simulation.env)
+        # A slot is an index into a node's neighbours, so the value must be valid for the target with the fewest.
         if kind.name == "slot":
             nodes = range(simulation.env.n) if self.node == ANY else self._indices(simulation)
             high = min(len(simulation.peers(v)) for v in nodes) - 1
@@ -101,7 +108,9 @@ class Corrupt(NodeCommand):
             raise ScenarioError(f"{path}.value", self.value, allowed, f"outside what {self.field} can hold")
 
     def apply(self, simulation: World, index: int) -> None:
+        """Overwrite variables of the target nodes with `value`, or with random values seeded by the event's `index`."""
         value = self.value
+        # The document's value is parsed as a float, but only times are stored as floats.
         if isinstance(value, float) and self._kind(simulation).name != "seconds":
             value = int(value)
         if self.node == ANY:

@@ -39,6 +39,7 @@ class Inject(Command):
         return True
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
+        """Raise ScenarioError if the protocol has no such message, or if the message carries arbitrary Python values."""
         check_message(spec, self.message, f"{path}.message")
         if any(m.name == self.message and issubclass(m.type, Packed) for m in spec.messages):
             allowed = "corrupt-messages, which changes the arguments of the messages in flight"
@@ -67,23 +68,25 @@ class Inject(Command):
         message = next(m for m in simulation.spec.messages if m.name == self.message)
         declared = {f.name: f.kind for f in fields(message.type)}
         if unknown := [name for name in self.fields if name not in declared]:
-            at = f"{path}.fields.{unknown[0]}"
-            raise ScenarioError(at, self.fields[unknown[0]], ", ".join(declared), "unknown field")
+            field_path = f"{path}.fields.{unknown[0]}"
+            raise ScenarioError(field_path, self.fields[unknown[0]], ", ".join(declared), "unknown field")
+        # Only the last field of a message can be a list. The length of that list is stored in the field `size`.
         list_field = list(declared)[-1] if has_list(message.type) else None
-        made: dict[str, Any] = {}
+        arguments: dict[str, Any] = {}
         for name, kind in declared.items():
             is_list = name == list_field
             value = self.fields.get(name, () if is_list else max(kind.lo, 0))
             entries = value if isinstance(value, tuple) else (value,)
             low, high = kind.lo, kind.top(simulation.env)
+            # The list field needs a tuple and every other field a single number, with all entries in the declared range.
             if is_list != isinstance(value, tuple) or not all(low <= x <= high for x in entries):
-                what = "a list of whole numbers" if is_list else "a whole number"
-                allowed = f"{what} from {low} to {high}"
+                expected_type = "a list of whole numbers" if is_list else "a whole number"
+                allowed = f"{expected_type} from {low} to {high}"
                 raise ScenarioError(f"{path}.fields.{name}", value, allowed, "not what this field can hold")
-            made[name] = value
+            arguments[name] = value
         if list_field is not None:
-            made["size"] = len(made[list_field])
-        return message.type(**made)
+            arguments["size"] = len(arguments[list_field])
+        return message.type(**arguments)
 
 
 def check_message(spec: ProtocolSpec, name: str, path: str) -> None:

@@ -40,15 +40,19 @@ class Leave(NodeCommand):
     ) -> Sequence[Command]:
         """Return commands that end each working node's subscriptions now, and switch the node off LEAVE_S seconds later."""
         working = [node for node in self.ids if node not in registry.failed]
-        ends = [
+        unsubscriptions = [
             Unsubscribe.at(self.t, node=node, **fields_of(subject))
             for subject, subscribers in registry.subscribers.items()
             for node in working
             if node in subscribers
         ]
-        return [*ends, *(FailNode.at(min(self.t + LEAVE_S, MAX_TIME_S), node=node) for node in working)]
+        return [
+            *unsubscriptions,
+            *(FailNode.at(min(self.t + LEAVE_S, MAX_TIME_S), node=node) for node in working),
+        ]
 
     def apply(self, simulation: World, index: int) -> None:
+        """Tell each working target node that it is leaving. The request to a failed node is ignored."""
         for node in self.ids:
             if simulation.is_alive(v := simulation.network.index(node)):
                 simulation.leave(v)

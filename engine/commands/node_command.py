@@ -31,6 +31,7 @@ class NodesByRole(Part):
         """Return the ids of the selected nodes, possibly none. With `failed`, the role `router` means failed routers."""
         nodes = registry.ids()
         if self.role == "router":
+            # `home` maps a client to its router, and a router to itself.
             nodes = [v for v in nodes if registry.home(v) == v and (v in registry.failed) == failed]
         elif self.role == "failed":
             nodes = [node for node in nodes if node in registry.failed]
@@ -47,6 +48,7 @@ class _ChoiceOrRole(NodeChoiceType):
         return f'{super().allowed()}, or a role such as {{"role": "router", "count": 1}}'
 
     def check(self, value: object) -> object:
+        """Return the value if it is a valid role with an optional count, or another valid selection; raise otherwise."""
         if isinstance(value, NodesByRole):
             return value
         if not isinstance(value, dict) or "role" not in value:

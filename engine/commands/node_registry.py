@@ -66,35 +66,45 @@ class NodeRegistry:
         return (a, b) if a < b else (b, a)
 
     def links(self) -> list[tuple[str, str]]:
-        """Return all existing links, including failed links."""
-        found = self._original_links()
+        """Return all existing links, including failed links and the effects of the commands that add or remove links."""
+        current_links = self._original_links()
         if not self.cables and not self.removed and not self.removed_nodes:
-            return found
-        known = {self.pair(*link) for link in found}
-        found = [link for link in found if self.pair(*link) not in self.removed]
-        found += sorted(self.cables - known)
-        return [link for link in found if self.removed_nodes.isdisjoint(link)]
+            return current_links
+        original_pairs = {self.pair(*link) for link in current_links}
+        current_links = [link for link in current_links if self.pair(*link) not in self.removed]
+        # `cables` are the links that `add-link` has added.
+        current_links += sorted(self.cables - original_pairs)
+        return [link for link in current_links if self.removed_nodes.isdisjoint(link)]
 
     def _original_links(self) -> list[tuple[str, str]]:
         """Return the links of the initial network, adjusted for nodes that joined, moved or changed their router."""
         net = self.network
-        named = [(net.ids[a], net.ids[b]) for a, b in net.links]
+        initial_links = [(net.ids[a], net.ids[b]) for a, b in net.links]
+        # If links are listed instead of derived from positions, a client that changed its router (a key of `router`)
+        # gets a link to that router instead of its initial link, and a node that joined brings its own links.
         if not self.by_place:
-            named = [link for link in named if self.router.keys().isdisjoint(link)]
-            named += list(self.router.items()) if net.access_links else []
-            return named + [(node, other) for node, linked in self.joined.items() for other in sorted(linked)]
-        still = [link for link in named if link[0] not in self.moved and link[1] not in self.moved]
+            initial_links = [link for link in initial_links if self.router.keys().isdisjoint(link)]
+            initial_links += list(self.router.items()) if net.access_links else []
+            return initial_links + [
+                (node, other) for node, linked in self.joined.items() for other in sorted(linked)
+            ]
+        # Otherwise an initial link is kept only if neither end has moved or changed its router.
+        unchanged_links = [
+            link for link in initial_links if link[0] not in self.moved and link[1] not in self.moved
+        ]
         if self.router:
-            still = [link for link in still if self.router.keys().isdisjoint(link)]
-        found = [
+            unchanged_links = [link for link in unchanged_links if self.router.keys().isdisjoint(link)]
+        # Link clients to the routers that they changed to. The loop below finds the links with an end that has moved.
+        changed_links = [
             link for link in self.router.items() if net.access_links and self.moved.keys().isdisjoint(link)
         ]
         for node in self.moved:  # `moved` includes all nodes that joined
-            later = [
+            # If both nodes have moved, only the node with the smaller id tests the pair, so that no link is listed twice.
+            candidates = [
                 other for other in self.ids() if other != node and (other not in self.moved or other > node)
             ]
-            found += [(node, other) for other in later if self.linked(node, other)]
-        return still + found
+            changed_links += [(node, other) for other in candidates if self.linked(node, other)]
+        return unchanged_links + changed_links
 
     def has(self, node: str) -> bool:
         """Whether a node exists now."""
@@ -109,10 +119,13 @@ class NodeRegistry:
         net = self.network
         if a in self.removed_nodes or b in self.removed_nodes:
             return False
+        # `home` maps a client to its router, and a router to itself, so here at least one end is a client.
         if self.home(a) != a or self.home(b) != b:
             return net.access_links and (self.home(a) == b or self.home(b) == a)
+        # `cables` and `removed` record the commands `add-link` and `remove-link`.
         if self.pair(a, b) in self.cables or self.pair(a, b) in self.removed:
             return self.pair(a, b) in self.cables
+        # A radio with signal strength has already derived the initial links, so only moved nodes need a new test.
         if self.link_quality is not None and (a in self.moved or b in self.moved):
             return self.link_quality(self.at(a), self.at(b)) > 0.0
         if net.range_m is not None and self.link_quality is None:
@@ -142,6 +155,7 @@ class NodeRegistry:
         """Record that a node subscribes (`on`) or unsubscribes. A request at a failed node is ignored."""
         if node in self.failed:
             return
+        # The dict serves as an ordered set. A node that subscribes again moves to its end.
         nodes = self.subscribers.setdefault(subject, {})
         nodes.pop(node, None)
         if on:
@@ -156,9 +170,10 @@ class NodeRegistry:
         if node in self.removed_nodes:
             raise ScenarioError(path, node, "a node that was not removed", "this node has been removed")
         if node in self.later:
-            k, t = self.later[node]
-            allowed = f"a node that exists by then; events[{k}] adds this one at t = {t:g}"
+            event_index, join_time = self.later[node]
+            allowed = f"a node that exists by then; events[{event_index}] adds this one at t = {join_time:g}"
             raise ScenarioError(path, node, allowed, "node does not exist yet")
+        # The network's own error suggests only the initial ids, but it also recognises a display name given as an id.
         if self.joined and node not in self.network.names:
             raise ScenarioError(path, node, one_of(node, self.ids()), "unknown node")
         raise self.network.unknown(node, path)

@@ -72,6 +72,7 @@ class Request(Command):
         return in_words(self.about)
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
+        """Raise ScenarioError if the protocol lacks this service, or gets a content but supports only channels."""
         super().check_protocol(spec, path)
         if self.channel_name is None and not spec.by_content:
             allowed = f"a channel with protocol {spec.name}, or another protocol"
@@ -90,6 +91,7 @@ class Request(Command):
             raise ScenarioError(f"{path}.node", self.node, allowed, problem)
 
     def apply(self, simulation: World, index: int) -> None:
+        """Pass the request to its node, with the number that identifies its filter or event. A failed node ignores it."""
         v = simulation.network.index(self.node)
         number = self.number(simulation)
         if simulation.is_alive(v):

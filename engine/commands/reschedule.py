@@ -42,6 +42,7 @@ class Reschedule(Command):
         raise NotImplementedError
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
+        """Raise ScenarioError for an unknown message, or if `from` equals `to` but nodes cannot send to themselves."""
         check_message(spec, self.message, f"{path}.message")
         if self.from_ == self.to and not spec.has_far_messages:  # `net.send` may address the sender
             problem = "in this protocol, no message travels from a node to itself"

@@ -28,7 +28,9 @@ class SetTimer(Command):
     in_s: Time = Field(description="the time from the command until the timer fires; 0 fires it at once")
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
+        """Raise ScenarioError unless the protocol has a periodic timer with this name."""
         names = timer_names(spec)
+        # A protocol that is written as a Python class (`spec.objects`) gets a message that explains its unnamed timers.
         if self.timer not in names and spec.objects is not None:
             allowed = ", ".join(names) or "a protocol whose layers declare periodic timers"
             problem = (
@@ -49,4 +51,5 @@ def timer_names(spec: ProtocolSpec) -> list[str]:
     """Return the names that `set-timer` uses for the periodic timers, in the order in which the engines number them."""
     rules = [(layer.key, rule.__name__) for layer in spec.layers for rule in layer.every]
     names = [name for _, name in rules]
+    # A name that several layers use is qualified with the key of its layer.
     return [name if names.count(name) == 1 else f"{key}.{name}" for key, name in rules]

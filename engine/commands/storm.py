@@ -100,6 +100,7 @@ class Storm(Command):
         return self
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
+        """Raise ScenarioError if the storm moves subscriptions or corrupts state, but the protocol allows no such fault."""
         if self.churn_per_s and not {"subscribe", "unsubscribe"} <= spec.services.keys():
             allowed = "0 with this protocol, or another protocol"
             problem = f"{spec.title} has no subscriptions"
@@ -128,11 +129,13 @@ class _Writer:
         """
         self.storm, self.registry, self.taken = storm, registry, taken
         self.end = min(storm.t + storm.duration_s, MAX_TIME_S)
+        # A storm with its own seed draws the same faults wherever it stands among the events.
         self.seed, self.stream = (seed, index) if storm.seed is None else (storm.seed, 0)
         self.prefix = f"storm{index + 1}"
         self.nodes = registry.ids()
         self.served = registry.network.clients() or self.nodes  # the nodes that can subscribe
         links = self.links = registry.links()
+        # `near` maps each node to its neighbours.
         self.near: dict[str, list[str]] = {}
         for a, b in links:
             self.near.setdefault(a, []).append(b)
@@ -141,12 +144,13 @@ class _Writer:
         self.down = set(registry.failed)
         self.repaired: dict[object, float] = {}  # when a link or node that the storm hit works again
         self.subscribers = {subject: list(nodes) for subject, nodes in registry.subscribers.items()}
-        if hit := set(storm.node_ids):
-            self.nodes = [node for node in self.nodes if node in hit]
-            self.served = [node for node in self.served if node in hit]
-            self.links = [(a, b) for a, b in links if a in hit or b in hit]
+        # If the storm names nodes, only these nodes, their links and their subscriptions can be hit.
+        if targets := set(storm.node_ids):
+            self.nodes = [node for node in self.nodes if node in targets]
+            self.served = [node for node in self.served if node in targets]
+            self.links = [(a, b) for a, b in links if a in targets or b in targets]
             self.subscribers = {
-                subject: [node for node in nodes if node in hit]
+                subject: [node for node in nodes if node in targets]
                 for subject, nodes in self.subscribers.items()
             }
         self.events: list[Command] = []
@@ -158,7 +162,7 @@ class _Writer:
         First draw the times of each kind of fault from a Poisson process. Then choose the targets in order of time, so that
         each fault hits a node or link that works at that time.
         """
-        hits: dict[str, Callable[[float, Stream], None]] = {
+        handlers: dict[str, Callable[[float, Stream], None]] = {
             "link_flaps_per_s": self._flap,
             "crashes_per_s": self._crash,
             "corruptions_per_s": self._corrupt,
@@ -166,13 +170,17 @@ class _Writer:
             "leaves_per_s": self._leave,
             "churn_per_s": self._churn,
         }
-        moments = []
+        faults = []
         for order, (name, rate) in enumerate(self.storm.rates.items()):
-            stream = Stream(self.seed, f"storm {name}", self.stream)
-            drawn = Stream(self.seed, f"storm {name}, what", self.stream)
-            moments += [(t, order, hits[name], drawn) for t in poisson(stream, rate, self.storm.t, self.end)]
-        for t, _, hit, drawn in sorted(moments, key=lambda moment: moment[:2]):
-            hit(t, drawn)
+            time_stream = Stream(self.seed, f"storm {name}", self.stream)
+            target_stream = Stream(self.seed, f"storm {name}, what", self.stream)
+            faults += [
+                (t, order, handlers[name], target_stream)
+                for t in poisson(time_stream, rate, self.storm.t, self.end)
+            ]
+        # Sort by time, and at equal times by the kind of fault. Each handler appends its commands to `self.events`.
+        for t, _, handler, target_stream in sorted(faults, key=lambda moment: moment[:2]):
+            handler(t, target_stream)
         return sorted(self.events, key=lambda event: event.t)
 
     def _works(self, node: str, t: float) -> bool:
@@ -185,17 +193,19 @@ class _Writer:
 
     def _pick(self, stream: Stream, among: Sequence[T], fits: Callable[[T], bool]) -> T | None:
         """Return a random element of `among` that satisfies `fits`, or None if there is none."""
+        # Most elements usually fit, so a few random draws are cheaper than filtering the whole sequence.
         for _ in range(TRIES if among else 0):
-            if fits(found := among[stream.below(len(among))]):
-                return found
-        left = [x for x in among if fits(x)]
-        return left[stream.below(len(left))] if left else None
+            if fits(candidate := among[stream.below(len(among))]):
+                return candidate
+        fitting = [x for x in among if fits(x)]
+        return fitting[stream.below(len(fitting))] if fitting else None
 
     def _repair_time(self, t: float, stream: Stream) -> float | None:
         """Draw the time at which a failure at time t is repaired. Return None if it is never repaired."""
-        back = round(t + exponential(stream, self.storm.repair_s), 6)
-        if back <= self.end:
-            return max(t, back)
+        repair_time = round(t + exponential(stream, self.storm.repair_s), 6)
+        if repair_time <= self.end:
+            return max(t, repair_time)
+        # The repair would come after the end of the storm, so it happens at the end or not at all.
         return self.end if self.storm.repair_all else None
 
     def _flap(self, t: float, stream: Stream) -> None:
@@ -203,30 +213,35 @@ class _Writer:
 
         def works(link: tuple[str, str]) -> bool:
             key = frozenset(link)
-            ends = self._works(link[0], t) and self._works(link[1], t)
-            return ends and key not in self.cut and self.repaired.get(key, 0.0) <= t
+            ends_work = self._works(link[0], t) and self._works(link[1], t)
+            return ends_work and key not in self.cut and self.repaired.get(key, 0.0) <= t
 
-        link, back = self._pick(stream, self.links, works), self._repair_time(t, stream)
+        link, repair_time = self._pick(stream, self.links, works), self._repair_time(t, stream)
         if link is None:
             return
         self.events.append(FailLink.at(t, link=link))
-        self.repaired[frozenset(link)] = self.end if back is None else back
-        if back is None:
+        # Record how long the link is down, so that later faults skip it. A repair time of None means never.
+        self.repaired[frozenset(link)] = self.end if repair_time is None else repair_time
+        if repair_time is None:
             self.cut.add(frozenset(link))
         else:
-            self.events.append(RestoreLink.at(back, link=link))
+            self.events.append(RestoreLink.at(repair_time, link=link))
 
     def _crash(self, t: float, stream: Stream) -> None:
         """Fail a random working node at time t, and schedule its restart."""
-        node, back = self._pick(stream, self.nodes, lambda v: self._works(v, t)), self._repair_time(t, stream)
+        node, repair_time = (
+            self._pick(stream, self.nodes, lambda v: self._works(v, t)),
+            self._repair_time(t, stream),
+        )
         if node is None:
             return
         self.events.append(FailNode.at(t, node=node))
-        if back is None:
+        # Without a repair time, the node stays down for good.
+        if repair_time is None:
             self.down.add(node)
         else:
-            self.repaired[node] = back
-            self.events.append(RestoreNode.at(back, node=node))
+            self.repaired[node] = repair_time
+            self.events.append(RestoreNode.at(repair_time, node=node))
 
     def _corrupt(self, t: float, stream: Stream) -> None:
         """Corrupt all layers of a random working node at time t."""
@@ -244,10 +259,11 @@ class _Writer:
     def _churn(self, t: float, stream: Stream) -> None:
         """Move a random subscription to another working node at time t."""
         working = [v for v in self.served if self._works(v, t)]
-        listening = {
+        working_subscribers = {
             subject: [v for v in nodes if self._works(v, t)] for subject, nodes in self.subscribers.items()
         }
-        for event in churn(listening, working, t, stream):
+        # `churn` returns an unsubscribe and a subscribe command. It updates only the filtered copy of the subscribers.
+        for event in churn(working_subscribers, working, t, stream):
             if event.do == "subscribe":
                 self.subscribers[event.subject].append(event.node)
             else:
@@ -261,28 +277,31 @@ class _Writer:
         it gets links to that node and to some of its neighbours.
         """
         by_place, reach = self.registry.by_place, self.registry.network.range_m or inf
-        first = self._pick(stream, self.nodes, lambda v: self._works(v, t) and self._at(v)[2] < reach)
+        # The added node has the height 0, so the node beside which it is put must not be higher than the radio range.
+        anchor = self._pick(stream, self.nodes, lambda v: self._works(v, t) and self._at(v)[2] < reach)
         # Joins stop at a server's node limit. Memory must not decide here, because a run is the same on every machine.
-        if first is None or self.registry.network.n <= MAX_NODES <= len(self.nodes):
+        if anchor is None or self.registry.network.n <= MAX_NODES <= len(self.nodes):
             return
         node = f"{self.prefix}-{len(self.index_by_id) + 1}"
         while self.registry.has(node) or node in self.taken:
             node += "'"
-        near = self.near.get(first, [])
-        x, y, _ = self._at(first)
-        if by_place and near:
-            there = self._at(near[stream.below(len(near))])
-            part = 0.2 + 0.6 * stream.uniform()
-            x, y = x + part * (there[0] - x), y + part * (there[1] - y)
+        neighbours = self.near.get(anchor, [])
+        x, y, _ = self._at(anchor)
+        if by_place and neighbours:
+            neighbour_position = self._at(neighbours[stream.below(len(neighbours))])
+            fraction = 0.2 + 0.6 * stream.uniform()
+            x, y = x + fraction * (neighbour_position[0] - x), y + fraction * (neighbour_position[1] - y)
         else:
             x += BESIDE * (2.0 * stream.uniform() - 1.0)
             y += BESIDE * (2.0 * stream.uniform() - 1.0)
-        linked = [first]
-        for other in () if by_place else near:
+        # With listed links, each of the anchor's neighbours is also linked with probability ½, up to MOST_LINKS in all.
+        linked = [anchor]
+        for other in () if by_place else neighbours:
             if len(linked) < MOST_LINKS and stream.uniform() < 0.5:
                 linked.append(other)
         links = () if by_place else tuple(linked)
         self.events.append(AddNode.at(t, id=node, x=x, y=y, links=links))
+        # Record the node, its position and its links, so that later faults of this storm can hit them.
         self.nodes.append(node)
         self.index_by_id[node] = (x, y, 0.0)
         self.taken.add(node)

@@ -83,17 +83,19 @@ def churn(
 
     subscribers: the ids of the subscribers of each subject; this function updates them.
     """
-    subscriptions = [(subject, node) for subject, listening in subscribers.items() for node in listening]
+    subscriptions = [
+        (subject, node) for subject, subscriber_ids in subscribers.items() for node in subscriber_ids
+    ]
     if not subscriptions:
         return []
     subject, node = subscriptions[stream.below(len(subscriptions))]
-    others = [other for other in nodes if other not in subscribers[subject]]
-    if not others:
+    non_subscribers = [successor for successor in nodes if successor not in subscribers[subject]]
+    if not non_subscribers:
         return []
-    other = others[stream.below(len(others))]
+    successor = non_subscribers[stream.below(len(non_subscribers))]
     subscribers[subject].remove(node)
-    subscribers[subject].append(other)
+    subscribers[subject].append(successor)
     return [
         Unsubscribe.at(t, node=node, **fields_of(subject)),
-        Subscribe.at(t, node=other, **fields_of(subject)),
+        Subscribe.at(t, node=successor, **fields_of(subject)),
     ]

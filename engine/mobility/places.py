@@ -22,6 +22,7 @@ class Places:
 
     def put(self, t: float, x: MutableSequence[float], y: MutableSequence[float]) -> None:
         """Write the positions of the mobile nodes at time t into the coordinates of all nodes."""
+        # `_ends` is a heap of (end time, mobile node). Advance each node to the straight leg that it is on at time t.
         while self._ends and self._ends[0][0] <= t:
             self._next_leg(self._ends[0][1])
         at_x, at_y = (self._start + self._speed * (t - self._begin)).tolist()
@@ -32,6 +33,7 @@ class Places:
         """Start the next leg of the i-th mobile node, whose current leg is the first to end."""
         leg = next(self._ways[i])
         heapreplace(self._ends, (leg.end_s, i))
+        # A leg without a duration is a jump. It has no speed, and the following leg starts at its destination.
         if leg.end_s > leg.begin_s:
             self._begin[i], self._start[:, i] = leg.begin_s, (leg.x, leg.y)
             duration_s = leg.end_s - leg.begin_s

@@ -52,6 +52,7 @@ class Trace(Mobility):
         legs = {}
         for node, stops in self.paths.items():
             v = network.index(node, f"mobility.paths.{node}")
+            # Each waypoint is (time, x, y).
             for k in range(1, len(stops)):
                 if stops[k][0] < stops[k - 1][0]:
                     allowed = f"at least {stops[k - 1][0]:g}, the time before it"
@@ -59,6 +60,7 @@ class Trace(Mobility):
                         f"mobility.paths.{node}[{k}]", stops[k][0], allowed, "a step back in time"
                     )
             legs[v] = _legs(stops, network.x[v], network.y[v], self.jumps)
+        # The result includes the bounding box of all initial positions and waypoints.
         stops_x, stops_y = zip(*((x, y) for stops in self.paths.values() for _, x, y in stops), strict=True)
         x, y = (*network.x, *stops_x), (*network.y, *stops_y)
         return Ways(self.step_s, legs, ((min(x), min(y)), (max(x), max(y))))
@@ -67,7 +69,8 @@ class Trace(Mobility):
 def _legs(stops: Sequence[Stop], x: float, y: float, jumps: bool) -> Iterator[Leg]:
     """Yield the legs from (x, y) through all waypoints, and then an endless rest."""
     t = 0.0
-    for there, to_x, to_y in stops:
-        yield Leg.rest(t, there, x, y) if jumps else Leg(t, there, x, y, to_x, to_y)
-        t, x, y = there, to_x, to_y
+    for arrival_s, to_x, to_y in stops:
+        # With `jumps`, the node waits until the waypoint's time instead of travelling towards the waypoint.
+        yield Leg.rest(t, arrival_s, x, y) if jumps else Leg(t, arrival_s, x, y, to_x, to_y)
+        t, x, y = arrival_s, to_x, to_y
     yield Leg.rest(t, inf, x, y)

@@ -31,6 +31,7 @@ class _Speed(FieldType):
         return SPEED.limits()
 
     def check(self, value: object) -> object:
+        """Return one valid speed, or a valid (slowest, fastest) pair; raise a validation error otherwise."""
         if not isinstance(value, list | tuple):
             return SPEED.check(value)
         if len(value) != 2:
@@ -87,13 +88,13 @@ class Waypoint(Mobility):
         return Ways(self.step_s, legs, ((0.0, 0.0), (self.width_m, self.height_m)))
 
     def _legs(self, draw: Stream, x: float, y: float) -> Iterator[Leg]:
-        """Yield the endless path of one node that starts at (x, y)."""
+        """Yield the endless path of a node that starts at (x, y): a straight move to a random point, a pause, and so on."""
         t, (slowest, fastest) = 0.0, self.speeds
         while True:
             to_x, to_y = draw.uniform() * self.width_m, draw.uniform() * self.height_m
             speed = slowest + draw.uniform() * (fastest - slowest)
             dx, dy = to_x - x, to_y - y
-            there = t + sqrt(dx * dx + dy * dy) / speed
-            yield Leg(t, there, x, y, to_x, to_y)
-            t, x, y = there + self.pause_s, to_x, to_y
-            yield Leg.rest(there, t, x, y)
+            arrival_s = t + sqrt(dx * dx + dy * dy) / speed
+            yield Leg(t, arrival_s, x, y, to_x, to_y)
+            t, x, y = arrival_s + self.pause_s, to_x, to_y
+            yield Leg.rest(arrival_s, t, x, y)

@@ -108,6 +108,7 @@ class Builtin(Source):
             raise ScenarioError(
                 "topology.name", self.name, one_of(self.name, list(_ENTRIES)), "unknown built-in network"
             )
+        # An entry without a default range has its own links. The other entries have only positions.
         if entry.range_m is None:
             if self.range_m is not None:
                 raise ScenarioError(
@@ -133,10 +134,10 @@ class Builtin(Source):
 @cache
 def catalogue() -> list[CatalogueEntry]:
     """Return all built-in networks, the smallest first, with the numbers of their nodes, links and components."""
-    found = []
+    entries = []
     for name, entry in _ENTRIES.items():
         network = Builtin(kind="builtin", name=name, range_m=entry.range_m).build(1)
-        found.append(
+        entries.append(
             CatalogueEntry(
                 name=name,
                 title=entry.title,
@@ -149,7 +150,7 @@ def catalogue() -> list[CatalogueEntry]:
                 range_m=entry.range_m,
             )
         )
-    return sorted(found, key=lambda entry: entry.nodes)
+    return sorted(entries, key=lambda entry: entry.nodes)
 
 
 def _read(name: str) -> dict[str, Any]:
@@ -181,9 +182,9 @@ def _ranged(name: str, range_m: float, n: int | None, seed: int) -> Network:
     if n is not None:
         if n > count:
             raise ScenarioError("topology.n", n, f"at most {count}", f"{name} has fewer nodes")
-        draw = Stream(seed, "chosen nodes")
+        stream = Stream(seed, "chosen nodes")
         while len(chosen) > n:
-            del chosen[draw.below(len(chosen))]
+            del chosen[stream.below(len(chosen))]
     ids = tuple(data["nodes"][v] for v in chosen)
     x, y, z = (tuple(data[axis][v] for v in chosen) for axis in "xyz")
     links = linked_within(x, y, range_m, z, most=MAX_LINKS)

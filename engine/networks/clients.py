@@ -41,40 +41,44 @@ class Clients(Part):
         if network.home is not None:
             allowed = "clients either here or in topology"
             raise ScenarioError("clients", self.count, allowed, "this network has clients already")
-        draw = Stream(seed, "clients")
-        routers = [] if self.at is None else choose(self.at, network, draw, "clients.at")
+        stream = Stream(seed, "clients")
+        routers = [] if self.at is None else choose(self.at, network, stream, "clients.at")
         count = self.count or len(routers)
         if network.n + count > most_nodes():
             allowed = f"at most {most_nodes() - network.n:,} in a network of {network.n:,} routers"
             raise ScenarioError("clients.count", count, allowed, "too many clients")
         return attach(
-            network, [routers[k % len(routers)] if routers else draw.below(network.n) for k in range(count)]
+            network, [routers[k % len(routers)] if routers else stream.below(network.n) for k in range(count)]
         )
 
 
 def attach(network: Network, homes: Sequence[int]) -> Network:
     """Return the network with a new client beside each router in `homes`. Raises ScenarioError."""
     ids = tuple(f"c{k}" for k in range(len(homes)))
-    if taken := next((node for node in ids if node in network.index_by_id), None):
+    if clashing_id := next((node for node in ids if node in network.index_by_id), None):
         allowed = "routers with other ids than c0, c1, …, which clients get"
-        raise ScenarioError("clients", taken, allowed, "a router has the id of a client")
+        raise ScenarioError("clients", clashing_id, allowed, "a router has the id of a client")
     x, y = regular_layout.around_homes(network.x, network.y, homes, _link_length(network))
-    more: dict[str, Any] = {}
-    links = [(home, network.n + k) for k, home in enumerate(homes)]
+    optional_fields: dict[str, Any] = {}
+    access_links = [(home, network.n + k) for k, home in enumerate(homes)]
     if network.quality is not None:
-        known = dict(zip(network.links, network.quality, strict=True)) | dict.fromkeys(links, (1.0, 1.0))
-        more["quality"] = tuple(known[link] for link in sorted_links(known))
+        # A client's link has perfect quality in both directions. The qualities must follow the order of the links.
+        quality_by_link = dict(zip(network.links, network.quality, strict=True)) | dict.fromkeys(
+            access_links, (1.0, 1.0)
+        )
+        optional_fields["quality"] = tuple(quality_by_link[link] for link in sorted_links(quality_by_link))
     if network.z is not None:
-        more["z"] = (*network.z, *(network.z[home] for home in homes))
+        optional_fields["z"] = (*network.z, *(network.z[home] for home in homes))
+    # The clients follow the routers in node order. In `home`, each router is its own router.
     return replace(
         network,
         ids=(*network.ids, *ids),
         names=(*network.names, *ids),
         x=(*network.x, *x),
         y=(*network.y, *y),
-        links=sorted_links([*network.links, *links]),
+        links=sorted_links([*network.links, *access_links]),
         home=(*range(network.n), *homes),
-        **more,
+        **optional_fields,
     )
 
 

@@ -116,32 +116,36 @@ class Explicit(Source):
 
     def check(self, at: str) -> None:
         """Raise ScenarioError for repeated ids, links to unknown nodes and repeated links."""
-        index: dict[str, int] = {}
+        index_by_id: dict[str, int] = {}
         for i, node in enumerate(self.nodes):
             if node.id == "*":
                 raise ScenarioError(
                     f"{at}.nodes[{i}].id", "*", 'another id; "*" means every node', "reserved id"
                 )
-            if (first := index.setdefault(node.id, i)) != i:
+            # `setdefault` returns the position of the first occurrence, which differs from i for a repeated id.
+            if (first_position := index_by_id.setdefault(node.id, i)) != i:
                 raise ScenarioError(
                     f"{at}.nodes[{i}].id",
                     node.id,
-                    f"ids that differ; nodes[{first}] has this one",
+                    f"ids that differ; nodes[{first_position}] has this one",
                     "id given twice",
                 )
-        seen: dict[tuple[int, int], int] = {}
+        position_by_link: dict[tuple[int, int], int] = {}
         for k, link in enumerate(self.links):
             for end in link:
-                if end not in index:
+                if end not in index_by_id:
                     raise ScenarioError(
-                        f"{at}.links[{k}]", list(link), one_of(end, list(index)), f"unknown node {end!r}"
+                        f"{at}.links[{k}]",
+                        list(link),
+                        one_of(end, list(index_by_id)),
+                        f"unknown node {end!r}",
                     )
-            i, j = index[link[0]], index[link[1]]
-            if (first := seen.setdefault((min(i, j), max(i, j)), k)) != k:
+            i, j = index_by_id[link[0]], index_by_id[link[1]]
+            if (first_position := position_by_link.setdefault((min(i, j), max(i, j)), k)) != k:
                 raise ScenarioError(
                     f"{at}.links[{k}]",
                     list(link),
-                    f"each link once; links[{first}] is this one",
+                    f"each link once; links[{first_position}] is this one",
                     "link given twice",
                 )
 
@@ -151,19 +155,22 @@ class Explicit(Source):
         ids = tuple(node.id for node in nodes)
         names = tuple(node.name or node.id for node in nodes)
         z = tuple(node.z or 0.0 for node in nodes) if any(node.z for node in nodes) else None
+        # With a range, all nodes have positions in metres, and the links follow from them.
         if self.range_m is not None:
             x, y = tuple(node.x or 0.0 for node in nodes), tuple(node.y or 0.0 for node in nodes)
             links = linked_within(x, y, self.range_m, z, most=MAX_LINKS)
             return Network(
                 ids, names, x, y, links, range_m=self.range_m, metric=True, z=z, origin=self.origin
             )
+        # Otherwise the links are listed, and a layout supplies the missing positions.
         links, quality = _links(self, ids)
-        given = [None if node.x is None or node.y is None else (node.x, node.y) for node in nodes]
+        positions = [None if node.x is None or node.y is None else (node.x, node.y) for node in nodes]
         if not drawn:
-            given = [position or (0.0, 0.0) for position in given]
-        x, y = lay_out_rest(given, links)
+            positions = [position or (0.0, 0.0) for position in positions]
+        x, y = lay_out_rest(positions, links)
         changes = () if self.trace is None else self.trace.changes(self.links, ids)
         network = Network(ids, names, x, y, links, quality, changes=changes)
+        # Without a unit, the positions are only a drawing, so heights and the geographic origin do not apply.
         if self.unit is None:
             return network
         return replace(network, metric=True, z=z, unit_m=UNITS_M[self.unit], origin=self.origin)
@@ -176,6 +183,7 @@ def _links(topology: Explicit, ids: tuple[str, ...]) -> tuple[Pairs, tuple[tuple
     for k, (a, b) in enumerate(topology.links):
         there, back = topology.quality[k] if topology.quality is not None else (0.0, 0.0)
         i, j = index[a], index[b]
+        # Each link has its smaller node index first. If that swaps the ends, the two qualities are swapped too.
         rows.append(((i, j), (there, back)) if i < j else ((j, i), (back, there)))
     rows.sort()
     quality = tuple(q for _, q in rows) if topology.quality is not None else None
@@ -191,7 +199,7 @@ def unit_of(network: Network) -> Unit | None:
 
 def to_explicit(network: Network) -> Explicit:
     """Return the explicit topology that builds this network again, including its positions."""
-    metric = network.range_m is not None
+    has_range = network.range_m is not None
     nodes = tuple(
         NodeSpec(
             id=node,
@@ -202,13 +210,14 @@ def to_explicit(network: Network) -> Explicit:
         )
         for i, node in enumerate(network.ids)
     )
+    # If the links follow from a range, they are not listed, and the unit is always metres.
     return Explicit(
         kind="explicit",
         nodes=nodes,
-        links=() if metric else tuple((network.ids[i], network.ids[j]) for i, j in network.links),
+        links=() if has_range else tuple((network.ids[i], network.ids[j]) for i, j in network.links),
         range_m=network.range_m,
-        quality=None if metric else network.quality,
-        unit=None if metric else unit_of(network),
+        quality=None if has_range else network.quality,
+        unit=None if has_range else unit_of(network),
         origin=network.origin,
         trace=trace_of(network),
     )

@@ -22,16 +22,17 @@ class _History(FieldType):
         return "[seconds, there, back] for each change, in the order of time, such as [[0, 0.9, 0.7], [60, 0, 0]]"
 
     def check(self, value: object) -> object:
+        """Return the value if it is a list of [time, ratio, ratio] rows whose times do not decrease; raise otherwise."""
         if not isinstance(value, list | tuple):
             raise invalid("not a list of changes", self.allowed())
-        before = 0.0
+        previous_time = 0.0
         for row in value:
             if not isinstance(row, list | tuple) or len(row) != 3:
                 raise invalid("not a list of changes", self.allowed())
             if isinstance(row[0], int | float) and row[0] >= 0:  # the type of the field refuses anything else
-                if row[0] < before:
+                if row[0] < previous_time:
                     raise invalid("a step back in time", self.allowed())
-                before = row[0]
+                previous_time = row[0]
         return value
 
 
@@ -57,18 +58,23 @@ class LinkTrace(Part):
 
     def changes(self, links: Sequence[tuple[str, str]], ids: Sequence[str]) -> tuple[LinkChange, ...]:
         """Return the changes, with their times converted to seconds of the run. `links` and `ids` are the topology's."""
-        found, index = [], {node: v for v, node in enumerate(ids)}
+        link_changes, index = [], {node: v for v, node in enumerate(ids)}
         for (first, second), history in zip(links, self.ratios, strict=True):
             a, b = index[first], index[second]
             by_time = {}  # the last of several rows with the same time counts
             for t, there, back in history:
+                # Rows up to `start_s` set the initial state. Later rows are scaled by `speed`, and are left out if they
+                # would come after MAX_TRACE_S in the run, which at speed 0 applies to all of them.
                 if t <= self.start_s:
                     by_time[0.0] = there, back
                 elif t - self.start_s <= self.speed * MAX_TRACE_S:
                     by_time[round((t - self.start_s) / self.speed, 9)] = there, back
+            # A LinkChange has the smaller node index first, so the two directions may have to be swapped.
             for t, (there, back) in by_time.items():
-                found.append(LinkChange(t, a, b, there, back) if a < b else LinkChange(t, b, a, back, there))
-        return tuple(sorted(found, key=attrgetter("t", "a", "b")))
+                link_changes.append(
+                    LinkChange(t, a, b, there, back) if a < b else LinkChange(t, b, a, back, there)
+                )
+        return tuple(sorted(link_changes, key=attrgetter("t", "a", "b")))
 
 
 def trace_of(network: Network) -> LinkTrace | None:

@@ -78,11 +78,18 @@ class Network:
         return replace(self, x=x, y=y, unit_m=1.0)
 
     def implied_range(self) -> float | None:
-        """The length of the longest link, if exactly these links follow from that range. Needs positions in metres."""
-        at = self.positions
-        squares = (sum((p - q) * (p - q) for p, q in zip(at[a], at[b], strict=True)) for a, b in self.links)
-        if not self.metric or not (longest := sqrt(max(squares, default=0.0))):
+        """Return the radio range that gives exactly this network's links, which is the length of its longest link.
+
+        Return None if there is no such range, or if the positions are not in metres.
+        """
+        positions = self.positions
+        squared_lengths = (
+            sum((p - q) * (p - q) for p, q in zip(positions[a], positions[b], strict=True))
+            for a, b in self.links
+        )
+        if not self.metric or not (longest := sqrt(max(squared_lengths, default=0.0))):
             return None
+        # That range includes every existing link, so it fits unless it gives more links than the network has.
         try:
             linked_within(self.x, self.y, longest, self.z, most=len(self.links))
         except ScenarioError:  # some nodes within that range have no link
@@ -116,11 +123,12 @@ class Network:
         if self.home is None:
             return self
         home, quality = self.home, self.quality
-        kept = [k for k, (a, b) in enumerate(self.links) if home[a] == a and home[b] == b]
+        # `home` maps a client to its router, and a router to itself.
+        router_link_indices = [k for k, (a, b) in enumerate(self.links) if home[a] == a and home[b] == b]
         return replace(
             self,
-            links=tuple(self.links[k] for k in kept),
-            quality=None if quality is None else tuple(quality[k] for k in kept),
+            links=tuple(self.links[k] for k in router_link_indices),
+            quality=None if quality is None else tuple(quality[k] for k in router_link_indices),
             access_links=False,
         )
 
@@ -177,6 +185,7 @@ def components(n: int, adjacency: Sequence[Sequence[int]]) -> list[list[int]]:
             continue
         seen[start] = 1
         part = [start]
+        # This is a breadth-first search, in which the growing list is also the queue.
         for v in part:
             for w in adjacency[v]:
                 if not seen[w]:
@@ -207,14 +216,15 @@ def hops_from(start: int, adjacency: Sequence[Sequence[int]]) -> dict[int, int]:
 def depths(adjacency: Sequence[Sequence[int]], roots: Sequence[int]) -> list[int]:
     """Return each node's hop distance from the first of `roots` in its component, or else from its smallest node."""
     hops = [-1] * len(adjacency)
+    # Search breadth-first from each root that no search has reached (-1), and then from each remaining node.
     for root in (*roots, *range(len(adjacency))):
         if hops[root] < 0:
-            hops[root], order = 0, [root]
-            for v in order:
+            hops[root], queue = 0, [root]
+            for v in queue:
                 for w in adjacency[v]:
                     if hops[w] < 0:
                         hops[w] = hops[v] + 1
-                        order.append(w)
+                        queue.append(w)
     return hops
 
 
@@ -234,14 +244,17 @@ def central_node(network: Network) -> int:
     the node whose farthest node is nearest wins.
     """
     adjacency = network.adjacency
+    # `levels` yields the sets of nodes at 0, 1, 2, … hops. End a of the path is a node farthest from an arbitrary
+    # node, and end b is a node farthest from a.
     *_, farthest = levels(network.components()[0][0], adjacency)
-    from_a = list(levels(min(farthest), adjacency))
-    from_b = list(levels(min(from_a[-1]), adjacency))
-    length = len(from_a) - 1
-    halves = {length // 2, (length + 1) // 2}
-    middle = sorted(v for half in halves for v in from_a[half] & from_b[length - half])
-    step = -(-len(middle) // 32)
-    return _nearest_to_all(middle[::step], adjacency)
+    levels_from_a = list(levels(min(farthest), adjacency))
+    levels_from_b = list(levels(min(levels_from_a[-1]), adjacency))
+    length = len(levels_from_a) - 1
+    half_lengths = {length // 2, (length + 1) // 2}
+    midpoints = sorted(v for half in half_lengths for v in levels_from_a[half] & levels_from_b[length - half])
+    # Divide and round up, so that the slice has at most 32 nodes.
+    stride = -(-len(midpoints) // 32)
+    return _nearest_to_all(midpoints[::stride], adjacency)
 
 
 def _nearest_to_all(starts: Sequence[int], adjacency: Sequence[Sequence[int]]) -> int:
@@ -249,21 +262,23 @@ def _nearest_to_all(starts: Sequence[int], adjacency: Sequence[Sequence[int]]) -
     # Search breadth-first from all starts at once: bit k of a node says that start k has reached it.
     reached = [0] * len(adjacency)
     frontier = {v: 1 << k for k, v in enumerate(starts)}
-    every = (1 << len(starts)) - 1
+    all_searches = (1 << len(starts)) - 1
     while True:
-        moving = 0
+        active_searches = 0
         for bits in frontier.values():
-            moving |= bits
+            active_searches |= bits
         # A search with an empty frontier has reached all nodes, and the first to do so wins.
-        if moving != every:
-            done = every & ~moving
-            return starts[(done & -done).bit_length() - 1]
+        if active_searches != all_searches:
+            finished_searches = all_searches & ~active_searches
+            # `x & -x` isolates the lowest set bit, which stands for the first finished search.
+            return starts[(finished_searches & -finished_searches).bit_length() - 1]
         for v, bits in frontier.items():
             reached[v] |= bits
+        # Both functions give the next frontier. The first is faster for a small frontier, the second for a large frontier.
         if 4 * len(frontier) < len(adjacency):
             frontier = _pushed(frontier, reached, adjacency)
         else:
-            frontier = _pulled(frontier, reached, adjacency, every)
+            frontier = _pulled(frontier, reached, adjacency, all_searches)
 
 
 def _pushed(
@@ -273,12 +288,12 @@ def _pushed(
 
     `frontier` and `reached` have a bit mask for each node, with one bit for each search.
     """
-    found: dict[int, int] = {}
+    next_frontier: dict[int, int] = {}
     for v, bits in frontier.items():
         for w in adjacency[v]:
-            if new := bits & ~reached[w]:
-                found[w] = found.get(w, 0) | new
-    return found
+            if arriving := bits & ~reached[w]:
+                next_frontier[w] = next_frontier.get(w, 0) | arriving
+    return next_frontier
 
 
 def _pulled(
@@ -288,15 +303,16 @@ def _pulled(
 
     This suits a large frontier. `frontier` and `reached` have one bit for each search, and `every` has all these bits.
     """
-    found, last = {}, [frontier.get(v, 0) for v in range(len(adjacency))]
-    for w, row in enumerate(adjacency):
-        if (before := reached[w]) != every:
+    next_frontier, frontier_bits = {}, [frontier.get(v, 0) for v in range(len(adjacency))]
+    for w, neighbours in enumerate(adjacency):
+        # A node that all searches have reached cannot be in the frontier again.
+        if (reached_bits := reached[w]) != every:
             bits = 0
-            for v in row:
-                bits |= last[v]
-            if new := bits & ~before:
-                found[w] = new
-    return found
+            for v in neighbours:
+                bits |= frontier_bits[v]
+            if arriving := bits & ~reached_bits:
+                next_frontier[w] = arriving
+    return next_frontier
 
 
 def linked_within(
@@ -311,37 +327,39 @@ def linked_within(
     Raises: ScenarioError when there are more than `most`.
     """
     buckets: dict[tuple[int, int], list[int]] = {}
-    farthest = widened(range_m, chain(x, y, z or ()))
+    # The range gets a small tolerance for rounding errors in the coordinates.
+    tolerant_range = widened(range_m, chain(x, y, z or ()))
     # A hair wider than the range, so that a rounded distance cannot reach over a whole bucket.
-    width = farthest * (1 + 1e-9)
+    width = tolerant_range * (1 + 1e-9)
     for i in range(len(x)):
         buckets.setdefault((int(x[i] // width), int(y[i] // width)), []).append(i)
     # Only a pair between these two squares needs the exact test, which is slower.
-    surely, perhaps = range_m * range_m, farthest * farthest
+    range_squared, tolerant_squared = range_m * range_m, tolerant_range * tolerant_range
     heights = z or (0.0,) * len(x)
-    found: list[tuple[int, int]] = []
-    for (cx, cy), here in buckets.items():
+    links: list[tuple[int, int]] = []
+    for (cx, cy), bucket_nodes in buckets.items():
         # This bucket and four of its eight neighbours: every pair of buckets once.
-        around = [
+        adjacent_nodes = [
             j
-            for other in ((1, 0), (-1, 1), (0, 1), (1, 1))
-            for j in buckets.get((cx + other[0], cy + other[1]), ())
+            for offset in ((1, 0), (-1, 1), (0, 1), (1, 1))
+            for j in buckets.get((cx + offset[0], cy + offset[1]), ())
         ]
-        for k, i in enumerate(here):
+        for k, i in enumerate(bucket_nodes):
             xi, yi = x[i], y[i]
-            for j in here[k + 1 :] + around:
+            for j in bucket_nodes[k + 1 :] + adjacent_nodes:
                 dx, dy = x[j] - xi, y[j] - yi
-                apart = dx * dx + dy * dy
+                squared_distance = dx * dx + dy * dy
                 if z is not None:
-                    apart += (z[j] - z[i]) ** 2
-                if apart <= perhaps and (
-                    apart <= surely or is_within((xi, yi, heights[i]), (x[j], y[j], heights[j]), range_m)
+                    squared_distance += (z[j] - z[i]) ** 2
+                if squared_distance <= tolerant_squared and (
+                    squared_distance <= range_squared
+                    or is_within((xi, yi, heights[i]), (x[j], y[j], heights[j]), range_m)
                 ):
-                    found.append((i, j) if i < j else (j, i))
-            if most is not None and len(found) > most:
+                    links.append((i, j) if i < j else (j, i))
+            if most is not None and len(links) > most:
                 allowed = f"a range that gives at most {most:,} links"
                 raise ScenarioError("topology.range_m", range_m, allowed, "too many links")
-    return tuple(sorted(found))
+    return tuple(sorted(links))
 
 
 def numbered(links: Pairs, positions: tuple[tuple[float, ...], tuple[float, ...]]) -> Network:

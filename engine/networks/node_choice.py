@@ -36,10 +36,12 @@ class NodeChoiceType(FieldType):
         return 'a count, {"share": 0.2}, a list of node ids, or an id prefix such as "s*"'
 
     def check(self, value: object) -> object:
+        """Return the value if it is an id prefix, a count, a {"share": …} or a non-empty list; raise otherwise."""
         if isinstance(value, str):
             if value.endswith(REST) and len(value) <= MAX_ID:
                 return value
             raise invalid("not an id prefix", self.allowed())
+        # A count may be written as 3.0. A bool is refused, although Python treats it as an int.
         if isinstance(value, float):
             if not isinstance(value := as_whole(value), int):
                 raise invalid("not a whole number", self.allowed())
@@ -74,28 +76,33 @@ def choose(
     if isinstance(choice, tuple):
         nodes = [network.index(node, f"{path}[{k}]") for k, node in enumerate(choice)]
         if len(set(nodes)) < len(nodes):
-            twice = next(node for node in choice if choice.count(node) > 1)
-            raise ScenarioError(path, twice, "each node once", "node given twice")
+            repeated_id = next(node for node in choice if choice.count(node) > 1)
+            raise ScenarioError(path, repeated_id, "each node once", "node given twice")
         return nodes
     among = among or network.served()
-    what = "clients" if len(among) < network.n else "nodes"
-    return [network.index_by_id[node] for node in draw(choice, among, stream, path, what)]
+    noun = "clients" if len(among) < network.n else "nodes"
+    return [network.index_by_id[node] for node in draw(choice, among, stream, path, noun)]
 
 
 def draw(
     choice: int | str | ShareOfNodes, among: Sequence[str], stream: Stream, path: str, what: str = "nodes"
 ) -> list[str]:
-    """Return the ids that a prefix matches, or a random sample for a count or a share. Raises ScenarioError."""
-    order = list(among)
+    """Return the ids in `among` that a prefix matches, or a random sample of them for a count or a share.
+
+    Raises ScenarioError at the document location `path`; `what` is the plural noun for the nodes in its message.
+    """
+    candidates = list(among)
     if isinstance(choice, str):
-        if nodes := [node for node in order if node.startswith(choice.removesuffix(REST))]:
+        if nodes := [node for node in candidates if node.startswith(choice.removesuffix(REST))]:
             return nodes
         allowed = f"a prefix of some of these ids: {listed(among)}"
         raise ScenarioError(path, choice, allowed, "no node has such an id")
-    count = choice.count(len(order)) if isinstance(choice, ShareOfNodes) else choice
-    if count > len(order):
-        raise ScenarioError(path, count, f"at most {len(order):,}, the {what} there are", f"too many {what}")
+    count = choice.count(len(candidates)) if isinstance(choice, ShareOfNodes) else choice
+    if count > len(candidates):
+        raise ScenarioError(
+            path, count, f"at most {len(candidates):,}, the {what} there are", f"too many {what}"
+        )
     for k in range(count):  # the first steps of a shuffle
-        other = k + stream.below(len(order) - k)
-        order[k], order[other] = order[other], order[k]
-    return order[:count]
+        other = k + stream.below(len(candidates) - k)
+        candidates[k], candidates[other] = candidates[other], candidates[k]
+    return candidates[:count]

@@ -16,31 +16,34 @@ def push_apart(x: list[float], y: list[float], rounds: int, most: float = 0.42) 
 
     Nodes are too close below the distance `most`, or below a smaller distance if there is not enough room for all nodes.
     """
-    room = min(most, 0.6 * math.sqrt(_extent(x) * _extent(y) / len(x)))
+    min_distance = min(most, 0.6 * math.sqrt(_extent(x) * _extent(y) / len(x)))
     for _ in range(rounds):
+        # Sort the nodes into a grid, so that only nodes in the same or adjacent cells are compared.
         buckets: dict[tuple[int, int], list[int]] = {}
         for i in range(len(x)):
-            buckets.setdefault((int(x[i] // room), int(y[i] // room)), []).append(i)
-        calm = True
-        for (cx, cy), here in buckets.items():
-            around = [
+            buckets.setdefault((int(x[i] // min_distance), int(y[i] // min_distance)), []).append(i)
+        is_settled = True
+        for (cx, cy), cell_nodes in buckets.items():
+            # Taking four of the eight adjacent cells visits each pair of cells once.
+            adjacent_nodes = [
                 j for o in ((1, 0), (-1, 1), (0, 1), (1, 1)) for j in buckets.get((cx + o[0], cy + o[1]), ())
             ]
-            for k, i in enumerate(here):
-                for j in here[k + 1 :] + around:
+            for k, i in enumerate(cell_nodes):
+                for j in cell_nodes[k + 1 :] + adjacent_nodes:
                     dx, dy = x[j] - x[i], y[j] - y[i]
-                    apart = math.sqrt(dx * dx + dy * dy)
-                    if apart >= room:
+                    distance = math.sqrt(dx * dx + dy * dy)
+                    if distance >= min_distance:
                         continue
-                    if apart < 1e-6:
-                        dx, dy, apart = 1e-3, 1e-3 * (1 + (i + j) % 3), 2e-3
-                    push = 0.25 * (room - apart) / apart
+                    # Nodes at the same position have no direction between them, so choose one deterministically.
+                    if distance < 1e-6:
+                        dx, dy, distance = 1e-3, 1e-3 * (1 + (i + j) % 3), 2e-3
+                    push = 0.25 * (min_distance - distance) / distance
                     x[i] -= dx * push
                     y[i] -= dy * push
                     x[j] += dx * push
                     y[j] += dy * push
-                    calm = False
-        if calm:
+                    is_settled = False
+        if is_settled:
             break
     return list(zip(x, y, strict=True))
 
@@ -55,24 +58,27 @@ def _extent(values: list[float]) -> float:
 def turn_flat(points: Sequence[Point]) -> list[Point]:
     """Return the points centred, and rotated so that their longest direction is horizontal."""
     n = len(points)
-    mx, my = sum(p[0] for p in points) / n, sum(p[1] for p in points) / n
-    moved = [(px - mx, py - my) for px, py in points]
-    xx = sum(px * px for px, _ in moved)
-    yy = sum(py * py for _, py in moved)
-    xy = sum(px * py for px, py in moved)
-    spread = math.sqrt((xx - yy) ** 2 / 4 + xy * xy)
-    if spread < 1e-9:
-        return moved
+    mean_x, mean_y = sum(p[0] for p in points) / n, sum(p[1] for p in points) / n
+    centred = [(px - mean_x, py - mean_y) for px, py in points]
+    # The second moments of the points determine their principal axis.
+    xx = sum(px * px for px, _ in centred)
+    yy = sum(py * py for _, py in centred)
+    xy = sum(px * py for px, py in centred)
+    anisotropy = math.sqrt((xx - yy) ** 2 / 4 + xy * xy)
+    # The points extend equally in all directions, so no rotation is better than another.
+    if anisotropy < 1e-9:
+        return centred
     # Get the cosine and sine of the principal axis from the half-angle formulas, without trigonometry.
-    cos2 = (xx - yy) / 2 / spread
-    c = math.sqrt(max(0.0, (1 + cos2) / 2))
-    s = math.sqrt(max(0.0, (1 - cos2) / 2)) * (1 if xy >= 0 else -1)
-    return [(px * c + py * s, py * c - px * s) for px, py in moved]
+    cos2 = (xx - yy) / 2 / anisotropy
+    cosine = math.sqrt(max(0.0, (1 + cos2) / 2))
+    sine = math.sqrt(max(0.0, (1 - cos2) / 2)) * (1 if xy >= 0 else -1)
+    return [(px * cosine + py * sine, py * cosine - px * sine) for px, py in centred]
 
 
 def pack(parts: Sequence[Sequence[Point]]) -> list[Point]:
-    """An offset for each component (largest first) so that none overlap and all fit a wide screen."""
+    """Return an offset for each component's points (largest first), so that none overlap and all fit a wide screen."""
     gap = 1.5 if len(parts) <= 20 else 0.6
+    # Each bounding box is (left, top, width, height), and includes a gap to the next box.
     boxes = []
     for points in parts:
         left, top = min(p[0] for p in points), min(p[1] for p in points)
@@ -80,28 +86,29 @@ def pack(parts: Sequence[Sequence[Point]]) -> list[Point]:
             (left, top, max(p[0] for p in points) - left + gap, max(p[1] for p in points) - top + gap)
         )
     widest = max(w for _, _, w, _ in boxes)
-    usual = math.sqrt(sum(w * h for _, _, w, h in boxes) * ASPECT)
-    tries = [_rows(boxes, max(widest, usual * (0.8 + 0.1 * k))) for k in range(8)]
+    ideal_width = math.sqrt(sum(w * h for _, _, w, h in boxes) * ASPECT)
+    # Try row widths from 0.8 to 1.5 times the ideal width. Each result is (offsets, total width, total height).
+    arrangements = [_rows(boxes, max(widest, ideal_width * (0.8 + 0.1 * k))) for k in range(8)]
     # Take the arrangement that fits the smallest picture of the desired aspect ratio.
-    return min(tries, key=lambda t: max(t[1], t[2] * ASPECT))[0]
+    return min(arrangements, key=lambda t: max(t[1], t[2] * ASPECT))[0]
 
 
 def _rows(
     boxes: Sequence[tuple[float, float, float, float]], wished: float
 ) -> tuple[list[Point], float, float]:
     """Arrange boxes (left, top, width, height) in rows about `wished` wide. Return their offsets, and the total size."""
-    out: list[Point] = []
-    top_of_row = height = column = width = y = farthest = 0.0
+    offsets: list[Point] = []
+    top_of_row = row_height = column_left = column_width = y = total_width = 0.0
     for left, top, w, h in boxes:
         # Stack the box below the previous box if it fits there. Otherwise start a new column, or a new row.
-        if not (width > 0 and y + h <= top_of_row + height + 1e-9 and w <= width + 1e-9):
-            column += width
-            y, width = top_of_row, w
-            if column > 0 and column + w > wished + 1e-9:
-                top_of_row += height
-                y, column, height = top_of_row, 0.0, 0.0
-        out.append((column - left, y - top))
+        if not (column_width > 0 and y + h <= top_of_row + row_height + 1e-9 and w <= column_width + 1e-9):
+            column_left += column_width
+            y, column_width = top_of_row, w
+            if column_left > 0 and column_left + w > wished + 1e-9:
+                top_of_row += row_height
+                y, column_left, row_height = top_of_row, 0.0, 0.0
+        offsets.append((column_left - left, y - top))
         y += h
-        height = max(height, y - top_of_row)
-        farthest = max(farthest, column + w)
-    return out, farthest, top_of_row + height
+        row_height = max(row_height, y - top_of_row)
+        total_width = max(total_width, column_left + w)
+    return offsets, total_width, top_of_row + row_height

@@ -22,10 +22,12 @@ def lay_out_rest(given: Sequence[Point | None], links: Pairs) -> Coordinates:
         for i, j in links:
             adjacency[i].append(j)
             adjacency[j].append(i)
-        length = _link_length(given, links)
-        _join(points, adjacency, length)
-        _relax(points, given, adjacency, length)
-        _set_aside(points, links, length)
+        # Put nodes beside their positioned neighbours, and improve the result with springs. Components without any
+        # given position go below the others.
+        link_length = _link_length(given, links)
+        _join(points, adjacency, link_length)
+        _relax(points, given, adjacency, link_length)
+        _set_aside(points, links, link_length)
     placed = [p for p in points if p is not None]
     return tuple(p[0] for p in placed), tuple(p[1] for p in placed)
 
@@ -39,6 +41,7 @@ def _link_length(given: Sequence[Point | None], links: Pairs) -> float:
     )
     if lengths and lengths[len(lengths) // 2] > 0:
         return lengths[len(lengths) // 2]
+    # If no link has a usable length, estimate the spacing as if the positioned nodes were spread evenly over a square.
     xs = [p[0] for p in given if p is not None]
     ys = [p[1] for p in given if p is not None]
     extent = max(max(xs) - min(xs), max(ys) - min(ys))
@@ -47,43 +50,50 @@ def _link_length(given: Sequence[Point | None], links: Pairs) -> float:
 
 def _join(points: list[Point | None], adjacency: list[list[int]], length: float) -> None:
     """Position each node beside the mean of its neighbours, working outwards from the nodes that have positions."""
-    draw = Stream(len(points), "placing")
-    wave = [v for v, p in enumerate(points) if p is not None]
-    while wave:
-        border = sorted({w for v in wave for w in adjacency[v] if points[w] is None})
-        found = []
-        for v in border:
-            near = [p for w in adjacency[v] if (p := points[w]) is not None]
-            dx, dy = draw.uniform() - 0.5, draw.uniform() - 0.5
-            size = math.sqrt(dx * dx + dy * dy) or 1.0
-            reach = length if len(near) == 1 else length / 3
-            mx, my = sum(p[0] for p in near) / len(near), sum(p[1] for p in near) / len(near)
-            found.append((v, (mx + dx / size * reach, my + dy / size * reach)))
-        for v, point in found:
+    stream = Stream(len(points), "placing")
+    frontier = [v for v, p in enumerate(points) if p is not None]
+    while frontier:
+        next_frontier = sorted({w for v in frontier for w in adjacency[v] if points[w] is None})
+        placements = []
+        for v in next_frontier:
+            neighbour_points = [p for w in adjacency[v] if (p := points[w]) is not None]
+            # Move away from the mean in a random direction: by a whole link `length` from a single neighbour, or else less.
+            dx, dy = stream.uniform() - 0.5, stream.uniform() - 0.5
+            norm = math.sqrt(dx * dx + dy * dy) or 1.0
+            offset = length if len(neighbour_points) == 1 else length / 3
+            mx, my = (
+                sum(p[0] for p in neighbour_points) / len(neighbour_points),
+                sum(p[1] for p in neighbour_points) / len(neighbour_points),
+            )
+            placements.append((v, (mx + dx / norm * offset, my + dy / norm * offset)))
+        # The positions are stored only here, so that the nodes of one frontier do not influence each other.
+        for v, point in placements:
             points[v] = point
-        wave = border
+        frontier = next_frontier
 
 
 def _relax(
     points: list[Point | None], given: Sequence[Point | None], adjacency: list[list[int]], length: float
 ) -> None:
     """Move the nodes without a given position, by springs along links and repulsion between close nodes."""
-    free = [v for v in range(len(points)) if given[v] is None and points[v] is not None]
+    movable = [v for v in range(len(points)) if given[v] is None and points[v] is not None]
     rounds = 80 if len(points) <= 2_000 else 8
-    near = 1.5 * length
+    repulsion_range = 1.5 * length
     for r in range(rounds):
         step = 0.3 * (1 - r / rounds)
+        # Sort the positions into a grid, so that repulsion needs to look only at adjacent cells.
         buckets: dict[tuple[int, int], list[Point]] = {}
         for p in filter(None, points):
-            buckets.setdefault((int(p[0] // near), int(p[1] // near)), []).append(p)
-        for v in free:
-            here = points[v]
-            assert here is not None
-            pull = _springs(here, filter(None, map(points.__getitem__, adjacency[v])), length)
-            fx, fy = _with_repulsion(pull, here, buckets, near)
-            size = math.sqrt(fx * fx + fy * fy)
-            most = min(step, length / size if size else step)
-            points[v] = (here[0] + fx * most, here[1] + fy * most)
+            buckets.setdefault((int(p[0] // repulsion_range), int(p[1] // repulsion_range)), []).append(p)
+        for v in movable:
+            position = points[v]
+            assert position is not None
+            pull = _springs(position, filter(None, map(points.__getitem__, adjacency[v])), length)
+            fx, fy = _with_repulsion(pull, position, buckets, repulsion_range)
+            force = math.sqrt(fx * fx + fy * fy)
+            # Move by the shrinking share `step` of the force, but by at most one link length.
+            factor = min(step, length / force if force else step)
+            points[v] = (position[0] + fx * factor, position[1] + fy * factor)
 
 
 def _springs(here: Point, neighbours: Iterable[Point], length: float) -> Point:
@@ -91,8 +101,8 @@ def _springs(here: Point, neighbours: Iterable[Point], length: float) -> Point:
     fx = fy = 0.0
     for other in neighbours:
         dx, dy = other[0] - here[0], other[1] - here[1]
-        apart = math.sqrt(dx * dx + dy * dy) or 1e-9
-        pull = (apart - length) / apart
+        distance = math.sqrt(dx * dx + dy * dy) or 1e-9
+        pull = (distance - length) / distance
         fx, fy = fx + dx * pull, fy + dy * pull
     return fx, fy
 
@@ -105,24 +115,29 @@ def _with_repulsion(
     cx, cy = int(here[0] // near), int(here[1] // near)
     for bx in (cx - 1, cx, cx + 1):
         for by in (cy - 1, cy, cy + 1):
+            # At most 40 nodes of a bucket count, which bounds the work in crowded areas.
             for px, py in buckets.get((bx, by), ())[:40]:
                 dx, dy = here[0] - px, here[1] - py
-                apart = math.sqrt(dx * dx + dy * dy)
-                if 0 < apart < near:
-                    push = 0.6 * (near - apart) / apart
+                distance = math.sqrt(dx * dx + dy * dy)
+                # The distance 0 excludes the node itself, which is also in its bucket.
+                if 0 < distance < near:
+                    push = 0.6 * (near - distance) / distance
                     fx, fy = fx + dx * push, fy + dy * push
     return fx, fy
 
 
 def _set_aside(points: list[Point | None], links: Pairs, length: float) -> None:
     """Lay out components without any given position below the others."""
-    rest = [v for v, p in enumerate(points) if p is None]
-    if rest:
-        index = {v: k for k, v in enumerate(rest)}
-        inner = tuple((index[i], index[j]) for i, j in links if i in index and j in index)
-        x, y = lay_out(len(rest), inner)
+    unplaced = [v for v, p in enumerate(points) if p is None]
+    if unplaced:
+        local_index = {v: k for k, v in enumerate(unplaced)}
+        local_links = tuple(
+            (local_index[i], local_index[j]) for i, j in links if i in local_index and j in local_index
+        )
+        x, y = lay_out(len(unplaced), local_links)
+        # Scale their drawing to the link `length`, align its left edge with the others, and leave a gap of 1.5 links.
         scale = length / STEP
-        left = min(p[0] for p in points if p is not None) - min(x) * scale
-        below = max(p[1] for p in points if p is not None) + 1.5 * length - min(y) * scale
-        for k, v in enumerate(rest):
-            points[v] = (left + x[k] * scale, below + y[k] * scale)
+        offset_x = min(p[0] for p in points if p is not None) - min(x) * scale
+        offset_y = max(p[1] for p in points if p is not None) + 1.5 * length - min(y) * scale
+        for k, v in enumerate(unplaced):
+            points[v] = (offset_x + x[k] * scale, offset_y + y[k] * scale)

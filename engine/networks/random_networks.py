@@ -114,6 +114,7 @@ class Geometric(Source):
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """Return the network for this seed. Raises ScenarioError if no attempt is connected."""
         n, side = self.count, self.side_m
+        # `reach` is the radio range in metres. `field` and `given` name the user's setting and its value in an error.
         if self.range_m is not None:
             field, given, reach = "topology.range_m", self.range_m, self.range_m
         else:
@@ -131,14 +132,15 @@ class Geometric(Source):
             x, y = tuple(x for x, _ in positions), tuple(y for _, y in positions)
             return linked_within(x, y, reach, most=most_links())
 
+        # Repeat the attempt until the network is connected. Afterwards x and y hold the positions of the last attempt.
         links = _connected(attempt, n, self.allow_disconnected, field, given)
-        made = replace(numbered(links, (x, y)), range_m=reach, metric=True)
+        network = replace(numbered(links, (x, y)), range_m=reach, metric=True)
         if self.weak_links is not None:
-            made = with_weak_links(made, self.weak_links, seed)
+            network = with_weak_links(network, self.weak_links, seed)
         if self.groups is None:
-            return made
+            return network
         ids = tuple(f"{name}{k + 1}" for name, size in self.groups.items() for k in range(size))
-        return replace(made, ids=ids, names=ids)
+        return replace(network, ids=ids, names=ids)
 
 
 class Gnp(Source):
@@ -197,9 +199,11 @@ def range_for_degree(n: int, mean_degree: float) -> float:
 
     Two uniform points are within r ≤ 1 with probability πr² - 8r³/3 + r⁴/2.
     """
+    # This is the required probability of a link. The formula holds only up to its value at r = 1.
     target = min(mean_degree / max(n - 1, 1), 1.0)
     if target > math.pi - 8 / 3 + 0.5:
         return _far_range(target)
+    # Solve for r by bisection.
     low, high = 0.0, 1.0
     for _ in range(60):
         r = (low + high) / 2
@@ -224,18 +228,21 @@ def _random_pairs(n: int, p: float, draw: Stream) -> Pairs:
     if p >= 1.0:
         return tuple((i, j) for i in range(n) for j in range(i + 1, n))
     # Pairs have numbers in the order (0, 1), (0, 2), (1, 2), (0, 3) …: pair (w, v) is number v (v - 1) / 2 + w.
-    pairs, per_skip = n * (n - 1) // 2, 1.0 / math.log1p(-p)
-    block = int(p * pairs + 6 * math.sqrt(p * pairs)) + 16  # enough but for one network in a billion
-    found: list[tuple[int, int]] = []
-    number, v = -1, 1
+    pair_count, per_skip = n * (n - 1) // 2, 1.0 / math.log1p(-p)
+    batch_size = (
+        int(p * pair_count + 6 * math.sqrt(p * pair_count)) + 16
+    )  # enough but for one network in a billion
+    links: list[tuple[int, int]] = []
+    pair_number, v = -1, 1
     while True:
-        for u in draw.uniforms(block):
-            number += 1 + int(min(math.log(1.0 - u) * per_skip, pairs))
-            if number >= pairs:
-                return tuple(sorted(found))
-            while v * (v + 1) // 2 <= number:
+        for u in draw.uniforms(batch_size):
+            # Skip a geometrically distributed number of unlinked pairs, and convert the next pair's number to (w, v).
+            pair_number += 1 + int(min(math.log(1.0 - u) * per_skip, pair_count))
+            if pair_number >= pair_count:
+                return tuple(sorted(links))
+            while v * (v + 1) // 2 <= pair_number:
                 v += 1
-            found.append((number - v * (v - 1) // 2, v))
+            links.append((pair_number - v * (v - 1) // 2, v))
 
 
 def _connected(
@@ -252,27 +259,27 @@ def _connected(
         links = attempt(k)
         if allow_disconnected or is_connected(n, links):
             return links
-    enough = f"about {math.log(max(n, 2)) + 4:.0f} links per node suffice"
+    advice = f"about {math.log(max(n, 2)) + 4:.0f} links per node suffice"
     raise ScenarioError(
         field,
         given,
-        f"a larger {field.rpartition('.')[2]} ({enough}), another seed, or allow_disconnected: true",
+        f"a larger {field.rpartition('.')[2]} ({advice}), another seed, or allow_disconnected: true",
         f"no connected network in {tries} draws",
     )
 
 
 def is_connected(n: int, links: Pairs) -> bool:
     """Return whether the links connect all n nodes, by union-find with path halving."""
-    up = list(range(n))
-    parts = n
+    parent = list(range(n))
+    component_count = n
     for i, j in links:
-        while up[i] != i:
-            up[i] = up[up[i]]
-            i = up[i]
-        while up[j] != j:
-            up[j] = up[up[j]]
-            j = up[j]
+        while parent[i] != i:
+            parent[i] = parent[parent[i]]
+            i = parent[i]
+        while parent[j] != j:
+            parent[j] = parent[parent[j]]
+            j = parent[j]
         if i != j:
-            up[i] = j
-            parts -= 1
-    return parts == 1
+            parent[i] = j
+            component_count -= 1
+    return component_count == 1

@@ -21,11 +21,11 @@ def row(n: int) -> Coordinates:
     if n <= 24:
         return _rounded([(i * STEP, 0.0) for i in range(n)])
     cols = max(2, round(math.sqrt(n * ASPECT)))
-    out = []
+    positions = []
     for i in range(n):
-        r, c = divmod(i, cols)
-        out.append(((c if r % 2 == 0 else cols - 1 - c) * STEP, r * STEP))
-    return _rounded(out)
+        row_index, column = divmod(i, cols)
+        positions.append(((column if row_index % 2 == 0 else cols - 1 - column) * STEP, row_index * STEP))
+    return _rounded(positions)
 
 
 def circle(n: int) -> Coordinates:
@@ -35,7 +35,7 @@ def circle(n: int) -> Coordinates:
 
 
 def around(n: int) -> Coordinates:
-    """Return a centre and n positions around it: on a circle, or spread over a disc if there are many."""
+    """Return a centre and n positions around it: on a circle, or on a golden-angle spiral if there are more than 40."""
     if n <= 40:
         radius = max(2 * STEP, 0.5 * STEP * n / math.pi)
         return _rounded([(0.0, 0.0), *(_polar(radius, 2 * math.pi * i / n) for i in range(n))])
@@ -51,17 +51,20 @@ def lattice(n: int, cols: int) -> Coordinates:
 
 def around_homes(x: Sequence[float], y: Sequence[float], homes: Sequence[int], step: float) -> Coordinates:
     """Return a position for each client near its router in `homes`. The routers are about `step` apart."""
-    crowd, placed = Counter(homes), Counter[int]()
-    out = []
+    client_counts, placed = Counter(homes), Counter[int]()
+    positions = []
     for home in homes:
-        k, m = placed[home], crowd[home]
+        rank, client_count = placed[home], client_counts[home]
         placed[home] += 1
-        radius = 26.0 if m <= 8 else 16 + 28 * math.sqrt((k + 0.5) / m)
+        # Up to 8 clients sit on a circle around their router. More clients fill a disc along a golden-angle spiral.
+        radius = 26.0 if client_count <= 8 else 16 + 28 * math.sqrt((rank + 0.5) / client_count)
         # Turned by an eighth, so that no client lies on a link between routers.
-        angle = math.pi / 4 + (2 * math.pi * k / max(m, 4) if m <= 8 else k * GOLDEN)
+        angle = math.pi / 4 + (
+            2 * math.pi * rank / max(client_count, 4) if client_count <= 8 else rank * GOLDEN
+        )
         dx, dy = _polar(radius * step / STEP, angle)
-        out.append((x[home] + dx, y[home] + dy))
-    return _rounded(out)
+        positions.append((x[home] + dx, y[home] + dy))
+    return _rounded(positions)
 
 
 def _polar(radius: float, angle: float) -> tuple[float, float]:

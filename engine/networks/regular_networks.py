@@ -95,6 +95,7 @@ class Grid(Source):
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """Return the grid. If `n` is given, the last row may be shorter."""
+        # Without `cols`, the number of columns is √n, rounded up.
         cols = self.cols or math.isqrt((self.n or 1) - 1) + 1
         n = self.n or (self.rows or 1) * cols
         right = [(i, i + 1) for i in range(n - 1) if (i + 1) % cols]
@@ -135,10 +136,11 @@ class Zones(Source):
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """Return the routers, called r0-0 (column, row) and so on, and the clients c0, c1, … in random zones."""
         side, routers = self.Z, self.Z**2
-        draw = Stream(seed, "zones")
-        homes = [draw.below(routers) for _ in range(self.clients)]
+        stream = Stream(seed, "zones")
+        client_routers = [stream.below(routers) for _ in range(self.clients)]
+        # Link each router to the router on its right, except at the end of a row, and to the router below it.
         links = [(i, i + 1) for i in range(routers) if (i + 1) % side]
         links += [(i, i + side) for i in range(routers - side)]
         ids = tuple(f"r{i % side}-{i // side}" for i in range(routers))
         network = Network(ids, ids, *regular_layout.lattice(routers, side), sorted_links(links), columns=side)
-        return attach(network, homes) if homes else network
+        return attach(network, client_routers) if client_routers else network

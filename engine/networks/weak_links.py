@@ -20,19 +20,22 @@ NEVER = 1e-6
 
 
 def with_weak_links(network: Network, ring: float, seed: int) -> Network:
-    """The network with weak links added. `ring`: the area of the ring, as a multiple of the area within the range.
+    """Return the network with lossy, asymmetric links added between nodes in a ring just beyond each other's range.
 
-    The links no longer follow from a range. Raises: ScenarioError if there are too many.
+    `ring` is the area of that ring, as a multiple of the area within the range. The result has listed links instead of a
+    range. Raises ScenarioError if there are too many links.
     """
     assert network.range_m is not None
-    x, y, inner_m2 = network.x, network.y, network.range_m * network.range_m
-    quality, draw = dict.fromkeys(network.links, (1.0, 1.0)), Stream(seed, "weak-links")
+    x, y, range_squared = network.x, network.y, network.range_m * network.range_m
+    quality, stream = dict.fromkeys(network.links, (1.0, 1.0)), Stream(seed, "weak-links")
     for a, b in linked_within(x, y, network.range_m * sqrt(1 + ring), most=most_links()):
         if (a, b) not in quality:
             dx, dy = x[a] - x[b], y[a] - y[b]
-            depth = ((dx * dx + dy * dy) / inner_m2 - 1) / ring
-            there, back = _delivery_ratio(depth, draw), _delivery_ratio(depth, draw)
+            # The depth runs from 0 at the inner edge of the ring to 1 at its outer edge.
+            depth = ((dx * dx + dy * dy) / range_squared - 1) / ring
+            there, back = _delivery_ratio(depth, stream), _delivery_ratio(depth, stream)
             if there or back:
+                # A quality of 0 would mean "not measured", so a dead direction gets the tiny value NEVER.
                 quality[a, b] = there or NEVER, back or NEVER
     links = tuple(sorted(quality))
     return replace(network, links=links, quality=tuple(map(quality.__getitem__, links)), range_m=None)

@@ -53,9 +53,12 @@ def bit_error_rate(ratio: float) -> float:
 
 def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
     """Return the time to send a message if each fragment has the longest backoffs and gets the channel at its last try."""
+    # Attempt k waits for at most 2^exponent - 1 backoff slots, where the exponent grows with k up to a maximum.
     slots = sum((1 << min(rules.MIN_EXPONENT + k, rules.MAX_EXPONENT)) - 1 for k in range(1 + backoffs))
+    # Times are counted in bits. Each attempt adds a clear channel assessment (CCA), and each frame a pause.
     waiting_bits = slots * rules.BACKOFF_PERIOD + (1 + backoffs) * rules.CCA + rules.LONG_PAUSE
     fragments = 1
+    # A message that exceeds the longest frame is split, and each fragment has an additional header.
     if overhead_bits + payload_bits > rules.LONGEST_BITS:
         overhead_bits += rules.FRAGMENT_HEADER_BITS
         fragments = math.ceil(payload_bits / (rules.LONGEST_BITS - overhead_bits))
@@ -66,8 +69,8 @@ def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
 
 def schema_of_settings() -> dict[str, dict[str, Any]]:
     """Return the JSON Schema constraints and defaults that the standard changes, by setting."""
-    found = {name: {"const": value, "default": value} for name, value in FIXED.items()}
-    found |= {name: allowed.limits() for name, allowed in RANGES.items()}
+    schemas = {name: {"const": value, "default": value} for name, value in FIXED.items()}
+    schemas |= {name: allowed.limits() for name, allowed in RANGES.items()}
     for name, value in DEFAULTS.items():
-        found.setdefault(name, {})["default"] = value
-    return found
+        schemas.setdefault(name, {})["default"] = value
+    return schemas

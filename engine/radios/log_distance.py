@@ -148,9 +148,9 @@ class LogDistance(Propagation):
                 if getattr(self, name) != value:
                     allowed = f"{json.dumps(value).removesuffix('.0')}: leave it out, or leave out mac"
                     raise self._refusal(name, "fixed by IEEE 802.15.4", allowed)
-            for name, numbers in standard.RANGES.items():
-                if not numbers.low <= getattr(self, name) <= numbers.high:
-                    raise self._refusal(name, "out of range for IEEE 802.15.4", numbers.allowed())
+            for name, allowed_range in standard.RANGES.items():
+                if not allowed_range.low <= getattr(self, name) <= allowed_range.high:
+                    raise self._refusal(name, "out of range for IEEE 802.15.4", allowed_range.allowed())
         return self
 
     def _refusal(self, name: str, problem: str, allowed: str) -> ValidationError:
@@ -165,6 +165,7 @@ class LogDistance(Propagation):
         if self.follows_standard:
             for name in standard.FIXED:
                 written.pop(name, None)
+            # Pydantic omits values that equal the class's defaults, but the standard has other defaults for these settings.
             for name, default in standard.DEFAULTS.items() if info.exclude_defaults else ():
                 written[name] = getattr(self, name)
                 if written[name] == default:

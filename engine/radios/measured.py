@@ -53,6 +53,7 @@ class Measured(Radio):
         """
         losses = {}
         for (a, b), (there, back) in zip(network.links, network.quality or (), strict=False):
+            # `there` and `back` are the delivery ratios of the two directions, and 0 means "not measured".
             if there or back:
                 losses[a, b], losses[b, a] = 1.0 - (there or back), 1.0 - (back or there)
         return losses

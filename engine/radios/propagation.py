@@ -125,6 +125,7 @@ class Propagation(SharedMedium):
             carrier_sense_mw=milliwatts(self.carrier_sense_dbm),
             coherence_s=self.coherence_s if self.fading_db > 0.0 else 0.0,
         )
+        # The medium gets three tables: bit errors by signal ratio, the fading factors, and the power at each receiver.
         ratios, bit_hazards = self.error_curve
         fades = _fades(self.fading_db)
         gain = self.gain(seed, positions)
@@ -146,20 +147,22 @@ class Propagation(SharedMedium):
         self.check_network(network)
         import numpy as np
 
+        # These arrays have the two nodes and the mean received power of each pair that can hear each other.
         a, b, mw = self._heard(seed, np.array(network.positions))
         low, high, quality = np.minimum(a, b), np.maximum(a, b), np.array(self.qualities(mw))
-        good = np.flatnonzero(quality >= self.least_quality)
-        good = good[np.argsort(low[good] * network.n + high[good])]
-        links = tuple(zip(low[good].tolist(), high[good].tolist(), strict=True))
-        return replace(network, links=links, quality=tuple((q, q) for q in quality[good].tolist()))
+        link_indices = np.flatnonzero(quality >= self.least_quality)
+        # Sort the links by their lower node, and then by their higher node.
+        link_indices = link_indices[np.argsort(low[link_indices] * network.n + high[link_indices])]
+        links = tuple(zip(low[link_indices].tolist(), high[link_indices].tolist(), strict=True))
+        return replace(network, links=links, quality=tuple((q, q) for q in quality[link_indices].tolist()))
 
     def link_quality(self, seed: int) -> LinkQuality:
         """Return a function that gives the delivery ratio between two positions, or 0 if it is too low for a link."""
 
         @lru_cache(maxsize=100_000)
         def quality(a: Position, b: Position) -> float:
-            found = self.quality(self.mean_power(seed, a, b))
-            return found if found >= self.least_quality else 0.0
+            delivery_ratio = self.quality(self.mean_power(seed, a, b))
+            return delivery_ratio if delivery_ratio >= self.least_quality else 0.0
 
         return quality
 
@@ -170,8 +173,10 @@ class Propagation(SharedMedium):
         from engine.core import signals
         from engine.radios import vectorised
 
+        # Tabulate the shadowing as equally likely quantiles of a normal distribution.
         count = 1 << signals.SHADOWING_BITS
         shadowing_db = self.shadowing_db * vectorised.normal((np.arange(count) + 0.5) / count)
+        # Beyond this squared distance, a signal is too weak to matter even with the most favourable shadowing.
         farthest_m2 = self.reach_m(self.tx_dbm + float(shadowing_db.max()) - self.weakest_dbm) ** 2
         return signals.Signals(
             power_mw=self._power(signals.steps_up_to(farthest_m2), 0.0, vectorised),
@@ -196,7 +201,9 @@ class Propagation(SharedMedium):
         """Return the distance at which half of the frames arrive, or None if fewer arrive at every distance."""
         if self.loss > 0.5:
             return None
+        # `loss` drops frames independently of the signal, so the signal alone must deliver more than half of them.
         least_mw = self._least_power(0.5 / (1.0 - self.loss), SUMMARY_BYTES)
+        # The power is too low even at 1 m, the shortest distance of the model.
         if self._power(1.0, 0.0, scalar) < least_mw:
             return None
         return self.reach_m(self.tx_dbm - 10.0 * scalar.log(least_mw) / LN10)
@@ -225,7 +232,7 @@ class Propagation(SharedMedium):
     def mean_powers(
         self, seed: int, positions: Sequence[Position], pairs: Sequence[tuple[int, int]]
     ) -> list[float]:
-        """`mean_power` between the positions of each pair."""
+        """Return the mean received power in mW for each pair of indices into `positions`; `mean_power` for many pairs."""
         if len(pairs) == 0:
             return []
         import numpy as np  # only where such a radio is used
@@ -235,6 +242,7 @@ class Propagation(SharedMedium):
         a, b = np.array(pairs).T
         x, y, z = np.array(positions).T
         dx, dy, dz = x[a] - x[b], y[a] - y[b], z[a] - z[b]
+        # Shadowing depends on the grid cells of the two nodes. Ordering the two cells makes it equal in both directions.
         cell = np.array([_cell(position) for position in positions], np.uint64)
         cells = np.minimum(cell[a], cell[b]), np.maximum(cell[a], cell[b])
         shadowing_db = self._shadowing(seed, cells, vectorised)
@@ -249,6 +257,7 @@ class Propagation(SharedMedium):
         """
         if not self.shadowing_db:
             return 0.0
+        # The top 53 bits of the hash give a uniform probability, and `normal` returns its quantile.
         return self.shadowing_db * number.normal(((_pair_word(seed, *cells) >> 11) + 0.5) * UNIT)
 
     def _power(self, squared_m: Any, shadowing_db: Any, number: ModuleType) -> Any:
@@ -263,10 +272,12 @@ class Propagation(SharedMedium):
         """Return for each node the sorted list of (receiver, mean power in mW), omitting signals below `weakest_dbm`."""
         import numpy as np
 
+        # `_heard` lists each pair once. List it in both directions, sorted by sender and then by receiver.
         a, b, mw = self._heard(seed, np.array(positions))
         sender, receiver = np.concatenate((a, b)), np.concatenate((b, a))
         order = np.argsort(sender * len(positions) + receiver)
         signals = list(zip(receiver[order].tolist(), np.concatenate((mw, mw))[order].tolist(), strict=True))
+        # Cut the sorted list into one slice for each sender.
         ends = np.cumsum(np.bincount(sender, minlength=len(positions))).tolist()
         return [signals[begin:end] for begin, end in pairwise([0, *ends])]
 
@@ -280,24 +291,24 @@ class Propagation(SharedMedium):
         from engine.radios import vectorised
 
         # Keep the cached pairs in which neither node has moved.
-        changed, kept = np.ones(len(positions), bool), []
-        for last in self.latest:
-            if last.radio is self and last.seed == seed and len(last.positions) <= len(positions):
-                still = (positions[: len(last.positions)] == last.positions).all(axis=1)
-                changed[: len(still)] = ~still
-                a, b, mw = last.pairs
-                same = still[a] & still[b]
-                kept.append((a[same], b[same], mw[same]))
+        changed, pair_arrays = np.ones(len(positions), bool), []
+        for cached in self.latest:
+            if cached.radio is self and cached.seed == seed and len(cached.positions) <= len(positions):
+                unmoved = (positions[: len(cached.positions)] == cached.positions).all(axis=1)
+                changed[: len(unmoved)] = ~unmoved
+                a, b, mw = cached.pairs
+                both_unmoved = unmoved[a] & unmoved[b]
+                pair_arrays.append((a[both_unmoved], b[both_unmoved], mw[both_unmoved]))
         # Search as far as a signal could reach with a shadowing gain of four standard deviations.
         reach = self.reach_m(self.tx_dbm + 4.0 * self.shadowing_db - self.weakest_dbm)
         x, y, z = positions.T
-        most = limits.radio_memory() / PAIR_BYTES
-        a, b = vectorised.pairs_within(x, y, z, reach, np.flatnonzero(changed), most)
+        max_pairs = limits.radio_memory() / PAIR_BYTES
+        a, b = vectorised.pairs_within(x, y, z, reach, np.flatnonzero(changed), max_pairs)
         pairs: Any = np.array((a, b)).T
         mw = np.array(self.mean_powers(seed, positions, pairs), float)
-        heard = mw >= milliwatts(self.weakest_dbm)
-        kept.append((a[heard], b[heard], mw[heard]))
-        a, b, mw = map(np.concatenate, zip(*kept, strict=True))
+        is_audible = mw >= milliwatts(self.weakest_dbm)
+        pair_arrays.append((a[is_audible], b[is_audible], mw[is_audible]))
+        a, b, mw = map(np.concatenate, zip(*pair_arrays, strict=True))
         self.latest[:] = [Heard(self, seed, positions, (a, b, mw))]
         return a, b, mw
 
@@ -308,6 +319,7 @@ class Propagation(SharedMedium):
 
     def _least_power(self, quality: float, size: int) -> float:
         """Return the lowest mean power in mW at which frames of `size` bytes have this delivery ratio, by bisection."""
+        # The bounds are in dBm.
         low, high = -300.0, 200.0
         for _ in range(50):
             middle = (low + high) / 2.0
@@ -322,34 +334,39 @@ class Propagation(SharedMedium):
     def quality(self, mw: float, size: int = TYPICAL_BYTES) -> float:
         """Return the delivery ratio of frames of `size` bytes at this mean power, with fading but without interference."""
         ratios, bit_hazards = self.error_curve
-        noise, weakest, total = milliwatts(self.noise_dbm), self.sensitivity_mw, 0.0
+        noise, sensitivity, total = milliwatts(self.noise_dbm), self.sensitivity_mw, 0.0
         fades = _fades(self.fading_db)
+        # Average over equally likely fading factors. The hazard is -ln of the probability that all bits are correct,
+        # so `survival`, which is exp(-hazard), gives the probability that the frame arrives.
         for fade in fades:
             hazard = bit_hazards[bisect_right(ratios, mw * fade / noise)] * BYTE * size
-            if mw * fade >= weakest and hazard < MAX_HAZARD:
+            if mw * fade >= sensitivity and hazard < MAX_HAZARD:
                 total += survival(DECAY, hazard)
         return total / len(fades)
 
     def qualities(self, powers: Sequence[float], size: int = TYPICAL_BYTES) -> list[float]:
-        """`quality` of each of these mean powers."""
+        """Return the delivery ratio of frames of `size` bytes at each mean power in mW, like `quality` but with NumPy."""
         import numpy as np
 
         from engine.radios import vectorised
 
         decay = np.array(DECAY)
         ratios, bit_hazards = map(np.array, self.error_curve)
-        noise, weakest = milliwatts(self.noise_dbm), self.sensitivity_mw
+        noise, sensitivity = milliwatts(self.noise_dbm), self.sensitivity_mw
         mw, total, fades = np.array(powers), np.zeros(len(powers)), _fades(self.fading_db)
+        # Average over equally likely fading factors. The hazard is -ln of the probability that all bits are correct,
+        # so `survival`, which is exp(-hazard), gives the probability that the frame arrives.
         for fade in fades:
             hazard = bit_hazards[np.searchsorted(ratios, mw * fade / noise, side="right")] * BYTE * size
-            heard = (mw * fade >= weakest) & (hazard < MAX_HAZARD)
-            total[heard] += vectorised.survival(decay, hazard[heard])
-        found: list[float] = (total / len(fades)).tolist()
-        return found
+            is_receivable = (mw * fade >= sensitivity) & (hazard < MAX_HAZARD)
+            total[is_receivable] += vectorised.survival(decay, hazard[is_receivable])
+        delivery_ratios: list[float] = (total / len(fades)).tolist()
+        return delivery_ratios
 
 
 def _cell(position: Position) -> int:
     """Return the key of the shadowing cell, a square of width CELL_M, that contains a position."""
+    # The key packs the cell's column and row into 24 bits each.
     return (int(position[0] // CELL_M) & 0xFFFFFF) << 24 | int(position[1] // CELL_M) & 0xFFFFFF
 
 
@@ -370,6 +387,7 @@ def error_curve(bit_error_rate: Callable[[float], float]) -> ErrorCurve:
     """Tabulate a bit error rate by signal ratio. Each step uses the rate at its midpoint, because such curves are steep."""
     ratios, half_step = _ratios(), milliwatts(STEP_DB / 2.0)
     errors = [bit_error_rate(ratio * half_step) for ratio in ratios[:-1]]
+    # The table holds hazards, -ln(1 - bit error rate). The rate is 0.5 below the lowest ratio, and 0 above the highest.
     return ratios, [*(abs(scalar.log(1.0 - error)) for error in (0.5, *errors)), 0.0]
 
 
@@ -378,6 +396,7 @@ def _bit_hazards(gain: float) -> ErrorCurve:
     """Return the error curve for the bit error rate ½·erfc √(ratio · gain). The first hazard applies below all ratios."""
     ratios = _ratios()
     errors = [0.5 * erfc(math.sqrt(ratio * gain)) for ratio in ratios]
+    # A hazard is -ln(1 - bit error rate). Below the lowest ratio every frame is lost, and above the highest none.
     hazards = [-scalar.log(1.0 - min(error, 0.5)) for error in errors]
     return ratios, [1e3, *hazards[:-1], 0.0]
 

@@ -98,6 +98,7 @@ class Radio(Variant):
 
         from engine.core.signals import SHADOWING_BITS, Signals, steps_up_to
 
+        # The power is 1 mW everywhere within the range, without shadowing, and both reception thresholds are 0.5 mW.
         squared, shadowing = range_m * range_m, np.ones(1 << SHADOWING_BITS)
         return Signals(np.ones(len(steps_up_to(squared))), squared, shadowing, 1.0, np.uint64(0), 0.5, 0.5)
 

@@ -21,18 +21,20 @@ def milliwatts(dbm: float) -> float:
 
 def erfc(x: float) -> float:
     """The complementary error function for x ≥ 0: a series below 2.5, a continued fraction above; good to 10⁻⁹."""
-    square = exp(-x * x)
+    gaussian = exp(-x * x)
     if x < 2.5:
-        term, total, twice, k = x, x, 2.0 * x * x, 1
+        # erf(x) = 2/√π · exp(-x²) · (x + 2x³/3 + 4x⁵/15 + …), summed until the terms are negligible.
+        term, total, twice_x_squared, k = x, x, 2.0 * x * x, 1
         while term > 1e-17 * total:
             k += 2
-            term *= twice / k
+            term *= twice_x_squared / k
             total += term
-        return 1.0 - 2.0 / math.sqrt(math.pi) * square * total
+        return 1.0 - 2.0 / math.sqrt(math.pi) * gaussian * total
+    # Evaluate 60 levels of the continued fraction, from the innermost level outwards.
     fraction = 0.0
     for k in range(60, 0, -1):
         fraction = k / 2.0 / (x + fraction)
-    return square / (math.sqrt(math.pi) * (x + fraction))
+    return gaussian / (math.sqrt(math.pi) * (x + fraction))
 
 
 def normal(p: float) -> float:
@@ -44,7 +46,8 @@ def normal(p: float) -> float:
         return -normal(1.0 - p)
     x, step = 0.0, 1.0
     while step > 1e-12:
-        missing = 0.5 * erfc(x / SQRT_2) - (1.0 - p)
-        step = missing * SQRT_2_PI * exp(0.5 * x * x)
+        # Newton's step is p minus the distribution function at x, divided by the density at x.
+        shortfall = 0.5 * erfc(x / SQRT_2) - (1.0 - p)
+        step = shortfall * SQRT_2_PI * exp(0.5 * x * x)
         x += step
     return x

@@ -29,4 +29,5 @@ class UnitDisk(SharedMedium):
         """Return a medium in which every signal has a power of 1 mW, so that any overlapping signal destroys a frame."""
         physical = Physical(noise_mw=1e-3, sensitivity_mw=0.5, carrier_sense_mw=0.5)
         gain = [[(w, 1.0) for w in row] for row in peers]
+        # The error table has one step: a frame is lost if its signal is less than twice the noise plus interference.
         return self.shared(physical, gain, ratios=[2.0], bit_hazards=[1e6, 0.0])

@@ -25,9 +25,11 @@ at_least = np.maximum
 
 def log(x: Array) -> Array:
     """Return the natural logarithm of each element, which must be positive and finite."""
+    # Write x as m · 2^k with m between √½ and √2, so that ln x = k · ln 2 + ln m.
     m, k = np.frexp(x)
     low = m < LOWEST
     m, k = np.where(low, m * 2.0, m), np.where(low, k - 1, k)
+    # With s = f / (2 + f), ln(1 + f) = 2s + s · r, where r = 2s²/3 + 2s⁴/5 + … is summed by Horner's rule.
     f = m - 1.0
     s = f / (2.0 + f)
     z = s * s
@@ -35,15 +37,20 @@ def log(x: Array) -> Array:
     for i in range(12, 0, -1):
         r = z * (2.0 / (2.0 * i + 1.0) + r)
     half = 0.5 * f * f
+    # Since 2s = f - half + s · half, this is k · ln 2 + 2s + s · r. The order of the terms and the two parts of ln 2
+    # keep the rounding error small.
     return k * LN2_HIGH - ((half - (s * (half + r) + k * LN2_LOW)) - f)
 
 
 def exp(x: Array) -> Array:
     """Return the exponential of each element, which must be between -700 and 700."""
+    # Write x as k · ln 2 + r with a whole k and a small r, so that exp(x) = 2^k · exp(r). The constant ln 2 is split
+    # into two parts for precision, and `tail` is the rounding error of r.
     k = np.trunc(x / LN2_HIGH + np.where(x >= 0.0, 0.5, -0.5))
     high, low = x - k * LN2_HIGH, k * LN2_LOW
     r = high - low
     tail = (high - r) - low
+    # Sum the Taylor series of exp(r) by Horner's rule.
     y = np.zeros_like(r)
     for i in range(14, 1, -1):
         y = r / i * (1.0 + y)
@@ -53,41 +60,45 @@ def exp(x: Array) -> Array:
 
 def erfc(x: Array) -> Array:
     """Return the complementary error function of each element, which must not be negative."""
-    square, found, near = exp(-x * x), np.empty_like(x), x < 2.5
-    found[near] = 1.0 - 2.0 / SQRT_PI * square[near] * _series(x[near])
-    fraction = np.zeros(len(x) - int(near.sum()))
+    gaussian, result, is_small = exp(-x * x), np.empty_like(x), x < 2.5
+    # Use a power series below 2.5, and otherwise 60 levels of a continued fraction, from the innermost level outwards.
+    result[is_small] = 1.0 - 2.0 / SQRT_PI * gaussian[is_small] * _series(x[is_small])
+    fraction = np.zeros(len(x) - int(is_small.sum()))
     for k in range(60, 0, -1):
-        fraction = k / 2.0 / (x[~near] + fraction)
-    found[~near] = square[~near] / (SQRT_PI * (x[~near] + fraction))
-    return found
+        fraction = k / 2.0 / (x[~is_small] + fraction)
+    result[~is_small] = gaussian[~is_small] / (SQRT_PI * (x[~is_small] + fraction))
+    return result
 
 
 def _series(x: Array) -> Array:
     """Sum the power series that `erfc` uses below 2.5, for each element until its terms are negligible."""
-    term, total, twice, k = x.copy(), x.copy(), 2.0 * x * x, 1
-    while (on := term > 1e-17 * total).any():
+    term, total, twice_x_squared, k = x.copy(), x.copy(), 2.0 * x * x, 1
+    while (unconverged := term > 1e-17 * total).any():
         k += 2
-        term = np.where(on, term * (twice / k), term)
-        total = np.where(on, total + term, total)
+        term = np.where(unconverged, term * (twice_x_squared / k), term)
+        total = np.where(unconverged, total + term, total)
     return total
 
 
 def normal(p: Array) -> Array:
     """Return the quantile of the standard normal distribution for each probability, 0 < p < 1."""
-    low = p < 0.5
-    high = np.where(low, 1.0 - p, p)
-    x, on = np.zeros_like(p), np.ones(len(p), bool)
-    while on.any():
-        at = x[on]
-        missing = 0.5 * erfc(at / SQRT_2) - (1.0 - high[on])
-        step = missing * SQRT_2_PI * exp(0.5 * at * at)
-        x[on] = at + step
-        on[on] = step > 1e-12
-    return np.where(low, -x, x)
+    # The distribution is symmetric, so solve for the upper half and negate the result where p < 0.5.
+    is_lower_half = p < 0.5
+    upper_p = np.where(is_lower_half, 1.0 - p, p)
+    x, unconverged = np.zeros_like(p), np.ones(len(p), bool)
+    # Newton's method: each step is the missing probability divided by the density at the estimate.
+    while unconverged.any():
+        estimate = x[unconverged]
+        shortfall = 0.5 * erfc(estimate / SQRT_2) - (1.0 - upper_p[unconverged])
+        step = shortfall * SQRT_2_PI * exp(0.5 * estimate * estimate)
+        x[unconverged] = estimate + step
+        unconverged[unconverged] = step > 1e-12
+    return np.where(is_lower_half, -x, x)
 
 
 def survival(decay: Array, hazard: Array) -> Array:
     """Return exp(-hazard) for each hazard below MAX_HAZARD, using the table `decay` like `medium.survival`."""
+    # The table gives exp(-k / DECAY_STEPS), and a Taylor polynomial gives exp(-r) for the remainder r.
     k = (hazard * DECAY_STEPS).astype(np.int64)
     r = hazard - k / DECAY_STEPS
     return decay[k] * (1.0 - r * (1.0 - r * (0.5 - r * (1.0 / 6.0 - r / 24.0))))
@@ -105,18 +116,20 @@ def pairs_within(
 
     Raises: ScenarioError when there are more than `most`.
     """
-    others, near, count = np.ones(len(x), bool), [nodes[:0]], 0
+    # `partners` gets an array for each of `nodes`. It starts with an empty array, so that it can always be concatenated.
+    is_unvisited, partners, count = np.ones(len(x), bool), [nodes[:0]], 0
     by_x = np.argsort(x)  # only a strip is searched, a metre wider for rounding
     x_sorted, y_sorted, z_sorted = x[by_x], y[by_x], z[by_x]
-    firsts = np.searchsorted(x_sorted, x[nodes] - (reach + 1.0), side="left").tolist()
-    ends = np.searchsorted(x_sorted, x[nodes] + (reach + 1.0), side="right").tolist()
-    for v, strip in zip(nodes.tolist(), map(slice, firsts, ends), strict=True):
-        others[v] = False
+    strip_starts = np.searchsorted(x_sorted, x[nodes] - (reach + 1.0), side="left").tolist()
+    strip_ends = np.searchsorted(x_sorted, x[nodes] + (reach + 1.0), side="right").tolist()
+    for v, strip in zip(nodes.tolist(), map(slice, strip_starts, strip_ends), strict=True):
+        # Excluding visited nodes omits the pair (v, v), and lists a pair of two of the `nodes` only once.
+        is_unvisited[v] = False
         dx, dy, dz = x_sorted[strip] - x[v], y_sorted[strip] - y[v], z_sorted[strip] - z[v]
         within = by_x[strip][dx * dx + dy * dy + dz * dz <= reach * reach]
-        near.append(within[others[within]])
-        if (count := count + len(near[-1])) > most:
+        partners.append(within[is_unvisited[within]])
+        if (count := count + len(partners[-1])) > most:
             allowed = f"at most {most:,.0f} pairs: fewer nodes, a larger area, or less power"
             problem = "not enough memory for all pairs of nodes that may hear each other"
             raise ScenarioError("radio", f"{len(x):,} nodes", allowed, problem)
-    return np.repeat(nodes, [len(row) for row in near[1:]]), np.concatenate(near)
+    return np.repeat(nodes, [len(row) for row in partners[1:]]), np.concatenate(partners)

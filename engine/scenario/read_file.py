@@ -94,14 +94,20 @@ def open_file(
         channel=channel,
         reads_k7=format.lower() in ("", K7.name) and not columns,
     )
-    form = _named(format) if format else None
-    if form and content.columns and not form.has_columns:
-        allowed, problem = "no columns, or the format of a table", f"{form.title} has no columns to name"
+    chosen_format = _named(format) if format else None
+    if chosen_format and content.columns and not chosen_format.has_columns:
+        allowed, problem = (
+            "no columns, or the format of a table",
+            f"{chosen_format.title} has no columns to name",
+        )
         raise ScenarioError("columns", ",".join(content.columns), allowed, problem)
+    # A scenario document yields its initial network. For any other file, `settled` chooses among the interpretations
+    # that `_listed` finds, and reads the file with `_read`.
     if format in ("", "json") and not content.columns and (scenario := _scenario_in(content)):
         opened, notes = scenario, list[str]()
     else:
-        opened, notes = settled(content, partial(_listed, form), _read)
+        opened, notes = settled(content, partial(_listed, chosen_format), _read)
+    # `channel` selects a radio channel of measured links, which only some formats have.
     if channel is not None and opened.network.format not in _WITH_CHANNELS:
         raise no_channels(content.name, channel)
     return _with_notes(opened, [*notes, *content.notes])
@@ -137,9 +143,9 @@ def _of_movements(form: MovementFormat) -> FileFormat:
 
 def _moving(form: MovementFormat, content: Content) -> OpenedFile:
     """Read a movement file, and add a note that its nodes start at their initial positions."""
-    found = movements.read_with(form, content, Draft())
+    movement_file = movements.read_with(form, content, Draft())
     note = f"this is a movement file, {form.title}: its nodes start at their initial positions"
-    return _with_notes(OpenedFile(found.network, found.mobility), [note])
+    return _with_notes(OpenedFile(movement_file.network, movement_file.mobility), [note])
 
 
 def _with_notes(opened: OpenedFile, notes: Sequence[str]) -> OpenedFile:
@@ -168,6 +174,7 @@ def _named(name: str) -> FileFormat:
 def _scenario_in(content: Content) -> OpenedFile | None:
     """Return the initial network if the content is a scenario document, and None otherwise."""
     tree = content.json
+    # A scenario has a topology. A document with a protocol and no nodes is also taken as a scenario, though incomplete.
     if not isinstance(tree, dict) or not ("topology" in tree or ("protocol" in tree and "nodes" not in tree)):
         return None
     scenario = load_scenario(tree, content.name)
@@ -187,26 +194,30 @@ def _listed(chosen: FileFormat | None, content: Content) -> list[Reading]:
         return [Reading(K7.name)]
     if not content.columns:
         refuse_unread(content, _KNOWN)
-    is_tree = content.is_xml or content.json is not None
-    found: list[Reading] = []
+    is_xml_or_json = content.is_xml or content.json is not None
+    readings: list[Reading] = []
+    # Try the network formats that are not tables. If the user has named columns, the file can only be a table.
     for form in () if content.columns else FORMATS:
         if not form.has_columns and form.name not in _TABLES and form.recognises(content):
-            found.append(Reading(form.name))
-            if is_tree:  # the dialects of JSON and XML come before the general readers
+            readings.append(Reading(form.name))
+            if is_xml_or_json:  # the dialects of JSON and XML come before the general readers
                 break
-    if not found and (content.columns or not is_tree):  # a format with keywords of its own is no table
-        found = _of_tables(content)
-    if not is_tree and not content.columns:
-        found += [
+    if not readings and (
+        content.columns or not is_xml_or_json
+    ):  # a format with keywords of its own is no table
+        readings = _of_tables(content)
+    # Add the movement formats that are not tables.
+    if not is_xml_or_json and not content.columns:
+        readings += [
             r
             for form in movements.FORMATS
             if not form.has_columns
             for r in movements.readings_of(form, content)
         ]
-    names = [form.name for form in all_formats() if content.extension in form.extensions]
-    if not any(reading.fit or reading.doubt for reading in found):
-        raise _unrecognised(content, [name for name in names if not _named(name).has_columns])
-    return by_extension(found, names)
+    formats_of_extension = [form.name for form in all_formats() if content.extension in form.extensions]
+    if not any(reading.fit or reading.doubt for reading in readings):
+        raise _unrecognised(content, [name for name in formats_of_extension if not _named(name).has_columns])
+    return by_extension(readings, formats_of_extension)
 
 
 def _of_tables(content: Content) -> list[Reading]:
@@ -214,17 +225,25 @@ def _of_tables(content: Content) -> list[Reading]:
     if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
         return []
     try:
-        found = readings_of(content)
-        if found and all(r.format in MATRICES and r.fit == Fit.BY_HEADER for r in found):
-            return found  # the nodes of a matrix may be called a, b and t, like the columns of contacts
+        readings = readings_of(content)
+        if readings and all(
+            reading.format in MATRICES and reading.fit == Fit.BY_HEADER for reading in readings
+        ):
+            return readings  # the nodes of a matrix may be called a, b and t, like the columns of contacts
         contacts = contact_readings(content)
-        if any(r.fit == Fit.BY_HEADER for r in contacts):  # an edge list would leave out the times
-            found = [r._replace(fit=Fit.POSSIBLE) if r.format == "edgelist" else r for r in found]
+        if any(
+            reading.fit == Fit.BY_HEADER for reading in contacts
+        ):  # an edge list would leave out the times
+            readings = [
+                reading._replace(fit=Fit.POSSIBLE) if reading.format == "edgelist" else reading
+                for reading in readings
+            ]
         elif not content.columns:
-            found = with_rivals_of_links(content, found)
-        found += contacts
-        return found + table_readings(content)
+            readings = with_rivals_of_links(content, readings)
+        readings += contacts
+        return readings + table_readings(content)
     except ScenarioError as error:
+        # The content is not a readable table. The error is kept, so that it can be reported if no other format fits.
         return [Reading("", Fit.POSSIBLE, doubt=error)]
 
 

@@ -129,6 +129,7 @@ class Scenario(Part):
         network = topology.build(self.seed, drawn=drawn)
         if self.mobility.moves or self.radio.needs_metres:
             network = network.in_metres()
+        # Mobile nodes need a radio range. For listed links without clients or qualities, infer it from the longest link.
         if self.needs_range and network.range_m is None and network.home is None and network.quality is None:
             network = replace(network, range_m=network.implied_range())
         network = self.radio.linked(network, self.seed)
@@ -172,6 +173,7 @@ def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") ->
         raise ScenarioError(
             what, document, "an object with version, topology, protocol, …", "not a scenario document"
         )
+    # Check the version first, because a newer document may have fields that would cause misleading errors.
     version = as_whole(document.get("version"))
     if isinstance(version, int) and not isinstance(version, bool) and version > 1:
         raise ScenarioError(

@@ -47,14 +47,17 @@ class Schedule:
     """
 
     def __init__(self, scenario: Scenario, network: Network) -> None:
+        """Queue the scenario's events, the commands of its workload, and the first link change of the network's trace."""
         moving = [network.ids[v] for v in scenario.mobility.ways(network, scenario.seed).legs]
         self.registry = NodeRegistry(network, scenario.radio.link_quality(scenario.seed), moving)
         self.written: list[Written] = []
         self.played: dict[int, Command] = {}  # the document's executed events, with their node ids resolved
         self._seed = scenario.seed
         self._events = scenario.in_order()
+        # `_next` indexes `_events`. `_taken` has the ids of `add-node` events, which a fault storm must not use.
         self._next = 0
         self._taken = {event.id for event in scenario.events if isinstance(event, AddNode)}
+        # The generated commands wait in a heap of (time, sequence number, command). `_planned` is the next number.
         self._waiting: list[tuple[float, int, Written]] = []
         self._planned = 0
         self._switch_offs: dict[str, Command] = {}  # the waiting command of each node that leaves
@@ -79,6 +82,7 @@ class Schedule:
 
     def peek(self) -> tuple[int, Command]:
         """Return the index and the next command, without removing the command from the queue."""
+        # At equal times a generated command precedes the document's events. Generated commands have negative indices.
         if self._waiting and self._waiting[0][0] == self.due:
             return -1 - len(self.written), self._waiting[0][2].event
         index, event = self._events[self._next]
@@ -94,9 +98,11 @@ class Schedule:
         Raises: ScenarioError if a fault storm exceeds the limit on the number of commands.
         """
         index, event = self.peek()
+        # A negative index marks a generated command, and any other index an event of the document.
         if index < 0:
             self.written.append(heappop(self._waiting)[2])
             self._follow(event)
+            # The link trace has only one change in the queue at a time, so queue its next change.
             if isinstance(event, ChangeLinks):
                 self._plan_change()
         else:
@@ -106,11 +112,11 @@ class Schedule:
 
     def take(self, index: int, event: Command) -> None:
         """Record the document's event `index` as executed, and queue the commands it generates. Raises: ScenarioError"""
-        later = event.expand(self.registry, self._seed, index, self._taken)
+        generated = event.expand(self.registry, self._seed, index, self._taken)
         if isinstance(event, Leave):
-            self._plan_leave(index, later)
+            self._plan_leave(index, generated)
         else:
-            self._plan(index, later)
+            self._plan(index, generated)
         self._follow(event)
         self.played[index] = event
 
@@ -123,10 +129,13 @@ class Schedule:
 
     def _plan_leave(self, index: int, steps: Sequence[Command]) -> None:
         """Queue the steps of a `leave` command. A node that is already leaving keeps its first switch-off."""
-        steps = [x for x in steps if not (isinstance(x, FailNode) and x.node in self._switch_offs)]
+        steps = [
+            step for step in steps if not (isinstance(step, FailNode) and step.node in self._switch_offs)
+        ]
         self._plan(index, steps)
-        switch_offs: dict[str, Command] = {x.ids[0]: x for x in steps if isinstance(x, FailNode)}
+        switch_offs: dict[str, Command] = {step.ids[0]: step for step in steps if isinstance(step, FailNode)}
         self._switch_offs |= switch_offs
+        # The command switches no node off, so it must not count as a fault.
         if not switch_offs:
             self._idle_leaves.add(index)
 
@@ -136,8 +145,9 @@ class Schedule:
         if not self._switch_offs or not isinstance(event, FailNode | RestoreNode | RemoveNode):
             return
         nodes = (event.node,) if isinstance(event, RemoveNode) else event.ids
-        ended = [self._switch_offs.pop(node) for node in nodes if node in self._switch_offs]
-        if cancelled := {id(x) for x in ended if x is not event}:
+        switch_offs = [self._switch_offs.pop(node) for node in nodes if node in self._switch_offs]
+        # Remove these switch-offs from the heap, unless the command being executed is the switch-off itself.
+        if cancelled := {id(switch_off) for switch_off in switch_offs if switch_off is not event}:
             self._waiting = [entry for entry in self._waiting if id(entry[2].event) not in cancelled]
             heapify(self._waiting)
 
@@ -155,6 +165,7 @@ class Schedule:
             raise ScenarioError(path, f"{total:,} commands", allowed, "too many commands")
         for event in events:
             if isinstance(event, AddNode):
+                # Reserve the id, so that no other command can add a node with this id in the meantime.
                 self.registry.reserved.add(event.id)
             heappush(self._waiting, (event.t, self._planned, Written(of, event)))
             self._planned += 1
@@ -166,14 +177,16 @@ def check_events(scenario: Scenario, network: Network, kept_s: float = 0.0) -> i
     Return the peak number of simultaneous subscriptions, where a subscription still counts for `kept_s` after its end.
     """
     # `until` maps each (node, topic) to the time until which it counts; `ended` queues those that expire.
-    until, ended, most = dict[tuple[str, str], float](), deque[tuple[float, tuple[str, str]]](), 0
+    until, ended, peak = dict[tuple[str, str], float](), deque[tuple[float, tuple[str, str]]](), 0
     # A link exists for commands even while its trace says that nothing arrives.
     schedule = Schedule(scenario, replace(network, changes=()) if network.changes else network)
-    for k, added in scenario.in_order():
+    # Record when each node will be added, so that an error can say that the node does not exist yet.
+    for event_index, added in scenario.in_order():
         if isinstance(added, AddNode):
-            schedule.registry.later.setdefault(added.id, (k, added.t))
+            schedule.registry.later.setdefault(added.id, (event_index, added.t))
     while schedule.due is not None:
         index, event = schedule.peek()
+        # Only the document's events are checked. Generated commands have negative indices.
         if index >= 0:
             event.check_network(schedule.registry, f"events[{index}]")
         if isinstance(event, Subscribe | Unsubscribe):
@@ -185,8 +198,9 @@ def check_events(scenario: Scenario, network: Network, kept_s: float = 0.0) -> i
                 ended.append((event.t + kept_s, subscription))
             while ended and ended[0][0] <= event.t:
                 end, subscription = ended.popleft()
+                # A subscription that was renewed in the meantime has another end, and still counts.
                 if until.get(subscription) == end:
                     del until[subscription]
-            most = max(most, len(until))
+            peak = max(peak, len(until))
         schedule.pop()
-    return most
+    return peak

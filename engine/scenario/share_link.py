@@ -86,8 +86,9 @@ class _About(Part):
 def encode(shared: Shared) -> str:
     """Return the URL fragment for `shared`, without the `#`. Raises ScenarioError for a field that a link cannot hold."""
     tree: dict[str, Any] = canonical_tree(shared.scenario)
+    # The link's prefix implies the document's version.
     del tree["version"]
-    about = {
+    metadata = {
         "e": shared.engine,
         "d": shared.digest,
         "t": shared.end_s,
@@ -95,10 +96,11 @@ def encode(shared: Shared) -> str:
         "q": shared.question,
         "p": dict(shared.plugins),
     }
-    packet = {"s": tree, **_read_about(about).model_dump(exclude_defaults=True)}
+    packet = {"s": tree, **_read_about(metadata).model_dump(exclude_defaults=True)}
     text = dump(packet)
-    squeeze = zlib.compressobj(9, zlib.DEFLATED, -15, 9, zlib.Z_DEFAULT_STRATEGY, _DICTIONARY)
-    body = squeeze.compress(text) + squeeze.flush()
+    # Use raw deflate (-15: no header) at the highest level, with a preset dictionary of typical scenario text.
+    compressor = zlib.compressobj(9, zlib.DEFLATED, -15, 9, zlib.Z_DEFAULT_STRATEGY, _DICTIONARY)
+    body = compressor.compress(text) + compressor.flush()
     return PREFIX + base64.urlsafe_b64encode(body + _checksum(body)).rstrip(b"=").decode()
 
 
@@ -109,16 +111,18 @@ def decode(fragment: str) -> Shared:
     """
     fragment = normal(fragment)
     body = _body(fragment)
-    loosen = zlib.decompressobj(-15, _DICTIONARY)
+    # The body is raw deflate (-15: no header). The output is limited, so that a decompression bomb cannot fill memory.
+    decompressor = zlib.decompressobj(-15, _DICTIONARY)
     try:
-        text = loosen.decompress(body, MAX_DOCUMENT + 1)
+        text = decompressor.decompress(body, MAX_DOCUMENT + 1)
     except zlib.error:
         raise _damaged(fragment) from None
     if len(text) > MAX_DOCUMENT:
         raise ScenarioError(
             "link", _shortened(fragment), f"links to documents of at most {MAX_DOCUMENT:,} bytes", "too big"
         )
-    if not loosen.eof or loosen.unused_data:
+    # The compressed stream must be complete, with nothing after it.
+    if not decompressor.eof or decompressor.unused_data:
         raise _damaged(fragment)
     try:  # Only Ringcast writes links, so no encoding is guessed.
         packet = parse_json(text.decode(), "link")
@@ -128,9 +132,11 @@ def decode(fragment: str) -> Shared:
         ) from None
     if not isinstance(packet, dict) or not isinstance(packet.get("s"), dict):
         raise ScenarioError("link", _shortened(fragment), "a share link of a scenario", "no scenario inside")
-    about = _read_about({k: v for k, v in packet.items() if k != "s"})
-    scenario = as_simulated_by(about.e, load_scenario({"version": 1, **packet["s"]}, "link"))
-    return Shared(scenario, about.e, about.d, about.t, about.b, about.q, about.p)
+    # "s" is the scenario. The other keys are the engine version (e), digest (d), end time (t), lead time (b),
+    # question (q) and plug-ins (p).
+    metadata = _read_about({k: v for k, v in packet.items() if k != "s"})
+    scenario = as_simulated_by(metadata.e, load_scenario({"version": 1, **packet["s"]}, "link"))
+    return Shared(scenario, metadata.e, metadata.d, metadata.t, metadata.b, metadata.q, metadata.p)
 
 
 def _read_about(fields: dict[str, Any]) -> _About:
@@ -154,34 +160,39 @@ def normal(fragment: str) -> str:
 
 def _body(fragment: str) -> bytes:
     """Check a fragment's prefix, characters and checksum, and return its compressed bytes. Raises: ScenarioError"""
+    # A prefix such as "c1." marks a link with code, and "s1." a link with a scenario. The number is the format's version.
     if re.match(r"c\d{1,9}\.", fragment, re.ASCII):
         allowed = "open it in the web UI, download the code there, and run that with --plugin FILE.py if you trust it"
         raise ScenarioError(
             "link", _shortened(fragment), allowed, "this link has code, which only a browser runs"
         )
-    found = re.match(r"s(\d{1,9})\.", fragment, re.ASCII)
-    if found is None:
+    prefix_match = re.match(r"s(\d{1,9})\.", fragment, re.ASCII)
+    if prefix_match is None:
         raise ScenarioError("link", _shortened(fragment), f"a share link: #{PREFIX}…", "not a share link")
-    if found[0] != PREFIX:
-        newer = int(found[1]) > 1
+    if prefix_match[0] != PREFIX:
+        newer = int(prefix_match[1]) > 1
         remedy = "open it with that version, or ask for a link made with this one" if newer else f"{PREFIX}…"
         problem = "made by a newer Ringcast" if newer else "unknown link format"
-        raise ScenarioError("link", found[0], f"{PREFIX}… ({remedy})" if newer else remedy, problem)
+        raise ScenarioError("link", prefix_match[0], f"{PREFIX}… ({remedy})" if newer else remedy, problem)
     payload = fragment[len(PREFIX) :]
-    odd = re.search(r"[^A-Za-z0-9_-]", payload)
-    if odd is not None:
-        place = f"link, character {len(PREFIX) + odd.start() + 1}"
+    bad_character = re.search(r"[^A-Za-z0-9_-]", payload)
+    if bad_character is not None:
+        location = f"link, character {len(PREFIX) + bad_character.start() + 1}"
         raise ScenarioError(
-            place, odd[0], "letters, digits, - and _; " + COMPLETE, "a character that no link has"
+            location,
+            bad_character[0],
+            "letters, digits, - and _; " + COMPLETE,
+            "a character that no link has",
         )
     try:
         data = base64.urlsafe_b64decode(payload + "=" * (-len(payload) % 4))
     except (binascii.Error, ValueError):
         raise _damaged(fragment) from None
     # The last base64 character may have unused bits. Only the form that `encode` writes is accepted.
-    spelt = base64.urlsafe_b64encode(data).rstrip(b"=").decode()
-    if len(data) < 5 or spelt != payload or _checksum(data[:-4]) != data[-4:]:
+    reencoded = base64.urlsafe_b64encode(data).rstrip(b"=").decode()
+    if len(data) < 5 or reencoded != payload or _checksum(data[:-4]) != data[-4:]:
         raise _damaged(fragment)
+    # The last four bytes are the checksum.
     return data[:-4]
 
 

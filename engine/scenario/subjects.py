@@ -73,6 +73,10 @@ class Contents:
     """Draws content-based subjects. An event has a value for every attribute, and a filter tests `named` attributes."""
 
     def __init__(self, attributes: Mapping[str, Any], named: int, zipf: float) -> None:
+        """Split `attributes` into numeric ranges and lists of texts. A count n stands for the texts "1" to "n".
+
+        `named` is the number of attributes that a filter tests, and `zipf` is the exponent of the texts' popularity.
+        """
         self._named = named
         self._numbers = {name: x for name, x in attributes.items() if _is_range(x)}
         self._texts = {
@@ -85,14 +89,16 @@ class Contents:
 
     def filters(self, stream: Stream, count: int) -> list[Subject]:
         """Draw up to `count` different filters. There are fewer if the attributes allow too few different filters."""
-        found = dict[Subject, None]()
+        # The dict serves as an ordered set. The attempts are limited, because draws may repeat a filter.
+        unique_filters = dict[Subject, None]()
         for _ in range(10 * count):
-            if len(found) < count:
+            if len(unique_filters) < count:
+                # Drop random attributes until as many remain as a filter tests, and draw a condition for each of them.
                 names = list(self._names)
                 while len(names) > self._named:
                     names.pop(stream.below(len(names)))
-                found[tuple((name, self._wanted(stream, name)) for name in names)] = None
-        return list(found)
+                unique_filters[tuple((name, self._wanted(stream, name)) for name in names)] = None
+        return list(unique_filters)
 
     def event(self, stream: Stream) -> Subject:
         """Draw a value for every attribute."""
@@ -134,11 +140,11 @@ class Zipf:
 
     def several(self, stream: Stream, count: int) -> list[int]:
         """Draw `count` different indices."""
-        left, found = list(range(len(self.weights))), []
+        remaining, drawn = list(range(len(self.weights))), []
         for _ in range(count):
-            found.append(self._draw(stream, left))
-            left.remove(found[-1])
-        return found
+            drawn.append(self._draw(stream, remaining))
+            remaining.remove(drawn[-1])
+        return drawn
 
     def _draw(self, stream: Stream, among: Sequence[int]) -> int:
         """Draw one of the indices `among`, in proportion to its weight."""
@@ -147,4 +153,5 @@ class Zipf:
             x -= self.weights[k]
             if x < 0.0:
                 return k
+        # Rounding errors can leave x at 0 or slightly above.
         return among[-1]

@@ -43,6 +43,7 @@ def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) 
 
     `now` is the current time of a session, which can continue beyond the scenario's duration.
     """
+    # Each check yields (message template, description of a case). Group the cases by their template.
     cases: dict[str, list[str]] = {}
     of_topics = (*_topics(scenario, spec), *_near_misses(scenario, spec))
     for warning, case in (*_late(scenario, now), *of_topics, *_positions(scenario)):
@@ -64,6 +65,7 @@ def _late(scenario: Scenario, now: float) -> Iterator[tuple[str, str]]:
             if t > end:
                 yield _AFTER_THE_END, f"workload.{name} = {t:g} s"
     if isinstance(topology := scenario.topology, Explicit) and (trace := topology.trace):
+        # Each link's history is a list of changes in time order, and each change begins with its time.
         last_s = max((history[-1][0] for history in trace.ratios if history), default=0.0)
         if trace.start_s > last_s > 0:
             yield (
@@ -79,6 +81,7 @@ def _positions(scenario: Scenario) -> Iterator[tuple[str, str]]:
         return
     if scenario.needs_range:
         yield _IMPLIED_RANGE, "topology"
+    # Find the larger of the network's width and height, in metres.
     axes = zip(*((node.x or 0.0, node.y or 0.0) for node in topology.nodes), strict=True)
     span_m = max(max(axis) - min(axis) for axis in axes) * UNITS_M[topology.unit]
     if scenario.radio.needs_metres and span_m <= LAYOUT_M:
@@ -107,27 +110,31 @@ def _topic_warning(text: str, event: Request, spec: ProtocolSpec) -> str:
 
 def _near_misses(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, str]]:
     """Yield a warning for each published channel that a subscription misses only because of case or spaces."""
-    plain: dict[str, list[str]] = {}
-    with_wildcards: dict[str, str] = {}
+    # A folded name is in lower case and has no whitespace. Names are looked up by it; wildcard filters must be matched.
+    names_by_folded: dict[str, list[str]] = {}
+    folded_filters: dict[str, str] = {}
     subscribed = _channels(scenario, Subscribe)
-    for wanted in subscribed:
-        if spec.by_content and has_wildcards(_folded(wanted)):
-            with_wildcards[wanted] = _folded(wanted)
+    for subscription in subscribed:
+        if spec.by_content and has_wildcards(_folded(subscription)):
+            folded_filters[subscription] = _folded(subscription)
         else:
-            plain.setdefault(_folded(wanted), []).append(wanted)
+            names_by_folded.setdefault(_folded(subscription), []).append(subscription)
     for name, where in _channels(scenario, Publish).items():
         folded = _folded(name)
-        missed = [wanted for wanted in plain.get(folded, ()) if wanted != name]
+        missed = [subscription for subscription in names_by_folded.get(folded, ()) if subscription != name]
+        # Add the wildcard filters that match the channel only after both have been folded.
         missed += [
-            wanted
-            for wanted, loose in with_wildcards.items()
-            if (wanted, name) != (loose, folded) and matches(loose, folded) and not matches(wanted, name)
+            subscription
+            for subscription, folded_filter in folded_filters.items()
+            if (subscription, name) != (folded_filter, folded)
+            and matches(folded_filter, folded)
+            and not matches(subscription, name)
         ]
         if missed:
-            wanted = missed[0]
+            subscription = missed[0]
             yield (
                 _NEAR_MISS,
-                f'{where} publishes on "{name}", but {subscribed[wanted]} subscribes to "{wanted}"',
+                f'{where} publishes on "{name}", but {subscribed[subscription]} subscribes to "{subscription}"',
             )
 
 
@@ -138,13 +145,13 @@ def _folded(name: str) -> str:
 
 def _channels(scenario: Scenario, request: type[Request]) -> dict[str, str]:
     """Map each channel of the commands of type `request`, and of the workload, to where the document first names it."""
-    found: dict[str, str] = {}
+    location_by_channel: dict[str, str] = {}
     for k, event in enumerate(scenario.events):
         for name in values(event.about.get("channel")) if isinstance(event, request) else ():
             if isinstance(name, str):
-                found.setdefault(name, f"events[{k}]")
+                location_by_channel.setdefault(name, f"events[{k}]")
     if (workload := scenario.workload) is not None:
         for name in workload.names or values((workload.content or {}).get("channel")):
             if isinstance(name, str):
-                found.setdefault(name, "the workload")
-    return found
+                location_by_channel.setdefault(name, "the workload")
+    return location_by_channel

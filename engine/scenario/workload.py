@@ -111,13 +111,15 @@ def expand(workload: Workload, network: Network, seed: int, duration_s: float) -
     publishers = choose(workload.publishers, network, stream, "workload.publishers")
     stream = Stream(seed, "workload subscribers")
     subscribers = choose(workload.subscribers, network, stream, "workload.subscribers")
-    commands = max(0.0, end - workload.start_s) * workload.rate_per_s * len(publishers)
-    commands += max(0.0, end - workload.subscribe_s) * workload.churn_per_s * 2
-    commands += len(subscribers) * workload.subscriptions
-    if commands > MAX_EVENTS:
+    # Estimate the number of commands before generating them. Moving a subscription (churn) takes two commands.
+    expected_count = max(0.0, end - workload.start_s) * workload.rate_per_s * len(publishers)
+    expected_count += max(0.0, end - workload.subscribe_s) * workload.churn_per_s * 2
+    expected_count += len(subscribers) * workload.subscriptions
+    if expected_count > MAX_EVENTS:
         allowed = f"at most {MAX_EVENTS:,} commands: lower rates, fewer publishers, or a smaller end_s"
-        raise ScenarioError("workload", f"about {commands:,.0f} commands", allowed, "too many commands")
+        raise ScenarioError("workload", f"about {expected_count:,.0f} commands", allowed, "too many commands")
     subjects = workload.subjects()
+    # Record the subscribers of each channel or filter, from which the churn below picks the subscriptions to move.
     subscriptions: dict[Subject, list[str]] = {(("channel", name),): [] for name in workload.names}
     events: list[Command] = []
     for v in subscribers:

@@ -28,14 +28,15 @@ def tracks_in(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int
     >>> tracks_in(table("time,id,x,y", "0,a,1,2", "5,a,3,4"), None)
     {(0, 1): <Fit.BY_HEADER: 3>}
     """
-    columns, found = _Columns(table, usual), dict[tuple[int, int], Fit]()
+    columns, fits = _Columns(table, usual), dict[tuple[int, int], Fit]()
     for time, node in product(columns.possible_times(), columns.possible_ids()):
         ids = table.column(node)
-        if time == node or any(t == time and are_alike(ids, table.column(other)) for t, other in found):
+        # Skip a column that only repeats the ids of a column that was already accepted with this time column.
+        if time == node or any(t == time and are_alike(ids, table.column(other)) for t, other in fits):
             continue  # the same nodes may have both ids and names
         if (fit := _evidence(_Log(columns, time, node))) is not None:
-            found[time, node] = fit
-    return found
+            fits[time, node] = fit
+    return fits
 
 
 class _Columns:
@@ -76,8 +77,8 @@ class _Columns:
 def _free_columns(table: Table) -> list[int]:
     """Return the columns that every row has, and that have no role other than id, name or time."""
     taken = {k for role, k in table.columns.items() if role not in ("id", "name", "time")}
-    near = (k for k in range(len(table.titles)) if k < MOST_COLUMNS or k in table.columns.values())
-    return [k for k in near if k not in taken and len(table.column(k)) == len(table.rows)]
+    candidates = (k for k in range(len(table.titles)) if k < MOST_COLUMNS or k in table.columns.values())
+    return [k for k in candidates if k not in taken and len(table.column(k)) == len(table.rows)]
 
 
 class _Log:
@@ -87,6 +88,7 @@ class _Log:
     """
 
     def __init__(self, columns: _Columns, time: int, node: int) -> None:
+        """Compute the statistics of `columns.table` with the column index `time` as the time and `node` as the node id."""
         self.columns, self.table, self.time, self.node = columns, columns.table, time, node
         self.moments, self.ids = self.table.column(time), self.table.column(node)
         self.visits = len(set(zip(self.moments, self.ids, strict=True)))
@@ -102,8 +104,10 @@ class _Log:
         latest: dict[str, tuple[float, str]] = {}
         directions = set()
         for cell, node in zip(self.moments, self.ids, strict=True):
+            # Times are compared as numbers, and as text if they are not numbers, such as dates.
             moment = number_in(cell) or 0.0, cell
             if node in latest:
+                # True stands for a step forwards in time, and False for a step backwards.
                 directions.add(moment >= latest[node])
             if len(directions) > 1:
                 return False
@@ -116,12 +120,15 @@ def _evidence(log: _Log) -> Fit | None:
 
     The first rule that applies decides.
     """
+    # The header names both columns.
     if log.is_main_id and log.time == log.columns.named_time:
         return Fit.BY_HEADER
     if _cannot_be_ids(log):
         return None
+    # The time column is named as such or holds dates, and the other column clearly identifies nodes.
     if log.has_real_times and _has_evident_ids(log):
         return _evidence_of_times(log)
+    # The time column has a name such as `step` or `frame`.
     if _counts_steps(log):
         return Fit.BY_VALUES if log.is_main_id else Fit.DOUBTFUL
     return Fit.DOUBTFUL if _may_be_log(log) else None
@@ -134,6 +141,7 @@ def _cannot_be_ids(log: _Log) -> bool:
     {}
     """
     are_decimals = any("." in cell and number_in(cell) is not None for cell in log.ids[:20])
+    # `visits` counts the distinct (time, node) pairs, so a low count means that over a tenth of the rows repeat a pair.
     return log.visits < 0.9 * len(log.ids) or are_decimals
 
 
@@ -151,6 +159,8 @@ def _evidence_of_times(log: _Log) -> Fit | None:
     {(0, 1): <Fit.BY_HEADER: 3>}
     """
     is_named = log.time == log.columns.named_time or is_time(log.table.title(log.time))
+    # `is_grid` means one row for every node at every time. `has_own_ids` means that the table's id column is unique,
+    # which suggests that each row is a static node.
     if not (is_named or log.is_grid or log.is_in_order()):
         return None if log.columns.has_own_ids else Fit.DOUBTFUL
     is_certain = log.has_id_name or log.is_usual_id or not log.columns.has_own_ids
@@ -167,11 +177,13 @@ def _counts_steps(log: _Log) -> bool:
 
 
 def _may_be_log(log: _Log) -> bool:
-    """Return whether the values alone suggest a log strongly enough to ask the user."""
+    """Return whether the values alone suggest a log of mobile nodes strongly enough to ask the user."""
+    # `has_own_ids` means that the table's id column is unique, so each row may be a static node with attributes.
     if log.columns.has_own_ids and not log.has_real_times and _are_attributes(log):
         return False
     if _are_snapshots(log):
         return True
+    # With unique ids and no named time, require a row for every node at every time, and a node column named as an id.
     if log.columns.has_own_ids and log.columns.named_time is None:
         return log.is_grid and log.has_id_name
     return _may_be_sparse_log(log)
@@ -183,7 +195,9 @@ def _are_snapshots(log: _Log) -> bool:
     >>> tracks_in(table("k,who,x,y", "0,a,1,2", "0,b,3,4", "1,a,5,6", "1,b,7,8"), None)
     {(0, 1): <Fit.DOUBTFUL: 1>}
     """
+    # No (time, node) pair repeats, and there are at least 4 rows, which cover three quarters of all possible pairs.
     is_almost_grid = log.visits == len(log.ids) >= max(4, 0.75 * log.steps * log.nodes)
+    # The times of all nodes must run in one direction, and a node must have at least 1.5 rows on average.
     return log.nodes > 1 and is_almost_grid and log.is_in_order(1.5)
 
 
@@ -197,23 +211,25 @@ def _may_be_sparse_log(log: _Log) -> bool:
     """
     if not log.has_id_name and log.nodes <= 1:
         return False
+    # If the table has a column that is named as the time or holds dates, no other column can be the time.
     if log.columns.times:
         return log.has_real_times and log.is_in_order()
     return (log.has_id_name or log.steps < len(log.moments)) and log.is_in_order()
 
 
 def _are_attributes(log: _Log) -> bool:
-    """Return whether two columns beside distinct ids describe static nodes instead of being a log.
+    """Return whether the supposed time and node columns are attributes of static nodes, such as a floor and a room.
 
-    In a log, either the column of nodes is named as an id, or the ids only number the rows and neither column has the
-    name of an attribute. After the position, the two columns must also form a grid.
+    The table also has an id column with unique values. It can still be a log of mobile nodes if the node column is named
+    as an id, or if the unique ids only number the rows and neither column has the name of an attribute. In the second
+    case, columns to the right of the position must also have one row for every node at every time.
 
     >>> tracks_in(table("id,floor,room,x,y", "1,1,a,1,2", "2,1,b,3,4", "3,2,a,5,6", "4,2,b,7,8"), None)
     {}
     """
     table = log.table
-    has_names = table.has("name") and table.is_key(table.columns["name"])
-    if has_names or meaning_of(table.title(log.time)) == "attribute":
+    has_unique_names = table.has("name") and table.is_key(table.columns["name"])
+    if has_unique_names or meaning_of(table.title(log.time)) == "attribute":
         return True
     if log.has_id_name:
         return False

@@ -34,8 +34,9 @@ def _fit(lines: list[list[float]], size: int) -> int:
     """Return how well the lines divide into waypoints of this size: 0 not at all, 1 with jumps, 2 without jumps."""
     if not lines or any(len(line) % size or line[0] < 0 for line in lines):
         return 0
-    shortest = min((b - a for line in lines for a, b in pairwise(line[::size])), default=1)
-    return 0 if shortest < 0 else 1 if shortest == 0 else 2
+    # Every `size`-th number is a time. An interval of 0 is a jump, and a negative interval is impossible.
+    shortest_interval = min((b - a for line in lines for a, b in pairwise(line[::size])), default=1)
+    return 0 if shortest_interval < 0 else 1 if shortest_interval == 0 else 2
 
 
 def _sizes(content: Content, lines: list[list[float]]) -> list[int]:
@@ -77,7 +78,10 @@ def _are_ids(lines: list[list[float]], size: int) -> bool:
     if len(lines) < 2 or not all(v.is_integer() for line in lines for v in line):
         return False
     starts, widths = {line[0] for line in lines}, set(map(len, lines))
+    # Contacts have rows of equal width that begin with a positive number. Rows that all begin alike count only if they
+    # are as wide as two waypoints.
     may_be_contacts = min(starts) > 0 and len(widths) == 1 and (len(starts) > 1 or widths == {2 * size})
+    # In an adjacency list, each line begins with a different node.
     return len(starts) == len(lines) or may_be_contacts
 
 
@@ -90,7 +94,9 @@ def _recognises(content: Content) -> bool:
 
 def _is_certain(content: Content) -> bool:
     """Return whether the file is BonnMotion's. Raises UnclearFormat if it fits both with and without heights."""
+    # A comment that names columns other than time, x and y rules the format out.
     lines = [] if titles_against(content, ORDER) else _numbers(content)
+    # A size is the count of numbers in a waypoint: 3 without a height, or 4 with a height.
     sizes = [size for size in _sizes(content, lines) if _are_paths(content, lines, size)]
     if len(sizes) == 2:
         allowed = "--format bonnmotion for time, x, y; or --format bonnmotion-3d for time, x, y, z"
@@ -124,14 +130,15 @@ def _read_with_heights(content: Content, draft: Draft) -> None:
 
 def _read_places(content: Content, draft: Draft, size: int) -> None:
     """Add the waypoints of all lines to the draft. Each waypoint has `size` numbers."""
-    for k, (where, fields) in enumerate(lines_of(content)):
-        node = draft.node(str(k), where)
+    for node_number, (where, fields) in enumerate(lines_of(content)):
+        node = draft.node(str(node_number), where)
         if len(fields) % size:
             allowed = ("time, x, y and z" if size == HIGH else "time, x and y") + " for every waypoint"
             raise ScenarioError(where, f"{len(fields):,} numbers", allowed, "a waypoint is incomplete")
         numbers = [number(cell, where) for cell in fields]
-        for i in range(0, len(numbers), size):
-            draft.stop(node, Stop(*numbers[i : i + 3]), where)
+        # Each line is the path of one node. Only the time, x and y of a waypoint are kept.
+        for start in range(0, len(numbers), size):
+            draft.stop(node, Stop(*numbers[start : start + 3]), where)
     if size == HIGH:
         draft.notes.append("heights were left out")
 

@@ -18,8 +18,10 @@ def titles_against(content: Content, order: Sequence[str]) -> list[str]:
     comments: list[list[str]] = []
     for line in content.text.split("\n", SAMPLE)[:SAMPLE]:
         fields, _, comment = line.partition("#")
+        # At the first line of data, look for an earlier comment with one name per field that contradicts `order`.
         if width := len(fields.split()):
             return next((titles for titles in comments if len(titles) == width and _deny(titles, order)), [])
+        # Split the comment into possible column names, without a label such as "format:" before them.
         comments.append(
             with_units(comment[:200].rpartition(":")[2].lstrip("#").replace(",", BLANK).split(), BLANK)
         )
@@ -33,6 +35,7 @@ def _deny(titles: list[str], order: Sequence[str]) -> bool:
         columns["time"] = time
     if "latitude" in columns and "longitude" in columns:
         return True
+    # A comment that does not name x, y and either a time or an id is not taken as a header.
     if "x" not in columns or "y" not in columns or (time is None and "id" not in columns):
         return False
     return (

@@ -59,12 +59,13 @@ def _has_motes(content: Content) -> bool:
     lines = [fields for _, fields in lines_of(content)]
     if not all(map(_is_mote_line, lines)):
         return False
-    starts, steps = _starts_and_steps(lines)
-    if not steps or min(steps + starts) < 0:
+    first_times, intervals = _starts_and_steps(lines)
+    # At least one mote must have two lines, no time may be negative, and no mote may go back in time.
+    if not intervals or min(intervals + first_times) < 0:
         return False
     if not all(t.isdigit() for _, t, *_ in lines):
         return True
-    return min(steps) > 0 and _begin_like_movements(lines, starts)
+    return min(intervals) > 0 and _begin_like_movements(lines, first_times)
 
 
 def _is_mote_line(fields: list[str]) -> bool:
@@ -76,7 +77,9 @@ def _starts_and_steps(lines: list[list[str]]) -> tuple[list[float], list[float]]
     times: dict[str, list[float]] = {}
     for mote, t, *_ in lines:
         times.setdefault(mote, []).append(float(t))
-    return [own[0] for own in times.values()], [b - a for own in times.values() for a, b in pairwise(own)]
+    return [mote_times[0] for mote_times in times.values()], [
+        b - a for mote_times in times.values() for a, b in pairwise(mote_times)
+    ]
 
 
 def _begin_like_movements(lines: list[list[str]], starts: list[float]) -> bool:
@@ -85,6 +88,7 @@ def _begin_like_movements(lines: list[list[str]], starts: list[float]) -> bool:
     >>> _has_motes(content("1 0 10 20", "1 5 15 20")), _has_motes(content("1 2 10 20", "1 5 15 20"))
     (True, False)
     """
+    # `starts` has each mote's first time. A common start other than 0 is convincing only with three or more motes.
     start_together = set(starts) == {0} or (len(set(starts)) == 1 and len(starts) > 2)
     return start_together or lines[0][:2] == ["0", "0"] or _has_positions(lines)
 
@@ -99,24 +103,24 @@ def _has_positions(lines: list[list[str]]) -> bool:
 def _read(content: Content, draft: Draft) -> None:
     """Add a waypoint to the draft for each line of a Cooja file, and note where Cooja itself behaves differently."""
     draft.jumps = True
-    latest, late, has_heights = 0.0, 0, False
+    latest_time, late_lines, has_heights = 0.0, 0, False
     for where, fields in lines_of(content):
         if len(fields) not in FIELDS:
             raise ScenarioError(where, " ".join(fields)[:60], "mote, time, x and y", "not a mote position")
         t, x, y, *height = (number(cell, where) for cell in fields[1:])
         draft.stop(draft.node(fields[0], where), Stop(t, x, y), where)
         has_heights |= bool(height)
-        late += t < latest
-        latest = max(latest, t)
+        late_lines += t < latest_time
+        latest_time = max(latest_time, t)
     if has_heights:
         draft.notes.append("the fifth column was left out, as Cooja does")
-    if late:
+    if late_lines:
         draft.notes.append(
-            f"lines that are applied at their own time, although Cooja applies them after a later line: {late:,}"
+            f"lines that are applied at their own time, although Cooja applies them after a later line: {late_lines:,}"
         )
-    if latest:
+    if latest_time:
         draft.notes.append(
-            f"motes jump between positions; after {latest:g} s they stay, whereas Cooja starts the file again"
+            f"motes jump between positions; after {latest_time:g} s they stay, whereas Cooja starts the file again"
         )
 
 

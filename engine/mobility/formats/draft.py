@@ -75,17 +75,19 @@ class Draft:
         """
         if self.nodes is None:
             self.names = dict(enumerate(dict.fromkeys(ids)))
-        numbers = {node: k for k, node in enumerate(self.nodes or self.names.values())}
-        if all(node in numbers for node in ids):
-            return [numbers[node] for node in ids]
+        index_by_id = {node: k for k, node in enumerate(self.nodes or self.names.values())}
+        if all(node in index_by_id for node in ids):
+            return [index_by_id[node] for node in ids]
         # A mixture of known and unknown ids is an error, unless the file counts from 0.
-        if all(node.isdigit() for node in ids) and ("0" in ids or not any(node in numbers for node in ids)):
+        if all(node.isdigit() for node in ids) and (
+            "0" in ids or not any(node in index_by_id for node in ids)
+        ):
             self.notes.append(
                 "the file's ids are not the network's ids, so 0 was read as the first node, 1 as the second, and so on"
             )
             return [self.node(node, where) for node, where in zip(ids, wheres, strict=True)]
-        node, where = next(pair for pair in zip(ids, wheres, strict=True) if pair[0] not in numbers)
-        raise ScenarioError(where, node[:60], one_of(node, list(numbers)), "unknown node")
+        node, where = next(pair for pair in zip(ids, wheres, strict=True) if pair[0] not in index_by_id)
+        raise ScenarioError(where, node[:60], one_of(node, list(index_by_id)), "unknown node")
 
     def on_map(self, places: Sequence[Place], where: str) -> list[tuple[float, float]]:
         """Return x and y in metres for latitudes and longitudes, on the network's map or else on a new map."""
@@ -100,12 +102,16 @@ class Draft:
         if self.nodes is not None:
             note += "; the network has no geographic origin, so that centre is at its x = 0, y = 0"
         self.notes.append(note)
+        # No origin was given, so derive it from the positions. It is kept only if it describes a flat map.
         origin = origin_of(places)
         self.origin = None if origin.globe else origin
         return flat(places)
 
     def stop(self, node: int, stop: Stop, where: str) -> None:
-        """Append a waypoint to the node's path."""
+        """Append a waypoint to the node's path, after checking the node limit, the waypoint's time and its coordinates.
+
+        `where` is the location in the file, for the ScenarioError.
+        """
         stops = self.stops[node]
         if len(self.stops) > MAX_NODES:
             raise ScenarioError(
@@ -124,21 +130,26 @@ class Draft:
 
     def finish(self, kind: str, name: str) -> MovementFile:
         """Return the movements and their network. `kind` is the format, and `name` is the file's name for errors."""
+        # Map the number of each node that has waypoints to its id: from the given network, or else from the file.
         ids = {
-            k: self.names.get(k, str(k)) if self.nodes is None else self.nodes[k] for k in sorted(self.stops)
+            index: self.names.get(index, str(index)) if self.nodes is None else self.nodes[index]
+            for index in sorted(self.stops)
         }
         if self.nodes is not None and 0 < len(ids) < len(self.nodes):
             self.notes.append(f"nodes that the file does not move: {len(self.nodes) - len(ids):,}")
         if self.origin is not None and not self.in_degrees:
             self.notes.append(f"x and y were read as metres to the east and south of {self.origin}")
         network = network_draft.Draft(notes=list(self.notes), origin=self.origin)
-        for k, node in ids.items():
-            network.node(node, name, position=self.stops[k][0][1:])
-        found = network.finish(kind, name, positions_only=True)
+        for index, node in ids.items():
+            # A node starts at the x and y of its first waypoint, which is (t, x, y).
+            network.node(node, name, position=self.stops[index][0][1:])
+        network_file = network.finish(kind, name, positions_only=True)
         paths: dict[str, tuple[tuple[float, float, float], ...]] = {
-            node: tuple(self.stops[k]) for k, node in ids.items()
+            node: tuple(self.stops[index]) for index, node in ids.items()
         }
-        return MovementFile(Trace(kind="trace", paths=paths, jumps=self.jumps), found, tuple(self.notes))
+        return MovementFile(
+            Trace(kind="trace", paths=paths, jumps=self.jumps), network_file, tuple(self.notes)
+        )
 
 
 def number(cell: str, where: str) -> float:

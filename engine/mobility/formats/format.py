@@ -33,5 +33,7 @@ class Format(NamedTuple):
 def lines_of(content: Content) -> list[tuple[str, list[str]]]:
     """Return the location and the fields of every line that has fields. Comments begin with #."""
     lines = enumerate(content.text.splitlines(), 1)
-    found = [(f"{content.name}, line {number}", line.partition("#")[0].split()) for number, line in lines]
-    return [(where, fields) for where, fields in found if fields]
+    located_fields = [
+        (f"{content.name}, line {number}", line.partition("#")[0].split()) for number, line in lines
+    ]
+    return [(where, fields) for where, fields in located_fields if fields]

@@ -50,11 +50,13 @@ def _read(content: Content, draft: Draft) -> None:
         where = f"{content.name}, line {line_number}"
         for t, text in _commands_in(line):
             time = None if t is None else number(t, where)
-            if found := _SET.fullmatch(text):
-                command = _Command(where, time, {found["axis"]: number(found["value"], where)})
-            elif found := _WALK.fullmatch(text):
-                x, y, speed = (number(found[name], where) for name in ("x", "y", "speed"))
+            # `set X_` gives one coordinate, and `setdest` gives a destination and a speed.
+            if match := _SET.fullmatch(text):
+                command = _Command(where, time, {match["axis"]: number(match["value"], where)})
+            elif match := _WALK.fullmatch(text):
+                x, y, speed = (number(match[name], where) for name in ("x", "y", "speed"))
                 command = _Command(where, time or 0.0, {"X": x, "Y": y}, speed)
+            # The text resembles one of these two commands, but is malformed.
             elif _MOVES.search(text):
                 allowed = (
                     '$ns_ at 2.0 "$node_(3) setdest 90.0 44.0 1.5": time, node, x, y and speed; '
@@ -64,52 +66,60 @@ def _read(content: Content, draft: Draft) -> None:
             else:
                 left_out.setdefault(line_number, text)
                 continue
-            commands[draft.node(found["node"], where)].append(command)
-    for node, own in commands.items():
-        _follow(node, [command for command in own if "Z" not in command.to], draft)
-    if any(command.to.get("Z") for own in commands.values() for command in own):
+            commands[draft.node(match["node"], where)].append(command)
+    # Turn each node's commands into waypoints, except for the commands that set its height.
+    for node, node_commands in commands.items():
+        _follow(node, [command for command in node_commands if "Z" not in command.to], draft)
+    if any(command.to.get("Z") for node_commands in commands.values() for command in node_commands):
         draft.notes.append("heights were left out")
     if unplaced := len(commands) - len(draft.stops):
         draft.notes.append(f"nodes without both X_ and Y_ left out: {unplaced:,}")
     if left_out:
-        first, text = next(iter(left_out.items()))
-        start = "".join(c if c.isprintable() else " " for c in text[:40])
+        first_line, text = next(iter(left_out.items()))
+        excerpt = "".join(c if c.isprintable() else " " for c in text[:40])
         draft.notes.append(
-            f"lines with other commands left out: {len(left_out):,}, first line {first} ({start})"
+            f"lines with other commands left out: {len(left_out):,}, first line {first_line} ({excerpt})"
         )
 
 
 def _commands_in(line: str) -> Iterator[tuple[str | None, str]]:
     """Yield the time (or None) and the text of each command in a line, up to a comment. Semicolons divide commands."""
-    for found in _COMMAND.finditer(line):
-        if line[found.start() - 1 : found.start()] == "#" or line.startswith("#"):
+    for match in _COMMAND.finditer(line):
+        # A match never includes the `#` of a comment, so a comment shows as a `#` directly before the match.
+        if line[match.start() - 1 : match.start()] == "#" or line.startswith("#"):
             return
-        timed = _TIMED.fullmatch(found[0].strip())
-        texts = (timed["quoted"] or timed["braced"] or "").split(";") if timed else [found[0]]
+        # `$ns_ at TIME` is followed by a script in quotes or braces, which may hold several commands.
+        timed = _TIMED.fullmatch(match[0].strip())
+        texts = (timed["quoted"] or timed["braced"] or "").split(";") if timed else [match[0]]
         yield from ((timed["t"] if timed else None, text.strip()) for text in texts if text.strip())
 
 
 def _follow(node: int, commands: list[_Command], draft: Draft) -> None:
     """Add the waypoints that result from the commands of one node. Raises ScenarioError."""
-    start = {axis: value for command in commands if command.t is None for axis, value in command.to.items()}
+    # Commands without a time set the initial X and Y. `timed` holds the other commands as (time, command).
+    initial_position = {
+        axis: value for command in commands if command.t is None for axis, value in command.to.items()
+    }
     timed = sorted(((c.t, c) for c in commands if c.t is not None), key=lambda pair: pair[0])
     # A jump also sets the initial position if it happens at second 0, or if no other command does.
-    while timed and timed[0][1].speed is None and (timed[0][0] == 0 or len(start) < 2):
-        start |= timed.pop(0)[1].to
-    if len(start) < 2:
+    while timed and timed[0][1].speed is None and (timed[0][0] == 0 or len(initial_position) < 2):
+        initial_position |= timed.pop(0)[1].to
+    # A node that lacks X or Y is left out, unless it is supposed to move.
+    if len(initial_position) < 2:
         if timed:
             allowed = f"an initial position: $node_({node}) set X_ … and set Y_ …"
             raise ScenarioError(timed[0][1].where, str(node), allowed, "unknown node")
         return
-    draft.stop(node, Stop(0.0, start["X"], start["Y"]), commands[0].where)
+    draft.stop(node, Stop(0.0, initial_position["X"], initial_position["Y"]), commands[0].where)
     for t, (where, _, to, speed) in timed:
-        here = _turn(draft.stops[node], t)
-        draft.stop(node, here, where)
-        x, y = to.get("X", here.x), to.get("Y", here.y)
+        # Each command interrupts any movement in progress. Without a speed it is a jump, and with speed 0 a stop.
+        current = _turn(draft.stops[node], t)
+        draft.stop(node, current, where)
+        x, y = to.get("X", current.x), to.get("Y", current.y)
         if speed is None:
             draft.stop(node, Stop(t, x, y), where)
         elif speed > 0:
-            dx, dy = x - here.x, y - here.y
+            dx, dy = x - current.x, y - current.y
             draft.stop(node, Stop(t + sqrt(dx * dx + dy * dy) / speed, x, y), where)
         elif speed < 0:
             raise ScenarioError(where, f"{speed:g}", "a speed of 0 or more metres per second", "not a speed")
@@ -120,10 +130,11 @@ def _turn(stops: list[Stop], t: float) -> Stop:
     last = stops[-1]
     if t >= last.t or len(stops) == 1:
         return Stop(t, last.x, last.y)
+    # The node is still on its way, so interpolate between its last two waypoints.
     stops.pop()
     before = stops[-1]
-    share = (t - before.t) / (last.t - before.t)
-    return Stop(t, before.x + (last.x - before.x) * share, before.y + (last.y - before.y) * share)
+    fraction = (t - before.t) / (last.t - before.t)
+    return Stop(t, before.x + (last.x - before.x) * fraction, before.y + (last.y - before.y) * fraction)
 
 
 def _recognises(content: Content) -> bool:

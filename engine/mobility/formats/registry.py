@@ -42,18 +42,22 @@ def read_movements(
     content = Content(
         data, shown_name(filename), max_size, columns, is_chosen=bool(format), sheet=sheet, header=header
     )
-    form = _named(format) if format else None
-    if form and columns and not form.has_columns:
+    chosen_format = _named(format) if format else None
+    if chosen_format and columns and not chosen_format.has_columns:
         allowed = "no columns, or the format of a table"
-        raise ScenarioError("columns", ",".join(columns), allowed, f"{form.title} has no columns to name")
-    found, notes = settled(
+        raise ScenarioError(
+            "columns", ",".join(columns), allowed, f"{chosen_format.title} has no columns to name"
+        )
+    # `settled` chooses among the interpretations that `_listed` finds, and reads the file with the last argument.
+    movements, notes = settled(
         content,
-        partial(_listed, form),
+        partial(_listed, chosen_format),
         lambda name, sheet: read_with(_named(name), sheet, Draft(nodes, origin)),
     )
+    # The notes for the user go to both the movements and the network that they imply.
     notes += content.notes
-    network = replace(found.network, notes=(*notes, *found.network.notes))
-    return replace(found, network=network, notes=(*notes, *found.notes))
+    network = replace(movements.network, notes=(*notes, *movements.network.notes))
+    return replace(movements, network=network, notes=(*notes, *movements.notes))
 
 
 def readings_of(form: Format, content: Content) -> list[Reading]:
@@ -67,8 +71,8 @@ def read_with(form: Format, content: Content, draft: Draft) -> MovementFile:
     """Read the file in this format, and return its movements. Raises ScenarioError."""
     with offering_columns(content, form.has_columns):
         form.read(content, draft)
-        found = draft.finish(form.name, content.name)
-    return replace(found, network=replace(found.network, read_as=draft.read_as, sheet=content.sheet))
+        movements = draft.finish(form.name, content.name)
+    return replace(movements, network=replace(movements.network, read_as=draft.read_as, sheet=content.sheet))
 
 
 def _named(name: str) -> Format:
@@ -85,23 +89,23 @@ def _listed(chosen: Format | None, content: Content) -> list[Reading]:
 
     Raises UnclearFormat if no format fits.
     """
+    # Naming the columns implies that the file is a table.
     if chosen or content.columns:
         form = chosen or TABLE
         return chosen_readings(form.choice, readings_of(form, content) if form.has_columns else [])
-    found = [reading for form in FORMATS for reading in readings_of(form, content)]
-    named = [form.choice for form in FORMATS if content.extension in form.extensions]
-    found += _fallback(content, found, named)
-    if not found:
+    readings = [reading for form in FORMATS for reading in readings_of(form, content)]
+    formats_of_extension = [form.choice for form in FORMATS if content.extension in form.extensions]
+    readings += _fallback(content, readings, formats_of_extension)
+    if not readings:
         raise _unrecognised(content)
-    return by_extension(found, named)
+    return by_extension(readings, formats_of_extension)
 
 
 def _fallback(content: Content, found: list[Reading], named: list[str]) -> list[Reading]:
     """If no interpretation in `found` is certain, return one in the format that the file resembles most.
 
     That format's reader can then say what is wrong. The formats `named` by the file's extension are preferred.
-
-    The formats `named` by the file's extension come first.
+    Return [] if the file resembles no format, or if `found` already has an interpretation in that format.
     """
     if any(reading.fit >= Fit.BY_VALUES for reading in found):
         return []

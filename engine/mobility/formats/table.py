@@ -24,14 +24,16 @@ UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
 
 def _columns(content: Content, table: Table) -> dict[str, int] | None:
     """Return the columns of the time, the id and the position, or None if the table does not say where they are."""
+    # Without column names, assume time, id, x, y if the user chose this format or the values have that pattern.
     if not table.titles and not content.columns:
         return UNTITLED if content.is_chosen or _are_snapshots(table) else None
-    time = table.columns.get("time") if content.columns else time_column(table.titles)
-    if time is None or not table.is_placed:
+    # `content.columns` are the roles that the user gave to the columns. They take precedence over the header.
+    time_index = table.columns.get("time") if content.columns else time_column(table.titles)
+    if time_index is None or not table.is_placed:
         return None
-    columns = _time_and_position(table, time)
-    node = _id_column(table, columns, may_guess=not content.columns)
-    return None if node is None else columns | {"id": node}
+    columns = _time_and_position(table, time_index)
+    id_index = _id_column(table, columns, may_guess=not content.columns)
+    return None if id_index is None else columns | {"id": id_index}
 
 
 def _axes(columns: dict[str, int]) -> dict[str, int]:
@@ -75,11 +77,12 @@ def _are_snapshots(table: Table) -> bool:
     """
     if not table.rows or not all(_is_waypoint(row.cells) for row in table.rows):
         return False
-    moments, ids = table.column(0), table.column(1)
-    times = [number_in(cell) or 0.0 for cell in moments]
-    if times != sorted(times) or len(set(zip(moments, ids, strict=True))) < len(ids):
+    time_cells, ids = table.column(0), table.column(1)
+    times = [number_in(cell) or 0.0 for cell in time_cells]
+    # The rows must be in time order, and no node may have two rows with the same time.
+    if times != sorted(times) or len(set(zip(time_cells, ids, strict=True))) < len(ids):
         return False
-    return _nodes_recur(moments, ids)
+    return _nodes_recur(time_cells, ids)
 
 
 def _is_waypoint(cells: list[str]) -> bool:
@@ -93,8 +96,12 @@ def _is_waypoint(cells: list[str]) -> bool:
 def _nodes_recur(moments: list[str], ids: list[str]) -> bool:
     """Return whether every node is there at the first time and comes again. A single number may be no id at all."""
     counts = Counter(ids)
-    first = {node for moment, node in zip(moments, ids, strict=True) if moment == moments[0]}
-    return first == set(counts) and min(counts.values()) > 1 and (len(counts) > 1 or not ids[0].isdigit())
+    initial_nodes = {node for moment, node in zip(moments, ids, strict=True) if moment == moments[0]}
+    return (
+        initial_nodes == set(counts)
+        and min(counts.values()) > 1
+        and (len(counts) > 1 or not ids[0].isdigit())
+    )
 
 
 def _recognises(content: Content) -> bool:
@@ -120,19 +127,22 @@ def table_readings(content: Content) -> list[Reading]:
         table = with_row_of_units(table_of(content))
     except ScenarioError:
         return []
-    usual = _columns(content, table)
-    if usual and _belongs_to_cooja(content, usual):
+    default_columns = _columns(content, table)
+    if default_columns and _belongs_to_cooja(content, default_columns):
         return []
+    # Other pairs of columns are tried only if the user has named no columns and the header names the coordinates.
     if content.columns or not _has_named_positions(table):
-        return [Reading(TABLE.name)] if usual else []
-    tracks = tracks_in(table, usual)
-    if usual and tracks == {(usual["time"], usual["id"]): Fit.BY_HEADER}:
+        return [Reading(TABLE.name)] if default_columns else []
+    fits = tracks_in(table, default_columns)
+    # If only the pair that the header names fits, the reading needs no explicit column roles.
+    if default_columns and fits == {(default_columns["time"], default_columns["id"]): Fit.BY_HEADER}:
         return [Reading(TABLE.name, Fit.BY_HEADER)]
-    return _as_readings(table, tracks)
+    return _as_readings(table, fits)
 
 
 def _belongs_to_cooja(content: Content, columns: dict[str, int]) -> bool:
     """Return whether the file is Cooja's. Such files often name their columns in a comment."""
+    # A Cooja file has the node in its first column and the time in its second.
     return (
         not content.columns
         and (columns["id"], columns["time"]) == (0, 1)
@@ -147,7 +157,9 @@ def _has_named_positions(table: Table) -> bool:
 
 def _as_readings(table: Table, tracks: dict[tuple[int, int], Fit]) -> list[Reading]:
     """Return an interpretation as movements for each (time column, id column) in `tracks`, which gives its fit."""
+    # Columns called x and y may in fact hold longitudes and latitudes.
     axes = _axes(with_degrees(table, table.columns, True, []) if table.has("x", "y") else table.columns)
+    # A doubtful reading carries the error that explains the ambiguity to the user.
     doubt = table.error(None, "", "ambiguous: the rows may be positions of mobile nodes")
     return [
         Reading(
@@ -169,19 +181,19 @@ def _read(content: Content, draft: Draft) -> None:
     draft.notes += table.notes
     if columns is UNTITLED:
         draft.notes.append("no header: the columns were read as time, id, x, y")
-    cells = [table.cells(row, columns)["id"] for row in table.rows]
-    ids = table.ids(cells, draft.notes)
-    nodes = draft.named([ids[cell] for cell in cells], list(map(table.where, table.rows)))
-    times = seconds_in(table, columns, nodes, draft.notes)
-    _add_waypoints(table, nodes, times, _positions(content, table, columns, draft), draft)
+    id_cells = [table.cells(row, columns)["id"] for row in table.rows]
+    id_by_cell = table.ids(id_cells, draft.notes)
+    node_indices = draft.named([id_by_cell[cell] for cell in id_cells], list(map(table.where, table.rows)))
+    times = seconds_in(table, columns, node_indices, draft.notes)
+    _add_waypoints(table, node_indices, times, _positions(content, table, columns, draft), draft)
     draft.notes += table.left_out(columns.values())
     draft.read_as = table.read_as("movements", columns)
 
 
 def _not_movements(content: Content, table: Table) -> ScenarioError:
-    found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
+    column_names = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
     allowed = "rows of time, id, x and y (or latitude and longitude), named by a header or by --columns"
-    return ScenarioError(content.name, found[:60], allowed, "not a table of movements")
+    return ScenarioError(content.name, column_names[:60], allowed, "not a table of movements")
 
 
 def _add_waypoints(
@@ -192,11 +204,12 @@ def _add_waypoints(
     draft: Draft,
 ) -> None:
     """Add the rows that have a position, in time order. Each node waits at its first position from second 0 on."""
-    for k in sorted(positions, key=times.__getitem__):
-        where = table.where(table.rows[k])
-        if nodes[k] not in draft.stops and times[k] > 0:
-            draft.stop(nodes[k], Stop(0.0, *positions[k]), where)
-        draft.stop(nodes[k], Stop(times[k], *positions[k]), where)
+    # `nodes`, `times` and `positions` are all indexed by the row.
+    for row_index in sorted(positions, key=times.__getitem__):
+        where = table.where(table.rows[row_index])
+        if nodes[row_index] not in draft.stops and times[row_index] > 0:
+            draft.stop(nodes[row_index], Stop(0.0, *positions[row_index]), where)
+        draft.stop(nodes[row_index], Stop(times[row_index], *positions[row_index]), where)
     if len(positions) < len(table.rows):
         draft.notes.append(f"rows without a position left out: {len(table.rows) - len(positions):,}")
 
@@ -205,11 +218,17 @@ def _positions(
     content: Content, table: Table, columns: dict[str, int], draft: Draft
 ) -> dict[int, tuple[float, float]]:
     """Return x and y in metres by the index of the row, for all rows that have a position."""
+    # Columns called x and y may in fact hold degrees, unless the user has named the columns.
     if "x" in columns and not content.columns:
         columns = with_degrees(table, columns, bool(table.titles), draft.notes)
     if "x" in columns:
-        return {k: (at[0], at[1]) for k, at in enumerate(positions_in(table, columns)) if at}
-    places = {k: place for k, place in enumerate(places_in(table, columns)) if place}
+        return {
+            row_index: (position[0], position[1])
+            for row_index, position in enumerate(positions_in(table, columns))
+            if position
+        }
+    # Project latitudes and longitudes onto a flat map.
+    places = {row_index: place for row_index, place in enumerate(places_in(table, columns)) if place}
     return dict(zip(places, draft.on_map(list(places.values()), content.name), strict=True)) if places else {}
 
 

@@ -31,23 +31,25 @@ def freifunk(source: Path) -> dict[str, Any]:
     data = json.loads(source.read_text("utf-8"))
     ids = [str(node["id"]) for node in data["nodes"]]
     index = {name: i for i, name in enumerate(ids)}
-    rows = {}
+    quality_by_link = {}
     for link in data["links"]:
         a, b = index.get(str(link["source"])), index.get(str(link["target"]))
         if a is None or b is None:
             continue
+        # "tq" is the transmit quality that each end reports. A link is stored with its smaller node index first.
         there, back = (round(float(link.get(k) or 0.0), 3) for k in ("source_tq", "target_tq"))
-        rows[min(a, b), max(a, b)] = (there, back) if a < b else (back, there)
-    links = sorted(rows)
-    where = [(node["y"], node["x"]) if "x" in node else None for node in data["nodes"]]
-    x, y = _draw_city(len(ids), links, where)
+        quality_by_link[min(a, b), max(a, b)] = (there, back) if a < b else (back, there)
+    links = sorted(quality_by_link)
+    # The source has the latitude in "x" and the longitude in "y".
+    coordinates = [(node["y"], node["x"]) if "x" in node else None for node in data["nodes"]]
+    x, y = _draw_city(len(ids), links, coordinates)
     return {
         "nodes": ids,
         "names": [f"R{i}" for i in ids],
         "x": x,
         "y": y,
         "links": links,
-        "quality": [rows[link] for link in links],
+        "quality": [quality_by_link[link] for link in links],
     }
 
 
@@ -60,15 +62,21 @@ def _draw_city(
         adjacency[i].append(j)
         adjacency[j].append(i)
     latitudes = sorted(p[1] for p in where if p is not None)
-    shrink = math.cos(math.radians(latitudes[len(latitudes) // 2]))
+    # A degree of longitude is shorter than a degree of latitude by the cosine of the (median) latitude.
+    longitude_scale = math.cos(math.radians(latitudes[len(latitudes) // 2]))
     parts = components(n, adjacency)
-    drawn = []
+    drawings = []
     for part in parts:
-        place = {v: k for k, v in enumerate(part)}
-        inner = [[place[w] for w in adjacency[v]] for v in part]
-        drawn.append(draw_mapped(inner, [(p[0] * shrink, p[1]) if (p := where[v]) else None for v in part]))
+        local_index = {v: k for k, v in enumerate(part)}
+        local_adjacency = [[local_index[w] for w in adjacency[v]] for v in part]
+        drawings.append(
+            draw_mapped(
+                local_adjacency, [(p[0] * longitude_scale, p[1]) if (p := where[v]) else None for v in part]
+            )
+        )
     x, y = [0.0] * n, [0.0] * n
-    for part, points, (ox, oy) in zip(parts, drawn, pack(drawn), strict=True):
+    # `pack` gives each component's drawing an offset at which it overlaps no other.
+    for part, points, (ox, oy) in zip(parts, drawings, pack(drawings), strict=True):
         for v, (px, py) in zip(part, points, strict=True):
             x[v], y[v] = round((px + ox) * SCALE, 1), round((py + oy) * SCALE, 1)
     return x, y
@@ -91,12 +99,12 @@ def iotlab(source: Path) -> dict[str, Any]:
     """Return a testbed's positions in metres. Stacked motes are drawn 0.3 m apart, so that both can be clicked."""
     with source.open(encoding="utf-8") as lines:
         rows = list(csv.DictReader(lines))
-    taken: dict[tuple[float, float], int] = {}
+    motes_at: dict[tuple[float, float], int] = {}
     x = []
     for row in rows:
         point = (float(row["x_m"]), float(row["y_m"]))
-        x.append(round(point[0] + 0.3 * taken.get(point, 0), 3))
-        taken[point] = taken.get(point, 0) + 1
+        x.append(round(point[0] + 0.3 * motes_at.get(point, 0), 3))
+        motes_at[point] = motes_at.get(point, 0) + 1
     top = max(float(row["y_m"]) for row in rows)
     return {
         "nodes": [row["id"] for row in rows],

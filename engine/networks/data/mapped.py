@@ -33,29 +33,31 @@ def draw_mapped(
     height = n / width
     anchors = _anchors(adjacency, where, width, height)
     x, y = [p[0] for p in anchors], [p[1] for p in anchors]
-    known = [p is not None for p in where]
+    has_coordinates = [p is not None for p in where]
     degree = [len(a) for a in adjacency]
     for r in range(rounds):
         # The longest move of a node, which shrinks with each iteration.
-        heat = 1.2 * (1 - r / rounds) ** 1.5 + 0.02
+        longest_move = 1.2 * (1 - r / rounds) ** 1.5 + 0.02
         fx, fy = _repulsion(x, y, degree)
         for v in range(n):
             for w in adjacency[v]:
                 dx, dy = x[w] - x[v], y[w] - y[v]
-                apart = math.sqrt(dx * dx + dy * dy)
+                distance = math.sqrt(dx * dx + dy * dy)
                 # A hub's link may be long: its leaves need a disc, not a point.
                 length = 1.0 + 0.35 * math.sqrt(max(degree[v], degree[w]))
-                pull = 0.5 * apart / length / math.sqrt(min(degree[v], degree[w]))
+                pull = 0.5 * distance / length / math.sqrt(min(degree[v], degree[w]))
                 fx[v], fy[v] = fx[v] + dx * pull, fy[v] + dy * pull
             # Nodes with real coordinates are pulled harder towards their point on the map.
-            hold = 0.2 if known[v] else 0.02
-            fx[v] += (anchors[v][0] - x[v]) * hold
-            fy[v] += (anchors[v][1] - y[v]) * hold
+            anchor_pull = 0.2 if has_coordinates[v] else 0.02
+            fx[v] += (anchors[v][0] - x[v]) * anchor_pull
+            fy[v] += (anchors[v][1] - y[v]) * anchor_pull
         for v in range(n):
+            # Move the node along its net force, but no farther than the longest move.
             force = math.sqrt(fx[v] ** 2 + fy[v] ** 2)
-            step = min(0.12 * force, heat) / force if force > 0 else 0.0
+            step = min(0.12 * force, longest_move) / force if force > 0 else 0.0
             x[v] += fx[v] * step
             y[v] += fy[v] * step
+    # Finally separate nodes that are closer than 0.62, in at most 60 iterations.
     return push_apart(x, y, 60, 0.62)
 
 
@@ -65,18 +67,21 @@ def _repulsion(x: list[float], y: list[float], degree: Sequence[int]) -> tuple[l
     n = len(x)
     fx, fy = [0.0] * n, [0.0] * n
     mass = [1 + 0.12 * min(d, 40) for d in degree]
+    # Sort the nodes into a grid of cells as wide as the reach, so that only nearby pairs are compared.
     buckets: dict[tuple[int, int], list[int]] = {}
     for v in range(n):
         buckets.setdefault((int(x[v] // reach), int(y[v] // reach)), []).append(v)
-    for (cx, cy), here in buckets.items():
-        around = [j for o in BESIDE for j in buckets.get((cx + o[0], cy + o[1]), ())]
-        for k, i in enumerate(here):
+    for (cx, cy), cell_nodes in buckets.items():
+        # BESIDE has half of the eight adjacent cells, so that each pair of cells is visited once.
+        adjacent_nodes = [j for o in BESIDE for j in buckets.get((cx + o[0], cy + o[1]), ())]
+        for k, i in enumerate(cell_nodes):
             xi, yi, mi = x[i], y[i], mass[i]
-            for j in here[k + 1 :] + around:
+            for j in cell_nodes[k + 1 :] + adjacent_nodes:
                 dx, dy = x[j] - xi, y[j] - yi
-                square = dx * dx + dy * dy + 1e-4
-                if square < reach * reach:
-                    push = mi * mass[j] * (1 / square - 1 / (reach * reach))
+                squared_distance = dx * dx + dy * dy + 1e-4
+                if squared_distance < reach * reach:
+                    # The force fades to 0 at the reach.
+                    push = mi * mass[j] * (1 / squared_distance - 1 / (reach * reach))
                     dx, dy = dx * push, dy * push
                     fx[i], fy[i] = fx[i] - dx, fy[i] - dy
                     fx[j], fy[j] = fx[j] + dx, fy[j] + dy
@@ -91,23 +96,26 @@ def _anchors(
     Nodes with map coordinates in `where` are spread over that area. The others follow in breadth-first order, each near
     the mean of its neighbours that already have a point.
     """
-    known = [v for v, p in enumerate(where) if p is not None]
+    located = [v for v, p in enumerate(where) if p is not None]
     points: list[Point | None] = [None] * len(where)
-    if known:
-        xs = _spread([where[v][0] for v in known], width)  # type: ignore[index]
-        ys = _spread([-where[v][1] for v in known], height)  # type: ignore[index]
-        for v, px, py in zip(known, xs, ys, strict=True):
+    if located:
+        xs = _spread([where[v][0] for v in located], width)  # type: ignore[index]
+        ys = _spread([-where[v][1] for v in located], height)  # type: ignore[index]
+        for v, px, py in zip(located, xs, ys, strict=True):
             points[v] = (px, py)
-    draw = Stream(len(where), "mapped")
-    wave = [v for v, p in enumerate(points) if p is not None] or [0]
-    points[wave[0]] = points[wave[0]] or (0.0, 0.0)
-    while wave:
-        border = sorted({w for v in wave for w in adjacency[v] if points[w] is None})
-        near = {v: [p for w in adjacency[v] if (p := points[w]) is not None] for v in border}
-        for v in border:
-            mx, my = (sum(p[a] for p in near[v]) / len(near[v]) for a in (0, 1))
-            points[v] = (mx + draw.uniform() - 0.5, my + draw.uniform() - 0.5)
-        wave = border
+    stream = Stream(len(where), "mapped")
+    # If no node has map coordinates, start with node 0 at the origin.
+    frontier = [v for v, p in enumerate(points) if p is not None] or [0]
+    points[frontier[0]] = points[frontier[0]] or (0.0, 0.0)
+    while frontier:
+        next_frontier = sorted({w for v in frontier for w in adjacency[v] if points[w] is None})
+        neighbour_points = {
+            v: [p for w in adjacency[v] if (p := points[w]) is not None] for v in next_frontier
+        }
+        for v in next_frontier:
+            mx, my = (sum(p[a] for p in neighbour_points[v]) / len(neighbour_points[v]) for a in (0, 1))
+            points[v] = (mx + stream.uniform() - 0.5, my + stream.uniform() - 0.5)
+        frontier = next_frontier
     return [p for p in points if p is not None]
 
 
@@ -116,13 +124,17 @@ def _spread(values: list[float], length: float) -> list[float]:
     n = len(values)
     order = sorted(range(n), key=lambda i: (values[i], i))
     rank = [0.0] * n
+    # Ranks are scaled to lie between -0.5 and 0.5.
     for k, i in enumerate(order):
         rank[i] = (k + 0.5) / n - 0.5
-    middle = values[order[n // 2]]
-    usual = sorted(abs(v - middle) for v in values)[int(n * 0.7)] or 1.0
-    squeezed = [math.asinh((v - middle) / usual) for v in values]
-    most = sorted(abs(s) for s in squeezed)[int(n * 0.97)] or 1.0
+    median = values[order[n // 2]]
+    # Measure distances from the median in units of their 70th percentile. asinh then compresses the large distances,
+    # and the 97th percentile of the results sets the scale.
+    typical_distance = sorted(abs(v - median) for v in values)[int(n * 0.7)] or 1.0
+    compressed = [math.asinh((v - median) / typical_distance) for v in values]
+    near_maximum = sorted(abs(s) for s in compressed)[int(n * 0.97)] or 1.0
+    # Mix 60 % of the rank with 40 % of the compressed distance, which is clamped for outliers.
     return [
-        length * (0.6 * r + 0.4 * max(-0.6, min(0.6, 0.5 * s / most)))
-        for r, s in zip(rank, squeezed, strict=True)
+        length * (0.6 * r + 0.4 * max(-0.6, min(0.6, 0.5 * s / near_maximum)))
+        for r, s in zip(rank, compressed, strict=True)
     ]
