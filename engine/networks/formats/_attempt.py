@@ -102,13 +102,16 @@ class Attempt(Generic[T]):
 
     @cached_property
     def meaning(self) -> object:
-        """The value by which two results are compared. The order of nodes and links does not matter."""
+        """The value by which two attempts are compared: the network and its mobility, or the error if reading failed.
+
+        Nodes and links become sets, so that their order and the direction of a link do not matter.
+        """
         if self.result is None:
             return self.outcome
         topology = self.result.network.topology
         nodes = {(node.id, node.x, node.y, node.z) for node in topology.nodes}
-        rest = topology.model_copy(update={"nodes": (), "links": ()})
-        return nodes, set(map(frozenset, topology.links)), rest, self.result.mobility
+        other_fields = topology.model_copy(update={"nodes": (), "links": ()})
+        return nodes, set(map(frozenset, topology.links)), other_fields, self.result.mobility
 
     @property
     def fits(self) -> bool:
@@ -133,4 +136,5 @@ class Attempt(Generic[T]):
         """
         links = self.result.network.topology.links if self.result else ()
         items = links or [(node,) for node in self.nodes]
+        # Each item is the two nodes of a link, or a single node. `other` must have more than half of the items.
         return 2 * sum(map(other.nodes.issuperset, items)) > len(items)

@@ -25,8 +25,10 @@ def offering_columns(content: Content, has_columns: bool) -> Iterator[None]:
     try:
         yield
     except ScenarioError as error:
+        # The roles in an edge list that Ringcast wrote (`is_ours`) are never guessed.
         if table.rows and not table.is_ours and _may_follow_from_roles(error, content.name):
             error.allowed += _OFFER
+            # The exception's arguments hold a copy of the message, which must include the hint too.
             error.args = (str(error),)
         raise
 

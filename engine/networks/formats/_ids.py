@@ -11,12 +11,13 @@ _NO_NODE = re.compile(
 
 
 def whole_numbers(cells: list[str]) -> dict[str, str]:
-    """Return `2` for each cell such as `2.0`, or nothing if any such cell has a fraction.
+    """Map each cell such as `2.0` to its spelling as an integer, `2`. The result is empty if any cell has a fraction.
 
     >>> whole_numbers(["2.0", "a"]), whole_numbers(["2.0", "2.1"])
     ({'2.0': '2'}, {})
     """
     numbers = {c: n for c in cells if ("." in c or "," in c) and (n := number_in(c)) is not None}
+    # A float holds only about 15 digits exactly, so longer numbers could not be restored.
     if all(abs(n) < 1e15 and n % 1 == 0 for n in numbers.values()):
         return {cell: str(int(n)) for cell, n in numbers.items()}
     return {}
@@ -42,6 +43,7 @@ def placeholders(names: list[str], left: set[str], right: set[str]) -> set[str]:
     {'0'}
     """
     has_parents = any("parent" in name.lower() for name in names)
+    # The symmetric difference has the cells that occur in only one of the two columns.
     suspects = (left ^ right) | ({"NULL"} & left)
     return {cell for cell in suspects if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")}
 
@@ -55,7 +57,7 @@ def lists_of_nodes(left: set[str], right: set[str]) -> set[str]:
     {'b;c'}
     """
     nodes = left | right
-    found = {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
+    list_cells = {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
     if not any(map(SEPARATOR.search, left)):
-        found |= {cell for cell in right if SEPARATOR.search(cell) and number_in(cell) is None}
-    return found
+        list_cells |= {cell for cell in right if SEPARATOR.search(cell) and number_in(cell) is None}
+    return list_cells

@@ -29,10 +29,12 @@ def with_measures(table: Table, used: Columns) -> Columns:
     that disagree, and for a reverse ratio (`back`) without a forward ratio or in a table with times.
     """
     used = used | {role: k for role, k in table.columns.items() if role in ("state", "back", *MEASURES)}
+    # A delivery ratio follows from exactly two of the three counts, for example as received / sent.
     if (counts := used.keys() & COUNTS) and not (len(counts) == 2 and counted_shares(table, used)):
         raise table.error(None, "two of sent, received and lost that agree in each row", "unusable counts")
     if "back" in used and ("pdr" not in used or has_time(used)):
         raise table.error(None, "back together with pdr, in a table without times", "an unusable column back")
+    # The header is consulted only if no column has a role that gives the ratio.
     return used | measures_in(table, used)[0] if MEASURES.isdisjoint(used) else used
 
 
@@ -44,14 +46,18 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
     >>> measures_in(table("source,target,sent,received", "a,b,10,9"), {"source": 0, "target": 1})
     [{'sent': 2, 'received': 3}]
     """
+    # The evidence is tried in this order: a column for each direction, exact names such as `pdr`, and finally vague
+    # names such as `quality`. Counts of frames are an alternative to the last two.
     names, is_timed = free_titles(table, used), has_time(used)
-    qualities = [k for k, name in names.items() if may_be_ratio(name) and levels_in(table, k)]
-    if not is_timed and (directed := _in_both_directions(table, names, qualities)):
-        return directed
-    counted = _by_counts(table, names)
-    if named := _by_exact_names(table, names, is_timed):
-        return named + [counts for counts in counted if _differ(table, counts, named[0])]
-    return _by_qualities(table, names, qualities, counted, is_timed)
+    quality_columns = [k for k, name in names.items() if may_be_ratio(name) and levels_in(table, k)]
+    if not is_timed and (two_way_choices := _in_both_directions(table, names, quality_columns)):
+        return two_way_choices
+    count_choices = _by_counts(table, names)
+    if named_choices := _by_exact_names(table, names, is_timed):
+        return named_choices + [
+            counts for counts in count_choices if _differ(table, counts, named_choices[0])
+        ]
+    return _by_qualities(table, names, quality_columns, count_choices, is_timed)
 
 
 def _in_both_directions(table: Table, names: dict[int, str], qualities: list[int]) -> list[Columns]:
@@ -65,6 +71,7 @@ def _in_both_directions(table: Table, names: dict[int, str], qualities: list[int
     back = [k for k, name in names.items() if is_ratio_back(name) and levels_in(table, k, 100)]
     if not back:
         return []
+    # Without a forward column, the only choice is the empty set, which gives no ratios.
     return [{"pdr": k, "back": back[0]} for k in qualities if k not in back] or [{}]
 
 
@@ -75,16 +82,19 @@ def _by_counts(table: Table, names: dict[int, str]) -> list[Columns]:
 
 
 def _by_exact_names(table: Table, names: dict[int, str], is_timed: bool) -> list[Columns]:
-    """Return the columns with names such as `pdr` or `loss`. A static loss above 1 does not count: it may be in dB.
+    """Return {role: column index} for each column in `names` that has a name such as `pdr` or `loss`.
+
+    Unless the rows have times (`is_timed`), the values must fit the name: a ratio may reach 100, as a percentage, but a
+    loss above 1 may be in dB.
 
     >>> measures_in(table("source,target,loss", "a,b,0.1"), {}), measures_in(table("source,target,loss", "a,b,70"), {})
     ([{'loss': 2}], [{}])
     """
     return [
         {role: k}
-        for role, has_name, most in (("pdr", is_delivery_ratio, 100), ("loss", is_loss, 1))
+        for role, has_name, largest_value in (("pdr", is_delivery_ratio, 100), ("loss", is_loss, 1))
         for k, name in names.items()
-        if has_name(name) and (is_timed or levels_in(table, k, most))
+        if has_name(name) and (is_timed or levels_in(table, k, largest_value))
     ]
 
 
@@ -97,8 +107,6 @@ def _by_qualities(
     any. A quality may have any scale, and its 0 may mean "unknown", so it is the default only if it is the only choice
     and has no 0. Otherwise the default is the empty set, which gives no ratios.
 
-    Such a column applies by default only if it is the only choice and has no 0.
-
     >>> measures_in(table("source,target,quality", "a,b,0.9", "b,c,0"), {})
     [{}, {'pdr': 2}]
     """
@@ -106,6 +114,7 @@ def _by_qualities(
         return counted or [{}]
     choices = counted + [{"pdr": k} for k in names if k in qualities or has_shares(table, k)]
     outbound_first = sorted(qualities, key=lambda k: is_inbound(names[k]))
+    # Two such columns, as in `quality_out, quality_in`, may be the two directions of each link.
     if len(qualities) == 2 and not is_timed:
         choices.append({"pdr": outbound_first[0], "back": outbound_first[1]})
     is_certain = len(choices) == 1 and 0 not in levels_in(table, outbound_first[0])
@@ -117,13 +126,16 @@ def _has_fractions(table: Table, k: int) -> bool:
 
 
 def _differ(table: Table, counts: Columns, named: Columns) -> bool:
-    """Whether the counts and the named column differ by more than rounding to one decimal explains."""
+    """Return whether the delivery ratios from two columns of frame counts differ from those in a named ratio column.
+
+    Both arguments have column indices by role. A difference of up to 0.05 is only rounding to one decimal.
+    """
     shares = zip(counted_shares(table, counts), shares_in(table, *next(iter(named.items()))), strict=True)
     return any(abs(a - b) > 0.051 for a, b in shares)
 
 
 def free_titles(table: Table, used: Columns) -> dict[int, str]:
-    """The names of the columns that have no role, and that the user has not switched off."""
+    """Return the names, by index, of the columns that have no role in `used` and that `--columns` does not cover."""
     titles = enumerate(table.titles[:MOST_COLUMNS])
     return {k: title for k, title in titles if k >= table.settled and k not in used.values()}
 
@@ -158,12 +170,20 @@ def _shares_of(table: Table, *counts: tuple[str, int]) -> list[float]:
     """
     roles, shares = [role for role, _ in counts], []
     for cells in zip(*(cells_of(table, k) for _, k in counts), strict=True):
-        a, b = (0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells)
+        # An empty count is taken as 0, and any other text as NaN.
+        first_count, second_count = (
+            0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells
+        )
         # The two counts are received and lost, sent and received, or sent and lost.
-        sent, received = (a + b, a) if "sent" not in roles else (a, b if "received" in roles else a - b)
-        is_missing = "received" in roles and cells[roles.index("received")] in MISSING
+        sent, received = (
+            (first_count + second_count, first_count)
+            if "sent" not in roles
+            else (first_count, second_count if "received" in roles else first_count - second_count)
+        )
+        lacks_received = "received" in roles and cells[roles.index("received")] in MISSING
+        # An empty `received` is unknown rather than 0. Other counts may be empty only if the row still has sent frames.
         if (
-            is_missing
+            lacks_received
             or (not sent and any(cell in MISSING for cell in cells))
             or received < 0
             or received > sent
@@ -184,9 +204,9 @@ def levels_in(table: Table, k: int, most: float = 1) -> list[float]:
     The list is empty unless every cell that has a value is a number between 0 and `most`.
     """
     cells = set(cells_of(table, k)).difference(MISSING)
-    whole = 100 if has_percentages(table, k) or any("%" in cell for cell in cells) else 1
-    levels = [n / whole for n in map(level_in, cells) if n is not None and 0 <= n / whole <= most]
-    return levels if len(levels) == len(cells) else []
+    divisor = 100 if has_percentages(table, k) or any("%" in cell for cell in cells) else 1
+    numbers = [n / divisor for n in map(level_in, cells) if n is not None and 0 <= n / divisor <= most]
+    return numbers if len(numbers) == len(cells) else []
 
 
 def has_shares(table: Table, k: int) -> bool:

@@ -20,13 +20,13 @@ def repeated_rows(pairs: Pairs) -> list[tuple[int, int]]:
     >>> repeated_rows([("a", "b"), ("b", "c"), ("a", "b")])
     [(0, 2)]
     """
-    latest: dict[tuple[str, ...], int] = {}
-    found = []
+    last_row_of: dict[tuple[str, ...], int] = {}
+    repeats = []
     for row, pair in enumerate(pairs):
-        if pair in latest:
-            found.append((latest[pair], row))
-        latest[pair] = row
-    return found
+        if pair in last_row_of:
+            repeats.append((last_row_of[pair], row))
+        last_row_of[pair] = row
+    return repeats
 
 
 def repeated_links(pairs: Pairs) -> list[tuple[int, int]]:
@@ -37,15 +37,14 @@ def repeated_links(pairs: Pairs) -> list[tuple[int, int]]:
 def switch_columns(table: Table, pairs: Pairs, meanings: dict[int, str]) -> Iterator[tuple[str, int]]:
     """Yield (role, column index) for each unused column that could mark some rows, but not all, as "no link".
 
-    `meanings` has the result of `meaning_of` for each unused column. `pairs` has the two nodes of each row if the links
-    have times, and is otherwise empty.
-
-    `meanings` has the result of `meaning_of` for each unused column. `pairs` is empty for static links.
+    `meanings` has what each unused column's name suggests, such as "state" or "quality", by column index. `pairs` has
+    the two nodes of each row if the links have times, and is otherwise empty.
 
     >>> list(switch_columns(table("source,target,status", "a,b,up", "b,c,down"), [], {2: "state"}))
     [('state', 2)]
     """
     columns = [_Column(table, k, meaning) for k, meaning in meanings.items()]
+    # The rows in which a link recurs are needed only to see whether a column with two values alternates.
     repeats = repeated_links(pairs) if any(column.is_binary for column in columns) else []
     for column in filter(_may_switch, columns):
         roles = _possible_roles(column, columns, repeats, is_timed=bool(pairs))
@@ -77,6 +76,7 @@ def _may_switch(column: _Column) -> bool:
     if len(column.values) < 2 or column.meaning == "property" or column.table.is_counted(column.k):
         return False
     if column.meaning in ("attribute", "time", "duration"):
+        # Such a column qualifies only if it also has words, such as `timeout` or `down`. None stands for an unknown word.
         return None in column.levels or column.has_state_words
     return True
 
@@ -88,6 +88,7 @@ def _possible_roles(
 
     `columns` are all unused columns, and `repeats` the pairs of rows that are about the same link.
     """
+    # The column is named as a link quality, and has no unknown words.
     if column.meaning == "quality" and None not in column.levels:
         return _roles_of_quality(column, is_timed)
     if (
@@ -124,15 +125,20 @@ def _has_telling_zero(column: _Column, columns: list[_Column], is_timed: bool) -
     >>> _has_telling_zero(valid, [valid], is_timed=False)
     True
     """
+    # The column must have a 0 or a "no", and no unknown words, for which `levels` has None.
     if None in column.levels or 0 not in column.levels or len(columns) > FEW_COLUMNS:
         return False
     if column.is_flag and sum(other.is_flag for other in columns) > 1:
         return False
+    # Without a header, a bare 0 counts only in a trace whose column has just two values, as on and off would.
     return bool(column.table.titles) or column.has_state_words or (is_timed and column.is_binary)
 
 
 def _reports_failures(column: _Column) -> bool:
-    """Return whether the column has words such as `timeout`, an infinite cost, or the name and values of a state.
+    """Return whether a column of an edge list seems to mark some links as failed.
+
+    The signs are words such as `timeout`, an infinite routing cost, or a name such as `status` above two distinct
+    values or words like `up` and `down`.
 
     >>> _reports_failures(_Column(table("source,target,etx", "a,b,1.2", "b,c,inf"), 2, ""))
     True
@@ -165,6 +171,7 @@ def _roles_of_state(column: _Column) -> list[str]:
     ['state', 'loss']
     """
     roles = ["state"]
+    # STATES without FLAGS are the words such as `up` and `down`, as opposed to yes and no.
     is_unambiguous = not column.values.isdisjoint(STATES.keys() - FLAGS.keys())
     if column.is_binary and not is_unambiguous and column.levels <= {0, 1, None}:
         roles.append("loss")

@@ -13,21 +13,22 @@ _Series = dict[int, list[float]]
 
 
 def time_columns(table: Table, pairs: Pairs, meanings: dict[int, str], used: Columns) -> Iterator[Columns]:
-    """Yield the roles of columns that may hold the times of links, or the ends or durations of contacts.
+    """Yield {role: column index} for each column, or pair of columns, that may say when the links of a table exist.
 
-    `meanings` has the result of `meaning_of` for each unused column.
+    `pairs` has the two nodes of each row, `meanings` what each unused column's name suggests, and `used` the columns
+    that already have a role. If `used` has a time, only an end or a duration is sought; if it has a start, nothing is.
     """
     if "start" in used:
         return
-    series = {
+    numeric_columns = {
         k: series_in(table, k) for k, meaning in meanings.items() if meaning in ("", "time", "duration")
     }
-    series = {k: values for k, values in series.items() if values}
+    numeric_columns = {k: values for k, values in numeric_columns.items() if values}
     if "time" in used:
-        yield from _ends_of_contacts(series_in(table, used["time"]), series, meanings)
+        yield from _ends_of_contacts(series_in(table, used["time"]), numeric_columns, meanings)
     else:
-        yield from _intervals(table, pairs, series, meanings)
-        yield from _moments(table, pairs, series, meanings)
+        yield from _intervals(table, pairs, numeric_columns, meanings)
+        yield from _moments(table, pairs, numeric_columns, meanings)
 
 
 def _ends_of_contacts(starts: list[float], series: _Series, meanings: dict[int, str]) -> Iterator[Columns]:
@@ -48,15 +49,19 @@ def _ends_of_contacts(starts: list[float], series: _Series, meanings: dict[int, 
 
 
 def _intervals(table: Table, pairs: Pairs, series: _Series, meanings: dict[int, str]) -> Iterator[Columns]:
-    """Yield the pairs of columns that may be a start with an end or a duration, by their names or their values."""
+    """Yield {"start": index, "end" or "duration": index} for neighbouring numeric columns that may be periods of links.
+
+    Either their names or their values must suggest this. `series` has the values of the numeric columns, `meanings`
+    what their names suggest, and `pairs` the two nodes of each row.
+    """
     repeats = repeated_links(pairs) if len(series) > 1 else []
-    for (j, starts), (k, values) in pairwise(series.items()):
-        are_ends = are_intervals(starts, values) and meanings[k] != "duration"
+    for (first_column, starts), (second_column, values) in pairwise(series.items()):
+        are_ends = are_intervals(starts, values) and meanings[second_column] != "duration"
         role = "end" if are_ends else "duration"
-        if _are_named_as_period(meanings[j], meanings[k], are_ends) or _form_a_log(
+        if _are_named_as_period(meanings[first_column], meanings[second_column], are_ends) or _form_a_log(
             table, starts, values, are_ends, repeats
         ):
-            yield {"start": j, role: k}
+            yield {"start": first_column, role: second_column}
 
 
 def _are_named_as_period(first: str, second: str, are_ends: bool) -> bool:
@@ -80,6 +85,7 @@ def _form_a_log(
     if not repeats:
         return are_ends and bool(table.titles) and _look_like_periods(starts, values)
     ends = values if are_ends else [a + b for a, b in zip(starts, values, strict=True)]
+    # Each later period of a link must start after the earlier period started, and not before it ended.
     return all(starts[a] < starts[b] >= ends[a] for a, b in repeats)
 
 
@@ -94,7 +100,10 @@ def _look_like_periods(starts: list[float], ends: list[float]) -> bool:
 
 
 def _moments(table: Table, pairs: Pairs, series: _Series, meanings: dict[int, str]) -> Iterator[Columns]:
-    """Yield the columns that are named as a time or, if links recur, hold dates or ascending numbers.
+    """Yield {"time": column index} for each unused column that may say when a link was observed.
+
+    It must be named as a time or, if some link has several rows, hold dates or ascending numbers. `pairs` has the two
+    nodes of each row, `series` the values of the numeric columns, and `meanings` what the column names suggest.
 
     >>> pairs = [("a", "b"), ("b", "c"), ("a", "b")]
     >>> list(_moments(table("a b 10", "b c 20", "a b 30"), pairs, {2: [10, 20, 30]}, {2: ""}))

@@ -29,7 +29,10 @@ def number_in(value: object) -> float | None:
 
 
 def point_in(value: object) -> list[float]:
-    """x, y and perhaps z from `[1, 2]`, `{"x": 1, "y": 2}` or text such as `"(1, 2)"` and `"1,2!"`; else empty."""
+    """Return [x, y] or [x, y, z] from an attribute value, or an empty list if the value is not a point.
+
+    The value may be `[1, 2]`, `{"x": 1, "y": 2}`, or text such as `"(1, 2)"` and Graphviz's `"1,2!"`.
+    """
     if isinstance(value, str):
         value = _WRAPPING.sub(" ", value).split()
     elif isinstance(value, dict):
@@ -60,7 +63,10 @@ class Unused:
     is_directed: bool = False
 
     def node(self, fields: Mapping[str, Any], used: Collection[str], *, has_place: bool = False) -> None:
-        """Record the names of a node's attributes that are not among `used`."""
+        """Record the names of a node's attributes that are not among `used`.
+
+        With `has_place`, the attributes for latitude and longitude count as used too.
+        """
         known = (*used, *LATITUDE, *LONGITUDE) if has_place else used
         self.of_nodes.update((key, None) for key in fields if key.lower() not in known)
 
@@ -97,19 +103,25 @@ def _link_advice(
 
     `table` says how the user can give the links as a table.
     """
-    lossy = f'give the links as {table}, and choose the radio "measured"'
-    losses = [x for x in names if is_loss(x) or is_delivery_ratio(x) or may_be_ratio(x)]
-    delays = [x for x in names if _DELAY.search(x) and x not in losses]
-    costs = [x for x in names if _COST.search(x) and x not in (*losses, *delays)]
+    how_to_add_losses = f'give the links as {table}, and choose the radio "measured"'
+    losses = [
+        attribute
+        for attribute in names
+        if is_loss(attribute) or is_delivery_ratio(attribute) or may_be_ratio(attribute)
+    ]
+    delays = [attribute for attribute in names if _DELAY.search(attribute) and attribute not in losses]
+    costs = [
+        attribute for attribute in names if _COST.search(attribute) and attribute not in (*losses, *delays)
+    ]
     advice = (
-        (losses, f"to simulate the losses, {lossy}"),
+        (losses, f"to simulate the losses, {how_to_add_losses}"),
         (delays, "a link cannot have its own delay, but radio.delay_s sets the delay of all links"),
-        (costs, f"each link counts as one hop; to make some links worse, {lossy}"),
+        (costs, f"each link counts as one hop; to make some links worse, {how_to_add_losses}"),
     )
     return [
-        f"the links' {listed([_printable(name) for name in found], limit=20)} will not be simulated: {remedy}"
-        for found, remedy in advice
-        if found
+        f"the links' {listed([_printable(name) for name in attributes], limit=20)} will not be simulated: {remedy}"
+        for attributes, remedy in advice
+        if attributes
     ]
 
 

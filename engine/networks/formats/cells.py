@@ -93,11 +93,13 @@ def number_in(cell: str) -> float | None:
         return None
     if _NUMBER.fullmatch(cell):  # the usual case, without the cost of translating
         return float(cell)
+    # This turns a decimal comma into a point, and Unicode minus signs and full-width digits into ASCII.
     plain = cell.translate(_PLAIN)
     if is_number(plain):
         return float(plain)
-    found = _GROUPED.fullmatch(cell)
-    return float(cell.replace(found[1], "").replace(",", ".")) if found else None
+    # What remains is a number such as `1,234.5` or `1 234,5`. The first group captures its thousands separator.
+    grouped = _GROUPED.fullmatch(cell)
+    return float(cell.replace(grouped[1], "").replace(",", ".")) if grouped else None
 
 
 def quantity_in(cell: str) -> float | None:
@@ -111,25 +113,26 @@ def entry_in(cell: str) -> float | None:
 
 
 def metres_in(cell: str, scale: float = 1.0) -> float | None:
-    """A length such as `12,5` or `3 km`; `scale`: the metres in a unit where the cell names none."""
-    found = _WITH_UNIT.fullmatch(cell[:60])
-    if found and found[2] in METRES:
-        cell, scale = found[1], METRES[found[2]]
+    """Return a length such as `12,5` or `3 km` in metres, or None. `scale` is the metres per unit if the cell has none."""
+    with_unit = _WITH_UNIT.fullmatch(cell[:60])
+    if with_unit and with_unit[2] in METRES:
+        cell, scale = with_unit[1], METRES[with_unit[2]]
     number = number_in(cell)
     return None if number is None else number * scale
 
 
 def degrees_in(cell: str) -> float | None:
-    """An angle such as `48.1`, `48,1°`, `11.5 W` or `48°6'4"N`."""
+    """Return an angle such as `48.1`, `48,1°`, `11.5 W` or `48°6'4"N` in degrees, or None. South and west are negative."""
     if (number := number_in(cell)) is not None:
         return number
-    found = _ANGLE.fullmatch(cell.replace("\u2212", "-")) if len(cell) < 60 else None
-    if found is None:
+    match = _ANGLE.fullmatch(cell.replace("\u2212", "-")) if len(cell) < 60 else None
+    if match is None:
         return None
-    degrees, minutes, seconds = (number_in(found[k] or "0") for k in (2, 3, 4))
+    # The groups are a leading compass letter (1), degrees (2), minutes (3), seconds (4) and a trailing letter (5).
+    degrees, minutes, seconds = (number_in(match[k] or "0") for k in (2, 3, 4))
     if degrees is None or minutes is None or seconds is None:
         return None
-    is_negative = found[2].startswith("-") or (found[1] or found[5]) in ("S", "W")
+    is_negative = match[2].startswith("-") or (match[1] or match[5]) in ("S", "W")
     return (abs(degrees) + minutes / 60 + seconds / 3600) * (-1 if is_negative else 1)
 
 
@@ -160,29 +163,44 @@ def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
 
     Cells in brackets are always lists. A separator applies to all cells if it reveals a known node in any cell.
     """
-    others = [cell for cell in cells if cell not in nodes]
-    found = {cell: listed_in(cell) for cell in others if is_bracketed(cell)}
-    for mark in (rf"{SEPARATOR.pattern}|[|\t]", ";", " "):
-        parts = {c: [part.strip(" '") for part in re.split(mark, c)] for c in others if c not in found}
-        lists = {cell: ids for cell, ids in parts.items() if ids[1:]}
-        if mark == " ":
-            lists = {c: ids for c, ids in lists.items() if _are_ids(ids, nodes)}
-        if not all(map(nodes.isdisjoint, lists.values())):
-            found |= lists
-    return found | {cell: [cell[1:-1]] for cell in others if cell[:1] == "'" and cell[1:-1] in nodes}
+    unknown_cells = [cell for cell in cells if cell not in nodes]
+    ids_by_cell = {cell: listed_in(cell) for cell in unknown_cells if is_bracketed(cell)}
+    # The separators are tried in turn, each on the cells that no earlier separator has split.
+    for separator in (rf"{SEPARATOR.pattern}|[|\t]", ";", " "):
+        parts = {
+            c: [part.strip(" '") for part in re.split(separator, c)]
+            for c in unknown_cells
+            if c not in ids_by_cell
+        }
+        split_cells = {cell: ids for cell, ids in parts.items() if ids[1:]}
+        # A space may also be part of one name, such as `Lab 2`, so it needs more evidence.
+        if separator == " ":
+            split_cells = {c: ids for c, ids in split_cells.items() if _are_ids(ids, nodes)}
+        if not all(map(nodes.isdisjoint, split_cells.values())):
+            ids_by_cell |= split_cells
+    # A known id in single quotes is a list of one node.
+    return ids_by_cell | {
+        cell: [cell[1:-1]] for cell in unknown_cells if cell[:1] == "'" and cell[1:-1] in nodes
+    }
 
 
 def _are_ids(words: list[str], nodes: set[str]) -> bool:
     """Whether the words may be separate ids. `Lab 2` and `2 West` are names, even if 2 is a node."""
     begins_with_node = words[0] in nodes and not words[0].isdigit()
+    # The last test holds if the words are either all numbers or all not numbers.
     return begins_with_node or nodes.issuperset(words) or len({*map(str.isdigit, words)}) == 1
 
 
 def spelling_of(name: str) -> str:
-    """The same text for names that differ only in case, spaces, emphasis, a final dot, invisible marks or encoding."""
+    """Return a normalised form of a node id, by which ids that look alike can be found.
+
+    It ignores case, spacing, Markdown emphasis, a final dot, invisible characters and Unicode variants. Names of one or
+    two characters keep their case and punctuation.
+    """
     if name[1:3] == "e+" and re.fullmatch(r"[1-9]e\+[01][0-9]", name):  # R writes 100000 as 1e+05
         return f"{float(name):.0f}"
     if not name.isascii():
+        # The Unicode category Cf has the invisible formatting characters, such as the zero-width space.
         name = "".join(c for c in unicodedata.normalize("NFKC", name) if unicodedata.category(c) != "Cf")
     return " ".join(name.strip("*`").casefold().split()).removesuffix(".") if len(name) > 2 else name
 
@@ -221,6 +239,7 @@ def as_field(text: str) -> str:
     if _INTEGER.fullmatch(text) or (_is_plain(text) and text[0] not in "-@/"):
         return text
     quoted = json.dumps(text, ensure_ascii=False)
+    # A spreadsheet may begin a cell after any of these delimiters, so a formula sign there becomes a JSON escape.
     return re.sub(r'(?<=[,; "])[=+@-]', lambda sign: f"\\u{ord(sign[0]):04x}", quoted)
 
 

@@ -82,10 +82,12 @@ def settled(
     """
     attempts, doubts = _attempts(content, listed, read)
     fitting = [attempt for attempt in attempts if attempt.fits]
+    # A sheet that only lists the nodes of another sheet's links does not compete with that sheet.
     rivals = [a for a in fitting if not any(_gives_way(a, other) for other in fitting)]
     if rivals:
         rivals += _rivals_on_other_sheets(rivals, attempts)
         best = max(rivals, key=lambda attempt: attempt.reading.fit)
+        # The result needs sufficient evidence, and every competing attempt must give the same network.
         if best.reading.fit >= Fit.BY_VALUES and best.result and all(map(best.agrees, rivals)):
             return best.result, _notes_on_sheets(content, best, fitting)
     raise _question(content, rivals, attempts, doubts)
@@ -114,8 +116,6 @@ def _rivals_on_other_sheets(rivals: list[Attempt[T]], attempts: list[Attempt[T]]
 
     `rivals` are the plausible attempts. Another sheet matters if it may hold a larger network below unknown column
     names, or the links for a sheet that has only nodes.
-
-    Such a sheet may hold a larger network below unknown column names, or the links for a sheet of nodes.
     """
     sheets = {rival.sheet_index for rival in rivals}
     others = [a for a in attempts if not a.reading.fit and a.sheet_index not in sheets]
@@ -125,13 +125,17 @@ def _rivals_on_other_sheets(rivals: list[Attempt[T]], attempts: list[Attempt[T]]
 
 
 def _notes_on_sheets(content: Content, best: Attempt[T], fitting: list[Attempt[T]]) -> list[str]:
-    """Return a note on the sheets that were not read, unless the user chose the sheet."""
+    """Return a note on the sheets of a workbook that were not read, unless the user chose the sheet.
+
+    `best` is the attempt whose result is used. The note also counts the nodes that it lacks, but that other plausible
+    attempts (`fitting`) list for the same network.
+    """
     left_out = ", ".join(title for title in content.sheets if title != best.content.sheet)
     if not left_out or content.has_chosen_sheet:
         return []
     note = f"the sheet {best.content.sheet} was read; sheets left out: {left_out}"
-    if lost := {node for a in fitting if best.is_about(a) for node in a.nodes} - best.nodes:
-        note += f"; nodes that only these sheets list were left out: {len(lost):,}"
+    if missing_nodes := {node for a in fitting if best.is_about(a) for node in a.nodes} - best.nodes:
+        note += f"; nodes that only these sheets list were left out: {len(missing_nodes):,}"
     return [note]
 
 
@@ -167,12 +171,14 @@ def _readings(sheet: Content, listed: Callable[[Content], list[Reading]]) -> lis
     try:
         readings = listed(sheet)
     except ScenarioError as error:
+        # A reading without a format only carries the error, which is reported if nothing else fits.
         readings = [Reading("", Fit.POSSIBLE, doubt=error)]
-    several = next((r.doubt for r in readings if isinstance(r.doubt, SeveralTables)), None)
-    if several and not any(reading.fit for reading in readings):
+    several_tables = next((r.doubt for r in readings if isinstance(r.doubt, SeveralTables)), None)
+    # Each table is examined as if the user had chosen its header line with `--header`.
+    if several_tables and not any(reading.fit for reading in readings):
         readings = [
-            reading.doubted(line, several)
-            for line in several.lines[:MOST_READINGS]
+            reading.doubted(line, several_tables)
+            for line in several_tables.lines[:MOST_READINGS]
             for reading in _readings(sheet.chosen((), line, is_chosen=sheet.is_chosen), listed)
         ]
     readings = sorted(readings, key=lambda reading: -reading.fit)
@@ -182,11 +188,18 @@ def _readings(sheet: Content, listed: Callable[[Content], list[Reading]]) -> lis
 
 
 def _gives_way(attempt: Attempt[T], other: Attempt[T]) -> bool:
-    """Return whether a sheet without links only accompanies the other sheet's links, as a list of their nodes does."""
+    """Return whether `attempt` can be ignored, because its sheet only accompanies the links on the sheet of `other`.
+
+    That is typical of a workbook with one sheet of nodes and one sheet of links.
+    """
     if attempt.sheet_index == other.sheet_index or attempt.has_links or not other.has_links:
         return False
-    is_lesser = len(attempt.nodes) <= len(other.nodes) or not attempt.nodes.isdisjoint(other.nodes)
-    return other.is_about(attempt) or (other.reading.fit == Fit.BY_HEADER and (is_lesser or not other.result))
+    is_small_or_related = len(attempt.nodes) <= len(other.nodes) or not attempt.nodes.isdisjoint(other.nodes)
+    # Either the links are mostly between this sheet's nodes, or a header declares them as links. In the second case,
+    # only a larger set of unrelated nodes still competes, and only if the links could be read.
+    return other.is_about(attempt) or (
+        other.reading.fit == Fit.BY_HEADER and (is_small_or_related or not other.result)
+    )
 
 
 def _question(
@@ -197,14 +210,14 @@ def _question(
     It asks the user to choose among the different results. If every plausible attempt (`rivals`) failed, or there is no
     result, it is the reader's error or the first of the `doubts` instead.
     """
-    tried = rivals or [a for a in attempts if a.reading.fit]
-    errors = [a.outcome for a in tried if isinstance(a.outcome, ScenarioError)]
-    if 0 < len(errors) == len(tried):
+    plausible = rivals or [a for a in attempts if a.reading.fit]
+    errors = [a.outcome for a in plausible if isinstance(a.outcome, ScenarioError)]
+    if 0 < len(errors) == len(plausible):
         return next((doubt for doubt in doubts if isinstance(doubt, SeveralTables)), errors[0])
-    shown = _distinct_results(rivals, attempts)
-    if not shown:
+    choices = _distinct_results(rivals, attempts)
+    if not choices:
         return doubts[0]
-    return _question_about(content, shown, errors, _main_doubt(rivals, shown, doubts))
+    return _question_about(content, choices, errors, _main_doubt(rivals, choices, doubts))
 
 
 def _distinct_results(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
@@ -249,6 +262,7 @@ def _question_about(
     problem = "ambiguous: the file can be read in several ways"
     if len(candidates) == 1:
         problem = "ambiguous: the header does not say what the columns are"
+    # The message quotes the first line that is neither empty nor a comment.
     lines = (line for line in shown[0].content.text[:2_000].split("\n") if line.strip()[:1] not in "#%")
     first_line = " ".join(next(lines, "").split())[:60]
     return Question(content.name, first_line, problem, candidates, "")
@@ -259,10 +273,15 @@ def _percent(share: float) -> str:
 
 
 def _first_link(topology: Explicit) -> str:
-    """Describe when and how well the first link works, which tells candidates with the same links apart."""
+    """Return a phrase such as " delivers 90 % from 5 s to 20 s" about the network's first link, or "" if there is none.
+
+    It lets the user tell apart interpretations of a file that have the same links, but other ratios or times.
+    """
     if topology.trace is None:
+        # These are the distinct percentages of the link's two directions. A quality of 0 means "not reported".
         shares = dict.fromkeys(_percent(q) for pair in (topology.quality or ())[:1] for q in pair if q)
         return f" delivers {' and back '.join(shares)}" if shares else ""
+    # Each entry is (time, forward ratio, reverse ratio). The first period with a ratio above 0 is described.
     history = topology.trace.ratios[0]
     for (start, *ratios), (end, _, _) in pairwise([*history, (inf, 0, 0)]):
         if share := ratios[0] or ratios[1]:
@@ -274,18 +293,19 @@ def _first_link(topology: Explicit) -> str:
 def _candidate(attempt: Attempt[T], result: T) -> Candidate:
     """Describe the result of an attempt for the user: its options, its size, and its first links or nodes."""
     content, topology = attempt.content, result.network.topology
-    count = len(topology.nodes)
+    node_count = len(topology.nodes)
     if result.mobility is not None:
-        size = plural(count, "mobile node")
+        size = plural(node_count, "mobile node")
     elif result.network.needs_range:
-        size = f"{plural(count, 'node')} with positions"
+        size = f"{plural(node_count, 'node')} with positions"
     else:
-        size = f"{plural(count, 'node')} and {plural(len(topology.links), 'link')}"
+        size = f"{plural(node_count, 'node')} and {plural(len(topology.links), 'link')}"
         size += "" if topology.trace is None else " over time"
-    items = [f"{a[:20]} – {b[:20]}" for a, b in islice(topology.links, 3)]
-    items[:1] = [first + _first_link(topology) for first in items[:1]]
-    items = items or [node.id[:20] for node in islice(topology.nodes, 3)]
-    sample = ", ".join(items) + (", …" if len(topology.links or topology.nodes) > len(items) else "")
+    # The sample shows up to three links, the first with its ratio and times. Without links, it shows three nodes.
+    examples = [f"{a[:20]} – {b[:20]}" for a, b in islice(topology.links, 3)]
+    examples[:1] = [first + _first_link(topology) for first in examples[:1]]
+    examples = examples or [node.id[:20] for node in islice(topology.nodes, 3)]
+    sample = ", ".join(examples) + (", …" if len(topology.links or topology.nodes) > len(examples) else "")
     sheet = content.sheet if len(content.sheets) > 1 else ""
     read_as = result.network.read_as
     return Candidate(attempt.reading.format, content.columns, sheet, content.header, size, read_as, sample)

@@ -20,13 +20,26 @@ def _recognises(content: Content) -> bool:
 def _read(content: Content) -> NetworkFile:
     """Remove the comment above a JSON graph, and read the rest in the JSON format that recognises it."""
     comments = _COMMENTS.match(content.text)
-    above = comments[0] if comments else ""
+    comment_text = comments[0] if comments else ""
     # The line breaks move behind the first bracket, so that errors name the right line.
-    bracket, rest = content.text[len(above)], content.text[len(above) + 1 :]
-    plain = Content((bracket + "\n" * above.count("\n") + rest).encode(), content.name, content.max_size)
-    form = next((form for form in (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT) if form.recognises(plain)), NETJSON)
-    found = form.read(plain)
-    return replace(found, notes=("the comment above the JSON was left out", *found.notes)) if above else found
+    bracket, rest = content.text[len(comment_text)], content.text[len(comment_text) + 1 :]
+    plain_json = Content(
+        (bracket + "\n" * comment_text.count("\n") + rest).encode(), content.name, content.max_size
+    )
+    json_format = next(
+        (
+            json_format
+            for json_format in (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT)
+            if json_format.recognises(plain_json)
+        ),
+        NETJSON,
+    )
+    network = json_format.read(plain_json)
+    return (
+        replace(network, notes=("the comment above the JSON was left out", *network.notes))
+        if comment_text
+        else network
+    )
 
 
 COMMENTED_JSON = Format("jsonc", "JSON below a comment", _recognises, _read, extensions=(".jsonc",))

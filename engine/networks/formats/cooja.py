@@ -16,7 +16,7 @@ _AXES = ("x", "y", "z")
 
 def _read(content: Content) -> NetworkFile:
     """Return the network in a Cooja simulation file: its motes, and either its listed links or its radio range."""
-    draft, range_m, count = Draft(), 0.0, 0
+    draft, range_m, mote_count = Draft(), 0.0, 0
     links: list[tuple[str, dict[str, str]]] = []
     for tag, element in elements(content, "simconf", "a simulation of Cooja"):
         if tag == "transmitting_range":
@@ -24,16 +24,18 @@ def _read(content: Content) -> NetworkFile:
         elif tag == "edge":
             links.append((f"{content.name}, edge {len(links) + 1:,}", _texts(element)))
         elif tag == "mote" and len(element):  # plugins have a list of bare mote numbers
-            count += 1
-            where = f"{content.name}, mote {count:,}"
+            mote_count += 1
+            where = f"{content.name}, mote {mote_count:,}"
             texts = _texts(element)
-            draft.node(texts.get("id") or str(count), where, None, _position(element, texts, where))
+            draft.node(texts.get("id") or str(mote_count), where, None, _position(element, texts, where))
+            # This frees the memory of a mote that has been read.
             element.clear()
     for where, link in links:
         a, b = (draft.end(link.get(end), f"{where}, {end}") for end in ("source", "radio"))
         ratio = _number(link.get("ratio", "1"), f"{where}, ratio")
         if not 0 <= ratio <= 1:
             raise ScenarioError(f"{where}, ratio", f"{ratio:g}", "a share from 0 to 1", "not a share")
+        # A Cooja edge has one direction, from `source` to `radio`. The reverse ratio comes from its own edge.
         draft.link(a, b, where, (ratio, 0.0))
     return draft.finish(
         "cooja", content.name, positions_only=not links, range_m=range_m if range_m > 0 else None

@@ -28,13 +28,16 @@ _STATED = re.compile(  # `coordinates are in cm`, `unit: km`, `x and y [ft]`, `#
 
 def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
     """Return x, y and perhaps z in metres for each row; an empty list if it has no position. Raises ScenarioError."""
-    scales = _scales(table, {axis: columns[axis] for axis in AXES if axis in columns}, LENGTHS)
-    _check_decimal_marks(table, [(row, row.cells[columns[axis]]) for row in table.rows for axis in scales])
+    metres_per_unit = _scales(table, {axis: columns[axis] for axis in AXES if axis in columns}, LENGTHS)
+    _check_decimal_marks(
+        table, [(row, row.cells[columns[axis]]) for row in table.rows for axis in metres_per_unit]
+    )
     positions = []
     for row in table.rows:
-        is_placed = not all(row.cells[columns[axis]].lower() in MISSING for axis in "xy")
-        axes = [axis for axis in scales if is_placed and (axis != "z" or row.cells[columns["z"]])]
-        positions.append([_metres(table, row, columns[axis], scales[axis]) for axis in axes])
+        has_position = not all(row.cells[columns[axis]].lower() in MISSING for axis in "xy")
+        # A row without x and y gets no coordinates, and an empty z is left out.
+        axes = [axis for axis in metres_per_unit if has_position and (axis != "z" or row.cells[columns["z"]])]
+        positions.append([_metres(table, row, columns[axis], metres_per_unit[axis]) for axis in axes])
     return positions
 
 
@@ -51,18 +54,25 @@ def with_row_of_units(table: Table) -> Table:
     """
     if "latitude" in table.columns and "x" not in table.columns:
         return table
-    used = table.columns.values()
+    used_columns = table.columns.values()
+    # Look for an unused column in which every cell is a unit of length, such as `cm`.
     for k, unit in enumerate(table.rows[0].cells[:40] if table.titles and table.rows else ()):
-        if unit not in LENGTHS or k in used or not set(table.column(k)).issubset(LENGTHS):
+        if unit not in LENGTHS or k in used_columns or not set(table.column(k)).issubset(LENGTHS):
             continue
-        if k == 0 or k - 1 in used or not table.is_numeric(k - 1):  # `height,unit` says nothing about x
+        # A unit after an unrelated numeric column, as in `height,unit`, says nothing about x.
+        if k == 0 or k - 1 in used_columns or not table.is_numeric(k - 1):
             if len(set(table.column(k))) > 1:
                 raise table.error(None, "the same unit in all rows, or values such as 5 cm", "several units")
             notes = [*table.notes, f"positions were read in {unit}, as {table.title(k)} says"]
             return replace(table, unit=unit, columns=table.columns | {"unit": k}, notes=notes)
-    stated = set(_STATED.findall(caption_of(table))).intersection(LENGTHS) - {"in"}
-    notes = [f"positions were read in {unit}, as the text above the table says" for unit in stated]
-    return replace(table, unit=stated.pop(), notes=table.notes + notes) if len(stated) == 1 else table
+    # Otherwise the text above the table may state one unit. There, "in" is a preposition and does not mean inches.
+    caption_units = set(_STATED.findall(caption_of(table))).intersection(LENGTHS) - {"in"}
+    notes = [f"positions were read in {unit}, as the text above the table says" for unit in caption_units]
+    return (
+        replace(table, unit=caption_units.pop(), notes=table.notes + notes)
+        if len(caption_units) == 1
+        else table
+    )
 
 
 def is_in_metres(title: str) -> bool:
@@ -86,6 +96,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
     area = _area_in_degrees(table, x, y) if unit in ("", *ANGLES) else None
     if area is None:
         return known
+    # The values are within the range of degrees, but without further evidence they are taken as metres.
     if not (unit or area.has_degree_sign or area.is_site_on_map):
         if is_titled and area.resembles_degrees:
             notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")
@@ -134,6 +145,7 @@ def _area_in_degrees(table: Table, x: int, y: int) -> _Area | None:
     if not xs or not ys:
         return None
     far_x, far_y = max(map(abs, xs)), max(map(abs, ys))
+    # Either column may be the longitude, which reaches 180; the other is then the latitude, which reaches 90.
     if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
         return None
     return _Area(far_x, far_y, max(max(xs) - min(xs), max(ys) - min(ys)), list(map(itemgetter(x), rows)))
@@ -142,7 +154,11 @@ def _area_in_degrees(table: Table, x: int, y: int) -> _Area | None:
 def _as_degrees(
     table: Table, known: dict[str, int], area: _Area, is_titled: bool, notes: list[str]
 ) -> dict[str, int]:
-    """Return the columns with x as the longitude, unless y exceeds 90 degrees. Raises ScenarioError."""
+    """Return `known` (column index by role) with x and y renamed to longitude and latitude, and note that in `notes`.
+
+    x becomes the longitude, unless y exceeds 90 degrees and so cannot be a latitude. Raises ScenarioError if the table
+    has no header (`is_titled`) and either column could be the latitude.
+    """
     if not is_titled and area.distance <= 90:
         allowed = "a header or --columns with latitude and longitude, or with x and y for metres"
         raise table.error(table.rows[0], allowed, "degrees without a header")
@@ -160,38 +176,47 @@ def finer_columns(table: Table, *degrees: int) -> dict[int, range]:
     """
     are_whole = (_WHOLE.fullmatch(c) or c in MISSING for k in degrees for c in cells_of(table, k))
     count = 0
-    for name in _FINER if all(are_whole) else ():
-        if not all(name.fullmatch(table.title(k + count + 1)) for k in degrees):
+    # The first pattern matches the name of a column of minutes, and the second that of a column of seconds.
+    for pattern in _FINER if all(are_whole) else ():
+        if not all(pattern.fullmatch(table.title(k + count + 1)) for k in degrees):
             break
         count += 1
     return {k: range(k + 1, k + 1 + count) for k in degrees}
 
 
 def _scales(table: Table, axes: dict[str, int], units: dict[str, float]) -> dict[str, float]:
-    """The metres or degrees in the unit of each axis. Raises ScenarioError if a unit is unknown, or may be missing."""
-    named = {
+    """Return, for each axis, the factor that converts its cells to metres or degrees.
+
+    `axes` has the column index by axis, and `units` (LENGTHS or ANGLES) has the factor of each unit. Raises
+    ScenarioError if a unit is unknown, or if one axis is in a unit such as km while another states none.
+    """
+    header_units = {
         k: unit_of_axis(table.title(k)) or (table.unit if units is LENGTHS else "") for k in axes.values()
     }
-    written = {k: unit or _unit_in_cells(table.column(k)) for k, unit in named.items()}
-    other = next((unit for unit in [*written.values()][:2] if units.get(unit, 1) != 1), "")
-    for k, unit in named.items():
-        if other and not written[k] and any(map(number_in, table.column(k))):
-            allowed = f"a unit in each column name, such as {table.title(k)} ({other})"
+    stated_units = {k: unit or _unit_in_cells(table.column(k)) for k, unit in header_units.items()}
+    # This is a unit other than metres or degrees on one of the two horizontal axes, if there is such a unit.
+    scaled_unit = next((unit for unit in [*stated_units.values()][:2] if units.get(unit, 1) != 1), "")
+    for k, unit in header_units.items():
+        if scaled_unit and not stated_units[k] and any(map(number_in, table.column(k))):
+            allowed = f"a unit in each column name, such as {table.title(k)} ({scaled_unit})"
             raise ScenarioError(table.name, table.title(k), allowed, "ambiguous: only some axes have a unit")
         if unit and unit not in units:
-            known = (
+            supported_units = (
                 "m, km, cm, mm, in, ft, yd or mi"
                 if units is LENGTHS
                 else "deg or rad (negative for west and south)"
             )
             raise ScenarioError(
-                table.name, table.title(k), f"a column name with {known}, or with no unit", "unknown unit"
+                table.name,
+                table.title(k),
+                f"a column name with {supported_units}, or with no unit",
+                "unknown unit",
             )
-    return {axis: units.get(named[k], 1.0) for axis, k in axes.items()}
+    return {axis: units.get(header_units[k], 1.0) for axis, k in axes.items()}
 
 
 def _unit_in_cells(cells: list[str]) -> str:
-    """`cm` if the first value is `5 cm`."""
+    """Return the unit after the number in a column's first cell, such as `cm` for `5 cm`, or ""."""
     found = re.search(r"(?<=[\d ])[a-z]+$", cells[0][:60]) if cells else None
     return found[0] if found else ""
 
@@ -201,14 +226,16 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
 
     That is so if all cells with the mark have this form, and the table suggests that it is not the decimal mark.
     """
-    for mark, other in (",.", ".,"):
-        marked = [(row, cell) for row, cell in cells if mark in cell and other not in cell]
+    for mark, other_mark in (",.", ".,"):
+        marked = [(row, cell) for row, cell in cells if mark in cell and other_mark not in cell]
         # The mark is suspect if it is also the delimiter, or if other cells use the other mark.
-        is_rival = table.divider == mark or any(other in cell for _, cell in cells)
+        is_suspect = table.divider == mark or any(other_mark in cell for _, cell in cells)
+        # Spreadsheets export with semicolons and paste with tabs, and keep their thousands separators. There, the mark
+        # is also suspect if the longest plain integer has three digits.
         is_pasted = table.divider == "\t" and all(cell.lstrip("+-")[1:2] == mark for _, cell in marked)
         if (table.divider, mark) == (";", ".") or is_pasted:  # 950 beside 1.050, as from a spreadsheet
-            is_rival |= max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
-        if marked and is_rival and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
+            is_suspect |= max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
+        if marked and is_suspect and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
             row, cell = marked[0]
             allowed = f"{cell.replace(mark, '')} or {cell.replace(mark, '.')}0"
             problem = "ambiguous: a thousands separator or a decimal separator"
@@ -225,23 +252,29 @@ def _metres(table: Table, row: Row, column: int, scale: float) -> float:
 
 
 def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, float]) -> Place | None:
-    """Return the row's latitude and longitude, or None if they are missing or 0, 0. Raises ScenarioError."""
+    """Return the row's latitude and longitude in degrees, or None if they are missing or 0, 0. Raises ScenarioError.
+
+    `columns` has the column index and `scales` the degrees per unit, both by "latitude" and "longitude".
+    """
     angles = []
     for name, (least, most) in DEGREES.items():
         cell = row.cells[columns[name]]
         if cell.lower() in MISSING:
             return None
         angle = degrees_in(cell) if scales[name] == 1 else number_in(cell)
-        finer = finer_columns(table, columns["latitude"], columns["longitude"])[columns[name]]
-        if finer and angle is not None:
-            parts = [cell, *(row.at(k) or "0" for k in finer)]
+        # Further columns may hold arc minutes and seconds. They are joined with the degrees, as in 48°6'4".
+        arc_columns = finer_columns(table, columns["latitude"], columns["longitude"])[columns[name]]
+        if arc_columns and angle is not None:
+            parts = [cell, *(row.at(k) or "0" for k in arc_columns)]
             angle = degrees_in(cell := "".join(map(add, parts, "°'\"")))
         if angle is None or not least <= angle * scales[name] <= most:
             where = f"{table.where(row)}, {table.title(columns[name])}"
             allowed = f"degrees from {least} to {most}, such as 48.1"
             raise ScenarioError(where, cell[:60], allowed, f"not a {name}")
-        after = row.at(columns[name] + 1 + len(finer))
-        is_opposite = after == ("S" if name == "latitude" else "W")  # as in NMEA
-        angles.append((-abs(angle) if is_opposite else angle) * scales[name])
+        # The next column may name the hemisphere.
+        next_cell = row.at(columns[name] + 1 + len(arc_columns))
+        is_south_or_west = next_cell == ("S" if name == "latitude" else "W")  # as in NMEA
+        angles.append((-abs(angle) if is_south_or_west else angle) * scales[name])
     north, east = angles
+    # Longitudes that count to 360 are brought into the range from -180 to 180.
     return (north, east - 360 if east > 180 else east) if any(angles) else None

@@ -26,13 +26,14 @@ def _read(content: Content) -> NetworkFile:
     if graph.has_more_graphs:
         unused.part("all graphs but the first")
     for node, (line, attributes) in graph.nodes.items():
+        # In a Graphviz label, \N stands for the node's id, which is also the default label.
         label = _LINE_BREAK.sub(" ", attributes.get("label", "\\N")).replace("\\N", node[:200])
-        (position, used), place = position_in(attributes), place_in(attributes)
-        if used == ("pos",):
+        (position, position_keys), lat_lon = position_in(attributes), place_in(attributes)
+        if position_keys == ("pos",):
             position[1] = 0.0 - position[1]  # in Graphviz y grows upwards
         name = _decoded(label) if "label" in attributes or _ENTITY.search(node) else None
-        draft.node(node, f"{content.name}, line {line}", name, position, place)
-        unused.node(attributes, ("label", *used), has_place=place is not None)
+        draft.node(node, f"{content.name}, line {line}", name, position, lat_lon)
+        unused.node(attributes, ("label", *position_keys), has_place=lat_lon is not None)
     for line, tail, head in graph.edges:
         draft.link(tail, head, f"{content.name}, line {line}")
     draft.notes += unused.notes()

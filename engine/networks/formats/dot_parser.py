@@ -57,21 +57,25 @@ def _tokens(text: str, what: str) -> Iterator[_Token]:
 
     Quoted strings, HTML labels and words other than keywords all have the kind `id`.
     """
-    at, counted, line = 0, 0, 1
-    while found := _TOKEN.match(text, at):
-        kind = found.lastgroup or ""
-        start, at, token = found.start(kind), found.end(), found[kind]
-        line, counted = line + text.count("\n", counted, start), start
+    offset, counted_until, line = 0, 0, 1
+    while match := _TOKEN.match(text, offset):
+        kind = match.lastgroup or ""
+        start, offset, token = match.start(kind), match.end(), match[kind]
+        # Only the line breaks since the previous token are counted, so that the text is scanned once.
+        line, counted_until = line + text.count("\n", counted_until, start), start
         if kind == "quoted":
+            # Inside quotes, a backslash continues the line or escapes a quote.
             yield _Token("id", token[1:-1].replace("\\\n", "").replace('\\"', '"'), line)
         elif kind == "word":
             yield _Token(token.lower() if token.lower() in _KEYWORDS else "id", token, line)
-        elif token == "<" and (at := _end_of_html(text, start)):
-            yield _Token("id", " ".join(re.sub(r"<[^<>]*>", " ", text[start + 1 : at - 1]).split()), line)
+        elif token == "<" and (offset := _end_of_html(text, start)):
+            # An HTML label keeps only its text, without the tags.
+            yield _Token("id", " ".join(re.sub(r"<[^<>]*>", " ", text[start + 1 : offset - 1]).split()), line)
         elif kind == "other":
             allowed = "names with other characters than letters, digits and _ in double quotes"
             raise ScenarioError(f"{what}, line {line}", text[start : start + 30], allowed, "not DOT")
         else:
+            # The kind of a punctuation mark is the mark itself. At the end of the text, the match is empty.
             yield _Token(token or "end", token or "the end of the file", line)
 
 
@@ -128,18 +132,20 @@ class _Parser:
             self._take(kind)
             defaults[kind].update(self._attributes())
             return
-        first = self._id() if kind == "id" else None
-        if first is not None and self._take("="):
+        first_id = self._id() if kind == "id" else None
+        # `name = value` sets an attribute of the graph, which is not needed.
+        if first_id is not None and self._take("="):
             self._id()
             return
-        tails = self._operand(first)
+        nodes = self._operand(first_id)
         if self.next.kind in ("--", "->"):
-            self._edges(tails)
+            self._edges(nodes)
             self.graph.edge_attributes.update(self._attributes())
-        elif (attributes := self._attributes()) and first is not None:
-            if len(tails) * len(attributes) > _MOST_EDGES:
+        elif (attributes := self._attributes()) and first_id is not None:
+            # Every listed node gets every attribute, so a short statement could otherwise take very long.
+            if len(nodes) * len(attributes) > _MOST_EDGES:
                 raise self._error("fewer nodes or attributes in one statement", "too many attributes")
-            for node in tails:
+            for node in nodes:
                 self.graph.nodes[node][1].update(attributes)
 
     def _edges(self, tails: dict[str, None]) -> None:
@@ -154,7 +160,10 @@ class _Parser:
             tails = heads
 
     def _operand(self, first: str | None) -> dict[str, None]:
-        """The nodes of a subgraph, or those of a list that begins with `first`."""
+        """Parse one side of an edge, and return its nodes as an ordered set.
+
+        It is a list such as `a, b` whose `first` id has already been read or, if `first` is None, a subgraph.
+        """
         if first is not None:
             nodes = {self._node(first): None}
             while self._take(","):
@@ -162,6 +171,7 @@ class _Parser:
             return nodes
         if self._take("subgraph") and self.next.kind == "id":
             members = self.subgraphs.setdefault(self._id(), {})
+            # A subgraph's name without a body refers to the nodes that it already has.
             return self._block(members) if self.next.kind == "{" else members
         if self.next.kind != "{":
             raise self._error("a node, a link or }")
@@ -180,13 +190,13 @@ class _Parser:
 
     def _attributes(self) -> dict[str, str]:
         """Parse any lists such as `[label=a, pos="1,2"]`, and return the values by attribute name."""
-        found: dict[str, str] = {}
+        attributes: dict[str, str] = {}
         while self._take("["):
             while not self._take("]"):
                 if not self._take(",") and not self._take(";"):
                     key = self._id()
-                    found[key] = self._id() if self._take("=") else "true"
-        return found
+                    attributes[key] = self._id() if self._take("=") else "true"
+        return attributes
 
     def _id(self) -> str:
         """Parse a name or a value, and return its text. DOT joins strings with `+`."""

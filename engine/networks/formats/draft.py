@@ -91,11 +91,12 @@ class Draft:
             )
         coordinates = [_coordinate(value, where) for value in position]
         is_name = isinstance(name, str | int) and not isinstance(name, bool)
+        # The display name is kept only if it is printable and differs from the id.
         label = " ".join(str(name).split())[:200] if is_name else ""
-        shown = label if label and is_printable(label) and label != node else None
+        display_name = label if label and is_printable(label) and label != node else None
         x, y, z = (*coordinates, None, None, None)[:3]
         self.ids.append(node)
-        self.nodes[node] = NodeSpec.model_construct(id=node, name=shown, x=x, y=y, z=z)
+        self.nodes[node] = NodeSpec.model_construct(id=node, name=display_name, x=x, y=y, z=z)
         if place is not None and x is None:
             self.places[node] = place
         return node
@@ -121,25 +122,28 @@ class Draft:
         return node
 
     def link(self, a: str, b: str, where: str, quality: tuple[float, float] | None = None) -> None:
-        """Add a link between known nodes. A repetition in either direction is merged, and a self-loop is counted.
+        """Add a link between known nodes. A repetition in either direction is merged, and a self-loop is only counted.
+
+        `quality` has the delivery ratios from a to b and from b to a. Of repeated ratios, the highest is kept.
 
         Raises: ScenarioError for too many links.
         """
         if a == b:
             self.to_themselves += 1
             return
-        key, there, back = ((a, b), 0, 1) if (b, a) not in self.links else ((b, a), 1, 0)
+        # A link is stored under the order of nodes that came first, so the two ratios may have to swap their indices.
+        key, forward_index, reverse_index = ((a, b), 0, 1) if (b, a) not in self.links else ((b, a), 1, 0)
         if key in self.links:
             self.merged += 1
         elif len(self.links) >= MAX_LINKS:
             raise ScenarioError(
                 where, f"link {len(self.links) + 1:,}", f"at most {MAX_LINKS:,} links", "too many links"
             )
-        values = self.links.setdefault(key, [0.0, 0.0])
+        ratios = self.links.setdefault(key, [0.0, 0.0])
         if quality is not None:
             self.has_quality = True
-            values[there] = max(values[there], quality[0])
-            values[back] = max(values[back], quality[1])
+            ratios[forward_index] = max(ratios[forward_index], quality[0])
+            ratios[reverse_index] = max(ratios[reverse_index], quality[1])
 
     def finish(
         self, kind: str, what: str, *, positions_only: bool = False, range_m: float | None = None
@@ -152,6 +156,7 @@ class Draft:
         Raises: ScenarioError when there is no node.
         """
         self._check_not_empty(kind, what)
+        # With latitudes and longitudes but no links, the links must follow from true distances.
         on_map = bool(self.places) and not self.links
         self._place_on_map(in_metres=on_map)
         needs_range = False
@@ -163,8 +168,10 @@ class Draft:
                 self.notes.append(note)
             topology = self._topology(range_m, None, self.origin)
         elif not self.is_drawing and self._count_positions() == len(self.nodes):
+            # The links are listed, and all nodes have true positions, so the unit and the geographic origin are kept.
             topology = self._topology(range_m, self.unit, self.origin)
         else:
+            # The positions are incomplete or only those of a drawing, so they have no unit.
             topology = self._topology(range_m, None, None)
         self._note_counts()
         return NetworkFile(topology, kind, tuple(self.notes), needs_range)
@@ -219,19 +226,19 @@ class Draft:
             return
         places = list(self.places.values())
         self.origin = origin_of(places)
-        if in_metres and (globe := on_globe(places)):
-            for node, point in zip(self.places, globe, strict=True):
+        if in_metres and (globe_points := on_globe(places)):
+            for node, point in zip(self.places, globe_points, strict=True):
                 self.nodes[node] = self.nodes[node].model_copy(update=dict(zip("xyz", point, strict=True)))
             self.notes.append(
                 "the positions are too far apart for a flat map, so they were placed on a globe"
             )
             return
         points = flat(places)
-        few = len(self.places) < max(2, len(self.nodes) / 4)
-        if not in_metres and (few or not is_legible(points)):
+        are_too_few = len(self.places) < max(2, len(self.nodes) / 4)
+        if not in_metres and (are_too_few or not is_legible(points)):
             reason = (
                 f"known for {len(self.places):,} of {len(self.nodes):,} nodes"
-                if few
+                if are_too_few
                 else "most nodes would lie on one another"
             )
             self.notes.append(
@@ -239,10 +246,13 @@ class Draft:
             )
             return
         self.unit = "m" if in_metres else "km"
+        # A flat map of a very large area distorts distances, and a partial map lacks some, so both are only drawings.
         self.is_drawing = self.origin.globe or len(places) < len(self.nodes)
-        unit = UNITS_M[self.unit]
+        metres_per_unit = UNITS_M[self.unit]
         for node, (x, y) in zip(self.places, points, strict=True):
-            self.nodes[node] = self.nodes[node].model_copy(update={"x": x / unit, "y": y / unit})
+            self.nodes[node] = self.nodes[node].model_copy(
+                update={"x": x / metres_per_unit, "y": y / metres_per_unit}
+            )
 
     def _leave_out_unplaced(self, what: str) -> None:
         """Remove the nodes without a position, which no range can link. Raises ScenarioError if none remains."""

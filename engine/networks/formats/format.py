@@ -68,21 +68,24 @@ class UnclearFormat(ScenarioError):
 
 def _unpacked(data: bytes, name: str, max_size: int) -> bytes:
     """Unpack gzip data, but no more than one byte beyond the limit. Raises ScenarioError."""
+    # wbits=31 selects the gzip container.
     unpacker = zlib.decompressobj(wbits=31)
     try:
-        found = unpacker.decompress(data, max_size + 1)
+        unpacked = unpacker.decompress(data, max_size + 1)
     except zlib.error as error:
         raise ScenarioError(name, str(error)[:60], "the file inside, unpacked", "damaged gzip data") from None
-    if len(found) <= max_size and (not unpacker.eof or unpacker.unused_data):
+    # Data beyond the limit is cut off on purpose, and the caller reports its size.
+    if len(unpacked) <= max_size and (not unpacker.eof or unpacker.unused_data):
         problem = "more than one packed file" if unpacker.eof else "a packed file that is cut off"
         raise ScenarioError(
             name, "gzip", "one file, packed completely; or the file inside, unpacked", problem
         )
-    return found
+    return unpacked
 
 
 def _is_k7(start: bytes) -> bool:
     """Whether these bytes begin a K7 trace, in any encoding."""
+    # Removing zero bytes and the byte order mark makes UTF-16 look like ASCII.
     text = start[:_K7_START].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff").replace(b"\r", b"\n")
     return _K7.match(text.decode("latin-1")) is not None
 
@@ -161,11 +164,13 @@ class Content:
     ) -> None:
         self.is_k7, self.channel = _is_k7(_start_of(data)), channel
         if self.is_k7 and reads_k7:
+            # A K7 trace may be larger than other files, in the proportion of the two default limits.
             max_size = max_size * MAX_TRACE // MAX_DOCUMENT
         data = _within_limit(data, name, max_size)
         self.sheets = sheets_in(data, name, max_size) if is_workbook(data) else Sheets()
         self.sheet, self.header = self.sheets.title(sheet, name), header
         if self.sheets:
+            # From here on, a workbook is treated as the tab-separated text of one sheet.
             data = self.sheets[self.sheet].encode()
         if header is not None and header < 0:
             raise ScenarioError("header", header, "the number of a line, or 0 for no header", "no such line")
@@ -182,12 +187,17 @@ class Content:
         contents = [self]
         for title, text in () if self.has_chosen_sheet else self.sheets.items():
             if text and title != self.sheet:
-                other = type(self)(
+                # The sheets were limited in characters, and a character takes up to four bytes in UTF-8.
+                sheet_content = type(self)(
                     text.encode(), self.name, 4 * self.max_size, self.columns, header=self.header
                 )
-                other.sheets, other.sheet, other.is_chosen = self.sheets, title, self.is_chosen
-                other.channel = self.channel
-                contents.append(other)
+                sheet_content.sheets, sheet_content.sheet, sheet_content.is_chosen = (
+                    self.sheets,
+                    title,
+                    self.is_chosen,
+                )
+                sheet_content.channel = self.channel
+                contents.append(sheet_content)
         return contents
 
     def chosen(self, columns: Sequence[str], header: int | None, *, is_chosen: bool = True) -> Self:
@@ -196,6 +206,7 @@ class Content:
         Empty `columns` and a `header` of None keep the current values. `is_chosen` says that the format was named too.
         """
         other = copy(self)
+        # The cached sample has the original's options, so the copy must compute its own.
         vars(other).pop("sample", None)
         other.columns, other.is_chosen = tuple(columns) or self.columns, is_chosen
         other.header = self.header if header is None else header
@@ -232,7 +243,7 @@ class Content:
 
     @cached_property
     def sample(self) -> Self:
-        """The first lines, which are enough to recognise movements. Raises ScenarioError."""
+        """This file cut to its first SAMPLE lines, which are enough to recognise a mobility trace. Raises ScenarioError."""
         lines = self.text.split("\n", SAMPLE)
         if len(lines) <= SAMPLE:
             return self

@@ -17,6 +17,7 @@ _MADE_UP = re.compile(r"ic-\d+", re.ASCII)
 def _recognises(content: Content) -> bool:
     """Return whether the file is JSON with a field that only Freifunk maps have, such as `nodeinfo` or `source_tq`."""
     tree = content.json
+    # The field `kind` marks Ringcast's own topology format.
     if not isinstance(tree, dict) or "kind" in tree:
         return False
     nodes, links = tree.get("nodes"), tree.get("links")

@@ -25,9 +25,9 @@ _DEGREES = re.compile(r"\s*+([+-]?[\d.,]{1,40}+(?:e[+-]?\d{1,3})?)\s*+°?\s*+([N
 
 def place_in(fields: Mapping[str, Any]) -> Place | None:
     """Return the latitude and longitude in these fields, or None if they are missing, invalid or 0, 0 (unknown)."""
-    found = {key.lower(): value for key, value in fields.items()}
-    latitude = next((found[key] for key in LATITUDE if key in found), None)
-    longitude = next((found[key] for key in LONGITUDE if key in found), None)
+    lower_case_fields = {key.lower(): value for key, value in fields.items()}
+    latitude = next((lower_case_fields[key] for key in LATITUDE if key in lower_case_fields), None)
+    longitude = next((lower_case_fields[key] for key in LONGITUDE if key in lower_case_fields), None)
     north, east = _degrees(latitude, "NS"), _degrees(longitude, "EW")
     if north is None or east is None or (north, east) == (0, 0):
         return None
@@ -36,16 +36,19 @@ def place_in(fields: Mapping[str, Any]) -> Place | None:
 
 
 def _degrees(value: object, sides: str) -> float | None:
-    """Return the degrees in a number or a text such as `48,1°` or `16.8 S`. `sides` are the letters for + and −."""
+    """Return the degrees in a number or a text such as `48,1°` or `16.8 S`, or None if the value is no valid angle.
+
+    `sides` is "NS" or "EW": the compass letters of the positive and of the negative direction.
+    """
     if isinstance(value, str):
-        found = _DEGREES.fullmatch(value)
-        if found is None or found[2].upper() not in sides:
+        match = _DEGREES.fullmatch(value)
+        if match is None or match[2].upper() not in sides:
             return None
         try:
-            number = float(found[1].replace(",", "."))
+            number = float(match[1].replace(",", "."))
         except ValueError:
             return None
-        return -abs(number) if found[2].upper() == sides[1] else number
+        return -abs(number) if match[2].upper() == sides[1] else number
     if isinstance(value, bool) or not isinstance(value, int | float) or not abs(value) <= 360:
         return None
     return float(value)
@@ -77,6 +80,7 @@ def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
     """
     latitudes = [latitude for latitude, _ in places]
     longitudes = _without_date_line([longitude for _, longitude in places])
+    # Nodes that surround a pole are drawn as seen from above it.
     if max(longitudes) - min(longitudes) > 90 and (min(latitudes) > POLAR or max(latitudes) < -POLAR):
         return [_from_pole(place) for place in places]
     points = list(map(_middle(latitudes, longitudes).point, places))
@@ -91,14 +95,16 @@ def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]] | None
     """
     if not origin_of(places).globe:
         return None
+    # Each position becomes a point on the unit sphere. The sphere is turned about its axis and then tilted, so that
+    # the first position lies on top, where x points east and y south.
     tilt = math.radians(places[0][0])
     points = []
     for latitude, longitude in places:
         north, east = math.radians(latitude), math.radians(longitude - places[0][1])
-        outward, upward = math.cos(north) * math.cos(east), math.sin(north)
+        towards_meridian, towards_pole = math.cos(north) * math.cos(east), math.sin(north)
         x = math.cos(north) * math.sin(east)
-        y = outward * math.sin(tilt) - upward * math.cos(tilt)
-        z = outward * math.cos(tilt) + upward * math.sin(tilt)
+        y = towards_meridian * math.sin(tilt) - towards_pole * math.cos(tilt)
+        z = towards_meridian * math.cos(tilt) + towards_pole * math.sin(tilt)
         points.append((round(x * EARTH_M, 1), round(y * EARTH_M, 1), round(z * EARTH_M, 1)))
     return points
 
@@ -106,6 +112,7 @@ def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]] | None
 def _without_date_line(longitudes: list[float]) -> list[float]:
     """Continue the longitudes past 180 if they lie closer together across the date line than across Greenwich."""
     ordered = sorted(longitudes)
+    # If the widest gap between neighbouring longitudes exceeds 180°, the area's western edge is at the end of that gap.
     gap, west = max(((b - a, b) for a, b in pairwise(ordered)), default=(0.0, 0.0))
     if gap <= 180:
         return longitudes
@@ -120,9 +127,10 @@ def _from_pole(place: Place) -> tuple[float, float]:
 
 def is_legible(points: Sequence[tuple[float, float]]) -> bool:
     """Return whether the nodes are far enough apart on a true map. In a city, most nodes would overlap."""
-    places = set(points)
-    left, top = min(x for x, _ in places), min(y for _, y in places)
-    extent = max(max(x for x, _ in places) - left, max(y for _, y in places) - top)
-    cell = extent / math.sqrt(CELLS_PER_NODE * len(places)) or 1.0
-    taken = {(int((x - left) // cell), int((y - top) // cell)) for x, y in places}
-    return len(taken) >= LEAST_SHARE * len(places)
+    positions = set(points)
+    left, top = min(x for x, _ in positions), min(y for _, y in positions)
+    extent = max(max(x for x, _ in positions) - left, max(y for _, y in positions) - top)
+    # A square grid with CELLS_PER_NODE cells for each distinct position covers the map. Nodes in one cell overlap.
+    cell_size = extent / math.sqrt(CELLS_PER_NODE * len(positions)) or 1.0
+    occupied_cells = {(int((x - left) // cell_size), int((y - top) // cell_size)) for x, y in positions}
+    return len(occupied_cells) >= LEAST_SHARE * len(positions)

@@ -14,16 +14,17 @@ _TIMES = ("start", "end", "timestamp", "timestamps", "intervals")
 def _read(content: Content) -> NetworkFile:
     """Return the network in a GEXF file. Links are added last, because an edge may precede its nodes."""
     draft, unused = Draft(), Unused()
-    titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # each class counts its ids anew
+    attribute_names: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # each class counts its ids anew
     edges: list[tuple[str, str | None, str | None]] = []
     for tag, element in elements(content, "gexf", "GEXF"):
         if tag == "attributes":
             names = {part.get("id", ""): part.get("title", "").lower() for part in element}
-            titles.setdefault(element.get("class", "node"), {}).update(names)
+            attribute_names.setdefault(element.get("class", "node"), {}).update(names)
         elif tag == "graph":
             unused.is_directed |= element.get("defaultedgetype") == "directed"
-        elif tag in titles:
-            values = _values(element, titles[tag])
+        # The tag is `node` or `edge`. Its attribute values refer by id to the names that were declared above.
+        elif tag in attribute_names:
+            values = _values(element, attribute_names[tag])
             if any(key in element.attrib for key in _TIMES) or _child(element, "spells") is not None:
                 unused.part("the times at which nodes and links exist")
             if tag == "node":
@@ -56,14 +57,14 @@ def _values(element: Any, titles: dict[str, str]) -> dict[str, str]:
 
 def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:
     """Add a GEXF node to the draft. `values` are its attributes; Gephi's drawing position takes precedence over them."""
-    drawn = _child(node, "position")
-    position, used = position_in(values)
-    if drawn is not None and (point := point_in(dict(drawn.attrib))):
-        position, used = [point[0], -point[1]], ()  # in Gephi y grows upwards
+    viz_position = _child(node, "position")
+    position, position_keys = position_in(values)
+    if viz_position is not None and (point := point_in(dict(viz_position.attrib))):
+        position, position_keys = [point[0], -point[1]], ()  # in Gephi y grows upwards
         draft.is_drawing = True
-    place = place_in(values)
-    draft.node(node.get("id"), where, node.get("label"), position, place)
-    unused.node(values, used, has_place=place is not None)
+    lat_lon = place_in(values)
+    draft.node(node.get("id"), where, node.get("label"), position, lat_lon)
+    unused.node(values, position_keys, has_place=lat_lon is not None)
 
 
 GEXF = Format("gexf", "GEXF (Gephi)", lambda content: content.root == "gexf", _read, extensions=(".gexf",))

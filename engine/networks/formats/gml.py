@@ -32,21 +32,23 @@ Entry = tuple[str, Any, int]
 
 def _read(content: Content) -> NetworkFile:
     """Return the first graph of a GML file as a network, with notes on the attributes that were not used."""
-    what = content.name
+    file_name = content.name
     graphs = [
-        value for key, value, _ in _parse(content.text, what) if key == "graph" and isinstance(value, list)
+        value
+        for key, value, _ in _parse(content.text, file_name)
+        if key == "graph" and isinstance(value, list)
     ]
     graph = graphs[0] if graphs else []
     draft, unused = Draft(), Unused(is_directed=1 in _values_of(graph, "directed"))
     if len(graphs) > 1:
         unused.part("all graphs but the first")
-    nodes, edges = _blocks(graph, "node", what), _blocks(graph, "edge", what)
+    nodes, edges = _blocks(graph, "node", file_name), _blocks(graph, "edge", file_name)
     draft.take_own_unit(next(iter(_values_of(graph, OWN_UNIT)), None))
     ids = _add_nodes(nodes, draft, unused)
     for edge, where in edges:
         _add_link(edge, where, ids, draft, unused)
     draft.notes += unused.notes()
-    return draft.finish("gml", what)
+    return draft.finish("gml", file_name)
 
 
 def _values_of(entries: list[Entry], name: str) -> list[Any]:
@@ -70,30 +72,36 @@ def _can_be_ids(labels: list[Any]) -> bool:
 
 def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Unused) -> dict[str, str]:
     """Add the nodes, and return their ids in the network by their ids in the file. Raises ScenarioError."""
-    by_label = _can_be_ids([node.get("label") for node, _ in nodes])
+    labels_are_ids = _can_be_ids([node.get("label") for node, _ in nodes])
     ids: dict[str, str] = {}
     for node, where in nodes:
-        own = draft.id_of(node.get("id"), where)
-        if own in ids:
-            raise ScenarioError(where, own, "ids that differ", "id given twice")
-        (position, used), place = _position(node), place_in(node)
-        unused.node(node, ("id", "label", "name", *used), has_place=place is not None)
-        draft.is_drawing |= used == ("graphics",)
+        file_id = draft.id_of(node.get("id"), where)
+        if file_id in ids:
+            raise ScenarioError(where, file_id, "ids that differ", "id given twice")
+        (position, position_keys), lat_lon = _position(node), place_in(node)
+        unused.node(node, ("id", "label", "name", *position_keys), has_place=lat_lon is not None)
+        # A position from the `graphics` block belongs to a drawing, and is not in metres.
+        draft.is_drawing |= position_keys == ("graphics",)
         name = node.get("name") if isinstance(node.get("name"), str) else node.get("label")
-        ids[own] = draft.node(node["label"] if by_label else own, where, name, position, place)
+        ids[file_id] = draft.node(
+            node["label"] if labels_are_ids else file_id, where, name, position, lat_lon
+        )
     return ids
 
 
 def _add_link(edge: dict[str, Any], where: str, ids: dict[str, str], draft: Draft, unused: Unused) -> None:
-    """Add the link, with a quality if both `tq` and `tqback` lie between 0 and 1. Raises ScenarioError."""
+    """Add a GML edge to the draft. `ids` has the nodes' ids in the network by their ids in the file.
+
+    The link gets delivery ratios if `tq` (forward) and `tqback` (reverse) both lie between 0 and 1. Raises ScenarioError.
+    """
     ends = []
     for end in ("source", "target"):
-        own = draft.id_of(edge.get(end), f"{where}, {end}")
-        ends.append(ids[own] if own in ids else draft.end(own, f"{where}, {end}"))
-    tq = edge.get("tq"), edge.get("tqback")
+        file_id = draft.id_of(edge.get(end), f"{where}, {end}")
+        ends.append(ids[file_id] if file_id in ids else draft.end(file_id, f"{where}, {end}"))
+    ratios = edge.get("tq"), edge.get("tqback")
     quality = None
-    if all(isinstance(q, int | float) and 0 <= q <= 1 for q in tq):
-        quality = (float(tq[0] or 0), float(tq[1] or 0))
+    if all(isinstance(q, int | float) and 0 <= q <= 1 for q in ratios):
+        quality = (float(ratios[0] or 0), float(ratios[1] or 0))
     draft.link(ends[0], ends[1], where, quality)
     unused.link(edge, ("source", "target", "id", "key", *(("tq", "tqback") if quality else ())))
 
@@ -111,29 +119,34 @@ def _fields(value: Any, what: str, line: int) -> dict[str, Any]:
     """Return a block as a dictionary. Repeated keys of a position, as in NetworkX's `pos 1 pos 2`, give a list."""
     if not isinstance(value, list):
         raise ScenarioError(f"{what}, line {line}", value, "a [ … ] block", "not a block")
-    found: dict[str, list[Any]] = {}
-    for key, inner, at in value:
-        found.setdefault(key, []).append(_fields(inner, what, at) if isinstance(inner, list) else inner)
+    values_by_key: dict[str, list[Any]] = {}
+    for key, inner, inner_line in value:
+        values_by_key.setdefault(key, []).append(
+            _fields(inner, what, inner_line) if isinstance(inner, list) else inner
+        )
+    # Of any other repeated key, the last value counts.
     return {
-        key: values if len(values) > 1 and key in POSITIONS else values[-1] for key, values in found.items()
+        key: values if len(values) > 1 and key in POSITIONS else values[-1]
+        for key, values in values_by_key.items()
     }
 
 
 def _tokens(text: str, what: str) -> Iterator[tuple[str, str, int]]:
     """Yield the kind, the text and the line of each token, without white space and comments. Raises ScenarioError."""
-    at, line = 0, 1
-    while at < len(text):
-        found = _TOKEN.match(text, at)
-        if found is None:
-            start, allowed = text[at : at + 30].split("\n")[0], "a key, a number, a text or [ ]"
+    offset, line = 0, 1
+    while offset < len(text):
+        match = _TOKEN.match(text, offset)
+        if match is None:
+            start, allowed = text[offset : offset + 30].split("\n")[0], "a key, a number, a text or [ ]"
             raise ScenarioError(f"{what}, line {line}", start, allowed, "not GML")
-        if found.lastgroup != "blank":
-            yield found.lastgroup or "", found[0], line
-        at, line = found.end(), line + found[0].count("\n")
+        if match.lastgroup != "blank":
+            yield match.lastgroup or "", match[0], line
+        offset, line = match.end(), line + match[0].count("\n")
 
 
 def _parse(text: str, what: str) -> list[Entry]:
     """Return the top-level entries. A stack replaces recursion, so that deep nesting gives an error and not a crash."""
+    # The stack has the entries of each open block. `key` is the (name, line) of a key that still awaits its value.
     stack: list[list[Entry]] = [[]]
     key: tuple[str, int] | None = None
     for kind, token, line in _tokens(text, what):
@@ -182,15 +195,18 @@ def _value(token: str, kind: str, where: str) -> Any:
 
 
 def _write(network: Network) -> str:
+    """Return the network as GML. Node ids become labels, and `tq` and `tqback` hold a link's two delivery ratios."""
     lines = ["graph [", f'  {OWN_UNIT} "{own_unit(network)}"']
     for i, node in enumerate(network.ids):
         name = f" name {_gml_text(network.names[i])}" if network.names[i] != node else ""
-        place = f"x {_gml_number(network.x[i])} y {_gml_number(network.y[i])}"
-        lines.append(f"  node [ id {i} label {_gml_text(node)}{name} {place} ]")
+        position_fields = f"x {_gml_number(network.x[i])} y {_gml_number(network.y[i])}"
+        lines.append(f"  node [ id {i} label {_gml_text(node)}{name} {position_fields} ]")
     for k, (i, j) in enumerate(network.links):
-        there, back = network.quality[k] if network.quality is not None else (None, None)
-        inside = f" tq {_gml_number(there)} tqback {_gml_number(back or 0.0)}" if there is not None else ""
-        lines.append(f"  edge [ source {i} target {j}{inside} ]")
+        forward, reverse = network.quality[k] if network.quality is not None else (None, None)
+        quality_fields = (
+            f" tq {_gml_number(forward)} tqback {_gml_number(reverse or 0.0)}" if forward is not None else ""
+        )
+        lines.append(f"  edge [ source {i} target {j}{quality_fields} ]")
     return "\n".join([*lines, "]", ""])
 
 

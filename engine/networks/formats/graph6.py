@@ -26,16 +26,19 @@ def _recognises(content: Content) -> bool:
     if text.startswith(_HEADERS):
         return True
     line = _LINE.match(text)
+    # The encoded graph must be followed by white space or by the end of the file.
     if line is None or text[line.end() : line.end() + 1].strip():
         return False
     if content.extension in _EXTENSIONS:
         return True
+    # Any word of letters is also valid in this alphabet, so one of its punctuation marks is required.
     is_no_word = len(text) > 8 and re.search(r"[?@~^`]", text) is not None
     return line.end() == len(text) and is_no_word and _has_its_length(line)
 
 
 def _count(line: re.Match[str]) -> int:
     """Return the number of nodes that the line declares."""
+    # The count is one base-64 digit, or `~` and three digits, or `~~` and six digits. The tildes are skipped.
     digits = line["count"][{1: 0, 4: 1, 8: 2}[len(line["count"])] :]
     return sum((ord(digit) - _ZERO) << 6 * k for k, digit in enumerate(reversed(digits)))
 
@@ -43,6 +46,7 @@ def _count(line: re.Match[str]) -> int:
 def _has_its_length(line: re.Match[str]) -> bool:
     """Return whether a graph6 line has one bit for each pair of nodes. A sparse6 line may have any length."""
     count = _count(line)
+    # Each character holds six bits, and the last character is padded.
     return bool(line["sparse"]) or len(line["bits"]) == (count * (count - 1) // 2 + 5) // 6
 
 
@@ -52,8 +56,10 @@ def _check_size(line: re.Match[str], where: str) -> None:
     if count > MAX_NODES:
         raise ScenarioError(where, f"{count:,}", f"at most {MAX_NODES:,} nodes", "too many nodes")
     if line["sparse"]:  # an entry is a link, or a step to another node
+        # An entry has one flag bit and a node number. Subtracting the possible steps and padding gives a lower bound.
         links = 6 * len(bits) // (1 + max(1, (count - 1).bit_length())) - count - 3
     else:
+        # In graph6, each set bit is a link.
         links = sum(bits.count(chr(_ZERO + value)) * value.bit_count() for value in range(64))
     if links > MAX_LINKS:
         raise ScenarioError(where, f"{links:,}", f"at most {MAX_LINKS:,} links", "too many links")
@@ -73,6 +79,7 @@ def _read(content: Content) -> NetworkFile:
         allowed = "the file as GraphML or an edge list; or the installed Ringcast, which reads it"
         problem = "this is graph6 or sparse6, which the standalone HTML file does not read"
         raise ScenarioError(content.name, "graph6", allowed, problem) from None
+    # The optional header, such as `>>graph6<<`, is skipped.
     data: Any = first[
         line.start("sparse") :
     ].encode()  # the stubs of NetworkX ask for str, its code for bytes

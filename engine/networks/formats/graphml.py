@@ -38,9 +38,13 @@ class _Reader:
         ] = []  # yEd's groups, which are nodes only if they have links
 
     def take(self, tag: str, element: Any) -> None:
-        """Read one complete element. Raises ScenarioError."""
+        """Process one complete GraphML element: an attribute declaration, a node, an edge or a property of the graph.
+
+        Directions and hyperedges, which a network cannot hold, are recorded for notes. Raises ScenarioError.
+        """
         if tag == "key":
             self._take_key(element)
+        # Files that Ringcast wrote state the unit of their positions.
         elif tag == "data" and self.keys.get(element.get("key", "")) == OWN_UNIT:
             self.draft.take_own_unit(element.text)
         elif tag == "graph":
@@ -86,6 +90,7 @@ class _Reader:
     def finish(self) -> NetworkFile:
         """Add the links, and return the network. Raises ScenarioError."""
         linked = {values[end] for _, values in self.edges for end in ("source", "target")}
+        # A group of yEd becomes a node only if an edge ends at it.
         for where, folder in self.folders:
             if folder in linked:
                 self.draft.node(folder, where)
@@ -108,15 +113,16 @@ def _quality(values: dict[str, str], where: str) -> tuple[float, float] | None:
 
 def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:
     """Add a GraphML node to the draft, with the name and position from its data `values`, or else from yEd's shape."""
-    label, middle = label_and_middle(node)
+    label, shape_centre = label_and_middle(node)
     name = next((values[k] for k in _NAMES if values.get(k)), label)
-    (position, used), place = position_in(values), place_in(values)
+    (position, position_keys), lat_lon = position_in(values), place_in(values)
     if not position and values.get("x") and values.get("y"):
+        # x and y are present but were not recognised as a point. Converting them here reports a text that is no number.
         position = [_number(values[axis], where, axis) for axis in "xy"]
-    draft.node(node.get("id"), where, name, position or middle, place)
-    draft.is_drawing |= bool(middle) and not position
-    given = {key: value for key, value in values.items() if value}
-    unused.node(given, (*_NAMES, *used), has_place=place is not None)
+    draft.node(node.get("id"), where, name, position or shape_centre, lat_lon)
+    draft.is_drawing |= bool(shape_centre) and not position
+    non_empty = {key: value for key, value in values.items() if value}
+    unused.node(non_empty, (*_NAMES, *position_keys), has_place=lat_lon is not None)
 
 
 def _number(text: str, where: str, field: str) -> float:
@@ -127,6 +133,7 @@ def _number(text: str, where: str, field: str) -> float:
 
 
 def _write(network: Network) -> str:
+    """Return the network as GraphML, with names, positions, and each link's two delivery ratios as `tq` and `tq_back`."""
     lines = [
         '<?xml version="1.0" encoding="UTF-8"?>',
         '<graphml xmlns="http://graphml.graphdrawing.org/xmlns">',
@@ -145,12 +152,14 @@ def _write(network: Network) -> str:
             f'<data key="x">{network.x[i]!r}</data><data key="y">{network.y[i]!r}</data></node>'
         )
     for k, (i, j) in enumerate(network.links):
-        there, back = network.quality[k] if network.quality is not None else (None, None)
-        inside = (
-            f'<data key="tq">{there}</data><data key="tq_back">{back}</data>' if there is not None else ""
+        forward, reverse = network.quality[k] if network.quality is not None else (None, None)
+        quality_data = (
+            f'<data key="tq">{forward}</data><data key="tq_back">{reverse}</data>'
+            if forward is not None
+            else ""
         )
         lines.append(
-            f"<edge source={quoteattr(network.ids[i])} target={quoteattr(network.ids[j])}>{inside}</edge>"
+            f"<edge source={quoteattr(network.ids[i])} target={quoteattr(network.ids[j])}>{quality_data}</edge>"
         )
     return "\n".join([*lines, "</graph>", "</graphml>", ""])
 

@@ -26,25 +26,29 @@ def read_graph(
     is_map_data: bool = False,
     is_left_out: Callable[[Any], bool] = lambda _: False,
 ) -> NetworkFile:
-    """Return the network in a JSON file. Raises ScenarioError.
+    """Add the nodes and links of a JSON file to `draft`, and return the finished network. Raises ScenarioError.
 
+    kind: the name of the format, for the result.
     is_map_data: the file is Freifunk's. x and y are latitude and longitude, and the routers' statistics get no note.
+    is_left_out: says whether an entry of the list of links is to be skipped.
     """
-    what, graph = content.name, graph_in(content.json)
+    file_name, graph = content.name, graph_in(content.json)
     if graph is None:
         raise _no_network(content)
     unused = Unused(is_directed=graph.is_directed, parts=dict.fromkeys(graph.others))
-    has_ids = add_nodes(draft, graph, what, unused, in_degrees=is_map_data)
-    has_positions = graph.links is None and any(node.x is not None for node in draft.nodes.values())
-    if graph.links is None and not has_positions and not draft.places:
+    has_ids = add_nodes(draft, graph, file_name, unused, in_degrees=is_map_data)
+    # A file without a list of links is a network only if its nodes have positions, from which links can follow.
+    has_only_positions = graph.links is None and any(node.x is not None for node in draft.nodes.values())
+    if graph.links is None and not has_only_positions and not draft.places:
         raise _no_network(content)
-    links = _links_of(graph, what, is_left_out)
+    links = _links_of(graph, file_name, is_left_out)
+    # Links may name their nodes by id or, as in D3, by index into the list of nodes.
     _unquote_indices(links, draft)
     by_index = graph.by_index or _are_indices(links, draft, has_ids=has_ids)
     _add_links(links, draft, unused, by_index)
     if not is_map_data:
         draft.notes += _notes(graph, unused, ignores_ids=by_index and has_ids)
-    return draft.finish(kind, what, positions_only=has_positions)
+    return draft.finish(kind, file_name, positions_only=has_only_positions)
 
 
 def _links_of(
@@ -57,12 +61,12 @@ def _links_of(
 
 def _add_links(links: list[tuple[str, dict[str, Any]]], draft: Draft, unused: Unused, by_index: bool) -> None:
     """Add the links, and count those that lack an end. `by_index`: numbers are indices into the list of nodes."""
-    indexed = tuple(draft.ids) if by_index else None
+    ids_by_index = tuple(draft.ids) if by_index else None
     for where, link in links:
         if link["source"] is None or link["target"] is None:
             draft.without_end += 1
             continue
-        a, b = (_end(draft, link[end], indexed, f"{where}.{end}") for end in ("source", "target"))
+        a, b = (_end(draft, link[end], ids_by_index, f"{where}.{end}") for end in ("source", "target"))
         quality = _qualities(link, where)
         draft.link(a, b, where, quality)
         unused.link(link, (*_USED, "tq", "bidirect") if quality else _USED)
@@ -76,6 +80,7 @@ def _notes(graph: JsonGraph, unused: Unused, ignores_ids: bool) -> list[str]:
 
 
 def _no_network(content: Content) -> ScenarioError:
+    """Return the error for JSON that holds no graph. For an object, it lists the top-level fields."""
     found = content.json
     if isinstance(found, dict):
         found = "fields " + listed([str(key)[:40] for key in found]) if found else "{}"
@@ -83,11 +88,14 @@ def _no_network(content: Content) -> ScenarioError:
 
 
 def _link(entry: Any, where: str) -> dict[str, Any]:
-    """The fields of a link, with `source` and `target`. It is an object, or two ids and perhaps its attributes."""
+    """Return a JSON link as a dictionary of its fields, with its nodes in `source` and `target`. Raises ScenarioError.
+
+    The entry is an object, or a list of two ids and perhaps a third item with attributes or a weight.
+    """
     if isinstance(entry, list) and len(entry) in (2, 3):
-        more = entry[2] if len(entry) == 3 else {}
+        third_item = entry[2] if len(entry) == 3 else {}
         entry = {
-            **(more if isinstance(more, dict) else {"weight": more}),
+            **(third_item if isinstance(third_item, dict) else {"weight": third_item}),
             "source": entry[0],
             "target": entry[1],
         }
@@ -121,8 +129,10 @@ def _are_indices(links: list[tuple[str, dict[str, Any]]], draft: Draft, *, has_i
     if not numbers or not draft.ids:
         return False
     are_in_range = all(0 <= number < len(draft.ids) for number in numbers)
+    # If every number is also a node's id, the numbers are ids, unless the file itself gave the nodes no ids.
     if all(str(number) in draft.nodes for number in numbers):
         return are_in_range and not has_ids
+    # If no id is numeric, even a number out of range must be meant as an index, and is reported later.
     return are_in_range or not any(node.lstrip("-").isdecimal() for node in draft.ids)
 
 
@@ -143,6 +153,7 @@ def _qualities(fields: dict[str, Any], where: str) -> tuple[float, float] | None
         return there, back
     tries = fields.get("tq")
     if isinstance(tries, int | float) and tries >= 1:
+        # The reverse direction has the same ratio only if the link is marked as bidirectional.
         return 1 / tries, 1 / tries if fields.get("bidirect") else 0.0
     return None
 

@@ -43,25 +43,36 @@ def _as_tuple(raw: Any) -> Any:
 
 
 def add_nodes(draft: Draft, graph: JsonGraph, what: str, unused: Unused, *, in_degrees: bool) -> bool:
-    """Add the nodes, and return whether the file gives them ids. Raises ScenarioError.
+    """Add the nodes of a JSON graph to the draft, and return whether the file gives them ids. Raises ScenarioError.
 
-    in_degrees: x and y are latitude and longitude.
+    `what` is the file's name, and `unused` collects the fields that are not read. With `in_degrees`, x and y are
+    latitude and longitude.
     """
     nodes = [_fields(entry, f"{what}, nodes[{i}]", in_degrees) for i, entry in enumerate(graph.nodes)]
     has_ids = not set(_IDS).isdisjoint(chain(*nodes))
     ids = [plain_id(_first(node, _IDS)) for node in nodes] if has_ids else _substitute_ids(nodes, graph)
+    # A pair of numbers in `position` may be x and y in metres, or a latitude and a longitude.
     pairs_are_places = in_degrees or _are_in_one_town(nodes)
     if pairs_are_places and not in_degrees:
         draft.notes.append('"position" was read as latitude and longitude; write "x" and "y" for metres')
-    for i, (raw, node) in enumerate(zip(ids, nodes, strict=True)):
-        place, source = _place(node, pairs_are_places)
-        position, used = _position(node, pairs_are_places)
-        field = ".id" if isinstance(graph.nodes[i], dict) and not position else ""
-        own = draft.node(raw, f"{what}, nodes[{i}]{field}", _name(node), position, place)
+    for i, (raw_id, node) in enumerate(zip(ids, nodes, strict=True)):
+        lat_lon, lat_lon_key = _place(node, pairs_are_places)
+        position, position_keys = _position(node, pairs_are_places)
+        # Errors about an object point at its id, unless they could also be about its position.
+        path_suffix = ".id" if isinstance(graph.nodes[i], dict) and not position else ""
+        node_id = draft.node(raw_id, f"{what}, nodes[{i}]{path_suffix}", _name(node), position, lat_lon)
+        # Links may also refer to the node by one of these other names.
         for address in _addresses(node, has_ids):
-            draft.addresses.setdefault(address, own)
-        known = (*_IDS, *_NAMES, "local_addresses", source, *used, *_copies_of_id(node, own))
-        unused.node(node, known, has_place=place is not None)
+            draft.addresses.setdefault(address, node_id)
+        read_keys = (
+            *_IDS,
+            *_NAMES,
+            "local_addresses",
+            lat_lon_key,
+            *position_keys,
+            *_copies_of_id(node, node_id),
+        )
+        unused.node(node, read_keys, has_place=lat_lon is not None)
     return has_ids
 
 
@@ -73,6 +84,7 @@ def _substitute_ids(nodes: list[dict[str, Any]], graph: JsonGraph) -> list[Any]:
     """
     names = [plain_id(_first(node, _NAMES)) for node in nodes]
     names = [name.strip() if isinstance(name, str) else name for name in names]
+    # Empty objects without any links keep their missing names, so that the caller reports the lack of ids.
     if not _are_ids(names) and (graph.links or any(nodes)):
         return list(range(len(nodes)))
     return names
@@ -84,6 +96,7 @@ def _name(node: dict[str, Any]) -> str | None:
 
 def _position(node: dict[str, Any], pairs_are_places: bool) -> tuple[list[float], tuple[str, ...]]:
     """Return the node's position, and the fields that gave it. Invalid x and y are kept, for the draft to report."""
+    # With `pairs_are_places`, the field `position` holds a latitude and a longitude, and is read elsewhere.
     keys = [key for key in ("x", "y", *POSITIONS) if key != "position" or not pairs_are_places]
     position, used = position_in({key: node.get(key) for key in keys})
     if not position and node.get("x") is not None and node.get("y") is not None:
@@ -93,10 +106,10 @@ def _position(node: dict[str, Any], pairs_are_places: bool) -> tuple[list[float]
 
 def _addresses(node: dict[str, Any], has_ids: bool) -> list[str]:
     """Return what links may call the node instead of its id: its name if it has no id, and its local addresses."""
-    found = [] if has_ids else [_name(node)]
+    aliases = [] if has_ids else [_name(node)]
     if isinstance(node.get("local_addresses"), list):
-        found += node["local_addresses"]
-    return [address for address in found if isinstance(address, str)]
+        aliases += node["local_addresses"]
+    return [address for address in aliases if isinstance(address, str)]
 
 
 def _copies_of_id(node: dict[str, Any], own: str) -> tuple[str, ...]:
@@ -133,6 +146,7 @@ def _are_in_one_town(nodes: list[dict[str, Any]]) -> bool:
     True
     """
     places = [_pair_as_place(node["position"]) for node in nodes if node.get("position") is not None]
+    # Two different positions are needed, and values within 1 of an axis may well be metres.
     if len(set(places)) < 2 or places[0] is None or min(map(abs, places[0])) <= 1:
         return False
     return all(place is not None and math.dist(place, places[0]) < _TOWN for place in places)

@@ -32,28 +32,37 @@ def graph_in(tree: Any) -> JsonGraph | None:
     shapes: tuple[Callable[[dict[str, Any]], JsonGraph | None], ...] = (
         _from_adjacency, _from_neighbours, _from_lists, _from_wrapper, _from_tree,
     )  # fmt: skip
+    # The first shape that matches wins.
     graph = next((found for shape in shapes if (found := shape(tree)) is not None), None)
     return graph._replace(is_directed=True) if graph and tree.get("directed") is True else graph
 
 
 def _from_lists(tree: dict[str, Any]) -> JsonGraph | None:
     """Return the graph in the node-link data of NetworkX, D3, NetJSON and many other programs."""
-    key = next((key for key in LINK_LISTS if tree.get(key)), next((k for k in LINK_LISTS if k in tree), ""))
-    nodes, links = tree.get("nodes"), tree.get(key) if key else None
+    # The links are in `links` or `edges`. A field with content is preferred to an empty field.
+    links_key = next(
+        (links_key for links_key in LINK_LISTS if tree.get(links_key)),
+        next((k for k in LINK_LISTS if k in tree), ""),
+    )
+    nodes, links = tree.get("nodes"), tree.get(links_key) if links_key else None
     if isinstance(nodes, dict):
         nodes = [_with_id(node, fields) for node, fields in nodes.items()]
+    # A list of links alone is enough, because the links name their nodes.
     if nodes is None and isinstance(links, list) and any(map(_is_link, links)):
         nodes = []
     if not isinstance(nodes, list) or not isinstance(links, list | None):
         return None
-    others = [k for k, v in tree.items() if k not in ("nodes", "graph", key) and isinstance(v, list) and v]
-    return JsonGraph(nodes, links, others=tuple(others))
+    unread_lists = [
+        k for k, v in tree.items() if k not in ("nodes", "graph", links_key) and isinstance(v, list) and v
+    ]
+    return JsonGraph(nodes, links, others=tuple(unread_lists))
 
 
 def _with_id(node: str, fields: Any) -> dict[str, Any]:
     """Return a node from an entry of an object whose keys are the ids."""
     if isinstance(fields, dict):
         return {"id": node, **fields}
+    # A bare value is the node's name if it is a text, its position if it is a point, and otherwise just a value.
     return {"id": node, "name" if isinstance(fields, str) else "pos" if point_in(fields) else "value": fields}
 
 
@@ -66,6 +75,7 @@ def _from_list(entries: list[Any]) -> JsonGraph | None:
     """Return the graph in a list of links, or in Cytoscape's mixed list of nodes and links."""
     links = [entry for entry in entries if _is_link(entry)]
     nodes = [entry for entry in entries if not _is_link(entry)]
+    # Cytoscape wraps the fields of each node in `data`. A plain list of links has no nodes, and passes too.
     are_elements = all(isinstance(node, dict) and isinstance(node.get("data"), dict) for node in nodes)
     return JsonGraph(nodes, links) if links and are_elements else None
 
@@ -83,32 +93,33 @@ def _from_adjacency(tree: dict[str, Any]) -> JsonGraph | None:
     nodes, adjacency = tree.get("nodes"), tree.get("adjacency")
     if not isinstance(nodes, list) or not isinstance(adjacency, list) or len(nodes) != len(adjacency):
         return None
-    if not all(isinstance(row, list) for row in adjacency):
+    if not all(isinstance(neighbours, list) for neighbours in adjacency):
         return None
-    entries = [*nodes, *(other for row in adjacency for other in row)]
+    entries = [*nodes, *(neighbour for neighbours in adjacency for neighbour in neighbours)]
     if not all(isinstance(entry, dict) and "id" in entry for entry in entries):
         return None
     links = [
-        {**other, "source": node["id"], "target": other["id"]}
-        for node, row in zip(nodes, adjacency, strict=True)
-        for other in row
+        {**neighbour, "source": node["id"], "target": neighbour["id"]}
+        for node, neighbours in zip(nodes, adjacency, strict=True)
+        for neighbour in neighbours
     ]
     return JsonGraph(nodes, links)
 
 
 def _from_neighbours(tree: dict[str, Any]) -> JsonGraph | None:
     """Return the graph in `{"a": ["b"], "b": ["a"]}`, or with objects for the lists. Every neighbour must be a key."""
-    if "nodes" in tree or not all(isinstance(row, list | dict) for row in tree.values()):
+    if "nodes" in tree or not all(isinstance(neighbours, list | dict) for neighbours in tree.values()):
         return None
     links = []
-    for node, row in tree.items():
-        for other in row:
-            if not isinstance(other, str | int) or str(other) not in tree:
+    for node, neighbours in tree.items():
+        for neighbour in neighbours:
+            if not isinstance(neighbour, str | int) or str(neighbour) not in tree:
                 return None
-            value = row[other] if isinstance(row, dict) else {}
+            # In an object, each neighbour maps to the link's attributes or to its weight. A weight of 0 means no link.
+            value = neighbours[neighbour] if isinstance(neighbours, dict) else {}
             if isinstance(value, dict) or number_in(value):
                 fields = value if isinstance(value, dict) else {"weight": value}
-                links.append({**fields, "source": node, "target": str(other)})
+                links.append({**fields, "source": node, "target": str(neighbour)})
             elif value != 0:
                 return None
     return JsonGraph(list(tree), links) if links else None
@@ -120,13 +131,14 @@ def _from_tree(tree: dict[str, Any]) -> JsonGraph | None:
         return None
     nodes: list[Any] = []
     links: list[Any] = []
-    waiting: list[tuple[int | None, Any]] = [(None, tree)]
-    while waiting:
-        parent, node = waiting.pop()
+    # The tree is walked depth first, with a stack of (index of the parent, node). A node's index is its place in `nodes`.
+    stack: list[tuple[int | None, Any]] = [(None, tree)]
+    while stack:
+        parent, node = stack.pop()
         if parent is not None:
             links.append([parent, len(nodes)])
         if isinstance(node, dict) and isinstance(node.get("children"), list):
-            waiting += [(len(nodes), child) for child in reversed(node["children"])]
+            stack += [(len(nodes), child) for child in reversed(node["children"])]
             node = {key: value for key, value in node.items() if key != "children"}
         nodes.append(node)
     return JsonGraph(nodes, links, by_index=True)

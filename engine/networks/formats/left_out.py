@@ -49,36 +49,40 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
     An ignored column may hold times, states, delivery ratios, next hops or neighbours. Only the one or two likeliest
     edge lists, and positions that the header names, get alternatives. If these give another network, the user is asked.
     """
-    lists = sorted((r for r in readings if r.format == "edgelist"), key=lambda r: -r.fit)
-    likeliest = lists[:1] + [r for r in lists[1:2] if r.fit and lists[0].fit == Fit.BY_HEADER]
-    found: list[Reading] = []
+    edge_lists = sorted((r for r in readings if r.format == "edgelist"), key=lambda r: -r.fit)
+    # The second edge list is included only if it has some evidence and the header supports the first.
+    likeliest = edge_lists[:1] + [r for r in edge_lists[1:2] if r.fit and edge_lists[0].fit == Fit.BY_HEADER]
+    all_readings: list[Reading] = []
     for reading in readings:
         table = table_of(content.chosen((), reading.header))
         if reading.format == "edgelist" and table.rows and not table.is_ours:
             table = without_odd_ratios(table)
+            # A reading without explicit columns has its nodes in the first two columns, after any row index.
             roles = reading.columns or ("-",) * first_end(table) + ("source", "target")
-            used = {end: roles.index(end) for end in ("source", "target")}
-            measures, is_likely = with_measures(table, used), reading in likeliest
+            node_columns = {end: roles.index(end) for end in ("source", "target")}
+            measures, is_likely = with_measures(table, node_columns), reading in likeliest
             # Name the ratio and state columns where a `-` in `--columns` would switch them off.
-            if (exact := _roles(used, measures)) != roles:  # a role would count missing ratios as 0
-                is_default = not lists[1:] and used.items() <= table.columns.items()
-                reading = reading._replace(columns=() if is_default else exact)
+            # The default needs no roles, and a `pdr` that is given as a role would count missing ratios as 0.
+            if (full_roles := _roles(node_columns, measures)) != roles:
+                is_default = not edge_lists[1:] and node_columns.items() <= table.columns.items()
+                reading = reading._replace(columns=() if is_default else full_roles)
             if not is_likely:
-                found.append(reading)
+                all_readings.append(reading)
                 continue
-            first, *others = with_rivals(table, reading, used, measures)
+            first, *others = with_rivals(table, reading, node_columns, measures)
             rivals = [
-                *_next_hops(table, reading, used),
-                *_grouped(table, reading, used, measures),
-                *other_ratios(table, reading, used, measures),
+                *_next_hops(table, reading, node_columns),
+                *_grouped(table, reading, node_columns, measures),
+                *other_ratios(table, reading, node_columns, measures),
                 *others,
             ]
-            found += [first, *rivals[: None if reading.fit else 1]]
+            # A reading without evidence is itself only a suggestion, so it gets at most one alternative.
+            all_readings += [first, *rivals[: None if reading.fit else 1]]
         elif reading.format == "csv" and reading.fit == Fit.BY_HEADER:
-            found += [reading, *_with_neighbours(table_of(content))]
+            all_readings += [reading, *_with_neighbours(table_of(content))]
         else:
-            found.append(reading)
-    return found
+            all_readings.append(reading)
+    return all_readings
 
 
 def other_ratios(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
@@ -97,18 +101,38 @@ def _grouped(table: Table, reading: Reading, used: Columns, measures: Columns) -
     Pivot tables and pandas write grouped rows like that. `used` has the columns of source and target, and `measures`
     adds those of ratios and states.
     """
-    (end, k), (other, j) = sorted(used.items(), key=lambda item: item[1])
-    cells = [cell for cell, far in zip(cells_of(table, k), cells_of(table, j), strict=True) if far]
-    is_repeated = not k and any(a == b != "" for a, b in pairwise(cells))
-    if all(cells) or not cells[0] or is_repeated or (is_neighbour(table.title(k)) and cells.count("") == 1):
+    (left_role, left_column), (right_role, right_column) = sorted(used.items(), key=lambda item: item[1])
+    # These are the cells of the left node column, in the rows that have a node in the right column.
+    cells = [
+        cell
+        for cell, right_cell in zip(cells_of(table, left_column), cells_of(table, right_column), strict=True)
+        if right_cell
+    ]
+    is_repeated = not left_column and any(a == b != "" for a, b in pairwise(cells))
+    # The rows are not grouped if no cell is empty, the first cell is empty, or the table's first column writes out its
+    # repeated ids. A single empty cell in a column of parents is the root of a tree.
+    if (
+        all(cells)
+        or not cells[0]
+        or is_repeated
+        or (is_neighbour(table.title(left_column)) and cells.count("") == 1)
+    ):
         return []
-    doubt = table.error(None, "", f"ambiguous: an empty cell in {table.title(k)} may repeat the cell above")
-    columns = tuple("group" if role == end else role for role in _roles({end: k, other: j}, measures))
+    doubt = table.error(
+        None, "", f"ambiguous: an empty cell in {table.title(left_column)} may repeat the cell above"
+    )
+    columns = tuple(
+        "group" if role == left_role else role
+        for role in _roles({left_role: left_column, right_role: right_column}, measures)
+    )
     return [reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), columns=columns, doubt=doubt)]
 
 
 def _next_hops(table: Table, reading: Reading, used: Columns) -> Iterator[Reading]:
-    """The reading of a routing table, whose links lead to the next hop instead of the destination."""
+    """Yield a doubtful variant of an edge list for each column such as `next_hop`, in case the table is a routing table.
+
+    The links then lead to the next hop instead of the destination. `used` has the columns of source and target.
+    """
     for k, title in enumerate(table.titles[:MOST_COLUMNS]):
         is_named = k not in used.values() and word_and_unit(title)[0].startswith("nexthop")
         if is_named and not set(table.column(used["target"])).isdisjoint(table.column(k)):
@@ -122,9 +146,16 @@ def _roles(columns: Columns, measures: Columns) -> tuple[str, ...]:
 
     Ratio and state columns from `measures` are named too if they come earlier, where a `-` would switch them off.
     """
-    kept = {role: k for role, k in measures.items() if role == "state" or MEASURES.isdisjoint(columns)}
-    kept = {role: k for role, k in kept.items() if role in ("state", "back", *MEASURES)}
-    return roles_at(**kept | columns if any(k < max(columns.values()) for k in kept.values()) else columns)
+    # If `columns` has its own ratio column, only the state column is taken over from `measures`.
+    measure_columns = {
+        role: k for role, k in measures.items() if role == "state" or MEASURES.isdisjoint(columns)
+    }
+    measure_columns = {role: k for role, k in measure_columns.items() if role in ("state", "back", *MEASURES)}
+    return roles_at(
+        **measure_columns | columns
+        if any(k < max(columns.values()) for k in measure_columns.values())
+        else columns
+    )
 
 
 def _with_neighbours(table: Table) -> Iterator[Reading]:
@@ -132,19 +163,28 @@ def _with_neighbours(table: Table) -> Iterator[Reading]:
 
     A column qualifies if it holds only non-numeric ids of the table, or has a name such as `parent`.
     """
-    place = ("x", "y", "z") if table.has("x", "y") else ("latitude", "longitude")
-    used = {"id": 0} | {role: k for role, k in table.columns.items() if role in ("id", "name", *place)}
+    coordinate_roles = ("x", "y", "z") if table.has("x", "y") else ("latitude", "longitude")
+    # Unless the header names an id column, the first column holds the ids.
+    used = {"id": 0} | {
+        role: k for role, k in table.columns.items() if role in ("id", "name", *coordinate_roles)
+    }
     ids = cells_of(table, used["id"])
     nodes = set(ids)
     for k in sorted({*range(min(MOST_COLUMNS, len(table.titles)))} - {*used.values()}):
-        lists = [[cell] if cell in nodes else listed_in(cell) for cell in cells_of(table, k)]
-        ends = [
-            end for node, row in zip(ids, lists, strict=True) for end in row if end not in (node, *MISSING)
+        ids_per_row = [[cell] if cell in nodes else listed_in(cell) for cell in cells_of(table, k)]
+        neighbours = [
+            neighbour
+            for node, row in zip(ids, ids_per_row, strict=True)
+            for neighbour in row
+            if neighbour not in (node, *MISSING)
         ]
-        is_evident = (
-            nodes.issuperset(ends) and not table.is_numeric(k) and not "".join(table.column(k)).isdigit()
+        holds_only_ids = (
+            nodes.issuperset(neighbours)
+            and not table.is_numeric(k)
+            and not "".join(table.column(k)).isdigit()
         )
-        if ends and len({*used.values()}) == len(used) and (is_evident or has_neighbours(table, k)):
+        # The length test ensures that no column has two roles, as it would if the first column were a coordinate.
+        if neighbours and len({*used.values()}) == len(used) and (holds_only_ids or has_neighbours(table, k)):
             doubt = table.error(None, "", f"ambiguous: {table.title(k)} may list the links")
             yield Reading("csv", Fit.DOUBTFUL, roles_at(**used, target=k), doubt=doubt)
 
@@ -165,17 +205,19 @@ def with_rivals(table: Table, reading: Reading, used: Columns, measures: Columns
     if not meanings:
         return [reading]
     pairs = list(zip(cells_of(table, used["source"]), cells_of(table, used["target"]), strict=True))
-    timed = _with_times(table, pairs, meanings, used)
-    rivals = [(columns, "a column may say when links exist") for columns in timed]
-    for columns in [used] if len(used) > 2 else [*timed[:1], used]:
+    timed_column_sets = _with_times(table, pairs, meanings, used)
+    rivals = [(columns, "a column may say when links exist") for columns in timed_column_sets]
+    # Ratio and state columns are sought in addition to `used`. If `used` has only the two nodes, they are also sought
+    # in addition to the first alternative with times.
+    for columns in [used] if len(used) > 2 else [*timed_column_sets[:1], used]:
         unused = _without(meanings, columns)
         rivals = _with_ratios(table, columns, unused) + rivals + _with_switches(table, pairs, columns, unused)
-    found = [_rival(table, reading, columns, measures, problem) for columns, problem in rivals[:4]]
-    if timed and reading.format == "edgelist":  # it is doubtful even if the times cannot be read
+    alternatives = [_rival(table, reading, columns, measures, problem) for columns, problem in rivals[:4]]
+    if timed_column_sets and reading.format == "edgelist":  # it is doubtful even if the times cannot be read
         allowed = "--columns with time, source and target, if the links change over time"
         doubt = reading.doubt or _doubt(table, allowed, "links with a time")
         reading = reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), doubt=doubt)
-    return [reading, *found]
+    return [reading, *alternatives]
 
 
 def _unused_columns(table: Table, used: Columns, measures: Columns) -> dict[int, str]:

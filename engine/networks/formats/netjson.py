@@ -28,6 +28,7 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _write(network: Network) -> str:
+    """Return the network as a NetJSON NetworkGraph, with positions and delivery ratios in the `properties` objects."""
     nodes = [
         {"id": node, "label": network.names[i], "properties": {"x": network.x[i], "y": network.y[i]}}
         for i, node in enumerate(network.ids)
@@ -36,12 +37,12 @@ def _write(network: Network) -> str:
     for k, (i, j) in enumerate(network.links):
         link: dict[str, object] = {"source": network.ids[i], "target": network.ids[j], "cost": 1.0}
         if network.quality is not None:
-            there, back = network.quality[k]
-            link["properties"] = {"source_tq": there, "target_tq": back}
+            forward, reverse = network.quality[k]
+            link["properties"] = {"source_tq": forward, "target_tq": reverse}
         links.append(link)
-    head = {"type": "NetworkGraph", "protocol": "static", "version": None, "metric": None}
-    head[OWN_UNIT] = own_unit(network)
-    return json.dumps({**head, "nodes": nodes, "links": links}, ensure_ascii=False, indent=1) + "\n"
+    graph_fields = {"type": "NetworkGraph", "protocol": "static", "version": None, "metric": None}
+    graph_fields[OWN_UNIT] = own_unit(network)
+    return json.dumps({**graph_fields, "nodes": nodes, "links": links}, ensure_ascii=False, indent=1) + "\n"
 
 
 NETJSON = Format("netjson", "NetJSON NetworkGraph", _recognises, _read, _write, (".json", ".cyjs"))

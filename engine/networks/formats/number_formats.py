@@ -32,14 +32,16 @@ class NumberFormat(NamedTuple):
 
     @classmethod
     def of(cls, code: str) -> Self:
-        """The parts of a code such as `#,##0.0 "km"`."""
+        """Parse an Excel number format, such as `#,##0.0 "km"`, into its digit placeholders and the text around them."""
         before, digits, after, is_percentage = "", "", "", False
         for token in _TOKEN.finditer(code):
+            # Further sections apply only to negative numbers, zero and text.
             if token["bare"] == ";":
                 break
             is_percentage |= token["bare"] == "%"
             text = token["text"] or token["escaped"] or token["symbol"] or token["bare"] or ""
             if token["digits"]:
+                # Only the text after the last placeholder counts as the suffix.
                 digits, after = digits + token["digits"], ""
             elif digits:
                 after += text
@@ -70,8 +72,9 @@ class Formatted(NamedTuple):
     def spelling(self) -> str:
         """The number with the zeros and separators that are shown, unless these digits would round it."""
         whole, _, fraction = self.form.digits.partition(".")
-        places, mark = fraction.count("0"), "," if "," in whole.rstrip(",") else ""
-        text = f"{self.value:0{whole.count('0') + places + bool(places)}{mark}.{places}f}"
+        # Each 0 in the format is a digit that is always shown, and a comma between digits asks for thousands separators.
+        decimals, grouping = fraction.count("0"), "," if "," in whole.rstrip(",") else ""
+        text = f"{self.value:0{whole.count('0') + decimals + bool(decimals)}{grouping}.{decimals}f}"
         return text if float(text.replace(",", "")) == self.value else str(self.value)
 
 
@@ -80,12 +83,12 @@ def as_shown(rows: dict[int, Row], strings: Iterable[str]) -> None:
 
     `rows` has the cells by row and column, and `strings` are the texts of the whole workbook.
     """
-    columns: dict[int, list[Row]] = defaultdict(list)
-    for number in sorted(rows):
-        for k in rows[number]:
-            columns[k].append(rows[number])
-    for k, column in columns.items():
-        _with_units(column, k)
+    rows_by_column: dict[int, list[Row]] = defaultdict(list)
+    for row_number in sorted(rows):
+        for k in rows[row_number]:
+            rows_by_column[k].append(rows[row_number])
+    for k, rows_with_cell in rows_by_column.items():
+        _with_units(rows_with_cell, k)
     _with_spellings(list(rows.values()), strings)
 
 
@@ -94,13 +97,13 @@ def _with_units(column: list[Row], k: int) -> None:
 
     The common unit of a coordinate or a time moves into the column name. Other units and labels go into the cells.
     """
-    numbers = [(row, cell) for row in column if isinstance(cell := row[k], Formatted)]
-    forms = {cell.form for _, cell in numbers}
-    if not any(form.before or form.after for form in forms):
+    formatted_cells = [(row, cell) for row in column if isinstance(cell := row[k], Formatted)]
+    formats = {cell.form for _, cell in formatted_cells}
+    if not any(form.before or form.after for form in formats):
         return
-    heading = _heading_with_unit(column, k, forms)
-    in_percent = _counts_in_percent(column, k) or any(map(_has_literal_percent_sign, forms))
-    for row, cell in numbers:
+    heading = _heading_with_unit(column, k, formats)
+    in_percent = _counts_in_percent(column, k) or any(map(_has_literal_percent_sign, formats))
+    for row, cell in formatted_cells:
         row[k] = _shown(cell, heading, in_percent)
 
 
@@ -132,21 +135,28 @@ class _Heading(NamedTuple):
 
 
 def _heading_with_unit(column: list[Row], k: int, forms: set[NumberFormat]) -> _Heading:
-    """Return the heading above the first formatted number. If an axis or a time lacks a unit, add that of its cells."""
-    above = takewhile(lambda row: not isinstance(row[k], Formatted), column)
-    texts = [row for row in above if isinstance(row[k], str)]
-    if not texts:
+    """Return what the name of column k says. The name is the last text above the column's first formatted number.
+
+    `column` lists the rows that have a cell k, and `forms` are the number formats in it. If the name is that of an axis
+    or a time without a unit, and all formats show the same unit, this unit is appended to the name in place.
+    """
+    rows_above = takewhile(lambda row: not isinstance(row[k], Formatted), column)
+    text_rows = [row for row in rows_above if isinstance(row[k], str)]
+    if not text_rows:
         return _Heading()
-    name, units = str(texts[-1][k]), {form.unit for form in forms}
+    name, units = str(text_rows[-1][k]), {form.unit for form in forms}
     heading = _Heading.of(name)
     if heading.is_measure and not heading.unit and len(units) == 1 and (unit := units.pop().lower()):
-        texts[-1][k] = f"{name} ({unit})"
+        text_rows[-1][k] = f"{name} ({unit})"
         return heading._replace(unit=unit)
     return heading
 
 
 def _shown(cell: Formatted, heading: _Heading, in_percent: bool) -> object:
-    """Return what the cell means below this heading, or the cell itself if the text of its format does not matter.
+    """Return the value that a formatted spreadsheet cell stands for, such as `95%`, `1.5 km` or the id `N3`.
+
+    `heading` is what the column's name says, and `in_percent` says that the column counts in percent. The cell itself is
+    returned if the text in its format does not matter.
 
     >>> _shown(Formatted(3, NumberFormat.of('"N"0')), _Heading.of("node"), in_percent=False)
     'N3'
@@ -154,6 +164,7 @@ def _shown(cell: Formatted, heading: _Heading, in_percent: bool) -> object:
     form, unit = cell.form, cell.form.unit.lower()
     if unit == "%":
         return f"{cell.scaled}%" if in_percent else cell.value
+    # The column name already states the unit, so the bare number is enough.
     if unit and _is_same_unit(unit, heading.unit):
         return cell.scaled
     if unit and _needs_unit(unit, heading):
@@ -178,14 +189,16 @@ def _is_label(form: NumberFormat, heading: _Heading) -> bool:
 
 def _counts_in_percent(column: list[Row], k: int) -> bool:
     """Whether the name or the other values of a column count in percent, so that 95% cannot be written as 0.95."""
-    found = None
+    # The answer is None until the first text or number. Then a text with a percent sign, or a plain number of 2 or more
+    # that is not the topmost value, makes it true.
+    in_percent = None
     for cell in (row[k] for row in column):
         value = cell.value if isinstance(cell, Formatted) and not cell.form.is_percentage else cell
         if isinstance(value, str):
-            found = found or is_percent(value)
+            in_percent = in_percent or is_percent(value)
         elif isinstance(value, int | float):  # a number at the top may be a node of a matrix
-            found = found is not None and (found or value >= 2)
-    return bool(found)
+            in_percent = in_percent is not None and (in_percent or value >= 2)
+    return bool(in_percent)
 
 
 def _with_spellings(rows: list[Row], strings: Iterable[str]) -> None:
@@ -193,11 +206,16 @@ def _with_spellings(rows: list[Row], strings: Iterable[str]) -> None:
     numbers = {cell for row in rows for cell in row.values() if isinstance(cell, Formatted)}
     if not numbers:
         return
-    same = _replacements(numbers, {*strings, *_texts_in(rows)})
+    replacements = _replacements(numbers, {*strings, *_texts_in(rows)})
     for row in rows:
-        for k, held in row.items():
-            value = held.value if isinstance(held, Formatted) else held
-            row[k] = value if isinstance(held, bool) else same.get(held, same.get(value, value))
+        for k, stored in row.items():
+            value = stored.value if isinstance(stored, Formatted) else stored
+            # Every cell loses its format here. Booleans are not looked up, because True equals 1 as a dictionary key.
+            row[k] = (
+                value
+                if isinstance(stored, bool)
+                else replacements.get(stored, replacements.get(value, value))
+            )
 
 
 def _texts_in(rows: list[Row]) -> set[str]:
@@ -205,22 +223,26 @@ def _texts_in(rows: list[Row]) -> set[str]:
 
 
 def _replacements(numbers: set[Formatted], texts: set[str]) -> dict[object, object]:
-    """Return the value that replaces each cell which has another spelling among the texts.
+    """Return a mapping that unifies the formatted numbers of a sheet with the text cells that look the same.
+
+    Texts such as `1,000` map to their number. If some number is shown like one of the `texts`, as 3 in the format `000`
+    is like `003`, all numbers in that format map to the text that is shown.
 
     >>> _replacements({Formatted(3, NumberFormat.of("000"))}, {"003"})[3]
     '003'
     """
     spellings = {cell: text for cell in numbers if (text := cell.spelling) != str(cell.value)}
-    forms = {cell.form for cell, text in spellings.items() if text in texts}
-    same: dict[object, object] = {}
+    formats_seen_as_text = {cell.form for cell, text in spellings.items() if text in texts}
+    replacements: dict[object, object] = {}
     for cell, text in spellings.items():
         if "," in text:
-            same |= dict.fromkeys(_grouped_spellings(text), cell.value)
-        elif cell.form in forms:
-            same[cell] = text
+            replacements |= dict.fromkeys(_grouped_spellings(text), cell.value)
+        elif cell.form in formats_seen_as_text:
+            replacements[cell] = text
+            # The same integer without a format gets this spelling too.
             if "." not in text:
-                same[cell.value] = text
-    return same
+                replacements[cell.value] = text
+    return replacements
 
 
 def _grouped_spellings(text: str) -> list[str]:

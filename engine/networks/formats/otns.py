@@ -42,17 +42,18 @@ def _read(content: Content) -> NetworkFile:
         )
     draft, unused = Draft(), Unused()
     network = tree["network"] if isinstance(tree.get("network"), dict) else {}
-    common = _range(network, f"{content.name}, network")
+    default_range = _range(network, f"{content.name}, network")
     ranges: dict[str, float | None] = {}
     for i, node in enumerate(nodes):
         where = f"{content.name}, nodes[{i}]"
         if not isinstance(node, dict):
             raise ScenarioError(where, node, "an object with `id` and `pos`", "not a node")
         position = _position(node.get("pos"), where)
-        own = draft.node(node.get("id", i + 1), where, node.get("name"), position)
+        node_id = draft.node(node.get("id", i + 1), where, node.get("name"), position)
         unused.node(dict.fromkeys(map(str, node)), ("id", "name", "pos", "radio-range"))
         if position:
-            ranges[own] = _range(node, where) or common
+            ranges[node_id] = _range(node, where) or default_range
+    # Other settings get a note, unless they are empty or all zero.
     for key, value in (*tree.items(), *network.items()):
         if key not in ("nodes", "network", "radio-range") and value and value != [0, 0, 0]:
             unused.part(str(key))
@@ -64,14 +65,17 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _link(draft: Draft, ranges: dict[str, float | None], what: str) -> None:
-    """Link each pair of nodes that are within each other's range."""
+    """Link each pair of nodes that are within each other's range, and add notes that say so.
+
+    `ranges` has each node's range in metres, or None for the default of OTNS. `what` is the file's name for errors.
+    """
     nodes, draft.lists_links = [draft.nodes[node] for node in ranges], True
-    reach = [DEFAULT_RANGE_M if own is None else own for own in ranges.values()]
+    ranges_m = [DEFAULT_RANGE_M if range_m is None else range_m for range_m in ranges.values()]
     points = [(node.x or 0.0, node.y or 0.0, node.z or 0.0) for node in nodes]
     x, y, z = zip(*points, strict=True)
     # No link is longer than the second longest range.
-    for i, j in linked_within(x, y, sorted(reach)[-2], z, most=4 * MAX_LINKS):
-        if is_within(points[i], points[j], min(reach[i], reach[j])):
+    for i, j in linked_within(x, y, sorted(ranges_m)[-2], z, most=4 * MAX_LINKS):
+        if is_within(points[i], points[j], min(ranges_m[i], ranges_m[j])):
             draft.link(nodes[i].id, nodes[j].id, what)
     draft.notes.append("the nodes' ranges differ: two nodes are linked if each reaches the other")
     if None in ranges.values():

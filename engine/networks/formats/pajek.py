@@ -32,41 +32,47 @@ def _recognises(content: Content) -> bool:
 def _read(content: Content) -> NetworkFile:
     """Return the first network of a Pajek file: its listed vertices, its links, and any vertices that are only counted."""
     unused, draft = Unused(), Draft()
-    vertices, *links = first_network(content, unused)
-    count, first_mode = _counts(vertices)
+    vertices, *link_sections = first_network(content, unused)
+    # A two-mode (bipartite) network also declares how many of its vertices belong to the first mode.
+    declared_count, first_mode_count = _counts(vertices)
     _add_vertices(draft, vertices, unused)
-    numbers = _numbers(draft, count)
-    for section in links:
+    numbers = _numbers(draft, declared_count)
+    for section in link_sections:
         unused.is_directed |= section.name.startswith("arcs") and bool(section.lines)
         if section.name == "matrix":
-            pairs = _matrix(section, numbers, first_mode, unused)
+            pairs = _matrix(section, numbers, first_mode_count, unused)
         else:
             pairs = _pairs(section, unused)
         for where, *ends in pairs:
-            a, *others = (_end(draft, end, count, where) for end in ends)
-            for b in others:
-                draft.link(a, b, where)
-    for number in _numbers(draft, count):
+            source, *targets = (_end(draft, end, declared_count, where) for end in ends)
+            for target in targets:
+                draft.link(source, target, where)
+    # Vertices that are declared, but neither listed nor linked, become isolated nodes.
+    for number in _numbers(draft, declared_count):
         if number not in draft.nodes:
             draft.node(number, vertices.where)
-    if count and len(draft.nodes) > count:
-        draft.notes.append(f"*Vertices declares {count:,} nodes, but the file names {len(draft.nodes):,}")
-    if first_mode:
+    if declared_count and len(draft.nodes) > declared_count:
+        draft.notes.append(
+            f"*Vertices declares {declared_count:,} nodes, but the file names {len(draft.nodes):,}"
+        )
+    if first_mode_count:
         draft.notes.append("a two-mode network: the vertices of both modes became nodes")
-    relations = {section.rest.split()[0] for section in links if section.rest.startswith(":")}
+    # A heading such as `*Arcs :2 "likes"` numbers one of several relations.
+    relations = {section.rest.split()[0] for section in link_sections if section.rest.startswith(":")}
     if len(relations) > 1:
         draft.notes.append(f"relations joined into one network: {len(relations):,}")
     draft.notes += unused.notes()
+    # Pajek's coordinates are those of a picture, not metres.
     draft.is_drawing = True
     return draft.finish("pajek", content.name)
 
 
 def _counts(vertices: Section) -> tuple[int, int]:
     """Return the number of vertices, and the number in the first of two modes. A missing number is 0."""
-    found = re.match(r"[\s,;:]*(?:(\d{1,18})(?:[\s,;]+(\d{1,18}))?\b|$)", vertices.rest, re.ASCII)
-    if found is None:
+    match = re.match(r"[\s,;:]*(?:(\d{1,18})(?:[\s,;]+(\d{1,18}))?\b|$)", vertices.rest, re.ASCII)
+    if match is None:
         raise ScenarioError(vertices.where, vertices.rest[:40], "the number of vertices", "not a number")
-    count, first_mode = int(found[1] or 0), int(found[2] or 0)
+    count, first_mode = int(match[1] or 0), int(match[2] or 0)
     if count > MAX_NODES:
         raise ScenarioError(vertices.where, f"{count:,}", f"at most {MAX_NODES:,} nodes", "too many nodes")
     return count, first_mode if first_mode < count else 0
@@ -74,32 +80,36 @@ def _counts(vertices: Section) -> tuple[int, int]:
 
 def _add_vertices(draft: Draft, vertices: Section, unused: Unused) -> None:
     """Add the lines of the `*Vertices` section to the draft as nodes. Links may then also name a node by its label."""
-    found = [(where, *_vertex(text, unused)) for where, text in vertices.lines]
+    parsed_lines = [(where, *_vertex(text, unused)) for where, text in vertices.lines]
     # Programs write the same coordinates for all vertices where there are none.
-    positions = [tuple(position) for *_, position in found if position]
-    are_placed = len(positions) == 1 or len(set(positions)) > 1
-    for where, number, label, position in found:
+    positions = [tuple(position) for *_, position in parsed_lines if position]
+    has_real_positions = len(positions) == 1 or len(set(positions)) > 1
+    for where, number, label, position in parsed_lines:
         if not _plain(number).isdecimal():
             raise ScenarioError(where, number[:40], "a number, then perhaps a label, x and y", "not a vertex")
-        node = draft.node(_plain(number), where, label, position if are_placed else ())
+        node = draft.node(_plain(number), where, label, position if has_real_positions else ())
         draft.addresses.setdefault(label, node)
 
 
 def _vertex(text: str, unused: Unused) -> tuple[str, str, list[float]]:
-    """Return the number, the label and the position in the line of a vertex."""
-    found = _VERTEX.match(text)
-    assert found is not None  # no line begins with a space or a separator
-    number, quote, quoted, word, rest = found.groups("")
+    """Parse a Pajek vertex line such as `3 "barn" 0.1 0.5 box`, and return its number, its label and its position.
+
+    The position is empty if the line has none. Any further attributes are recorded in `unused`.
+    """
+    match = _VERTEX.match(text)
+    assert match is not None  # no line begins with a space or a separator
+    number, quote, quoted, word, rest = match.groups("")
     words = _before_comment(rest.split())
     label = quoted if quote else word
     if not quote and all(part.isalpha() and part.istitle() for part in words):
         return number, " ".join([label, *words]), []  # spaces in a label without quotes
     numbers = [number_in(part.strip(",;").replace(",", ".")) for part in words[:3]]
     position = point_in(numbers[:2])
-    more = words[(3 if len(point_in(numbers)) == 3 else 2) if position else 0 :]
+    # These are the words after the two or three coordinates. A z coordinate is skipped.
+    extra_words = words[(3 if len(point_in(numbers)) == 3 else 2) if position else 0 :]
     if pos := _POS.search(rest):  # NetworkX adds attributes as pairs of words
         position = point_in(pos[1].strip('"')) or position
-    if any(part not in _SHAPES for part in more) and not pos:
+    if any(part not in _SHAPES for part in extra_words) and not pos:
         unused.of_nodes["colours, sizes, times or the like"] = None
     return number, label, position
 
@@ -117,6 +127,7 @@ def _plain(number: str) -> str:
 def _numbers(draft: Draft, count: int) -> list[str]:
     """Return the known vertex numbers and enough unused numbers to reach `count`, sorted. Some programs count from 0."""
     free = (str(k) for k in range(1, count + 1) if str(k) not in draft.nodes)
+    # Zipping with the range takes only as many unused numbers as there are vertices missing.
     missing = [number for number, _ in zip(free, range(count - len(draft.nodes)), strict=False)]
     return sorted([*draft.nodes, *missing], key=lambda number: (len(number), number))
 
@@ -126,10 +137,12 @@ def _end(draft: Draft, word: str, count: int, where: str) -> str:
     number = _plain(word)
     if number in draft.nodes:
         return number
+    # A vertex within the declared count need not be listed.
     if number.isdecimal() and len(number) < 10 and int(number) <= count:
         return draft.node(number, where)
     if not number.isdecimal() and number not in draft.addresses:
         raise ScenarioError(where, word[:40], "the number of a vertex", "not a vertex")
+    # What remains is a known label, or a number beyond the count, which is added with a note.
     return draft.end(number, where)
 
 
@@ -137,6 +150,7 @@ def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
     """Yield a list for each line: its location, a vertex, and the vertices that this vertex is linked to."""
     for where, text in section.lines:
         words = _before_comment(_FIELD.findall(text))
+        # A prefix such as `2:` names the relation to which the line belongs.
         if words and words[0].endswith(":"):
             unused.of_links["relation"] = None
             del words[0]
@@ -145,6 +159,7 @@ def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
         if section.name in LISTS:
             yield [where, *(word.removeprefix("-") for word in words)]  # a minus stands for a negative weight
             continue
+        # In `*Edges` and `*Arcs`, a weight and other attributes may follow the two vertices. They only get a note.
         has_weight = len(words) > 2 and number_in(words[2]) is not None
         unused.link({"weight": words[2]} if has_weight else {})
         if len(words) > 2 + has_weight:
@@ -153,7 +168,11 @@ def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
 
 
 def _matrix(section: Section, numbers: list[str], first_mode: int, unused: Unused) -> Iterator[list[str]]:
-    """Yield the location and the two vertices of each entry that is not 0. A row may continue in the next line."""
+    """Yield [location, vertex, vertex] for each link in a Pajek `*Matrix` section, that is, each entry other than 0.
+
+    `numbers` are the ids of all vertices. In a two-mode (bipartite) network, the rows may be only the first `first_mode`
+    vertices, and the columns the others. A row may continue in the next line. Raises ScenarioError.
+    """
     cells = [(where, word) for where, text in section.lines for word in _before_comment(_FIELD.findall(text))]
     is_square = not first_mode or len(cells) == len(numbers) ** 2
     rows, columns = (numbers, numbers) if is_square else (numbers[:first_mode], numbers[first_mode:])
@@ -167,6 +186,7 @@ def _matrix(section: Section, numbers: list[str], first_mode: int, unused: Unuse
         if not weight:
             continue
         unused.link({"weight": weight})
+        # If the mirrored entry is set too, the link is yielded only once, from the upper triangle.
         is_mutual = is_square and bool(number_in(cells[column * len(columns) + row][1]))
         unused.is_directed |= is_square and not is_mutual
         if not is_mutual or row <= column:

@@ -59,6 +59,8 @@ def _sections(content: Content) -> list[Section]:
 def first_network(content: Content, unused: Unused) -> list[Section]:
     """Return the `*Vertices` section of the first network, followed by its sections of links. Raises ScenarioError."""
     networks: list[list[Section]] = []
+    # A partition, a vector or similar data has a `*Vertices` of its own, which begins no network. Such data lasts
+    # until the next `*Network`.
     is_other_data = False
     for section in _sections(content):
         if section.name in _OTHER_DATA:
@@ -73,6 +75,7 @@ def first_network(content: Content, unused: Unused) -> list[Section]:
             networks[-1].append(section)
         else:
             is_other_data &= section.name != "network"
+            # Free text is not read. The note names its first line, which is the last part of that line's location.
             if section.lines:
                 unused.part(f"the text in {section.lines[0][0].rpartition(', ')[2]}")
     if not networks:

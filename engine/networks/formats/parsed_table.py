@@ -121,9 +121,12 @@ class Table:
             return False
         if re.match(r"\d+:", self.column(k)[0]):  # times of day begin again at midnight
             return True
-        moments = [[*map(int, re.findall(r"\d+", cell[:20]))] for cell in self.column(k)]
-        orders = ([itemgetter(*order)(moment) for moment in moments] for order in _ORDERS_OF_DATES)
-        return any(sorted(days) in (days, days[::-1]) for days in orders)
+        # The order of year, month and day is unknown, so the dates may ascend or descend in any of the usual orders.
+        date_parts = [[*map(int, re.findall(r"\d+", cell[:20]))] for cell in self.column(k)]
+        dates_per_order = (
+            [itemgetter(*order)(moment) for moment in date_parts] for order in _ORDERS_OF_DATES
+        )
+        return any(sorted(days) in (days, days[::-1]) for days in dates_per_order)
 
     def where(self, row: Row) -> str:
         """Return the file and line of a row, for errors."""
@@ -146,16 +149,22 @@ class Table:
         return f"read as {what}: {', '.join(parts)}, {plural(len(self.rows), 'row')}"
 
     def cells(self, row: Row, columns: dict[str, int] | None = None) -> dict[str, str]:
-        """Return the row's cell for each role. Raises ScenarioError for too few or too many fields."""
+        """Return the row's cell for each role in `columns` (column index by role), by default the table's own roles.
+
+        Raises ScenarioError for too few or too many fields.
+        """
         columns = self.columns if columns is None else columns
-        needed = max(columns.values(), default=0) + 1
-        count = max(needed, len(self.titles))
-        is_long = self.titles and not self.sheet and any(cell not in ("", DATA) for cell in row.cells[count:])
-        if len(row.cells) < needed or is_long:
-            allowed = f"{count} fields: {', '.join(map(self.title, range(count)))[:200]}"
-            if is_long:
+        least_fields = max(columns.values(), default=0) + 1
+        width = max(least_fields, len(self.titles))
+        # In a text file, content beyond the header suggests a delimiter inside a cell. That cannot happen in a workbook.
+        has_extra_fields = (
+            self.titles and not self.sheet and any(cell not in ("", DATA) for cell in row.cells[width:])
+        )
+        if len(row.cells) < least_fields or has_extra_fields:
+            allowed = f"{width} fields: {', '.join(map(self.title, range(width)))[:200]}"
+            if has_extra_fields:
                 allowed += "; quotes around a field with a comma or a blank; --columns=-,… after row names"
-            raise self.error(row, allowed, "too many fields" if is_long else "too few fields")
+            raise self.error(row, allowed, "too many fields" if has_extra_fields else "too few fields")
         return {name: row.cells[column] for name, column in columns.items()}
 
     def left_out(self, used: Iterable[int]) -> list[str]:
@@ -165,20 +174,25 @@ class Table:
         return [f"columns left out: {', '.join(map(self.title, others[:20]))}{more}"] if others else []
 
     def ids(self, cells: Iterable[str], notes: list[str] | None = None) -> dict[str, str]:
-        """Return the id for each cell. Raises ScenarioError for a cell that a spreadsheet has damaged.
+        """Return the node id for each distinct cell, without a spreadsheet's quoting and with `2.0` read as `2`.
+
+        Remarks for the user are appended to `notes`. Raises ScenarioError for a cell that a spreadsheet has damaged.
 
         >>> table("a,b").ids(["2.0", "'007"])
         {'2.0': '2', "'007": '007'}
         """
         distinct, notes = list(dict.fromkeys(cells)), [] if notes is None else notes
+        # An edge list that Ringcast wrote has its ids literally.
         if self.is_ours:
             return {cell: cell for cell in distinct}
         self._refuse_failed_formulas(distinct)
         self._refuse_converted_ids(distinct)
         ids = {cell: from_cell(cell) for cell in distinct}
-        if whole := whole_numbers(distinct):
-            ids |= whole
-            notes.append(f"ids such as {min(whole)} were read as {ids[min(whole)]}, unlike in Ringcast 2.0.1")
+        if integer_ids := whole_numbers(distinct):
+            ids |= integer_ids
+            notes.append(
+                f"ids such as {min(integer_ids)} were read as {ids[min(integer_ids)]}, unlike in Ringcast 2.0.1"
+            )
         notes += notes_on_similar_ids(ids.values())
         return ids
 
@@ -194,6 +208,7 @@ class Table:
 
     def _refuse_converted_ids(self, cells: list[str]) -> None:
         """Raise ScenarioError if a spreadsheet has turned ids into numbers such as `1.2E+15`, or some ids into dates."""
+        # Dates are suspect only in a workbook, and only if other ids are not dates.
         changed = [cell for cell in cells if _CHANGED.fullmatch(cell) and (self.sheet or "E" in cell)]
         if changed and (len(changed) < len(cells) or "E" in changed[0]):
             allowed = "the ids typed or imported again, in cells that are formatted as text"
@@ -213,15 +228,22 @@ def alone(table: Table) -> Table:
     """Return the table unchanged. Raises ScenarioError if its header also names a second table beside it."""
     titles = [title.lower() for title in table.titles[:200]]
     pair = next((pair for pair in PAIRS if table.has(*pair)), ())
-    at = [table.columns[role] for role in pair] or [k for k, title in enumerate(titles) if title][:2]
-    if len({titles[k] for k in at}) < 2 or any(number_in(titles[k]) is not None for k in at):
+    # The key columns are a known pair such as source and target, or else the first two columns with names.
+    key_columns = [table.columns[role] for role in pair] or [k for k, title in enumerate(titles) if title][:2]
+    # The check needs two different names that are not numbers.
+    if len({titles[k] for k in key_columns}) < 2 or any(
+        number_in(titles[k]) is not None for k in key_columns
+    ):
         return table
-    rest = titles[max(at) + 1 :]
+    later_titles = titles[max(key_columns) + 1 :]
     # pandas renames the second `x` to `x.1`.
-    is_repeated = all(titles[k] in rest or f"{titles[k]}.1" in rest for k in at)
-    beyond = rest[rest.index("") :] if "" in rest else []
-    again = [k for role, k in columns_of(beyond).items() if role in pair]
-    if is_repeated or (len(again) == 2 and not may_be_measures(beyond, again)):
+    is_repeated = all(titles[k] in later_titles or f"{titles[k]}.1" in later_titles for k in key_columns)
+    # A second table may also follow an empty column, with other names for the same two roles.
+    titles_after_gap = later_titles[later_titles.index("") :] if "" in later_titles else []
+    same_role_columns = [k for role, k in columns_of(titles_after_gap).items() if role in pair]
+    if is_repeated or (
+        len(same_role_columns) == 2 and not may_be_measures(titles_after_gap, same_role_columns)
+    ):
         allowed = "one table, with all rows below one header; or --columns for the table to read, with - for other columns"
         raise table.error(None, allowed, "two tables side by side")
     return table
@@ -232,11 +254,11 @@ def notes_on_ends(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
 
     `ends` has the source cell and the target cell of each row.
     """
-    left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
-    odd = placeholders(table.titles, left, right) | lists_of_nodes(left, right)
-    remarks = {node for node in left | right if re.search(r"\s(#|//)\D", node)}
+    sources, targets = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
+    suspect_cells = placeholders(table.titles, sources, targets) | lists_of_nodes(sources, targets)
+    remarks = {node for node in sources | targets if re.search(r"\s(#|//)\D", node)}
     kinds = {
-        "read as nodes, not as missing values or lists": odd,
+        "read as nodes, not as missing values or lists": suspect_cells,
         "ids that include what may be a comment": remarks,
     }
     return [f"{kind}: {', '.join(sorted(cells))[:100]}" for kind, cells in kinds.items() if cells]
@@ -279,6 +301,7 @@ def cells_of(table: Table, k: int) -> list[str]:
 def series_in(table: Table, k: int) -> list[float]:
     """The numbers of a column, or the digits of its dates as numbers; nothing unless each row has such a value."""
     cells = cells_of(table, k)
+    # A date keeps at most 14 digits, which reach from the year to the second.
     digits = {c: "".join(filter(str.isdigit, c))[:14] if MOMENT.fullmatch(c.upper()) else c for c in {*cells}}
     numbers = {cell: n for cell, text in digits.items() if (n := number_in(text)) is not None and n >= 0}
     return [numbers[cell] for cell in cells] if len(numbers) == len(digits) else []

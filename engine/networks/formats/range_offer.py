@@ -15,19 +15,19 @@ OFFER = "positions only: links follow from a range"
 
 def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
     """Return the suggested range in metres for these nodes, and a note that explains it."""
-    offer, joined = _shortest(
+    range_m, connects_all = _shortest(
         [node.x or 0.0 for node in nodes],
         [node.y or 0.0 for node in nodes],
         [node.z or 0.0 for node in nodes],
     )
     reason = (
         "a fifth more than the shortest range that connects all nodes"
-        if joined
+        if connects_all
         else "longer ranges give too many links"
     )
-    if offer > MAX_COORDINATE:
-        offer, reason = MAX_COORDINATE, "the longest range that is allowed"
-    return offer, f"{OFFER}, {offer:g} m to begin with ({reason})"
+    if range_m > MAX_COORDINATE:
+        range_m, reason = MAX_COORDINATE, "the longest range that is allowed"
+    return range_m, f"{OFFER}, {range_m:g} m to begin with ({reason})"
 
 
 def _shortest(x: list[float], y: list[float], z: list[float]) -> tuple[float, bool]:
@@ -42,28 +42,30 @@ def _shortest(x: list[float], y: list[float], z: list[float]) -> tuple[float, bo
         return 1.0, True
 
     # A network with more than 80 neighbours per node is no longer a mesh.
-    most = min(MAX_LINKS, max(2_000, 40 * n))
+    max_links = min(MAX_LINKS, max(2_000, 40 * n))
 
     def joins(reach: float) -> bool | None:
         """Return whether this range connects all nodes, or None if it gives too many links."""
         try:
-            return is_connected(n, linked_within(x, y, reach, z, most=most))
+            return is_connected(n, linked_within(x, y, reach, z, most=max_links))
         except ScenarioError:
             return None
 
     low, high = 0.0, extent / n
-    while (state := joins(high)) is False:
+    while (high_connects := joins(high)) is False:
         low, high = high, high * 2
+    # `low` is too short to connect the nodes. `high` connects them (True) or gives too many links (None).
     for _ in range(8):
         middle = (low + high) / 2
-        found = joins(middle)
-        if found is False:
+        middle_connects = joins(middle)
+        if middle_connects is False:
             low = middle
         else:
-            high, state = middle, found
+            high, high_connects = middle, middle_connects
     # Where even a very short range links too much (nodes in one position), a shorter one is no better.
-    best = high * 1.2 if state else low or extent / (1_000 * n)
-    digits = 1 - math.floor(math.log10(best))
-    step = 10.0**-digits
-    rounded = math.ceil(best / step) if state else math.floor(best / step)
-    return round(rounded * step, max(digits, 0)), bool(state)
+    best = high * 1.2 if high_connects else low or extent / (1_000 * n)
+    # Round to two significant digits: up if the range must connect the nodes, and down if it must limit the links.
+    decimals = 1 - math.floor(math.log10(best))
+    step = 10.0**-decimals
+    rounded = math.ceil(best / step) if high_connects else math.floor(best / step)
+    return round(rounded * step, max(decimals, 0)), bool(high_connects)

@@ -44,17 +44,23 @@ def without_odd_ratios(table: Table) -> Table:
         cells = (
             cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) or is_ratio_back(title) else []
         )
-        levels = {n: level_in(cell) for n, cell in enumerate(cells) if cell not in MISSING}
+        levels = {row_index: level_in(cell) for row_index, cell in enumerate(cells) if cell not in MISSING}
         are_shares = has_percentages(table, k) or any(0 < (level or 0) < 1 for level in levels.values())
-        most = 100 if are_shares else inf  # other columns may hold counts or decibels
-        odd = {n for n, level in levels.items() if level is None or not 0 <= level <= most}
-        if 0 < 2 * len(odd) <= len(levels):
+        largest_valid = 100 if are_shares else inf  # other columns may hold counts or decibels
+        # A level of None is a word with no known value.
+        invalid_rows = {
+            row_index
+            for row_index, level in levels.items()
+            if level is None or not 0 <= level <= largest_valid
+        }
+        if 0 < 2 * len(invalid_rows) <= len(levels):
             cleaned = replace(table, rows=list(table.rows), notes=list(table.notes))
-            what = f"{table.title(k)} is not a share of frames, so these rows give no delivery ratio"
-            cleaned.note(what, [table.rows[n] for n in sorted(odd)])
-            for n in odd:
-                line, row, _ = table.rows[n]
-                cleaned.rows[n] = Row(line, [*row[:k], "", *row[k + 1 :]])
+            note = f"{table.title(k)} is not a share of frames, so these rows give no delivery ratio"
+            cleaned.note(note, [table.rows[row_index] for row_index in sorted(invalid_rows)])
+            for row_index in invalid_rows:
+                line, row, _ = table.rows[row_index]
+                cleaned.rows[row_index] = Row(line, [*row[:k], "", *row[k + 1 :]])
+            # The cleaned table is kept only if all remaining values are plausible. A loss above 1 may be in dB.
             table = cleaned if levels_in(cleaned, k, 1 if is_loss(title) else 100) else table
     return table
 
@@ -84,13 +90,15 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
     factors = _factors(table, used)
     if not factors:
         return [1.0] * len(table.rows)
-    cells = cells_of(table, used["pdr"]) if "pdr" in used else ["1"] * len(table.rows)
-    unknown = uncounted_lines(table, used) | _lines_without_loss(table, used)
+    pdr_cells = cells_of(table, used["pdr"]) if "pdr" in used else ["1"] * len(table.rows)
+    unknown_lines = uncounted_lines(table, used) | _lines_without_loss(table, used)
     ratios: list[float | None] = []
-    for row, cell, *shares in zip(table.rows, cells, *factors, strict=True):
+    for row, cell, *shares in zip(table.rows, pdr_cells, *factors, strict=True):
         if not _is_valid_ratio(cell, shares) or _has_unclear_scale(table, used, cell):
             raise not_a_ratio(table, row)
-        is_unknown = (cell in MISSING and "pdr" not in table.columns) or row.line in unknown
+        # `table.columns` has the role `pdr` only if the user assigned it.
+        is_unknown = (cell in MISSING and "pdr" not in table.columns) or row.line in unknown_lines
+        # If an earlier factor, such as a state of `down`, is 0, the ratio is 0 even though the last factor is unknown.
         ratios.append(None if is_unknown and all(shares[:-1]) else abs(prod(shares, start=1.0)))
     return ratios
 
@@ -132,15 +140,21 @@ def not_a_ratio(table: Table, row: Row) -> ScenarioError:
 
 
 def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft: Draft) -> None:
-    """Link the two ends of each row. The mean ratio of a direction becomes its quality. Raises ScenarioError."""
+    """Add the link in each row of an edge list to the draft, with notes for the user. Raises ScenarioError.
+
+    `used` has the column index by role, and `ends` the node ids of each row. The quality of each direction is the mean
+    of its delivery ratios. A row with a ratio of 0 adds no link.
+    """
     pairs, ratios = list(map(tuple, ends)), ratios_in(table, used)
-    back = ratios_in(table, used | {"pdr": used["back"]}) if "back" in used else []
-    reversed_pairs = [pair[::-1] for pair in pairs] if back else []
-    measured = _measurements(table, used, pairs + reversed_pairs, ratios + back)
+    # A column with the role `back` is read like a second set of rows, with source and target swapped.
+    reverse_ratios = ratios_in(table, used | {"pdr": used["back"]}) if "back" in used else []
+    reversed_pairs = [pair[::-1] for pair in pairs] if reverse_ratios else []
+    measured = _measurements(table, used, pairs + reversed_pairs, ratios + reverse_ratios)
+    # A quality of 0 means "not reported", so a direction that delivers nothing gets the tiny ratio NEVER.
     means = {pair: round(fmean(values or [0]), 12) or NEVER for pair, values in measured.items()}
     for row, pair, ratio in zip(table.rows, pairs, ratios, strict=True):
         _link(draft, pair, ratio, means, table.where(row))
-    for row, pair, ratio, forward in zip(table.rows, reversed_pairs, back, ratios, strict=False):
+    for row, pair, ratio, forward in zip(table.rows, reversed_pairs, reverse_ratios, ratios, strict=False):
         if not forward:  # otherwise the link already exists
             _link(draft, pair, ratio, means, table.where(row))
     draft.notes += _notes_on_failed_rows(table, used, pairs, ratios, draft)
@@ -162,6 +176,7 @@ def _measurements(
     measured: dict[_Pair, list[float]] = {}
     if MEASURES.isdisjoint(used):
         return measured
+    # The states are cycled, because `pairs` may list all rows a second time for the reverse direction.
     states = shares_in(table, "state", used["state"]) if "state" in used else [1.0]
     for pair, ratio, state in zip(pairs, ratios, cycle(states)):
         if ratio is not None:
@@ -198,6 +213,7 @@ def _notes_on_failed_rows(
 
 def _notes_on_means(measured: dict[_Pair, list[float]], means: dict[_Pair, float]) -> Iterator[str]:
     """Yield the notes on one-way links, on the radio model that uses the ratios, and on averaging."""
+    # A direction counts if it delivers frames while its reverse has the ratio NEVER, which stands for a measured 0.
     if one_way := sum(ratio > NEVER == means.get(pair[::-1]) for pair, ratio in means.items()):
         yield f"links that work in one direction only: {one_way:,}"
     if means:

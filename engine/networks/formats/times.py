@@ -28,6 +28,7 @@ _CLOCK = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]
 
 def time_column(titles: Sequence[str]) -> int | None:
     """Return the index of the column of times, which may also have a name such as `Zeit` or `time_min`, or None."""
+    # Each name is reduced to its words before any bracket, joined by underscores.
     words = ["_".join(re.findall(r"[^\W_]+", re.split(r"[(\[]", title[:100].lower())[0])) for title in titles]
     return columns_of(titles).get(
         "time", next((k for k, word in enumerate(words) if _TIME.fullmatch(word)), None)
@@ -67,6 +68,7 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
     times, scale = _parsed(table, cells, parse), 1.0
     if parse is number_in:
         scale = _scale_of_numbers(table, columns, times, notes)
+        # Numbers are kept as times of the run, unless even the earliest is beyond any run, as Unix times are.
         if min(times) * scale <= MAX_TIME_S:
             return [t * scale for t in times]
     elif parse is _clock and "date" not in columns:
@@ -123,6 +125,7 @@ def durations_in(table: Table, column: int, start: int, notes: list[str]) -> lis
     title = title_with_unit(table, column, notes)
     unit = unit_in(title) or unit_in(title_with_unit(table, start, []))
     is_unclear = (number_in(table.rows[0].cells[start]) or 0) >= 1e10  # counted in fractions of a second
+    # With such a start and no unit, the durations' unit is unknown, and `_seconds_per` raises the error.
     scale = _seconds_per(table, title, unit) if unit or is_unclear else 1.0
     durations = []
     for row in table.rows:
@@ -139,7 +142,7 @@ def durations_in(table: Table, column: int, start: int, notes: list[str]) -> lis
 
 
 def _days(table: Table, column: int) -> list[float]:
-    """The second at which the day of each row begins."""
+    """Return the midnight of each row's date in seconds since 1970. Raises ScenarioError if a cell is not a plain date."""
     days = []
     for row in table.rows:
         cell = row.cells[column]
@@ -152,10 +155,10 @@ def _days(table: Table, column: int) -> list[float]:
 
 
 def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_s: int) -> None:
-    """Raises ScenarioError where the numbers may be days, in which a spreadsheet counts dates and durations.
+    """Raise ScenarioError if the numeric `times` of a column may be days, in which spreadsheets count dates and durations.
 
-    Small numbers are seconds if they are whole ticks. Multiples of 1/60, as the frames of a video have them, are
-    seconds too, unless they are all multiples of 1/24, which may be hours.
+    Small numbers are seconds if they are multiples of 1 / `ticks_per_s`. Multiples of 1/60, as the frames of a video
+    have them, are seconds too, unless they are all multiples of 1/24, which may be hours.
     """
 
     def are_whole(factor: int) -> bool:
@@ -163,11 +166,13 @@ def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_
         return all(abs(t * factor - round(t * factor)) < 1e-9 * factor for t in times)
 
     cells = table.column(column)
-    is_fine = any(re.search(r"[.,]\d{4}", cell) for cell in cells) or max(times) - min(times) < 1
-    are_dates = is_fine and all(_SERIAL_DAYS[0] <= t < _SERIAL_DAYS[1] for t in times)
-    are_fractions = table.sheet and all(abs(t) < 400 for t in times) and are_whole(DAY_S)
-    are_fractions = are_fractions and not are_whole(ticks_per_s) and (are_whole(24) or not are_whole(60))
-    if are_fractions or (are_dates and 0 < max(times) - min(times) < 400):
+    # A spreadsheet's dates are day numbers of the years 1990 to 2049, with the time of day as a fine fraction.
+    has_fine_steps = any(re.search(r"[.,]\d{4}", cell) for cell in cells) or max(times) - min(times) < 1
+    are_dates = has_fine_steps and all(_SERIAL_DAYS[0] <= t < _SERIAL_DAYS[1] for t in times)
+    # Its durations are small numbers of days that amount to whole seconds.
+    are_durations = table.sheet and all(abs(t) < 400 for t in times) and are_whole(DAY_S)
+    are_durations = are_durations and not are_whole(ticks_per_s) and (are_whole(24) or not are_whole(60))
+    if are_durations or (are_dates and 0 < max(times) - min(times) < 400):
         title = table.title(column)
         allowed = f'the column name "{title} (d)" for days, or "{title} (s)" for seconds'
         problem = "ambiguous: seconds, or the day numbers of a spreadsheet"
@@ -178,26 +183,33 @@ def _check_days(table: Table, column: int, times: list[float]) -> None:
     """Raise ScenarioError if a row has a later date in `column` but a smaller numeric time than another row."""
     dates = [row.cells[column] for row in table.rows]
     days = [date_in(cell) or number_in(cell) or 0.0 for cell in dates]
-    for a, b in pairwise(sorted(range(len(times)), key=lambda k: (times[k], days[k]))):
-        if days[b] < days[a]:
+    # The rows are visited in the order of their times, in which the dates must never go back.
+    for earlier, later in pairwise(sorted(range(len(times)), key=lambda k: (times[k], days[k]))):
+        if days[later] < days[earlier]:
             allowed = "times that count on from day to day, or times of day such as 14:05:30"
             raise ScenarioError(
-                table.where(table.rows[a]), dates[a][:60], allowed, "a later day with an earlier time"
+                table.where(table.rows[earlier]),
+                dates[earlier][:60],
+                allowed,
+                "a later day with an earlier time",
             )
 
 
 def _check_midnight(
     table: Table, cells: list[str], times: list[float], nodes: Sequence[int], notes: list[str]
 ) -> None:
-    """Raise ScenarioError if a node's time of day goes back by over 12 hours, as that may mean the next day."""
-    latest: dict[int, float] = {}
+    """Raise ScenarioError if a node's time of day goes back by over 12 hours, as that may mean the next day.
+
+    `cells`, `times` and `nodes` have each row's text, seconds and node. A smaller step back only adds a note.
+    """
+    previous_time: dict[int, float] = {}
     goes_back = False
     for row, cell, t, node in zip(table.rows, cells, times, nodes, strict=True):
-        if latest.get(node, times[0]) - t > DAY_S / 2:
+        if previous_time.get(node, times[0]) - t > DAY_S / 2:
             allowed = "times with their dates, such as 2024-03-01 00:00:10; or, for one day, rows in the order of time"
             raise ScenarioError(table.where(row), cell, allowed, "ambiguous: the same day, or after midnight")
-        goes_back |= t < latest.get(node, t)
-        latest[node] = t
+        goes_back |= t < previous_time.get(node, t)
+        previous_time[node] = t
     if goes_back:
         notes.append("the rows are not in time order; all times were read as times of the same day")
 
@@ -214,6 +226,7 @@ def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
     """Return the seconds in the column's unit. Without a unit, the size of the first time tells how it counts from 1970."""
     if unit := unit_in(title):
         return _seconds_per(table, title, unit)
+    # Unix times in seconds stay below this value until the year 2286.
     if first < 1e10:
         return 1.0
     for name, scale in _SINCE_1970.items():
@@ -228,14 +241,15 @@ def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
 
 def _clock(cell: str) -> float | None:
     """Return the seconds in a time such as `14:05:30` or `2 days 03:00:00`, or None."""
-    found = _CLOCK.fullmatch(cell)
-    if not found:
+    match = _CLOCK.fullmatch(cell)
+    if not match:
         return None
+    # The groups are the days, hours, minutes and seconds.
     return (
-        int(found[1] or 0) * DAY_S
-        + int(found[2]) * 3600
-        + int(found[3]) * 60
-        + float(found[4].replace(",", "."))
+        int(match[1] or 0) * DAY_S
+        + int(match[2]) * 3600
+        + int(match[3]) * 60
+        + float(match[4].replace(",", "."))
     )
 
 

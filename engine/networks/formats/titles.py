@@ -125,10 +125,11 @@ def _word_and_unit(title: str) -> tuple[str, str]:
     if bracket:
         unit = bracket[1].strip().removeprefix("in ")
         return word, _UNITS.get(unit, unit)
-    for written, unit in _UNITS.items() if word.startswith(_WITH_UNITS) else ():
-        for suffix in (written, "in" + written):
+    # Without brackets, a unit counts only as the suffix of a known name of an axis or a time, as in `xkm` or `xinkm`.
+    for spelling, unit in _UNITS.items() if word.startswith(_WITH_UNITS) else ():
+        for suffix in (spelling, "in" + spelling):
             if word not in _WORDS and _WORDS.get(word.removesuffix(suffix)) not in (None, "source", "target"):
-                is_plural = written == "s" and not re.search(r"[\W_]s$", title)  # `ts`, `timestamps`
+                is_plural = spelling == "s" and not re.search(r"[\W_]s$", title)  # `ts`, `timestamps`
                 return word.removesuffix(suffix), "" if is_plural else unit
     return word, ""
 
@@ -136,31 +137,39 @@ def _word_and_unit(title: str) -> tuple[str, str]:
 def columns_of(titles: Sequence[str]) -> dict[str, int]:
     """Return the index of the column named as each role: id, name, x, y, z, latitude, longitude, source, target, time."""
     words = [word_and_unit(title)[0] for title in titles[:200]]
+    # The likeliest pair of node columns comes first. Any other role goes to the first column with a matching name.
     columns = dict(zip(("source", "target"), next(iter(pairs_of(titles)), ()), strict=False))
     for column, word in enumerate(words):
         if word in _WORDS:
             columns.setdefault(_WORDS[word], column)
-    ids = sorted((_IDS.index(word), column) for column, word in enumerate(words) if word in _IDS)
-    return columns | {name: column for name, (_, column) in zip(("id", "name"), ids, strict=False)}
+    # Of the columns named like ids, the one that comes first in _IDS is the id, and the next is the display name.
+    ranked_ids = sorted((_IDS.index(word), column) for column, word in enumerate(words) if word in _IDS)
+    return columns | {name: column for name, (_, column) in zip(("id", "name"), ranked_ids, strict=False)}
 
 
 def pairs_of(titles: Sequence[str]) -> list[tuple[int, int]]:
     """Every pair of columns whose names may mean the source and the target of links, the likeliest pair first."""
     words = [word_and_unit(title)[0] for title in titles[:200]]
+    # Names such as `node1, node2` or `host_a, host_b` are a source and a target, but not in a series `node1` … `node3`.
     numbered = {k: end for k, word in enumerate(words) if (end := _NUMBERED_END.fullmatch(word))}
-    stems = Counter(word.rstrip("0123456789") for word in words if word[-1:].isdigit())
-    ends = {k: _WORDS.get(word) for k, word in enumerate(words)}
-    ends |= {k: "source" if end[2] in "1a" else "target" for k, end in numbered.items() if stems[end[1]] <= 2}
-    measures = {k for k, end in ends.items() if end and _MEASURE.fullmatch(words[k])}
+    stem_counts = Counter(word.rstrip("0123456789") for word in words if word[-1:].isdigit())
+    role_by_column = {k: _WORDS.get(word) for k, word in enumerate(words)}
+    role_by_column |= {
+        k: "source" if end[2] in "1a" else "target" for k, end in numbered.items() if stem_counts[end[1]] <= 2
+    }
+    measure_columns = {k for k, end in role_by_column.items() if end and _MEASURE.fullmatch(words[k])}
 
     def unlikeliness(pair: tuple[int, int]) -> tuple[bool, bool, bool]:
         """Rank a pair lower if its names do not match, may be measurements, or are not the commonest names."""
         a, b = words[pair[0]], words[pair[1]]
-        belong = (a, b) in _PAIRED or (pair[0] in numbered and a[:-1] == b[:-1])
-        return not belong, not measures.isdisjoint(pair), (a, b) not in _ENDS[:3]
+        names_match = (a, b) in _PAIRED or (pair[0] in numbered and a[:-1] == b[:-1])
+        return not names_match, not measure_columns.isdisjoint(pair), (a, b) not in _ENDS[:3]
 
-    sources, targets = ([k for k, end in ends.items() if end == name][:20] for name in ("source", "target"))
+    sources, targets = (
+        [k for k, end in role_by_column.items() if end == name][:20] for name in ("source", "target")
+    )
     pairs: list[tuple[int, int]] = []
+    # The best pairs are taken first, and each column is used only once.
     for pair in sorted(product(sources, targets), key=unlikeliness):
         if all(map(set(pair).isdisjoint, pairs)):
             pairs.append(pair)
@@ -175,18 +184,24 @@ def may_be_measures(titles: Sequence[str], columns: Sequence[int]) -> bool:
 def are_paired(titles: Sequence[str]) -> bool:
     """Whether two unknown names were made for each other, as `V1` and `V2`, `src_ip` and `dst_ip`, or `u` and `v`."""
     a, b = (word_and_unit(title)[0] for title in [*titles, "", ""][:2])
-    for start, end in (("source", "target"), ("src", "dst")):
-        if a.startswith(start) and b == end + (what := a.removeprefix(start)):
-            return not meaning_of(what)  # ports and floors describe the ends
+    for source_prefix, target_prefix in (("source", "target"), ("src", "dst")):
+        if a.startswith(source_prefix) and b == target_prefix + (suffix := a.removeprefix(source_prefix)):
+            return not meaning_of(suffix)  # ports and floors describe the ends
+    # Otherwise the names must differ only in their last characters, and these must be a customary pair.
     return a[:-1] == b[:-1] and a[-1:] + b[-1:] in ("01", "12", "ab", "uv", "ij", "st", "vw")
 
 
 def sender_first(titles: Sequence[str], ends: tuple[int, int]) -> tuple[int, int]:
     """The columns of two ends, swapped if words in their names, as in `dst_mac`, say that the second end sends."""
     names = (titles[k][:100] if k < len(titles) else "" for k in ends)
-    a, b = ({*map(str.lower, re.split(r"[\W\d_]|(?<=[a-z])(?=[A-Z])", name))} for name in names)
-    is_back = (a & _RECEIVERS or b & _SENDERS) and not (a & _SENDERS or b & _RECEIVERS)
-    return ends[::-1] if is_back else ends
+    # Each name is split into its words, at punctuation, digits and the capitals of camelCase.
+    first_words, second_words = (
+        {*map(str.lower, re.split(r"[\W\d_]|(?<=[a-z])(?=[A-Z])", name))} for name in names
+    )
+    is_reversed = (first_words & _RECEIVERS or second_words & _SENDERS) and not (
+        first_words & _SENDERS or second_words & _RECEIVERS
+    )
+    return ends[::-1] if is_reversed else ends
 
 
 def moves_ends(titles: Sequence[str], is_sentence: bool) -> bool:

@@ -62,17 +62,18 @@ def _name(content: Content) -> str | None:
     if content.is_xml:
         return _ROOTS.get(content.root.lower())
     start = content.text[:_SAMPLE]
-    if name := next((name for name, form in _STARTS.items() if re.match(form, start)), None):
+    if name := next((name for name, pattern in _STARTS.items() if re.match(pattern, start)), None):
         return name
     if start.lstrip().startswith("{"):
         is_map = (
             re.search(r'"type"\s*+:\s*+"Feature(?:Collection)?"', start) and '"nodes"' not in content.text
         )
         return "GeoJSON, a map" if is_map else None
-    if name := next((name for name, form in _LINES.items() if re.search(form, start)), None):
+    if name := next((name for name, pattern in _LINES.items() if re.search(pattern, start)), None):
         return name
     if _is_other_yaml(content, start):
         return "YAML, but not an OTNS topology"
+    # KONECT numbers the two sides of a bipartite graph separately, so an edge list would merge different nodes.
     if re.match(r"% *bip\b", start) and _share_ids(content):
         return "a bipartite graph of KONECT that uses the same ids on both sides"
     if _is_lgl(content, start):
@@ -99,6 +100,7 @@ def _is_lgl(content: Content, start: str) -> bool:
     nodes = [line[1] for line in lines if line[0] == "#" and len(line) == 2]
     if not nodes or lines[0][0] != "#" or any(len(line) > 2 for line in lines):
         return False
+    # Without the extension, some neighbour must also be a node, since the `#` lines could be comments.
     return content.extension == ".lgl" or (len(nodes) > 1 and any(line[0] in nodes for line in lines))
 
 
@@ -110,6 +112,7 @@ def _is_tgf(content: Content) -> bool:
     nodes = [line.split()[0] for line in above.splitlines() if line.strip()]
     links = [line.split() for line in below[0].splitlines() if line.strip()]
     known = set(nodes)
+    # If the content is inconclusive (no links, too few or repeated nodes, or comments), the extension decides.
     if not links or len(known) < max(2, len(nodes)) or any(node.startswith("#") for node in known):
         return content.extension == ".tgf"
     return all(len(link) > 1 and known.issuperset(link[:2]) for link in links)

@@ -80,6 +80,7 @@ def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
     hidden = {f"{_title(sheet)} (hidden)": "" for sheet in book.sheets if not sheet.is_visible}
     if not sheets:
         raise ScenarioError(name, ", ".join(hidden)[:60], "a visible sheet with content", "empty")
+    # With several sheets, a failed formula is reported only when its sheet is read.
     if len(sheets) == 1:
         sheets.check()
     sheets.update({title: "" for title in hidden if title not in sheets})
@@ -87,7 +88,11 @@ def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
 
 
 def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
-    """Return the text of each visible sheet. Raises ScenarioError for too much text or a formula without a value."""
+    """Return each visible sheet as tab-separated text, with one line for each row so that errors name the right row.
+
+    Raises ScenarioError for too many sheets, too much text or a formula without a stored value. An error value such as
+    `#REF!` is only recorded in the result's `failed`, because its sheet may never be read.
+    """
     if len(book.sheets) > MOST_SHEETS:
         allowed = f"at most {MOST_SHEETS} sheets; or {WAY_OUT}"
         raise ScenarioError(name, f"{len(book.sheets):,} sheets", allowed, "too many sheets")
@@ -98,12 +103,14 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
             continue
         out = io.StringIO()
         writer = csv.writer(out, delimiter="\t", lineterminator="\n")
-        found = book.cells(sheet, NO_VALUE)
-        last = max(0, max(found.rows, default=0))
-        size += last - sum(number > 0 for number in found.rows)  # an empty row is one character
+        sheet_cells = book.cells(sheet, NO_VALUE)
+        last_row = max(0, max(sheet_cells.rows, default=0))
+        # The size is checked before the rows are allocated, because a tiny file can name a huge row number.
+        # An empty row counts as one character.
+        size += last_row - sum(row_number > 0 for row_number in sheet_cells.rows)
         _check_size(size, name, max_size)
-        rows: list[Sequence[str]] = [()] * last
-        for number, row in _rows(found):
+        rows: list[Sequence[str]] = [()] * last_row
+        for row_number, row in _rows(sheet_cells):
             cells = []
             for value in row:
                 text = "" if value is None else str(value)
@@ -111,7 +118,7 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
                 _check_size(size, name, max_size)
                 cells.append(" ".join(text.split()))
             if any(cells):
-                rows[number - 1] = [*cells, ""]  # a tab in every row: spaces then divide nothing
+                rows[row_number - 1] = [*cells, ""]  # a tab in every row: spaces then divide nothing
         where = f"{name}, sheet {_title(sheet)}"
         if error := _unusable_cell(rows, where, frozenset([NO_VALUE])):
             raise error
@@ -139,14 +146,16 @@ def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
     for number in sorted(number for number in cells.rows if number > 0):
         values = cells.rows[number]
         row = [values.get(column) for column in range(max(values) + 1)]
+        # Drop the merged ranges that ended above this row, and copy the values of the others into it.
         if merged and any(value is not None for value in row):
             merged = {column: pair for column, pair in merged.items() if pair[0] >= number}
             row += [None] * (max(merged, default=-1) + 1 - len(row))
             for column, (_, value) in merged.items():
                 row[column] = value
-        for column, last in cells.merges.get(number, ()):
+        # Remember the merged ranges that begin in this row.
+        for column, last_row in cells.merges.get(number, ()):
             if column < len(row) and row[column] is not None:
-                merged[column] = last, row[column]
+                merged[column] = last_row, row[column]
         yield number, row
 
 
@@ -159,9 +168,10 @@ def _unusable_cell(
     """
     if all(map(unusable.isdisjoint, rows)):
         return None
-    read = next((found for row in rows[:MOST_ROWS_ABOVE] if len(found := columns_of(row)) > 1), {})
+    # The header is taken to be the first row that has at least two known column names.
+    known_columns = next((roles for row in rows[:MOST_ROWS_ABOVE] if len(roles := columns_of(row)) > 1), {})
     for number, row in enumerate(rows, 1):
-        for column in read.values():
+        for column in known_columns.values():
             if column < len(row) and row[column] in unusable and not TOTAL.fullmatch(next(filter(None, row))):
                 if row[column] in ERRORS:
                     allowed, problem = (

@@ -48,6 +48,7 @@ class Workbook:
     """The sheets of a workbook. Raises ScenarioError if it is too big, and other errors if it is damaged."""
 
     def __init__(self, parts: Parts) -> None:
+        """Read the list of sheets, the date system, the shared strings and the styles. Cells are read later, by `cells`."""
         self._parts, self._epoch = parts, WINDOWS_EPOCH
         self._strings: list[str] = []
         self._styles: list[int] = []  # the number format of each style
@@ -59,8 +60,9 @@ class Workbook:
             if (parent, tag) == ("workbook", "workbookPr") and attributes.get("date1904") in ("1", "true"):
                 self._epoch = MAC_EPOCH
             elif (parent, tag) == ("sheets", "sheet"):
-                id = next((value for name, value in attributes.items() if name.endswith(":id")), "")
-                kind, path = related[id] if id else ("", "")
+                # The attribute `r:id`, whose prefix may vary, refers to the XML file that holds the sheet's cells.
+                relation_id = next((value for name, value in attributes.items() if name.endswith(":id")), "")
+                kind, path = related[relation_id] if relation_id else ("", "")
                 is_visible = attributes.get("state", "visible") == "visible"
                 if (
                     kind in ("worksheet", "")
@@ -68,15 +70,16 @@ class Workbook:
                     and "name" in attributes
                     and path not in parts.paths
                 ):
+                    # A visible worksheet whose XML file is missing would otherwise be skipped silently.
                     problem = "a damaged Excel workbook: the content of this sheet is missing"
                     raise ScenarioError(
                         parts.name, attributes["name"][:40], "an intact copy of the file", problem
                     )
                 if kind != "chartsheet" and path in parts.paths:
                     self.sheets.append(Sheet(attributes["name"], is_visible, path))
-        strings = dict(related.values()).get("sharedStrings", "xl/sharedStrings.xml")
-        if strings in parts.paths:
-            self._read_strings(strings)
+        strings_path = dict(related.values()).get("sharedStrings", "xl/sharedStrings.xml")
+        if strings_path in parts.paths:
+            self._read_strings(strings_path)
         if STYLES in parts.paths:
             self._read_styles()
 
@@ -94,12 +97,14 @@ class Workbook:
             if tag == "t" and parent != "rPh":  # which tells the pronunciation
                 pieces.append(text)
             elif tag == "si":
+                # `si` ends one string, which may have several runs of text `t`. `_x005F_` is an escaped underscore.
                 self._strings.append("".join(pieces).replace("x005F_", ""))
                 pieces.clear()
 
     def _read_styles(self) -> None:
         """Read the number format of each style, because only the format tells a date from a number."""
         for parent, tag, attributes, _ in self._parts.elements(STYLES):
+            # Each `xf` is a cell style that refers to a number format by id, and each `numFmt` defines a custom format.
             if (parent, tag) == ("cellXfs", "xf"):
                 self._styles.append(int(attributes.get("numFmtId", 0)))
             elif (parent, tag) == ("numFmts", "numFmt"):
@@ -107,35 +112,47 @@ class Workbook:
 
     def cells(self, sheet: Sheet, no_value: object) -> Cells:
         """Return the cells of a sheet. `no_value` stands for a formula whose value was not stored."""
-        found, number, column = Cells(), 0, -1
+        sheet_cells, row_number, column = Cells(), 0, -1
         row: dict[int, object] = {}
-        inside: list[Element] = []  # of the cell that has not ended yet
+        cell_contents: list[Element] = []  # of the cell that has not ended yet
+        # Elements arrive at their end tags: first the contents of a cell, then the cell `c`, and then its `row`.
         for element in self._parts.elements(sheet.path):
             parent, tag, attributes, _ = element
             if tag == "c" and parent == "row":
-                column = coordinate_to_tuple(at)[1] - 1 if (at := attributes.get("r")) else column + 1
+                # The attribute `r` is a reference such as `B7`. Without it, the cell follows the previous cell.
+                column = (
+                    coordinate_to_tuple(reference)[1] - 1
+                    if (reference := attributes.get("r"))
+                    else column + 1
+                )
                 if column >= MOST_COLUMNS:
                     raise ValueError("a row has more cells than a sheet has columns")
-                row[column] = self._value(attributes, inside, no_value) if inside else None
-                inside.clear()
+                row[column] = self._value(attributes, cell_contents, no_value) if cell_contents else None
+                cell_contents.clear()
             elif parent == "c" or (tag == "t" and parent in ("is", "r")):
-                inside.append(element)
+                cell_contents.append(element)
             elif tag == "row" and parent == "sheetData":
-                number = int(float(attributes.get("r", number + 1)))
+                row_number = int(float(attributes.get("r", row_number + 1)))
                 if row:
-                    found.rows.setdefault(number, {}).update(row)
+                    sheet_cells.rows.setdefault(row_number, {}).update(row)
                 row, column = {}, -1
             elif tag == "mergeCell":
                 left, top, _, bottom = range_boundaries(attributes["ref"])
                 if left and top and bottom:
-                    found.merges.setdefault(top, []).append((left - 1, bottom))
+                    sheet_cells.merges.setdefault(top, []).append((left - 1, bottom))
+            # Only the root element has no parent.
             elif not parent and not tag.endswith("sheet"):
                 raise ValueError("the part of a sheet holds something else")
-        as_shown(found.rows, self._strings)
-        return found
+        as_shown(sheet_cells.rows, self._strings)
+        return sheet_cells
 
     def _value(self, attributes: dict[str, str], inside: list[Element], no_value: object) -> object:
-        """Return the value of one cell from its attributes and the elements inside it."""
+        """Return the value of one cell from its XML attributes and the elements `inside` it, or None if it is empty.
+
+        A formula whose result was not stored gives `no_value`.
+        """
+        # The attribute `t` is the type: n (number), s (index of a shared string), b (boolean), d (date) or a kind of text.
+        # The elements are `v` (stored value), `f` (formula) and `is` (inline string).
         kind, texts = attributes.get("t", "n"), {tag: text for _, tag, _, text in inside}
         stored = texts.get("v")
         if "f" in texts and not (stored or "is" in texts or (stored == "" and kind == "str")):
@@ -158,13 +175,15 @@ class Workbook:
     def _number(self, text: str, style: int) -> object:
         """Return a stored number as a number, a date or a `Formatted`, according to its style."""
         number = float(text) if "." in text or "e" in text.lower() else int(text)
-        id = self._styles[style] if 0 <= style < len(self._styles) else 0
-        is_date, is_duration, form = self._kind_of(id)
-        if id and not is_date and abs(number) < 1e15:
-            return Formatted(number, form)
+        format_id = self._styles[style] if 0 <= style < len(self._styles) else 0
+        is_date, is_duration, number_format = self._kind_of(format_id)
+        # Format 0 is "General", which adds nothing to the number.
+        if format_id and not is_date and abs(number) < 1e15:
+            return Formatted(number, number_format)
         try:
             return from_excel(number, self._epoch, timedelta=is_duration) if is_date else number
         except (OverflowError, ValueError):
+            # The number is outside the range of dates.
             return "#VALUE!"
 
     def _kind_of_format(self, id: int) -> tuple[bool, bool, NumberFormat]:

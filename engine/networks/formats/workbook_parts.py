@@ -51,23 +51,26 @@ class Parts:
             raise ScenarioError(name, f"{size:,} bytes in {len(parts):,} parts", allowed, "too big")
 
     def elements(self, path: str) -> Iterator[Element]:
-        """The elements of a part, each at its end tag. Raises ScenarioError, and other errors for a damaged part."""
+        """Yield (parent's tag, tag, attributes, text) for each element of the XML file `path`, at its end tag.
+
+        Raises ScenarioError if a limit is exceeded, and other errors if the file is damaged.
+        """
         xml = self._read(path)
-        found: list[Element] = []
+        finished: list[Element] = []
         text: list[str] = []
-        above: list[tuple[str, dict[str, str]]] = [("", {})]
+        open_elements: list[tuple[str, dict[str, str]]] = [("", {})]
 
         def start(tag: str, attributes: dict[str, str]) -> None:
             """Handle a start tag: push it without its prefix, and count it if it holds no cell data."""
             if tag not in _CELL_DATA and (tag := tag.rpartition(":")[2]) not in _CELL_DATA:
                 self._others += 1
-            above.append((tag, attributes))
+            open_elements.append((tag, attributes))
             text.clear()
 
         def end(_: str) -> None:
             """Handle an end tag: record the finished element with its parent's tag, its attributes and its text."""
-            tag, attributes = above.pop()
-            found.append((above[-1][0], tag, attributes, "".join(text)))
+            tag, attributes = open_elements.pop()
+            finished.append((open_elements[-1][0], tag, attributes, "".join(text)))
             text.clear()
 
         def doctype(*_: object) -> None:
@@ -78,12 +81,13 @@ class Parts:
         parser.buffer_text = True
         parser.StartElementHandler, parser.EndElementHandler = start, end
         parser.CharacterDataHandler, parser.StartDoctypeDeclHandler = text.append, doctype
-        for at in range(0, len(xml) + 1, CHUNK_BYTES):
-            parser.Parse(xml[at : at + CHUNK_BYTES], at + CHUNK_BYTES > len(xml))
-            self._check(path, len(above) - 1, MAX_DEPTH, "levels of nested elements")
+        # Parsing in chunks lets the limits stop a huge file early. The second argument marks the last chunk.
+        for offset in range(0, len(xml) + 1, CHUNK_BYTES):
+            parser.Parse(xml[offset : offset + CHUNK_BYTES], offset + CHUNK_BYTES > len(xml))
+            self._check(path, len(open_elements) - 1, MAX_DEPTH, "levels of nested elements")
             self._check(path, self._others, MOST_OTHER_ELEMENTS, "styles and other elements besides cells")
-            yield from found
-            found.clear()
+            yield from finished
+            finished.clear()
 
     def _read(self, path: str) -> bytes:
         """Return the unpacked bytes of a part, after checking the limits that need no parsing."""
@@ -94,6 +98,7 @@ class Parts:
         self._check(path, self._bytes, self._most_bytes, "bytes when unpacked")
         with self._archive.open(part) as source:
             xml = source.read(part.file_size)  # without a size, zipfile unpacks more than the part declares
+        # Counting the start tags in the bytes estimates the number of elements without parsing.
         self._elements += xml.count(b"<") - xml.count(b"</")
         self._check(path, self._elements, MOST_ELEMENTS, "XML elements")
         self._check(path, xml.count(b"<row") + xml.count(b"<si"), MOST_ROWS, "rows or strings")

@@ -24,7 +24,7 @@ def elements(content: Content, root: str, title: str) -> Iterator[tuple[str, Any
 
     Raises: ScenarioError
     """
-    what = content.name
+    file_name = content.name
     # Editors save a file in another encoding and leave "UTF-8" in its first line, so only other declarations count.
     source = (
         io.BytesIO(content.data) if _OWN_ENCODING.match(content.data) else io.StringIO(content.text.lstrip())
@@ -39,26 +39,29 @@ def elements(content: Content, root: str, title: str) -> Iterator[tuple[str, Any
             depth += 1
             if depth > MAX_DEPTH:
                 raise ScenarioError(
-                    what,
+                    file_name,
                     f"<{local_name(element.tag)[:40]}>",
                     f"at most {MAX_DEPTH} levels",
                     "nested too deeply",
                 )
             if depth == 1 and local_name(element.tag) != root:
                 tag = f"<{local_name(element.tag)[:40]}>"
-                raise ScenarioError(what, tag, f"{title}: a file that starts with <{root}>", f"not {title}")
+                raise ScenarioError(
+                    file_name, tag, f"{title}: a file that starts with <{root}>", f"not {title}"
+                )
     except ParseError as e:
         line, column = e.position
-        where = f"{what}, line {line}, column {column + 1}"
+        where = f"{file_name}, line {line}, column {column + 1}"
         raise ScenarioError(
             where, _line(source.getvalue(), line, column), f"well-formed XML ({e.msg})", "not XML"
         ) from None
     except DefusedXmlException as e:
         raise ScenarioError(
-            what, type(e).__name__, "XML without entities of its own", "entities are not read"
+            file_name, type(e).__name__, "XML without entities of its own", "entities are not read"
         ) from None
+    # The parser raises these for an encoding that it does not know or cannot handle.
     except (ValueError, LookupError) as e:
-        raise ScenarioError(what, str(e)[:80], "XML in UTF-8", "unreadable XML") from None
+        raise ScenarioError(file_name, str(e)[:80], "XML in UTF-8", "unreadable XML") from None
 
 
 def _line(data: bytes | str, line: int, column: int) -> str:

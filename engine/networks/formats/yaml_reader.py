@@ -46,9 +46,9 @@ def parse_yaml(text: str, what: str) -> Any:
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = mark.line if mark else 0
-        found = "".join(text.splitlines()[line : line + 1]).strip()[:40]
+        line_text = "".join(text.splitlines()[line : line + 1]).strip()[:40]
         allowed = f"valid YAML in one document ({(error.problem or '')[:80]})"
-        raise ScenarioError(f"{what}, line {line + 1}", found, allowed, "not YAML") from None
+        raise ScenarioError(f"{what}, line {line + 1}", line_text, allowed, "not YAML") from None
     except (yaml.YAMLError, ValueError, OverflowError) as error:
         raise ScenarioError(what, str(error)[:60], "text without control characters", "not YAML") from None
 
@@ -60,33 +60,36 @@ def _loader() -> type[yaml.SafeLoader]:
         (f"tag:yaml.org,2002:{tag}", re.compile(rf"(?:{form})\Z")) for tag, form in _PLAIN_VALUES.items()
     ]
     base = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    # PyYAML tries the resolvers under the key None for every plain value, whatever its first character.
     return type("Loader", (base,), {"yaml_implicit_resolvers": {None: resolvers}})
 
 
 def _check(text: str, what: str) -> None:
     """Raise ScenarioError for a document that is too deep or too big, or has tags or repeated keys."""
     anchors: dict[str, _Value] = {}
-    around = [_Value()]
+    # The stack has the size records of the lists and mappings that are still open, above a record for the document.
+    stack = [_Value()]
     total = 0
     for event in yaml.parse(text, _loader()):
         where = f"{what}, line {event.start_mark.line + 1 if event.start_mark else 1}"
         if isinstance(event, yaml.CollectionEndEvent):
-            _add(around.pop(), around[-1], anchors)
+            _add(stack.pop(), stack[-1], anchors)
             continue
         if not isinstance(event, yaml.NodeEvent):
             continue
         value = _value_of(event, anchors, where)
-        _check_key(event, around[-1], where)
+        _check_key(event, stack[-1], where)
+        # An alias counts with the full size and depth of the value that it refers to.
         total += value.count
         if total > MOST_VALUES:
             allowed = f"at most {MOST_VALUES:,} values, with every alias written out"
             raise ScenarioError(where, f"{total:,} values", allowed, "too big")
-        if len(around) - 1 + value.height > MAX_DEPTH:
+        if len(stack) - 1 + value.height > MAX_DEPTH:
             raise ScenarioError(where, "…", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
         if isinstance(event, yaml.CollectionStartEvent):
-            around.append(value)
+            stack.append(value)
         else:
-            _add(value, around[-1], anchors)
+            _add(value, stack[-1], anchors)
 
 
 def _value_of(event: yaml.NodeEvent, anchors: dict[str, _Value], where: str) -> _Value:
@@ -104,8 +107,10 @@ def _value_of(event: yaml.NodeEvent, anchors: dict[str, _Value], where: str) -> 
 
 def _check_key(event: yaml.NodeEvent, parent: _Value, where: str) -> None:
     """Record the event if it is a key of its parent mapping. Raises ScenarioError for a repeated key."""
+    # The children of a mapping alternate between keys and values, so an odd count means that a value comes next.
     if parent.keys is None or parent.children % 2 or not isinstance(event, yaml.ScalarEvent):
         return
+    # YAML's merge key `<<` may occur several times.
     if event.value in parent.keys and event.value != "<<":
         raise ScenarioError(where, event.value[:40], "each field at most once", "field given twice")
     parent.keys.add(event.value)

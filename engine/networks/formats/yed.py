@@ -10,20 +10,23 @@ _SHAPES = ("Geometry", "RectD")
 
 
 def label_and_middle(node: Any) -> tuple[str | None, list[float]]:
-    """The first label of a node, and the middle of its shape; nothing where there is none. y grows downwards."""
+    """Return the first label of a GraphML node that yEd drew, or None, and the centre [x, y] of its shape, or [].
+
+    In yEd, y grows downwards.
+    """
     label: str | None = None
-    middle: list[float] = []
+    centre: list[float] = []
     for part in (inner for data in node if local_name(data.tag) == "data" for inner in data.iter()):
         tag = local_name(part.tag)
         if tag in _LABELS and label is None:
             label = (part.text or "").strip() or None
-        elif tag in _SHAPES and not middle:
-            sizes = {key.lower(): value for key, value in part.attrib.items()}
-            numbers = [sizes.get(key, "") for key in ("x", "y", "width", "height")]
+        elif tag in _SHAPES and not centre:
+            geometry = {key.lower(): value for key, value in part.attrib.items()}
+            numbers = [geometry.get(key, "") for key in ("x", "y", "width", "height")]
             if None not in map(number_in, numbers):
                 x, y, width, height = map(float, numbers)
-                middle = [x + width / 2, y + height / 2]
-    return label, middle
+                centre = [x + width / 2, y + height / 2]
+    return label, centre
 
 
 def is_folder(node: Any) -> bool:

@@ -16,6 +16,7 @@ _NO_ADDRESS = re.compile(r"0x(?:0{16}|f{16})", re.IGNORECASE)
 
 def _map_in(tree: Any) -> dict[str, Any] | None:
     """Return the map in JSON data, which may be wrapped in a response, or None."""
+    # The wrappers are removed from the outside in, until an object with `nodes` is reached.
     for key in ("payload", "data", "value", "attributes"):
         if isinstance(tree, dict) and "nodes" not in tree and key in tree:
             tree = tree[key]
@@ -26,18 +27,18 @@ def _map_in(tree: Any) -> dict[str, Any] | None:
 
 def _read(content: Content) -> NetworkFile:
     """Return the devices and links of a Zigbee2MQTT network map. Raises ScenarioError."""
-    found = _map_in(content.json)
-    if found is None:
+    network_map = _map_in(content.json)
+    if network_map is None:
         allowed = 'the map of the type "raw": "nodes" with "ieeeAddr", and "links"'
         raise ScenarioError(content.name, "other content", allowed, "not a network map of Zigbee2MQTT")
-    draft, failed = Draft(), 0
-    for i, node in enumerate(found["nodes"]):
+    draft, failed_scans = Draft(), 0
+    for i, node in enumerate(network_map["nodes"]):
         where = f"{content.name}, nodes[{i}]"
         if not isinstance(node, dict):
             raise ScenarioError(where, node, 'an object with "ieeeAddr"', "not a node")
         draft.node(node.get("ieeeAddr"), f"{where}.ieeeAddr", node.get("friendlyName"))
-        failed += bool(node.get("failed") or node.get("scanfailed"))
-    for k, link in enumerate(found["links"]):
+        failed_scans += bool(node.get("failed") or node.get("scanfailed"))
+    for k, link in enumerate(network_map["links"]):
         where = f"{content.name}, links[{k}]"
         if not isinstance(link, dict):
             raise ScenarioError(where, link, 'an object with "source" and "target"', "not a link")
@@ -47,8 +48,8 @@ def _read(content: Content) -> NetworkFile:
         else:
             draft.link(draft.end(source, f"{where}.source"), draft.end(target, f"{where}.target"), where)
     draft.notes.append("types of devices, routes and link qualities left out: an LQI is not a delivery ratio")
-    if failed:
-        draft.notes.append(f"devices that did not answer the scan, and may have more links: {failed:,}")
+    if failed_scans:
+        draft.notes.append(f"devices that did not answer the scan, and may have more links: {failed_scans:,}")
     return draft.finish("zigbee2mqtt", content.name)
 
 

@@ -23,13 +23,14 @@ def rows_of_arrows(lines: list[str]) -> list[Row]:
     for number, line in enumerate(lines, 1):
         if not line.strip() or is_comment_line(line):
             continue
-        found = _rows_of_line(line)
-        if not found:
+        line_rows = _rows_of_line(line)
+        if not line_rows:
             return []
-        rows += [Row(number, cells) for cells in found]
+        rows += [Row(number, cells) for cells in line_rows]
     links = [row.cells for row in rows if row.cells[1:]]
     if not links:
         return []
+    # This extends the cells of the rows in place.
     _add_alternative_ends(links)
     return rows
 
@@ -41,6 +42,7 @@ def _rows_of_line(line: str) -> list[list[str]]:
         return []
     if len(ends) == 1:
         return [] if _is_phrase(ends[0]) else [ends]
+    # The cell DATA stands in for the weight, whose value is not kept.
     return [[a, b, DATA] if has_weight else [a, b] for a, b in pairwise(ends)]
 
 
@@ -51,9 +53,11 @@ def _split_at_arrows(line: str) -> tuple[list[str], bool]:
     (['a', 'b'], True)
     """
     body = line.partition(" # ")[0].strip().removesuffix(";")
+    # Each arrow becomes a line break. Group 1 restores the id that the pattern consumes in a link such as `12-13`.
     ends = [end.strip() for end in _ARROW.sub(r"\1\n", body).split("\n")]
     weight = _WEIGHT.fullmatch(ends[-1][:200]) if len(ends) > 1 else None
     if weight:
+        # The pattern has three alternatives, each of which captures the id before the weight.
         ends[-1] = weight[1] or weight[2] or weight[3]
     return [end[1:-1] if end.startswith('"') and end.endswith('"') else end for end in ends], bool(weight)
 

@@ -23,17 +23,21 @@ def by_header(table: Table) -> list[Reading]:
     >>> show(by_header(table("source,target", "a,b")))
     edgelist BY_HEADER source,target
     """
-    named = _named_ends(table)
+    named_pairs = _named_ends(table)
     ids = set(table.column(table.columns["id"])) if table.has("id") else set()
-    evident = _evident_ends(named, has_positions=bool(ids) and table.is_placed)
+    evident_pairs = _evident_ends(named_pairs, has_positions=bool(ids) and table.is_placed)
     fit = Fit.BY_HEADER if table.rows else Fit.BY_VALUES
-    accepted = evident + [ends for ends in named if _are_ends_by_values(ends, evident, ids)]
-    found = [as_links(ends, fit) for ends in accepted]
-    if evident:
-        found += _rivals_of(evident[0])
-    if _lists_positions(table, evident, ids):
-        found.append(_as_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
-    return found
+    accepted_pairs = evident_pairs + [
+        ends for ends in named_pairs if _are_ends_by_values(ends, evident_pairs, ids)
+    ]
+    # Each accepted pair of columns gives one edge list. The first evident pair may also have doubtful alternatives.
+    readings = [as_links(ends, fit) for ends in accepted_pairs]
+    if evident_pairs:
+        readings += _rivals_of(evident_pairs[0])
+    if _lists_positions(table, evident_pairs, ids):
+        # Repeated ids weaken the evidence for a table with one position for each node.
+        readings.append(_as_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
+    return readings
 
 
 def _named_ends(table: Table) -> list[Ends]:
@@ -70,11 +74,14 @@ def _are_ends_by_values(ends: Ends, evident: list[Ends], ids: set[str]) -> bool:
     """
     if not ends.may_be_measures or not ends.pairs or ends.are_values:
         return False
-    known = evident[0].nodes if evident else ids
-    if not ends.are_numbers or ends.nodes <= known:
+    known_ids = evident[0].nodes if evident else ids
+    # Texts cannot be counters, and numbers that are all known node ids are taken as ids.
+    if not ends.are_numbers or ends.nodes <= known_ids:
         return True
+    # Unknown numbers are not ids if other columns hold the links, or if a row would link a node to itself.
     if evident or ends.has_loops:
         return False
+    # Beside an id column, the numbers must count from 0 or 1. Otherwise it is enough that they could form a network.
     return ends.is_dense if ids else ends.is_tight
 
 
@@ -83,13 +90,14 @@ def _rivals_of(ends: Ends) -> list[Reading]:
 
     The alternatives are links between other columns, and an adjacency list.
     """
-    table, found = ends.table, []
+    table, alternatives = ends.table, []
     are_times = _is_from_without_dense_ids(ends) and _are_periods(ends)
     if ends.are_values or are_times or _are_scattered_numbers(ends):
-        found += rival_links(ends, are_times)
+        alternatives += rival_links(ends, are_times)
+    # Two columns with one row for each node, and cells such as `b;c` in the second, may be an adjacency list.
     if len(table.rows) > 1 and len(table.titles) == 2 and table.is_key(0) and lists_neighbours(ends):
-        found.append(Reading("adjlist", Fit.DOUBTFUL))
-    return found
+        alternatives.append(Reading("adjlist", Fit.DOUBTFUL))
+    return alternatives
 
 
 def _is_from_without_dense_ids(ends: Ends) -> bool:
@@ -103,6 +111,7 @@ def _are_periods(ends: Ends) -> bool:
     >>> _are_periods(ends("who,whom,from,to", "a,b,10,20", "b,c,15,40", at=(2, 3)))
     True
     """
+    # Cells that look like ids are taken as times only if two columns before them could hold the nodes.
     if not ends.are_values and ends.at[0] <= 1:
         return False
     return are_intervals(series_in(ends.table, ends.at[0]), series_in(ends.table, ends.at[1]))
@@ -134,6 +143,7 @@ def _as_positions(table: Table, fit: Fit) -> Reading:
     >>> show([_as_positions(table("time,x,y", "0,1,2", "1,3,4"), Fit.BY_HEADER)])
     csv POSSIBLE
     """
+    # A first column of unique values serves as the id, unless it has another role or holds times.
     has_ids = table.has("id") or (table.is_key(0) and not (0 in table.columns.values() or table.has_times(0)))
     if has_ids or not any(map(table.is_clock, range(len(table.titles)))):
         return Reading("csv", fit)

@@ -30,8 +30,8 @@ def by_unknown_header(table: Table) -> list[Reading]:
     ends = _likeliest_ends(table, is_adjacency_list)
     if _has_a_row_per_node(ends) and _has_only_neighbours(ends, is_adjacency_list):
         return [Reading("adjlist")]
-    found = [Reading("adjlist", Fit.POSSIBLE)] if is_adjacency_list else []
-    return found + _link_readings(ends) + _offered_positions(table)
+    readings = [Reading("adjlist", Fit.POSSIBLE)] if is_adjacency_list else []
+    return readings + _link_readings(ends) + _offered_positions(table)
 
 
 def _columns(table: Table) -> range:
@@ -46,8 +46,9 @@ def _likeliest_ends(table: Table, is_adjacency_list: bool) -> Ends:
     """
     start = first_end(table)
     if table.titles[0].lower() == "id" and table.is_key(0) and not is_adjacency_list:
-        later = Ends(table, 1, 2)
-        start = 1 if later.are_paired and later.is_graph and later.is_tight else 0
+        # A unique `id` may number the links. It does if the next two columns have matching names and form a graph.
+        next_two = Ends(table, 1, 2)
+        start = 1 if next_two.are_paired and next_two.is_graph and next_two.is_tight else 0
     return Ends(table, start, start + 1)
 
 
@@ -72,7 +73,9 @@ def _has_only_neighbours(ends: Ends, is_adjacency_list: bool) -> bool:
     if is_adjacency_list:
         return True
     if len(neighbours) == 1:
+        # A single column must have a plural name, and cells that list several ids.
         return table.title(1).lower().endswith(("s", "list")) and lists_neighbours(ends)
+    # With several columns, the first two must have no cells that look like missing values, lists or comments.
     return len(neighbours) > 1 and not notes_on_ends(table, ends.pairs)
 
 
@@ -82,12 +85,13 @@ def _link_readings(ends: Ends) -> list[Reading]:
     If the two columns of `ends` evidently hold links, they come first, followed by any other columns that form a graph.
     Otherwise the result has only suggestions, from which the user must choose.
     """
-    per_node = _has_a_row_per_node(ends)
-    fits = _links_nodes_to_parents(ends) if per_node else _is_evident_graph(ends)
-    if not fits or ends.may_be_measures or ends.table.has_times(ends.at[0]):
+    has_row_per_node = _has_a_row_per_node(ends)
+    holds_links = _links_nodes_to_parents(ends) if has_row_per_node else _is_evident_graph(ends)
+    if not holds_links or ends.may_be_measures or ends.table.has_times(ends.at[0]):
         allowed = f"{NAMES} or id, latitude, longitude; or other --columns"
         return offered_links(ends, ends.table.error(None, allowed, _problem(ends)))
-    if ends.are_paired or per_node:
+    # If the column names support this pair, no other pair needs to be offered.
+    if ends.are_paired or has_row_per_node:
         return [as_links(ends, Fit.BY_VALUES)]
     return [as_links(ends, Fit.BY_VALUES), *rival_links(ends)]
 
@@ -103,8 +107,10 @@ def _links_nodes_to_parents(ends: Ends) -> bool:
     table = ends.table
     if _neighbour_columns(table) != [1] or ends.are_values or notes_on_ends(table, ends.pairs):
         return False
+    # A later column such as `backup_parent` may hold further links.
     if any(name.endswith(table.title(1)) for name in table.titles[2:MOST_COLUMNS]):
         return False
+    # The columns must share ids, or some node must have several rows, or every parent must be a listed node.
     return ends.overlap or not table.is_key(0) or set() < ends.right <= set(table.column(0))
 
 
@@ -115,10 +121,13 @@ def _is_evident_graph(ends: Ends) -> bool:
     False
     """
     table = ends.table
-    texts = [k for k in _columns(table) if not (k in ends.at or table.is_numeric(k) or table.has_times(k))]
-    if not ends.is_graph or 0 in texts or _is_labelled_matrix(ends):
+    other_text_columns = [
+        k for k in _columns(table) if not (k in ends.at or table.is_numeric(k) or table.has_times(k))
+    ]
+    # Text in the first column, before the two columns, suggests that each row is a record about that text.
+    if not ends.is_graph or 0 in other_text_columns or _is_labelled_matrix(ends):
         return False
-    return ends.are_paired or (_is_simple_graph(ends) and not _has_record_key(ends, texts))
+    return ends.are_paired or (_is_simple_graph(ends) and not _has_record_key(ends, other_text_columns))
 
 
 def _is_labelled_matrix(ends: Ends) -> bool:
@@ -162,9 +171,9 @@ def _offered_positions(table: Table) -> list[Reading]:
     >>> show(_offered_positions(table("mast,east,north", "1,500,700", "2,600,900")))
     csv POSSIBLE id,x,y
     """
-    numeric, found = list(filter(table.is_numeric, _columns(table))), []
-    if numeric[:3] == [0, 1, 2]:
-        del numeric[0]
-    for x, y in pairwise(numeric[:3]):
-        found += position_readings(table, roles_at(id=0, x=x, y=y) if x else roles_at(x=x, y=y))
-    return found
+    numeric_columns, readings = list(filter(table.is_numeric, _columns(table))), []
+    if numeric_columns[:3] == [0, 1, 2]:
+        del numeric_columns[0]
+    for x, y in pairwise(numeric_columns[:3]):
+        readings += position_readings(table, roles_at(id=0, x=x, y=y) if x else roles_at(x=x, y=y))
+    return readings

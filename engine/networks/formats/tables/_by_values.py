@@ -34,13 +34,19 @@ def by_values(content: Content, table: Table) -> list[Reading]:
     >>> [reading.header for reading in by_values(content(*lines), table(*lines))]
     [1, 0]
     """
-    found, counts = _of_rows(content, table), begins_with_counts(table)
-    if content.header is not None or not (counts or _may_have_header(content, table, found)):
-        return found
-    size = counts or 1
-    doubt = table.error(table.rows[0], "", f"ambiguous: {'counts' if counts else 'a header'} or a link")
-    choices = {table.rows[size - 1].line: _of_rows(content, replace(table, rows=table.rows[size:])), 0: found}
-    return [reading.doubted(line, doubt) for line, readings in choices.items() for reading in readings]
+    with_all_rows, count_rows = _of_rows(content, table), begins_with_counts(table)
+    if content.header is not None or not (count_rows or _may_have_header(content, table, with_all_rows)):
+        return with_all_rows
+    skipped_rows = count_rows or 1
+    doubt = table.error(table.rows[0], "", f"ambiguous: {'counts' if count_rows else 'a header'} or a link")
+    # The keys are values of `--header`: the last line that is skipped, or 0 to read all rows as data.
+    readings_by_header = {
+        table.rows[skipped_rows - 1].line: _of_rows(content, replace(table, rows=table.rows[skipped_rows:])),
+        0: with_all_rows,
+    }
+    return [
+        reading.doubted(line, doubt) for line, readings in readings_by_header.items() for reading in readings
+    ]
 
 
 def _may_have_header(content: Content, table: Table, found: list[Reading]) -> bool:
@@ -51,29 +57,31 @@ def _may_have_header(content: Content, table: Table, found: list[Reading]) -> bo
 
 
 def _of_rows(content: Content, table: Table) -> list[Reading]:
-    """Return the readings of the rows as an adjacency list, as positions and as links.
+    """Return the interpretations of a table without a header: as an adjacency list, as positions and as an edge list.
 
     >>> show(_of_rows(content(), table("10 20", "30 40")))
     edgelist BY_VALUES
     csv BY_VALUES
     """
-    start = first_end(table)
-    ends, odd = Ends(table, start, start + 1), odd_row(table, start)
-    found = []
+    first_column = first_end(table)
+    ends, odd_row_error = Ends(table, first_column, first_column + 1), odd_row(table, first_column)
+    readings = []
+    # An extension such as `.edges` settles the matter, unless some row cannot be a link.
     if content.extension in LINK_EXTENSIONS:
-        if not odd:
+        if not odd_row_error:
             return [_plain_links(ends)]
     elif are_lists(table):
-        found.append(Reading("adjlist"))
+        readings.append(Reading("adjlist"))
+        # Rows of three or more different lengths are taken only as an adjacency list.
         if len(_widths(table)) > 2:
-            return found
-    columns = untitled_columns(table) or ()
-    are_positions, are_links = places_or_links(table, ends, columns)
+            return readings
+    position_roles = untitled_columns(table) or ()
+    are_positions, are_links = places_or_links(table, ends, position_roles)
     if are_positions:
-        found += position_readings(table, columns)
-    if odd:
-        return _despite_odd_row(content, ends, odd, found)
-    return _with_links(ends, are_links, found + _later_links(ends))
+        readings += position_readings(table, position_roles)
+    if odd_row_error:
+        return _despite_odd_row(content, ends, odd_row_error, readings)
+    return _with_links(ends, are_links, readings + _later_links(ends))
 
 
 def _widths(table: Table) -> set[int]:
@@ -101,6 +109,8 @@ def _despite_odd_row(content: Content, ends: Ends, odd: ScenarioError, found: li
     if not found and ends.are_numbers and ends.is_graph:  # such as contacts with their times
         return offered_links(ends, _unclear_numbers(table), Fit.DOUBTFUL)
     offers = [as_links(other, Fit.POSSIBLE, odd) for other in filter(_may_be_graph, possible_ends(table)[:3])]
+    # Rows of different lengths, in a file without spaces, may be an adjacency list. Otherwise the first entry has no
+    # format, and only carries the error.
     is_ragged = len(_widths(table)) > 1 and BLANK not in content.text
     return [Reading("adjlist" if is_ragged else "", Fit.POSSIBLE, doubt=odd), *found, *offers]
 
@@ -116,6 +126,7 @@ def _later_links(ends: Ends) -> list[Reading]:
     >>> show(_later_links(ends("100 1 2", "120 2 3")))
     edgelist DOUBTFUL -,source,target
     """
+    # This applies only if `ends` are the first two columns, and every row has a third.
     if ends.at[0] or min(_widths(ends.table)) <= 2:
         return []
     later = Ends(ends.table, 1, 2)

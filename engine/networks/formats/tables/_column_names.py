@@ -25,12 +25,14 @@ def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first:
     pair = next((pair for pair in PAIRS if set(pair) <= set(columns)), None)
     if pair is None or any(map(_is_code, cells)):
         return False
-    at = [columns[name] for name in pair]
+    pair_columns = [columns[name] for name in pair]
     rows = _data_rows(below, cells)
+    # PAIRS are (source, target), (x, y) and (latitude, longitude), in this order.
     if pair == PAIRS[0]:
-        return _name_ends(cells, at, rows, divider, is_first)
-    if _has_coordinates(rows, at):
+        return _name_ends(cells, pair_columns, rows, divider, is_first)
+    if _has_coordinates(rows, pair_columns):
         return True
+    # Without coordinates below it, only the first row can be a header.
     return is_first and (pair != PAIRS[1] or "id" in columns)  # nodes may be called x and y
 
 
@@ -65,14 +67,16 @@ def _name_ends(cells: list[str], at: list[int], rows: list[list[str]], divider: 
     >>> _name_ends(["links", "from", "A", "to", "B"], [1, 3], [["1", "2"], ["2", "3", "4", "5"]], " ", True)
     False
     """
-    complete = [row for row in rows if len(row) > max(at)]
-    if not complete:
+    complete_rows = [row for row in rows if len(row) > max(at)]
+    # Without data to compare with, only a first row of exactly these two words is a header.
+    if not complete_rows:
         return is_first and len(cells) == 2
+    # Numbered names, such as `node1, node2`, may just as well be the ids of a link.
     if stem_of(cells[at[0]]):
-        return (is_first or len(cells) > 2) and _name_numbered_ends(cells, at, complete)
+        return (is_first or len(cells) > 2) and _name_numbered_ends(cells, at, complete_rows)
     if divider == BLANK and min(map(len, rows[:2])) < len(cells):  # a sentence with "from" and "to"
         return False
-    return _are_not_ids([cells[at[0]], cells[at[1]]], complete)
+    return _are_not_ids([cells[at[0]], cells[at[1]]], complete_rows)
 
 
 def _are_not_ids(names: list[str], rows: list[list[str]]) -> bool:
@@ -100,6 +104,7 @@ def _name_numbered_ends(cells: list[str], at: list[int], rows: list[list[str]]) 
     has_similar_ids = any(row[k].lower()[:-1].startswith(stem) for row in rows for k in at)
     if has_similar_ids and not has_number(rows[0]):
         return False
+    # A header that begins with an empty cell needs at least three rows below it.
     return bool(cells[0] or rows[2:])
 
 
@@ -122,6 +127,7 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
     rows = [row.cells for row in below if not TOTAL.fullmatch(row.cells[0])]
     if not rows or len(cells) < 2 or not _is_as_wide(rows[0], cells) or any(map(_SYNTAX.search, cells)):
         return False
+    # pandas leaves the first name empty, above its row index.
     if not cells[0]:
         return _follow_an_index(cells, rows)
     return _are_unique_words(cells, rows) and _describe_columns(cells, rows)
@@ -158,8 +164,10 @@ def _describe_columns(cells: list[str], rows: list[list[str]]) -> bool:
     >>> _describe_columns(["node", "parent"], [["b", "a"]])
     True
     """
-    named = [k for k, cell in enumerate(cells[:20]) if _is_word(cell) and cell.lower() not in NO_VALUE]
-    if any(_has_only_numbers(rows, k) for k in named):
+    named_columns = [
+        k for k, cell in enumerate(cells[:20]) if _is_word(cell) and cell.lower() not in NO_VALUE
+    ]
+    if any(_has_only_numbers(rows, k) for k in named_columns):
         return True
     if any(is_time(name) and MOMENT.fullmatch(cell) for name, cell in zip(cells, rows[0], strict=False)):
         return True
@@ -180,5 +188,6 @@ def is_caption(cells: list[str], divider: str) -> bool:
     if not has_words or any(map(_SYNTAX.search, cells)):
         return False
     if divider == BLANK:
+        # Where spaces divide the cells, a sentence has a third word, whereas a link would have a weight there.
         return len(cells) > 2 and number_in(cells[2]) is None
     return not any(cells[1:]) or not any(cells[:2])

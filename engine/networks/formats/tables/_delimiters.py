@@ -21,14 +21,14 @@ def divider_of(lines: list[str]) -> str:
     >>> divider_of(["Links, measured in March", "a;b;0,5", "b;c;0,7", "c;d;1"])
     ';'
     """
-    bare = [
+    plain_lines = [
         _ENCLOSED.sub("q", line).partition(" # ")[0] for line in lines
     ]  # without quoted text and comments
-    best, most = BLANK, 0
-    for mark in "\t;|,":
-        if (count := _lines_divided_by(mark, bare)) > most:
-            best, most = mark, count
-    return BLANK if best == "\t" and _mixes_tabs_and_spaces(bare) else best
+    best_delimiter, best_count = BLANK, 0
+    for delimiter in "\t;|,":
+        if (count := _lines_divided_by(delimiter, plain_lines)) > best_count:
+            best_delimiter, best_count = delimiter, count
+    return BLANK if best_delimiter == "\t" and _mixes_tabs_and_spaces(plain_lines) else best_delimiter
 
 
 def _lines_divided_by(mark: str, lines: list[str]) -> int:
@@ -42,10 +42,12 @@ def _lines_divided_by(mark: str, lines: list[str]) -> int:
     has_mark = [mark in (line.removesuffix(";") if line.count(";") == 1 else line) for line in lines]
     if True not in has_mark[:20] or (mark == "|" and all(map(_BARS_IN_NAMES.fullmatch, lines))):
         return 0
-    start, count = has_mark.index(True), sum(has_mark)
-    if count == 1 and start > 0:
+    first_marked, count = has_mark.index(True), sum(has_mark)
+    # A mark that occurs in only one line, and not in the first, is taken as part of a cell.
+    if count == 1 and first_marked > 0:
         return 0
-    return count if count > _lines_divided_by_spaces(mark, lines, start) else 0
+    # The mark must divide more lines than spaces do.
+    return count if count > _lines_divided_by_spaces(mark, lines, first_marked) else 0
 
 
 def _lines_divided_by_spaces(mark: str, lines: list[str], start: int) -> int:
@@ -71,6 +73,7 @@ def has_decimal_commas(lines: list[str]) -> bool:
 
 
 def _are_words_with_decimal_commas(words: list[str]) -> bool:
+    """Return whether a line's words have commas only inside numbers, and are two numbers or at least three words."""
     if not all(_DECIMAL.fullmatch(word) for word in words if "," in word):
         return False
     return len(words) > 2 or (len(words) == 2 and None not in map(number_in, words))

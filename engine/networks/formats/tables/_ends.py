@@ -15,6 +15,7 @@ class Ends:
     """
 
     def __init__(self, table: Table, a: int, b: int) -> None:
+        """Collect the ids in the columns with the indices a and b. Rows that lack either id give no pair."""
         rows = [(row.cells[a], row.cells[b]) for row in table.rows if len(row.cells) > max(a, b)]
         self._row_count, self._numbers = len(rows), _numbers_by_cell(rows)
         self._ids = ids = {cell: _as_id(cell, number) for cell, number in self._numbers.items()}
@@ -32,6 +33,7 @@ class Ends:
         >>> ends("1 0.5", "2 0.7").are_values
         True
         """
+        # A negative or fractional number is not an id.
         if any(self._numbers[cell] is not None and not node.isdigit() for cell, node in self._ids.items()):
             return True
         if any(map(MOMENT.fullmatch, self.nodes)):

@@ -19,15 +19,21 @@ def sort_out_comments(table: Table, comments: list[Row]) -> None:
     >>> table("source,target", "#1,a", "#b,a", "a,c").column(0)
     ['#1', 'a']
     """
-    alike = _comments_like_rows(table, comments)
-    candidates = [row for row in alike if _may_begin_with_id(table, row)]
-    pattern = _pattern_of_ids(table, candidates)
-    data = {row.line: row for row in candidates if re.match(pattern, row.cells[0])}
-    table.note("comments that look like rows left out", [row for row in alike if row.line not in data])
+    row_like_comments = _comments_like_rows(table, comments)
+    candidates = [row for row in row_like_comments if _may_begin_with_id(table, row)]
+    id_pattern = _pattern_of_ids(table, candidates)
+    data_rows = {row.line: row for row in candidates if re.match(id_pattern, row.cells[0])}
+    table.note(
+        "comments that look like rows left out",
+        [row for row in row_like_comments if row.line not in data_rows],
+    )
+    # Releases differ in how they read such rows of a text file, so the user is told about them.
     if not table.sheet:
-        hashed = [row for row in candidates if row.cells[0][0] == "#"]
-        table.note("Ringcast 2.0.1 skipped all rows that begin with #, and 2.1.0 read them all", hashed)
-    table.rows = sorted([*table.rows, *data.values()], key=lambda row: row.line)
+        rows_with_hash = [row for row in candidates if row.cells[0][0] == "#"]
+        table.note(
+            "Ringcast 2.0.1 skipped all rows that begin with #, and 2.1.0 read them all", rows_with_hash
+        )
+    table.rows = sorted([*table.rows, *data_rows.values()], key=lambda row: row.line)
 
 
 def _comments_like_rows(table: Table, comments: list[Row]) -> list[Row]:
@@ -52,6 +58,7 @@ def _pattern_of_ids(table: Table, candidates: list[Row]) -> str:
     >>> table("source,target", "#b,a", "a,#b").column(0), table("source,target", "#1,2", "2,3").column(0)
     (['#b', 'a'], ['2'])
     """
+    # The pattern "." matches any first cell.
     if table.sheet or not table.rows:
         return "."
     target = table.columns.get("target", len(table.titles))
@@ -81,14 +88,17 @@ def cut_subtotals(table: Table) -> None:
     >>> table("source,target,count", "gw,a,1", "gw Total,,1", "a,b,1").column(0)
     ['gw', 'a']
     """
-    ids = [k for role, k in table.columns.items() if role in NODE_ROLES] or [0, 1]
-    labels, names = {}, set(table.titles)
+    id_columns = [k for role, k in table.columns.items() if role in NODE_ROLES] or [0, 1]
+    # `labels` gets the label of each possible subtotal by its line, and `other_cells` the cells of all other rows.
+    labels, other_cells = {}, set(table.titles)
     for row in table.rows:
-        if label := _subtotal_label(row, ids, names):
+        if label := _subtotal_label(row, id_columns, other_cells):
             labels[row.line] = label
         else:
-            names.update(row.cells)
-    cut_rows(table, {line for line, label in labels.items() if label not in names}, "subtotals left out")
+            other_cells.update(row.cells)
+    cut_rows(
+        table, {line for line, label in labels.items() if label not in other_cells}, "subtotals left out"
+    )
 
 
 def cut_rows(table: Table, lines: set[int], note: str) -> None:
@@ -99,6 +109,7 @@ def cut_rows(table: Table, lines: set[int], note: str) -> None:
 
 def _subtotal_label(row: Row, ids: list[int], names: set[str]) -> str:
     """Return the label of the row if it is a subtotal, and otherwise "". `names` are the cells of the rows above."""
+    # A subtotal has an empty cell in at least one of the id columns `ids`.
     if not any(row.cells[k : k + 1] == [""] for k in ids):
         return ""
     label, *others = list(filter(None, row.cells)) or [""]
@@ -114,6 +125,7 @@ def _names_total_of_group(label: str, groups: set[str]) -> bool:
     """
     if BLANK not in label:
         return False
+    # The word for a total is tried as the first word and as the last word.
     splits = label.partition(BLANK), label.rpartition(BLANK)[::-1]
     return any(group in groups and TOTAL.fullmatch(word) for word, _, group in splits)
 
@@ -129,11 +141,11 @@ def cut_footers(table: Table) -> None:
     >>> table("source,target,count", "a,b,1", "Total,,1", "Exported on Monday").column(0)
     ['a']
     """
-    cut: list[Row] = []
+    footers: list[Row] = []
     statistics = _statistics(table)
-    while len(table.rows) > 1 and len(cut) < MOST_FOOTERS and _ends_with_footer(table, statistics):
-        cut.insert(0, table.rows.pop())
-    table.note("totals or remarks below the table left out", cut)
+    while len(table.rows) > 1 and len(footers) < MOST_FOOTERS and _ends_with_footer(table, statistics):
+        footers.insert(0, table.rows.pop())
+    table.note("totals or remarks below the table left out", footers)
 
 
 def _ends_with_footer(table: Table, statistics: list[list[str]]) -> bool:
@@ -148,7 +160,9 @@ def _ends_with_footer(table: Table, statistics: list[list[str]]) -> bool:
 
 
 def _footer_label(cells: list[str], filled: list[str], statistics: list[list[str]]) -> str | None:
-    """Return the cell that marks the row as a count or a total, or None.
+    """Return the cell that marks a table's last row as a count, such as `12 links`, or as a total; otherwise None.
+
+    `filled` are the row's non-empty `cells`, and `statistics` the rows known to hold values such as a minimum.
 
     >>> _footer_label(["12", "links"], ["12", "links"], [])
     'links'
@@ -167,14 +181,17 @@ def _statistics(table: Table) -> list[list[str]]:
     >>> table("id,x,y", "a,1,2", "b,3,4", "Min,7,2", "Max,3,4").column(0)
     ['a', 'b', 'Min', 'Max']
     """
-    last = {re.sub(r"(imum)?:?$", "", row.cells[0].lower()): row.cells for row in table.rows[-MOST_FOOTERS:]}
-    has_mean = not last.keys().isdisjoint(("mean", "average", "avg", "median"))
-    spreads = [cells for label, cells in last.items() if has_mean and _SPREAD.fullmatch(label)]
-    if not {"min", "max"} <= last.keys():
-        return spreads
-    found = [*spreads, last["min"], last["max"]]
-    data = [row for row in table.rows if row.cells not in found and not names_total(row.at(0))]
-    return found if _are_extremes(last["min"], last["max"], data) else spreads
+    # The last rows are indexed by their normalised label, so that `Minimum:` becomes `min`.
+    rows_by_label = {
+        re.sub(r"(imum)?:?$", "", row.cells[0].lower()): row.cells for row in table.rows[-MOST_FOOTERS:]
+    }
+    has_mean = not rows_by_label.keys().isdisjoint(("mean", "average", "avg", "median"))
+    spread_rows = [cells for label, cells in rows_by_label.items() if has_mean and _SPREAD.fullmatch(label)]
+    if not {"min", "max"} <= rows_by_label.keys():
+        return spread_rows
+    statistic_rows = [*spread_rows, rows_by_label["min"], rows_by_label["max"]]
+    data = [row for row in table.rows if row.cells not in statistic_rows and not names_total(row.at(0))]
+    return statistic_rows if _are_extremes(rows_by_label["min"], rows_by_label["max"], data) else spread_rows
 
 
 def _are_extremes(minima: list[str], maxima: list[str], data: list[Row]) -> bool:

@@ -16,16 +16,18 @@ def may_be_header(table: Table) -> bool:
     >>> may_be_header(table("here,there", "n1,n2", "n2,n3"))
     True
     """
-    first, ids = table.rows[0].cells, {*table.column(0)[1:], *table.column(1)[1:]}
-    if len(first) < 2 or not ids or table.divider == "->":
+    first_row, ids = table.rows[0].cells, {*table.column(0)[1:], *table.column(1)[1:]}
+    if len(first_row) < 2 or not ids or table.divider == "->":
         return False
+    # pandas names its columns 0, 1, …, which looks like a link.
     if counts_columns(table):
         return _stands_out(table, ids)
-    if not _are_unused_words(first, ids):
+    if not _are_unused_words(first_row, ids):
         return False
-    if all(len(cell) == 1 for cell in (*first[:2], *ids)):
-        return _are_other_letters("".join(first[:2]), "".join(ids))
-    return _have_another_form(first[:2], ids)
+    # Single letters all have the same form, so they need another test.
+    if all(len(cell) == 1 for cell in (*first_row[:2], *ids)):
+        return _are_other_letters("".join(first_row[:2]), "".join(ids))
+    return _have_another_form(first_row[:2], ids)
 
 
 def _are_unused_words(first: list[str], ids: set[str]) -> bool:
@@ -34,6 +36,8 @@ def _are_unused_words(first: list[str], ids: set[str]) -> bool:
     >>> _are_unused_words(["here", "there", "0.5"], {"a", "b"})
     False
     """
+    # Numbers after the first two cells are ignored if the ids are numbers too, or if there is only a 0, which is
+    # pandas' name for an unnamed column.
     names = first[:2] if first[2:] == ["0"] or all(map(str.isdigit, ids)) else first
     return ids.isdisjoint(first[:2]) and not has_number(names)
 
@@ -75,6 +79,7 @@ def _stands_out(table: Table, ids: set[str]) -> bool:
     (True, False)
     """
     width = len(table.rows[0].cells)
+    # If 0 or 1 is also an id further down, only the columns after the two nodes can give evidence.
     columns = range(0 if ids.isdisjoint("01") else 2, width)[:20]
     if not all(any(map(str.isdigit, table.column(k)[1:] or "0")) for k in columns):
         return True  # a column has no other whole number

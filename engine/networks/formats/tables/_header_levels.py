@@ -22,18 +22,21 @@ def levels_of(header: Row, table: Table) -> list[Row]:
     >>> table("id,x,y", ",km,km", "a,1,2").titles
     ['id', 'x (km)', 'y (km)']
     """
-    levels = [header]
+    header_rows = [header]
     for row in _rows_above(table):
-        is_adjacent = row.line == levels[0].line - 1
+        is_adjacent = row.line == header_rows[0].line - 1
         if _names_more_columns(row, header, table.rows, is_adjacent) or _gives_unit_of_x(row, header):
-            levels.insert(0, row)
-    ids = _id_columns(header)
+            header_rows.insert(0, row)
+    id_columns = _id_columns(header)
+    # Up to three rows below the header may continue it. Their type names and their cells in id columns are dropped.
     for n, row in enumerate(table.rows[:3], 1):
-        if not _continues_header(row, header, table.rows[n : n + 50], has_levels=len(levels) > 1):
+        if not _continues_header(row, header, table.rows[n : n + 50], has_levels=len(header_rows) > 1):
             break
         words = _words_in(row, header)
-        levels.append(Row(row.line, ["" if k in ids else words.get(k, "") for k in range(len(row.cells))]))
-    return levels
+        header_rows.append(
+            Row(row.line, ["" if k in id_columns else words.get(k, "") for k in range(len(row.cells))])
+        )
+    return header_rows
 
 
 def _id_columns(header: Row) -> list[int]:
@@ -57,12 +60,14 @@ def _names_more_columns(row: Row, header: Row, data: list[Row], is_adjacent: boo
     >>> _names_more_columns(above, header, data, is_adjacent=True)
     True
     """
-    named = [k for k, cell in enumerate(row.cells) if k and cell and not header.at(k)]
-    if not named:
+    extra_columns = [k for k, cell in enumerate(row.cells) if k and cell and not header.at(k)]
+    if not extra_columns:
         return False
+    # A row that is empty above the id columns is not a caption. Any other row must be directly above the header,
+    # and the columns that it names must have data.
     if not any(map(row.at, _id_columns(header))):
         return True
-    return is_adjacent and any(other.at(k) for k in named[:200] for other in data[:50])
+    return is_adjacent and any(other.at(k) for k in extra_columns[:200] for other in data[:50])
 
 
 def _gives_unit_of_x(row: Row, header: Row) -> bool:
@@ -83,15 +88,19 @@ def _words_in(row: Row, header: Row) -> dict[int, str]:
 def _continues_header(row: Row, header: Row, below: list[Row], has_levels: bool) -> bool:
     """Return whether a row below the header gives types, units or further names instead of data.
 
+    `below` are the rows after it, and `has_levels` says that the header already has several rows.
+
     >>> header, row, *below = rows("source,target,pdr", "string,string,float", "a,b,0.9")
     >>> _continues_header(row, header, below, has_levels=False)
     True
     """
     words = _words_in(row, header)
+    # The row has only type names or repeated column names. It is data only if these are also the ids of nodes.
     if not words:
         return not _shares_an_id(row, below, _id_columns(header))
     if any(re.match(r"\W?\d", cell) for cell in words.values()):
         return False
+    # Below a header of several rows, pandas writes the name of its index alone in a row.
     names_pandas_index = has_levels and not any(row.cells[1:]) and not header.cells[0]
     return names_pandas_index or _label_numbers(words, header, below)
 
@@ -127,9 +136,13 @@ def joined(levels: list[Row]) -> list[str]:
     """
     names, parts = [], [""] * len(levels)
     for cells in zip_longest(*(row.cells for row in levels), fillvalue=""):
-        first = next((k for k, cell in enumerate(cells) if cell), 0)
-        is_end = not columns_of(cells[first : first + 1]).keys().isdisjoint(PAIRS[0])  # belongs to no group
-        parts = [*(cells if is_end else parts)[:first], *cells[first:]]
+        first_filled = next((k for k, cell in enumerate(cells) if cell), 0)
+        # A column of sources or targets belongs to no group of merged cells.
+        is_source_or_target = (
+            not columns_of(cells[first_filled : first_filled + 1]).keys().isdisjoint(PAIRS[0])
+        )
+        # Empty cells above the column's first text inherit the texts of the column to the left.
+        parts = [*(cells if is_source_or_target else parts)[:first_filled], *cells[first_filled:]]
         names.append(_joined_name(parts))
     return names
 

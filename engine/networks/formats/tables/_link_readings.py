@@ -23,8 +23,9 @@ def as_links(ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Readin
         fit = Fit.DOUBTFUL
     # The order of the ends also numbers the nodes, so it changes only where a direction can matter.
     directed = sender_first(ends.table.titles, ends.at)
-    a, b = directed if directed != ends.at and may_be_directed(ends.table) else ends.at
-    columns = roles_at(source=a, target=b) if ends.table.titles or ends.at != (0, 1) else ()
+    source, target = directed if directed != ends.at and may_be_directed(ends.table) else ends.at
+    # A table without a header that begins with its two nodes needs no explicit roles.
+    columns = roles_at(source=source, target=target) if ends.table.titles or ends.at != (0, 1) else ()
     return Reading("edgelist", fit, columns, doubt=doubt)
 
 
@@ -34,10 +35,12 @@ def possible_ends(table: Table) -> list[Ends]:
     >>> [found.at for found in possible_ends(table("0.5 a b", "0.7 b c"))]
     [(1, 2)]
     """
-    start, filled = first_end(table), filter(table.column, range(MOST_COLUMNS))
-    found = (Ends(table, a, b) for a, b in combinations(filled, 2) if a in (b - 1, start))
-    linked = (e for e in found if e.pairs)
-    usable = [e for e in linked if e.are_paired or not (e.are_values or table.has_times(e.at[0]))]
+    start, filled_columns = first_end(table), filter(table.column, range(MOST_COLUMNS))
+    # The candidates are adjacent columns, and the first id column together with any later column.
+    candidates = (Ends(table, a, b) for a, b in combinations(filled_columns, 2) if a in (b - 1, start))
+    with_rows = (e for e in candidates if e.pairs)
+    usable = [e for e in with_rows if e.are_paired or not (e.are_values or table.has_times(e.at[0]))]
+    # Matching names count most, then shared ids, then values that could form a network, and finally closeness.
     return sorted(usable, key=lambda e: (not e.are_paired, not e.is_graph, not e.is_tight, e.at[1] - e.at[0]))
 
 
@@ -74,6 +77,6 @@ def lists_neighbours(ends: Ends) -> bool:
     >>> lists_neighbours(ends("source,target", 'a,"b;c"', "b,c"))
     True
     """
-    lists = [cell for cell in ends.nodes if is_bracketed(cell) or SEPARATOR.search(cell)]
-    has_nodes = any(cell[0] in "[{" or not ends.nodes.isdisjoint(listed_in(cell)) for cell in lists)
-    return has_nodes and set(ends.table.column(0)).isdisjoint(lists)
+    list_cells = [cell for cell in ends.nodes if is_bracketed(cell) or SEPARATOR.search(cell)]
+    has_nodes = any(cell[0] in "[{" or not ends.nodes.isdisjoint(listed_in(cell)) for cell in list_cells)
+    return has_nodes and set(ends.table.column(0)).isdisjoint(list_cells)

@@ -15,17 +15,20 @@ def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple
     `ends` are the two columns that would hold the links' nodes. `columns` are the roles of the columns if they are
     positions, such as (id, x, y), and are empty if they cannot be.
     """
-    size = len(table.column(1))
+    row_count = len(table.column(1))
     if not ends.are_numbers:
         return _of_names(ends, columns)
-    if ends.nodes <= {"0", "1"} and size > 2:  # a matrix that is not square
+    if ends.nodes <= {"0", "1"} and row_count > 2:  # a matrix that is not square
         return False, not table.column(2)
     if not all(map(str.isdigit, table.column(0) + table.column(1))):
         return _of_signed_or_decimal_numbers(ends, columns)
-    starts = set(dict(reversed(ends.pairs)).values())  # the first partner of each id in the first column
-    if len(table.column(3)) == size > len(ends.left) and len(starts) == 1:
+    # For each id in the first column, this takes the second cell of its first row.
+    first_partners = set(dict(reversed(ends.pairs)).values())
+    # All rows have at least four columns, and some first cell repeats, as in `node time x y`.
+    if len(table.column(3)) == row_count > len(ends.left) and len(first_partners) == 1:
         # Several nodes that all begin with the same number are movements that begin at the same time.
-        return False, starts != {"0"} and len(ends.left) == 1
+        return False, first_partners != {"0"} and len(ends.left) == 1
+    # The first column has a different number in each row.
     if "id" in columns:
         return _of_distinct_first_numbers(ends)
     return _of_whole_numbers(ends, columns)
@@ -43,6 +46,7 @@ def _of_names(ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
     """
     are_names = not any(map(number_in, ends.left))
     are_positions = bool(columns) and (are_names or not ends.is_graph)
+    # A second column of measurements cannot hold nodes.
     if ends.are_values and ends.table.is_numeric(1):
         return are_positions, False
     is_star = len(ends.right) == 1 < len(ends.table.column(1))
@@ -62,9 +66,11 @@ def _of_signed_or_decimal_numbers(ends: Ends, columns: tuple[str, ...]) -> tuple
     are_links = _are_ids_in_other_spellings(ends)
     if not columns or "id" in columns:
         return bool(columns), are_links
-    firsts = ends.table.column(0)
-    is_weighted = len(columns) == 3 and all(map(str.isdigit, firsts))
-    mixes_spellings = are_links and any(map(str.isdigit, firsts)) and not ends.are_values
+    first_column = ends.table.column(0)
+    # Two patterns rule out bare coordinates: three columns that begin with plain integers, as weighted links do, and
+    # links that spell their ids both as `1` and as `2.0`.
+    is_weighted = len(columns) == 3 and all(map(str.isdigit, first_column))
+    mixes_spellings = are_links and any(map(str.isdigit, first_column)) and not ends.are_values
     return not (is_weighted or mixes_spellings), are_links
 
 
@@ -87,11 +93,13 @@ def _of_whole_numbers(ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]
     >>> _of_whole_numbers(ends("10 20", "30 40"), ("x", "y"))
     (True, True)
     """
-    size = len(ends.table.column(1))
-    if not columns or size <= 1 or ends.is_dense:
+    row_count = len(ends.table.column(1))
+    if not columns or row_count <= 1 or ends.is_dense:
         return False, True
+    # A grid has round coordinates, and points at which x equals y.
     is_grid = ends.has_loops and all(node.endswith(("0", "5")) for node in ends.nodes)
-    return is_grid or len(ends.nodes) > 1.7 * size, True
+    # If no number recurred, there would be two different numbers for each row.
+    return is_grid or len(ends.nodes) > 1.7 * row_count, True
 
 
 def _of_distinct_first_numbers(ends: Ends) -> tuple[bool, bool]:
@@ -105,7 +113,8 @@ def _of_distinct_first_numbers(ends: Ends) -> tuple[bool, bool]:
     >>> _of_distinct_first_numbers(ends("1 50 20", "2 70 40"))
     (True, False)
     """
-    size = len(ends.table.column(1))
-    seconds_are_no_ids = len(ends.right) > 1 and 2 * sum(b in ends.left for _, b in ends.pairs) < size
+    row_count = len(ends.table.column(1))
+    seconds_are_no_ids = len(ends.right) > 1 and 2 * sum(b in ends.left for _, b in ends.pairs) < row_count
     signs = [seconds_are_no_ids, ends.table.is_counted(0), not ends.is_dense].count(True)
-    return size > 1 and (ends.has_loops or signs > 1), signs < 3
+    # A row that would link a node to itself also makes positions possible.
+    return row_count > 1 and (ends.has_loops or signs > 1), signs < 3

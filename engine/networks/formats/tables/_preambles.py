@@ -14,14 +14,15 @@ def begins_with_counts(table: Table) -> int:
     >>> begins_with_counts(table("3", "2", "1 2", "2 3"))
     2
     """
-    size = 2 if [len(row.cells) for row in table.rows[:3]] == [1, 1, 2] else 1
-    counts = [cell for row in table.rows[:size] for cell in row.cells]
-    rows = [row.cells for row in table.rows[size:]]
+    # The counts stand either in the first row, or alone in each of the first two rows.
+    count_rows = 2 if [len(row.cells) for row in table.rows[:3]] == [1, 1, 2] else 1
+    counts = [cell for row in table.rows[:count_rows] for cell in row.cells]
+    rows = [row.cells for row in table.rows[count_rows:]]
     if not _may_be_counts(counts) or len(rows) < 2:
         return 0
     if len(counts) == 1:
         return int(_counts_nodes_or_rows(int(counts[0]), rows))
-    return size if _count_nodes_and_links(counts, rows) else 0
+    return count_rows if _count_nodes_and_links(counts, rows) else 0
 
 
 def _may_be_counts(cells: list[str]) -> bool:
@@ -48,10 +49,15 @@ def _count_nodes_and_links(counts: list[str], rows: list[list[str]]) -> bool:
     >>> _count_nodes_and_links(["3", "2"], [["2"], ["1", "3"], ["2"]])
     True
     """
-    n, m, widths = int(counts[0]), int(counts[-1]), list(map(len, rows))
-    is_metis = n == len(rows) and 2 * int(counts[1]) == sum(widths) and len(set(widths)) > 1
-    is_inet = n + m == len(rows) and len(counts) < min(widths)
-    is_matrix_market = m == len(rows) and counts[0] == counts[-2] and _is_node_count(n, _nodes_in(rows))
+    node_count, link_count, widths = int(counts[0]), int(counts[-1]), list(map(len, rows))
+    # METIS has a row of neighbours for each node, so every link appears twice.
+    is_metis = node_count == len(rows) and 2 * int(counts[1]) == sum(widths) and len(set(widths)) > 1
+    # Inet has a row for each node, followed by a row for each link.
+    is_inet = node_count + link_count == len(rows) and len(counts) < min(widths)
+    # Matrix Market states the numbers of rows, columns and entries, and then has a row for each entry.
+    is_matrix_market = (
+        link_count == len(rows) and counts[0] == counts[-2] and _is_node_count(node_count, _nodes_in(rows))
+    )
     return is_metis or is_inet or is_matrix_market
 
 
@@ -67,12 +73,14 @@ def two_tables(table: Table, ends: Ends) -> ScenarioError | None:
     >>> two_tables(two.table, two).path
     'example, line 4'
     """
+    # Columns that hold only ids numbered from 0 or 1 have no coordinates or names of a node list.
     if ends.is_dense:
         return None
     rows = [row for row in table.rows[begins_with_counts(table) :] if row.cells[1:]]
-    for order in (rows, rows[::-1]):
-        nodes = _leading_nodes(order)
-        links = order[len(nodes) :]
+    # Reversing the rows finds a list of nodes that follows the links.
+    for ordered_rows in (rows, rows[::-1]):
+        nodes = _leading_nodes(ordered_rows)
+        links = ordered_rows[len(nodes) :]
         if links and _is_node_list(nodes) and all(nodes.keys() >= set(row.cells[:2]) for row in links):
             return table.error(links[0], "one table per file", "ambiguous: nodes and links in one table")
     return None
@@ -97,4 +105,5 @@ def _is_node_list(nodes: dict[str, list[str]]) -> bool:
     if len(nodes) <= 2 or 4 * sum(row[1] in nodes for row in nodes.values()) >= len(nodes):
         return False
     unplaced = (row for row in nodes.values() if not row[2:] or number_in(row[1]) is None)
+    # A row without a position must have one number and one name, in either order.
     return all(row[0].isdigit() != row[1].isdigit() for row in unplaced)

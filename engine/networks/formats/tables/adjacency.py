@@ -20,12 +20,18 @@ def lists_in(table: Table) -> list[Row]:
     >>> [row.cells for row in lists_in(table("a: b, c", "b: c, d"))]
     [['a', 'b', 'c'], ['b', 'c', 'd']]
     """
-    start = int(table.columns.get("id") == 1 and table.titles[:1] == [""])  # after the index of pandas
-    rows, lists = [], lists_among(table.column(start + 1) if table.titles else [], set(table.column(start)))
+    node_column = int(table.columns.get("id") == 1 and table.titles[:1] == [""])  # after the index of pandas
+    rows, ids_by_cell = (
+        [],
+        lists_among(table.column(node_column + 1) if table.titles else [], set(table.column(node_column))),
+    )
     for row in table.rows:
-        first, *others = row.cells[start:] or row.cells
-        others = lists.get(others[0], others) if len(others) == 1 else others
-        cells = [c for c in (*re.split(r"(?::| ->)(?: |$)", first, maxsplit=1), *others) if c not in _MARKS]
+        first, *neighbours = row.cells[node_column:] or row.cells
+        neighbours = ids_by_cell.get(neighbours[0], neighbours) if len(neighbours) == 1 else neighbours
+        # The first cell may include a neighbour, as in `a: b` or `a -> b`. Empty cells and bare separators are dropped.
+        cells = [
+            c for c in (*re.split(r"(?::| ->)(?: |$)", first, maxsplit=1), *neighbours) if c not in _MARKS
+        ]
         rows.append(Row(row.line, cells or [first]))
     return rows
 
@@ -75,17 +81,18 @@ def blocks_in(table: Table) -> list[Row] | None:
     >>> blocks_in(table("a 2", "b {}", "c {}"))[0].cells
     ['a', 'b', 'c']
     """
-    rows, k, lines = [], 0, _with_whole_names(table)
-    while k < len(lines):
-        line, cells, _ = lines[k]
+    rows, index, lines = [], 0, _with_whole_names(table)
+    while index < len(lines):
+        # A block begins with a node and its degree. Each neighbour then has a line, perhaps with attributes (DATA).
+        line, cells, _ = lines[index]
         if len(cells) != 2 or not re.fullmatch(r"[0-9]{1,6}", cells[1]):
             return None
-        count = int(cells[1])
-        block = [row.cells for row in lines[k + 1 : k + 1 + count]]
-        if len(block) < count or any(row[1:] not in ([], [DATA]) for row in block):
+        degree = int(cells[1])
+        block = [row.cells for row in lines[index + 1 : index + 1 + degree]]
+        if len(block) < degree or any(row[1:] not in ([], [DATA]) for row in block):
             return None
         rows.append(Row(line, [cells[0], *(row[0] for row in block)]))
-        k += 1 + count
+        index += 1 + degree
     return rows
 
 
@@ -113,7 +120,10 @@ def read_blocks(content: Content) -> NetworkFile:
 
 
 def _network(table: Table, rows: list[Row], kind: str, notes: list[str]) -> NetworkFile:
-    """Return the network of rows that each hold a node followed by its neighbours."""
+    """Return the network of rows that each hold a node followed by its neighbours. `kind` is the format's name.
+
+    The rows' own nodes are added first, so that the nodes keep the order of the rows.
+    """
     draft = Draft(notes=[*table.notes, *notes])
     ids = table.ids((cell for row in rows for cell in row.cells), draft.notes)
     for row in rows:

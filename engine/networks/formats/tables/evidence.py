@@ -35,10 +35,12 @@ def first_end(table: Table) -> int:
     >>> first_end(table("0,a,b", "1,b,c"))
     1
     """
+    # An index is possible only if every row has at least three columns.
     if not 0 < len(table.rows) == len(table.column(2)):
         return 0
     if table.titles:
         return int(not table.titles[0] and any(table.titles[1:2]))
+    # Without a header, the first column must count the rows, and the third must hold names instead of weights.
     are_names = (quantity_in(cell) is None and cell not in ("", DATA) for cell in table.column(2))
     return int(all(are_names) and table.is_counted(0))
 
@@ -54,8 +56,10 @@ def are_ends_later(ends: Ends, later: Ends) -> bool:
     """
     if not (later.are_ids and later.are_numbers) or len(later.right) < 2:
         return False
+    # If the first two columns form a graph too, only row numbers in the first column speak against them.
     if ends.is_graph:
         return later.overlap and _begins_with_row_numbers(ends, later)
+    # The first two columns form no graph, and include measurements or words.
     if ends.are_values or not ends.are_numbers:
         return later.overlap
     return _begins_with_whole_times(ends, later)
@@ -84,7 +88,9 @@ def _begins_with_whole_times(ends: Ends, later: Ends) -> bool:
     >>> _begins_with_whole_times(ends(*lines), ends(*lines, at=(1, 2)))
     True
     """
+    # Times must vary. They must also repeat, unless the later columns could connect all their nodes.
     may_recur = len(ends.left) > 1 and (later.is_tight or not ends.table.is_key(0))
+    # The later columns must share ids, unless the first two neither share ids nor count from 0 or 1.
     return may_recur and (later.overlap or not (ends.is_dense or ends.overlap))
 
 
@@ -95,10 +101,11 @@ def odd_row(table: Table, start: int) -> ScenarioError | None:
     'example, line 2'
     """
     pairs = [row.cells[start : start + 2] for row in table.rows]
-    names = _names_among(pairs) | set(FAILED)  # the reader has a better message for a spreadsheet's errors
+    # A spreadsheet's error values pass here, because the reader has a better message for them.
+    valid_ids = _names_among(pairs) | set(FAILED)
     for row, pair in zip(table.rows, pairs, strict=True):
-        more = list(filter(None, row.cells[start + 2 :]))
-        if not _is_link_or_node(pair, more, names) or _is_lone_phrase(pair, table.divider):
+        extra_cells = list(filter(None, row.cells[start + 2 :]))
+        if not _is_link_or_node(pair, extra_cells, valid_ids) or _is_lone_phrase(pair, table.divider):
             allowed = f"two ids, then perhaps a weight; or a first line with {NAMES}; or --format"
             return table.error(row, allowed, "no network format recognised: not a line of an edge list")
     return None
@@ -175,6 +182,7 @@ def _has_keyword_between_ids(ends: Ends, thirds: set[str]) -> bool:
         return False
     if len(thirds) <= 1 or not "".join(thirds).isdigit():
         return False
+    # The first column must be constant, or have ids with digits of which some recur in the third column.
     return len(ends.left) == 1 or (not _have_no_digits(ends.left) and not thirds.isdisjoint(ends.left))
 
 
@@ -205,9 +213,9 @@ def odd_end(table: Table, ends: Ends) -> ScenarioError | None:
     >>> odd_end(links.table, links).problem
     'ambiguous: a remark or a link'
     """
-    above = {node for pair in ends.pairs[:-1] for node in pair}
-    last = ends.pairs[-1] if ends.pairs[2:] else ()
-    if above.isdisjoint(last) and _has_remark(last) and not _has_remark(above):
+    earlier_nodes = {node for pair in ends.pairs[:-1] for node in pair}
+    last_pair = ends.pairs[-1] if ends.pairs[2:] else ()
+    if earlier_nodes.isdisjoint(last_pair) and _has_remark(last_pair) and not _has_remark(earlier_nodes):
         return table.error(table.rows[-1], "the table without this line", "ambiguous: a remark or a link")
     return None
 

@@ -40,6 +40,7 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
         if (header := next((row for row in rows if row.line == chosen), None)) is None:
             raise ScenarioError("header", chosen, "a line that has cells, or 0", "no such line")
         return _uncommented(header, data[-1]), chosen
+    # A header with known column names is sought first, in the data rows and then in the comment above them.
     if chosen is None:
         header = _known_header(rows, data, divider) or _commented_header(rows, data, divider)
         if header:
@@ -48,7 +49,9 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
 
 
 def _known_header(rows: list[Row], data: list[Row], divider: str) -> Row | None:
-    """Return the first row near the top that names the ends of links or two axes.
+    """Return the first row near the top that names the two nodes of links or two coordinates, or None.
+
+    `rows` are all rows, and `data` are those that are not comments.
 
     >>> table("Survey of March", "source,target", "a,b").header
     2
@@ -88,11 +91,15 @@ def _commented_header(rows: list[Row], data: list[Row], divider: str) -> Row | N
     if len(header.cells) != len(data[0].cells):
         return None
     is_known = are_known_titles(header.cells, data, divider, is_first=False)
+    # Unknown names count only if they show that the nodes may not be in the first two columns.
     return header if is_known or moves_ends(header.cells, divider == BLANK) else None
 
 
 def _start_after_captions(data: list[Row], divider: str, may_have_header: bool) -> tuple[Row | None, int]:
-    """Skip captions up to a header with unknown names, or up to rows of numbers. Return the same as `first_header`.
+    """Skip the captions at the top of a table, and return (header row or None, line at which the table begins).
+
+    The table begins at a header with unknown column names, or at rows whose second cells are all numbers. The line is 0
+    if neither is found.
 
     >>> _start_after_captions(rows("Links of the farm", "1 2", "2 3"), " ", may_have_header=True)
     (None, 2)
@@ -121,6 +128,7 @@ def _names_indexed_columns(row: Row, data: list[Row], divider: str) -> bool:
     is_made_up = row.cells == ["0", "1"] or (are_paired(row.cells) and not row.cells[0].isdigit())
     if not is_made_up or not row.cells[0] or len(data) < 3:
         return False
+    # `header_in` prepends an empty name if each data row has a label in addition to the named columns.
     return not header_in(row, data[1:], divider)[0]
 
 
@@ -132,6 +140,7 @@ def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
     ['', 'x', 'y']
     """
     names = with_units(header.cells, divider)
+    # Every row must have one cell more than the header, and these extra first cells must all differ.
     labels = [row.cells[0] for row in rows if len(row.cells) == len(names) + 1]
     if not rows or len(set(labels)) != len(rows):
         return names
@@ -146,7 +155,10 @@ def _label_positions(labels: list[str], names: list[str]) -> bool:
 
 
 def _uncommented(row: Row, data: Row) -> Row:
-    """Return the row without its comment mark. A comment that spaces divide is split into its words."""
+    """Return a header row without its comment mark. `data` is a data row, which shows how wide the table is.
+
+    A comment that has only one cell, or more cells than the data after its mark, is split into words instead.
+    """
     cells = [row.cells[0].lstrip("#%/ "), *row.cells[1:]] if row.is_comment else row.cells
     is_spaced = row.is_comment and (len(cells) == 1 or (not cells[0] and len(cells) > len(data.cells)))
     return Row(row.line, " ".join(cells).split() if is_spaced else cells)
@@ -158,13 +170,14 @@ def later_headers(rows: list[Row], is_placed: bool) -> list[Row]:
     >>> [row.line for row in later_headers(rows("a,1,2", "source,target", "a,b"), is_placed=True)]
     [2]
     """
-    counts, found = Counter(row.cells[0] for row in rows), []
+    first_cell_counts, headers = Counter(row.cells[0] for row in rows), []
     for above, row in pairwise(rows):
-        if counts[row.cells[0]] > 1 or has_number(row.cells):
+        # A header has no numbers, and its first cell does not recur as a node's id would.
+        if first_cell_counts[row.cells[0]] > 1 or has_number(row.cells):
             continue
         if _begins_a_table(row.cells, row.line > above.line + 1, is_placed):
-            found.append(row)
-    return found
+            headers.append(row)
+    return headers
 
 
 def _begins_a_table(cells: list[str], has_gap: bool, follows_positions: bool) -> bool:
@@ -179,6 +192,7 @@ def _begins_a_table(cells: list[str], has_gap: bool, follows_positions: bool) ->
     has_pair = any(map(roles.issuperset, PAIRS))
     if "id" in roles and len(roles) > 1:
         return has_pair or has_gap
+    # Numbered names such as `node1, node2` may be a link, even after an empty line.
     return has_pair and (follows_positions or (has_gap and not stem_of(cells[0])))
 
 

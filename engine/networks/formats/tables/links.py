@@ -21,21 +21,22 @@ def read_links(content: Content) -> NetworkFile:
     table = without_odd_ratios(on_channel(table_of(content), content.channel))
     if content.columns and not table.has("source", "target"):
         raise ScenarioError("columns", ",".join(content.columns), "source and target", "no ends of links")
-    draft, at = Draft(notes=list(table.notes)), _end_columns(table)
-    used = with_measures(table, at)
-    cells = _end_cells(table, at)
-    draft.notes += table.left_out(used.values())
+    draft, node_columns = Draft(notes=list(table.notes)), _end_columns(table)
+    used_columns = with_measures(table, node_columns)
+    node_cells = _end_cells(table, node_columns)
+    draft.notes += table.left_out(used_columns.values())
+    # An edge list that Ringcast wrote is read literally. Other files may have placeholders or an unrecognised header.
     if not table.is_ours:
-        cells = _without_missing_values(cells, draft.notes)
-        draft.notes += notes_on_ends(table, cells)
+        node_cells = _without_missing_values(node_cells, draft.notes)
+        draft.notes += notes_on_ends(table, node_cells)
         if table.rows and not table.titles and content.header is None:
             draft.notes += _first_row_notes(table)
-    ends = _add_nodes(table, cells, draft)
+    node_ids = _add_nodes(table, node_cells, draft)
     if table.has("source"):
-        _count_rows_with_one_end(ends, draft)
-    add_links(table, used, ends, draft)
-    draft.notes += [*notes_on_measures(table, used), *notes_on_zeros(table, used)]
-    return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
+        _count_rows_with_one_end(node_ids, draft)
+    add_links(table, used_columns, node_ids, draft)
+    draft.notes += [*notes_on_measures(table, used_columns), *notes_on_zeros(table, used_columns)]
+    return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used_columns))
 
 
 def _end_columns(table: Table) -> dict[str, int]:
@@ -76,10 +77,10 @@ def _add_nodes(table: Table, ends: list[list[str]], draft: Draft) -> list[list[s
 def _count_rows_with_one_end(ends: list[list[str]], draft: Draft) -> None:
     """Count the rows that lack an end, and note the nodes that appear only in such rows."""
     draft.without_end = sum(len(nodes) < 2 for nodes in ends)
-    alone = sorted(draft.nodes.keys() - {node for pair in ends if pair[1:] for node in pair})
-    if draft.without_end and alone:
-        listed = f"{len(alone):,}, such as {alone[0]}"
-        draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {listed}")
+    isolated = sorted(draft.nodes.keys() - {node for pair in ends if pair[1:] for node in pair})
+    if draft.without_end and isolated:
+        summary = f"{len(isolated):,}, such as {isolated[0]}"
+        draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {summary}")
 
 
 def _first_row_notes(table: Table) -> list[str]:
@@ -108,13 +109,16 @@ def write_links(network: Network) -> str:
     """Return an edge list. A node gets a line of its own if it has no link, or if that keeps the order of the nodes."""
     cells = [as_field(node) for node in network.ids]
     lines = [f"{OUR_EDGE_LIST}: two node ids a line"]
-    seen = 0
+    # The nodes with an index below `next_node` have already been written. In each link, i is less than j.
+    next_node = 0
     for i, j in network.links:
         # Nodes are numbered by first appearance: the next ones must come next.
-        fits = j < seen or (j == seen and i < seen) or (i == seen and j == seen + 1)
-        if not fits:
-            lines += cells[seen:j]
-            seen = j
-        seen = max(seen, j + 1)
+        keeps_order = (
+            j < next_node or (j == next_node and i < next_node) or (i == next_node and j == next_node + 1)
+        )
+        if not keeps_order:
+            lines += cells[next_node:j]
+            next_node = j
+        next_node = max(next_node, j + 1)
         lines.append(f"{cells[i]} {cells[j]}")
-    return "\n".join([*lines, *cells[seen:], ""])
+    return "\n".join([*lines, *cells[next_node:], ""])

@@ -71,12 +71,13 @@ def matrix_in(table: Table) -> Matrix | None:
     rows = [row.cells for row in table.rows]
     if table.titles:
         rows.insert(0, table.titles)
+    # A table with far more rows than columns cannot be a matrix.
     if not rows or len(rows) > 2 * len(rows[-1]) + 1:
         return None
-    if found := _named_on_both_sides(rows):
-        return None if _may_be_indexed_links(found, _names_above(rows)) else found
-    if not table.titles and (found := _square([], rows)):
-        return found
+    if matrix := _named_on_both_sides(rows):
+        return None if _may_be_indexed_links(matrix, _names_above(rows)) else matrix
+    if not table.titles and (matrix := _square([], rows)):
+        return matrix
     return _named_on_one_side(rows)
 
 
@@ -87,13 +88,16 @@ def _names_above(rows: list[list[str]]) -> list[str]:
 
 def _named_on_both_sides(rows: list[list[str]]) -> Matrix | None:
     """Return the matrix with names above it and at its left, unless its corner holds a number."""
-    top, names = rows[0], _names_above(rows)
-    left = {row[0].casefold(): row for row in rows[1:]}
-    if names != top:
-        corner = top[1] if top[0].lower() in (*NO_ENTRY, *NO_VALUE) else top[0]
+    first_row, names = rows[0], _names_above(rows)
+    rows_by_name = {row[0].casefold(): row for row in rows[1:]}
+    # The first row has a corner cell. If that is only a mark such as `-`, it may be the diagonal of a matrix without
+    # names, so the next cell is tested instead.
+    if names != first_row:
+        corner = first_row[1] if first_row[0].lower() in (*NO_ENTRY, *NO_VALUE) else first_row[0]
         if number_in(corner) is not None:
             return None
-    return _labelled(names, left) if len(left) == len(rows) - 1 else None
+    # The names of the rows must all differ.
+    return _labelled(names, rows_by_name) if len(rows_by_name) == len(rows) - 1 else None
 
 
 def _may_be_indexed_links(matrix: Matrix, names: list[str]) -> bool:
@@ -107,15 +111,17 @@ def _may_be_indexed_links(matrix: Matrix, names: list[str]) -> bool:
 
 
 def _named_on_one_side(rows: list[list[str]]) -> Matrix | None:
-    """Return the matrix with names only above it or only at its left. Its entries must then be regular.
+    """Return the adjacency matrix that has node names only above it or only at its left, or None.
+
+    Names on one side are weak evidence, so the entries must confirm it by their symmetry or an empty diagonal.
 
     >>> _named_on_one_side([["a", "0", "1", "0"], ["b", "1", "0", "1"], ["c", "0", "1", "0"]]).names
     ['a', 'b', 'c']
     """
-    if found := _square_with_distinct_names(rows[0], rows[1:]):
-        return found if found.is_symmetric or (found.is_binary and found.has_empty_diagonal) else None
-    if found := _square_with_distinct_names([row[0] for row in rows], [row[1:] for row in rows]):
-        return found if found.is_symmetric and found.has_empty_diagonal else None
+    if matrix := _square_with_distinct_names(rows[0], rows[1:]):
+        return matrix if matrix.is_symmetric or (matrix.is_binary and matrix.has_empty_diagonal) else None
+    if matrix := _square_with_distinct_names([row[0] for row in rows], [row[1:] for row in rows]):
+        return matrix if matrix.is_symmetric and matrix.has_empty_diagonal else None
     return None
 
 
@@ -134,15 +140,17 @@ def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
     is_exact = sorted(left) == sorted(map(str.casefold, names))
     if not is_exact:
         names = [_without_r_prefix(name, left) for name in names]
-    above = {name.casefold(): k for k, name in enumerate(names, 1)}
-    shares_most_names = 2 * len(left.keys() & above) >= max(3, len(left), len(names))
-    if not shares_most_names or set(map(len, left.values())) != {len(above) + 1}:
+    column_by_name = {name.casefold(): k for k, name in enumerate(names, 1)}
+    shares_most_names = 2 * len(left.keys() & column_by_name) >= max(3, len(left), len(names))
+    # At least half of the names must be on both sides, and each row must have its name and one entry for each column.
+    if not shares_most_names or set(map(len, left.values())) != {len(column_by_name) + 1}:
         return None
-    names = names + [row[0] for key, row in left.items() if key not in above]
-    found = _square_without_totals(names, above, left, is_exact)
-    if found and not is_exact:
-        found.fit, found.is_certain = Fit.POSSIBLE, False
-    return found
+    # Nodes that have a row but no column come last.
+    names = names + [row[0] for key, row in left.items() if key not in column_by_name]
+    matrix = _square_without_totals(names, column_by_name, left, is_exact)
+    if matrix and not is_exact:
+        matrix.fit, matrix.is_certain = Fit.POSSIBLE, False
+    return matrix
 
 
 def _without_r_prefix(name: str, rows: Collection[str]) -> str:
@@ -162,14 +170,15 @@ def _square_without_totals(
     def entry(a: str, b: str) -> str:
         return left[a][above[b]] if a in left and b in above else "0"
 
+    # A name such as `Total` on both sides may be a node, so its values decide below.
     nodes = {name.casefold(): name for name in names if is_exact or not names_total(name)}
-    found = _square(list(nodes.values()), [[entry(a, b) for b in nodes] for a in nodes])
-    if found is None:
+    matrix = _square(list(nodes.values()), [[entry(a, b) for b in nodes] for a in nodes])
+    if matrix is None:
         return None
-    if len(nodes) > 2 and _ends_with_totals(found):
-        found = Matrix(found.names[:-1], [row[:-1] for row in found.entries[:-1]])
-    found.totals = sorted({*names} - {*found.names})
-    return found
+    if len(nodes) > 2 and _ends_with_totals(matrix):
+        matrix = Matrix(matrix.names[:-1], [row[:-1] for row in matrix.entries[:-1]])
+    matrix.totals = sorted({*names} - {*matrix.names})
+    return matrix
 
 
 def _ends_with_totals(matrix: Matrix) -> bool:
@@ -179,8 +188,9 @@ def _ends_with_totals(matrix: Matrix) -> bool:
     True
     """
     rows, is_named = matrix.entries, names_total(matrix.names[-1])
-    lines = chain(rows, zip(*rows, strict=True))
-    are_sums = all(math.isclose(line[-1], sum(line[:-1]), rel_tol=0.01) for line in lines)
+    rows_and_columns = chain(rows, zip(*rows, strict=True))
+    are_sums = all(math.isclose(line[-1], sum(line[:-1]), rel_tol=0.01) for line in rows_and_columns)
+    # The bottom right entry would be the grand total, whereas a node usually has 0 there.
     if rows[-1][-1] == 0:
         return False
     if is_named:
@@ -207,16 +217,19 @@ def _finite_entries(cells: set[str]) -> dict[str, float]:
 
 
 def mark_in(entries: list[list[float]]) -> float:
-    """Return the extreme entry that may mean "no link", or 0. Other than -1, it counts only if no pair has a 0.
+    """Return the entry of an adjacency matrix that may be a placeholder for "no link", or 0 if there is none.
+
+    A lowest entry of -1 always counts. A very weak signal or a number such as 9999 counts only if no entry outside the
+    diagonal is 0.
 
     >>> mark_in([[0, 9999], [5, 0]]), mark_in([[0, 7], [5, 0]])
     (9999, 0)
     """
-    values = [value for i, row in enumerate(entries) for j, value in enumerate(row) if i != j] or [0]
-    low, high = min(values), max(values)
+    off_diagonal = [value for i, row in enumerate(entries) for j, value in enumerate(row) if i != j] or [0]
+    low, high = min(off_diagonal), max(off_diagonal)
     if low == -1:
         return low
-    if 0 in values:
+    if 0 in off_diagonal:
         return 0
     if _may_mean_no_signal(low, entries):
         return low
@@ -233,7 +246,10 @@ def _may_mean_no_signal(low: float, entries: list[list[float]]) -> bool:
 
 
 def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
-    """Read an adjacency matrix. Nodes without names count from 0. In a `marked-matrix`, the mark means no link."""
+    """Return the network in an adjacency matrix. Nodes without names count from 0. Raises ScenarioError.
+
+    An entry of 0 means "no link". If `kind` is `marked-matrix`, so does a placeholder such as -1 or 9999.
+    """
     table = table_of(content)
     matrix = matrix_in(table)
     if matrix is None:
@@ -242,17 +258,18 @@ def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
     names = matrix.names or [str(k) for k in range(len(matrix.entries))]
     ids = table.ids(names, draft.notes)
     nodes = [draft.node(ids[name], content.name) for name in names]
-    mark = mark_in(matrix.entries)
-    gaps = (0, 0 if kind == "matrix" else mark)
-    for i, j in _linked_pairs(matrix.entries, gaps):
+    placeholder = mark_in(matrix.entries)
+    no_link_values = (0, 0 if kind == "matrix" else placeholder)
+    for i, j in _linked_pairs(matrix.entries, no_link_values):
         draft.link(nodes[i], nodes[j], content.name)
-    draft.notes += _notes_on(matrix, mark, skips_mark=any(gaps))
+    draft.notes += _notes_on(matrix, placeholder, skips_mark=any(no_link_values))
     read_as = _rows_of_nodes(table, matrix).read_as("an adjacency matrix", {})
     return replace(draft.finish(kind, content.name), read_as=read_as)
 
 
 def _not_a_matrix(table: Table, name: str) -> ScenarioError:
     """Return the error for a table that is not a matrix. Raises a more precise error if a formula has failed."""
+    # This call is made only for the error that it raises at a cell such as `#REF!`.
     table.ids(cell for row in table.rows for cell in row.cells if cell != "#N/A")
     size = f"{len(table.rows):,} rows of {max((len(r.cells) for r in table.rows), default=0):,} fields"
     allowed = "as many rows as columns of numbers, perhaps with the same names above and at the left"
@@ -268,16 +285,19 @@ def _linked_pairs(entries: list[list[float]], gaps: tuple[float, float]) -> Iter
 
 
 def _notes_on(matrix: Matrix, mark: float, skips_mark: bool) -> Iterator[str]:
-    """Yield a note on everything in the matrix that the network does not keep."""
+    """Yield a note on everything in the matrix that the network does not keep.
+
+    `mark` is an entry such as -1 that may mean "no link", or 0 if there is none; `skips_mark` says that it was read so.
+    """
     if matrix.totals:
         yield f"totals left out: {', '.join(matrix.totals)[:100]}"
     if not matrix.names:
         yield "an adjacency matrix without names: its nodes count from 0"
     if not matrix.is_binary:
-        others = "0"
+        excluded = "0"
         if mark:
-            others = f"0 and {mark:g}" if skips_mark else f"0, even {mark:g},"
-        yield f"weights were left out: every entry other than {others} is a link"
+            excluded = f"0 and {mark:g}" if skips_mark else f"0, even {mark:g},"
+        yield f"weights were left out: every entry other than {excluded} is a link"
     if not matrix.is_symmetric:
         yield "the matrix is not symmetric: an entry in either direction is a link"
 

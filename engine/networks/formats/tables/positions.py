@@ -38,6 +38,7 @@ def untitled_columns(table: Table) -> tuple[str, ...] | None:
     """
     widths = {len(row.cells) for row in table.rows}
     width = widths.pop() if len(widths) == 1 else 0
+    # All rows must have the same two to four cells, and every cell after the first must be a number or an angle.
     if width not in (2, 3, 4) or any(None in map(degrees_in, row.cells[1:]) for row in table.rows):
         return None
     if width > 2 and _begins_with_ids(table, width):
@@ -67,15 +68,20 @@ def position_readings(table: Table, columns: tuple[str, ...]) -> list[Reading]:
     csv DOUBTFUL longitude,latitude
     csv DOUBTFUL x,y
     """
-    before, orders = columns[: columns.index("x")], (tuple(DEGREES), ("longitude", "latitude"), ("x", "y"))
+    leading_roles, axis_orders = (
+        columns[: columns.index("x")],
+        (tuple(DEGREES), ("longitude", "latitude"), ("x", "y")),
+    )
     try:
-        known = with_degrees(table, {name: k for k, name in enumerate(columns)}, bool(table.titles), [])
+        roles = with_degrees(table, {name: k for k, name in enumerate(columns)}, bool(table.titles), [])
     except ScenarioError as error:
-        return [Reading("csv", Fit.DOUBTFUL, before + axes, doubt=error) for axes in orders]
+        # The values look like degrees, but nothing says which column is the latitude, so the user must choose.
+        return [Reading("csv", Fit.DOUBTFUL, leading_roles + axes, doubt=error) for axes in axis_orders]
     if not table.titles:
         return [Reading("csv")]
-    offered = [("x", "y")] if "x" in known else orders
-    return [Reading("csv", Fit.POSSIBLE, before + axes) for axes in offered]
+    # `with_degrees` has replaced the role x if the values are degrees.
+    offered = [("x", "y")] if "x" in roles else axis_orders
+    return [Reading("csv", Fit.POSSIBLE, leading_roles + axes) for axes in offered]
 
 
 def read_positions(content: Content) -> NetworkFile:
@@ -88,13 +94,14 @@ def read_positions(content: Content) -> NetworkFile:
     _add_nodes(table, columns, ids, draft)
     if "target" in columns:
         _link_neighbours(table, columns["target"], ids, draft)
-    degrees = (columns[name] for name in DEGREES if name in columns)
-    finer = [*chain(*finer_columns(table, *degrees).values())]
-    if finer:
-        draft.notes.append(f"added to the degrees: {', '.join(map(table.title, finer))}")
-    draft.notes += table.left_out([*columns.values(), *finer])
-    found = draft.finish("csv", content.name, positions_only=not draft.links)
-    return replace(found, read_as=table.read_as("positions", columns), lacks_ids="id" not in columns)
+    # Columns of arc minutes and seconds were read together with the degrees, so they do not count as left out.
+    degree_columns = (columns[name] for name in DEGREES if name in columns)
+    minute_and_second_columns = [*chain(*finer_columns(table, *degree_columns).values())]
+    if minute_and_second_columns:
+        draft.notes.append(f"added to the degrees: {', '.join(map(table.title, minute_and_second_columns))}")
+    draft.notes += table.left_out([*columns.values(), *minute_and_second_columns])
+    network = draft.finish("csv", content.name, positions_only=not draft.links)
+    return replace(network, read_as=table.read_as("positions", columns), lacks_ids="id" not in columns)
 
 
 def _add_nodes(table: Table, columns: dict[str, int], ids: dict[str, str], draft: Draft) -> None:
@@ -111,23 +118,26 @@ def _link_neighbours(table: Table, column: int, ids: dict[str, str], draft: Draf
     """Link each node to the nodes that its cell in this column lists, and count the ids that are not nodes."""
     for node, row in zip(draft.ids, table.rows, strict=True):
         cell = row.cells[column]
-        for end in [cell] if cell in ids else listed_in(cell):
-            other = ids.get(end, end.removesuffix(".0"))
-            if other in draft.nodes:
-                draft.link(node, other, table.where(row))
+        for listed_id in [cell] if cell in ids else listed_in(cell):
+            # A neighbour may be spelled `2.0` although its id is `2`.
+            neighbour = ids.get(listed_id, listed_id.removesuffix(".0"))
+            if neighbour in draft.nodes:
+                draft.link(node, neighbour, table.where(row))
             else:
                 draft.without_end += 1
 
 
 def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]:
     """Return the columns that are read, by role. Raises ScenarioError if the table has no positions."""
-    known = dict(table.columns) if table.is_placed else _columns_by_values(content, table)
-    if known.keys() >= {"x", "y"} and not content.columns:
-        known = with_degrees(table, known, table.is_placed, notes)
-    columns = _needed_columns(known, reads_neighbours=bool(content.columns))
+    all_roles = dict(table.columns) if table.is_placed else _columns_by_values(content, table)
+    # Unless the user named the roles, x and y may turn out to be degrees.
+    if all_roles.keys() >= {"x", "y"} and not content.columns:
+        all_roles = with_degrees(table, all_roles, table.is_placed, notes)
+    columns = _needed_columns(all_roles, reads_neighbours=bool(content.columns))
     if "id" in columns or not table.is_placed:
         return columns
-    if not content.columns and 0 not in known.values() and _first_column_is_unique(table):
+    # The header names no id. An unused first column of unique values serves instead, or else the row numbers do.
+    if not content.columns and 0 not in all_roles.values() and _first_column_is_unique(table):
         columns["id"] = 0
     elif table.left_out(columns.values()):
         notes.append(NO_IDS)
@@ -138,9 +148,11 @@ def _columns_by_values(content: Content, table: Table) -> dict[str, int]:
     """Return the columns of positions that neither the header nor the user names. Raises ScenarioError."""
     roles = None if content.columns or table.has("source", "target") else untitled_columns(table)
     if not roles:
-        found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
+        first_cells = ", ".join(
+            content.columns or table.titles or (table.rows[0].cells if table.rows else ())
+        )
         allowed = "x and y, or latitude and longitude, by a header or by --columns; or --format edgelist"
-        raise ScenarioError(content.name, found[:60], allowed, "not a table of positions")
+        raise ScenarioError(content.name, first_cells[:60], allowed, "not a table of positions")
     return {role: k for k, role in enumerate(roles)}
 
 

@@ -33,8 +33,10 @@ def readings_of(content: Content) -> list[Reading]:
     Raises ScenarioError if the text cannot be divided into one table.
     """
     table = table_of(content)
+    # Nothing has to be guessed if the user named the columns, or if Ringcast wrote the file.
     if content.columns or table.is_ours:
         return _by_given_roles(content, table)
+    # Lines such as `a -> b` have a fourth column only if further words surround the ids.
     if table.divider == "->" and table.column(3):
         return _of_words_around_arrows(table)
     matrix = matrix_in(table) if content.extension not in LINK_EXTENSIONS else None
@@ -62,6 +64,7 @@ def _of_words_around_arrows(table: Table) -> list[Reading]:
     edgelist DOUBTFUL source,target
     """
     doubt = table.error(table.rows[0], "", "ambiguous: the words around the arrows may be parts of names")
+    # Columns 2 and 3 hold the words next to the arrow, and columns 0 and 1 the whole sides.
     return [Reading("edgelist", Fit.DOUBTFUL, roles_at(source=k, target=k + 1), 0, doubt) for k in (2, 0)]
 
 
@@ -74,13 +77,13 @@ def _as_matrix(table: Table, matrix: Matrix | None) -> list[Reading]:
     """
     if matrix is None or not (matrix.fit or matrix.names):
         return []
-    found = [Reading("matrix", matrix.fit)]
-    if mark := mark_in(matrix.entries):
-        doubt = table.error(table.rows[0], "", f"ambiguous: {mark:g} may mean that there is no link")
-        found = [Reading(name, matrix.fit, doubt=doubt) for name in MATRICES[::-1]]
-    if losses := doubt_of_losses(table, matrix.entries):
-        found = [Reading(r.format, min(r.fit, Fit.DOUBTFUL), doubt=losses) for r in found]
-    return found
+    readings = [Reading("matrix", matrix.fit)]
+    if placeholder := mark_in(matrix.entries):
+        doubt = table.error(table.rows[0], "", f"ambiguous: {placeholder:g} may mean that there is no link")
+        readings = [Reading(name, matrix.fit, doubt=doubt) for name in MATRICES[::-1]]
+    if loss_doubt := doubt_of_losses(table, matrix.entries):
+        readings = [Reading(r.format, min(r.fit, Fit.DOUBTFUL), doubt=loss_doubt) for r in readings]
+    return readings
 
 
 def _with_known_names(table: Table, matrix: Matrix | None) -> list[Reading]:
@@ -89,6 +92,7 @@ def _with_known_names(table: Table, matrix: Matrix | None) -> list[Reading]:
     >>> show(readings_of(content(",x,y,z", "x,0,1,0", "y,1,0,1", "z,0,1,0")))
     matrix BY_HEADER
     """
+    # An empty corner cell shows that the names belong to the nodes of a matrix.
     if matrix and matrix.fit and not table.titles[0]:
         return _as_matrix(table, matrix)
     return (by_header(table) or by_unknown_header(table)) + _as_matrix(table, matrix)
@@ -139,6 +143,7 @@ def _is_multiline_list(table: Table, is_networkx: bool) -> bool:
     blocks = blocks_in(table)
     if not blocks:
         return False
+    # As many blocks as rows means that no node has neighbours, so there can be no braces.
     return any(row.cells[-1] == DATA for row in table.rows) or (
         is_networkx and len(blocks) == len(table.rows)
     )

@@ -48,6 +48,7 @@ def rows_in(content: Content) -> Rows:
     rows, divider = _divided(content)
     filled = {k for row in rows if not row.is_comment for k, cell in enumerate(row.cells) if cell} or {0}
     left, right = min(filled), max(filled) + 1
+    # Columns that are empty in all data rows are cut from both sides. A comment keeps its text in these columns.
     for _, cells, is_comment in rows:
         cells[:] = [*cells[0 if is_comment else left : right], *filter(None, cells[right:])]
     return Rows([row for row in rows if any(row.cells)], divider)
@@ -55,19 +56,21 @@ def rows_in(content: Content) -> Rows:
 
 def _divided(content: Content) -> tuple[list[Row], str]:
     """Return the rows of the text and their delimiter, which is `->` for arrows. Raises ScenarioError."""
-    lines, declared = _without_preamble(content, _lines_of(content.text))
+    lines, declared_divider = _without_preamble(content, _lines_of(content.text))
     _check_line_length(content, lines)
     if content.text.startswith(OUR_EDGE_LIST):
         return _by_blanks(content, lines), BLANK
+    # Ruler lines such as `-----` are emptied instead of removed, so that the line numbers stay correct.
     lines = ["" if _RULE.fullmatch(line) else line for line in lines]
-    if declared:
-        return _split(content, lines, declared)
+    if declared_divider:
+        return _split(content, lines, declared_divider)
     if _are_tuples(lines):
         lines = list(map(_unwrapped, lines))
-    elif drawn := rows_of_arrows(lines):
-        return drawn, "->"
+    elif arrow_rows := rows_of_arrows(lines):
+        return arrow_rows, "->"
     sample = _sample_of(lines)
     divider = divider_of(sample)
+    # In lines such as `barn 10,5 20,5`, the commas are decimal marks and the spaces divide the cells.
     if divider in (",", BLANK) and has_decimal_commas(sample):
         lines, divider = [re.sub(r"(?<=\d),(?=\d)", ".", line) for line in lines], BLANK
     return _split(content, lines, divider)
@@ -126,11 +129,12 @@ def _sample_of(lines: list[str]) -> list[str]:
 
 def _split(content: Content, lines: list[str], divider: str) -> tuple[list[Row], str]:
     """Return the rows and the delimiter that was used. NetworkX's attributes in braces become the one cell DATA."""
+    # A line `sep="` may declare the quote character, which cannot be a delimiter.
     if divider == '"':
         divider = BLANK
     for k, line in enumerate(map(str.rstrip, lines)):
-        if line.endswith("}") and (found := _DATA.search(line)):
-            lines[k] = line[: found.start()].rstrip(" ,") + divider + DATA
+        if line.endswith("}") and (attributes := _DATA.search(line)):
+            lines[k] = line[: attributes.start()].rstrip(" ,") + divider + DATA
     if divider == BLANK:
         return _by_blanks(content, lines), BLANK
     return _by_divider(content, lines, divider), divider
@@ -161,18 +165,21 @@ def _by_divider(content: Content, lines: list[str], divider: str) -> list[Row]:
 
 def _csv_rows(content: Content, lines: list[str], divider: str, escape: str | None) -> list[Row]:
     """Parse the lines with `csv`, and leave out empty rows and ruler lines. Raises ScenarioError."""
-    ended = (line + "\n" for line in lines)
-    reader = csv.reader(ended, delimiter=divider, skipinitialspace=True, strict=True, escapechar=escape)
-    rows, number = [], 1
+    terminated_lines = (line + "\n" for line in lines)
+    reader = csv.reader(
+        terminated_lines, delimiter=divider, skipinitialspace=True, strict=True, escapechar=escape
+    )
+    rows, line_number = [], 1
     try:
         for row in reader:
             cells = [BLANK.join(cell.split()) if "\n" in cell else cell.strip() for cell in row]
             if any(cell.strip("-:=") for cell in cells):  # neither empty nor a rule
-                rows.append(Row(number, cells, is_comment_line(lines[number - 1])))
-            number = reader.line_num + 1
+                rows.append(Row(line_number, cells, is_comment_line(lines[line_number - 1])))
+            # A quoted cell may span several lines, so the line of the next row comes from the reader.
+            line_number = reader.line_num + 1
     except csv.Error:
-        where, allowed = f"{content.name}, line {number}", 'text in double quotes, "" for a quote inside'
-        raise ScenarioError(where, lines[number - 1][:60], allowed, "broken quotes") from None
+        where, allowed = f"{content.name}, line {line_number}", 'text in double quotes, "" for a quote inside'
+        raise ScenarioError(where, lines[line_number - 1][:60], allowed, "broken quotes") from None
     return rows
 
 
@@ -181,6 +188,7 @@ def _by_blanks(content: Content, lines: list[str]) -> list[Row]:
     rows: list[Row] = []
     for number, line in enumerate(lines, 1):
         body, is_comment = line.strip(), is_comment_line(line)
+        # Only a line with quotes, separators, parentheses or a trailing comment needs the slower parser.
         is_plain = is_comment or not _SPECIAL.search(_FAILED.sub("", body))
         cells = body.split() if is_plain else _fields(body, f"{content.name}, line {number}")
         if not cells:
@@ -197,25 +205,29 @@ def _omits_first_cell(line: str, cells: list[str], above: Row, line_above: str) 
     >>> rows("a  b  0.9", "   c  0.8")[1].cells
     ['', 'c', '0.8']
     """
+    # The line must have at least two cells, and exactly one fewer than the row above.
     if above.is_comment or not len(above.cells) - 1 == len(cells) > 1:
         return False
     first = above.cells[0]
+    # The indentation must cover the first cell above. That row must be unindented, unless it omits its first cell too.
     return line.startswith(BLANK * (len(first) + 2)) and (not first or not line_above.startswith(BLANK))
 
 
 def _fields(body: str, where: str) -> list[str]:
     """Return the fields of a line with quotes, up to a comment. `#1` after the first field is an id, not a comment."""
     cells: list[str] = []
-    at = 0
-    while at < len(body) and (body[at] != "#" or (len(cells) == 1 and body[at + 1 : at + 2].isdigit())):
-        found = _FIELD.match(body, at)
-        assert found is not None
+    offset = 0
+    while offset < len(body) and (
+        body[offset] != "#" or (len(cells) == 1 and body[offset + 1 : offset + 2].isdigit())
+    ):
+        match = _FIELD.match(body, offset)
+        assert match is not None
         try:
-            if found.end() == at:
+            if match.end() == offset:
                 raise ValueError("a quote that is not closed")
-            cells.append(str(json.loads(found["quoted"])) if found["quoted"] else found["plain"] or "")
+            cells.append(str(json.loads(match["quoted"])) if match["quoted"] else match["plain"] or "")
         except ValueError:
             allowed = 'text in double quotes, \\" inside'
-            raise ScenarioError(where, body[at : at + 60], allowed, "broken quotes") from None
-        at = found.end()
+            raise ScenarioError(where, body[offset : offset + 60], allowed, "broken quotes") from None
+        offset = match.end()
     return cells

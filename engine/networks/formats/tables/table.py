@@ -48,9 +48,9 @@ def _with_given_roles(table: Table, content: Content) -> Table:
         table = replace(table, titles=["", *table.titles])  # R gives its row names no header
     columns = {name: k for k, name in enumerate(content.columns) if name != "-"}
     if "group" in columns:
-        end = "target" if "source" in columns else "source"
-        columns[end] = columns.pop("group")
-        table = filled_down(table, columns[end])
+        grouped_role = "target" if "source" in columns else "source"
+        columns[grouped_role] = columns.pop("group")
+        table = filled_down(table, columns[grouped_role])
     return replace(table, columns=columns, settled=len(content.columns))
 
 
@@ -73,13 +73,14 @@ def _read(content: Content) -> Table:
 
 def _cut_top(table: Table, rows: list[Row], chosen: int | None) -> None:
     """Remove the captions and the header from the table's rows. `rows` also has the comments; `chosen` is `--header`."""
-    header, start = first_header(rows, table.divider, chosen)
-    captions = [row for row in table.rows if row.line < start]
-    first_line = start or table.rows[0].line
+    header, start_line = first_header(rows, table.divider, chosen)
+    captions = [row for row in table.rows if row.line < start_line]
+    first_line = start_line or table.rows[0].line
     table.above = [row for row in rows if row.line < first_line]
     table.rows = table.rows[len(captions) :]
-    levels = _take_header(table, header, is_chosen=bool(chosen)) if header else []
-    table.note("lines above the table left out", [row for row in captions if row not in levels])
+    # A header may span several rows. Those above its main row are not reported as captions.
+    header_rows = _take_header(table, header, is_chosen=bool(chosen)) if header else []
+    table.note("lines above the table left out", [row for row in captions if row not in header_rows])
 
 
 def _refuse_summary(table: Table) -> None:
@@ -91,16 +92,19 @@ def _refuse_summary(table: Table) -> None:
 def _take_header(table: Table, header: Row, is_chosen: bool) -> list[Row]:
     """Set the table's column names and roles, and return the rows that form the header. Raises SeveralTables."""
     table.rows = [row for row in table.rows if row.line != header.line]
-    levels = levels_of(header, table)
-    extra = {row.line: row for row in levels if row is not header}
-    table.note("further lines of the header", list(extra.values()))
-    table.rows = [row for row in table.rows if row.line not in extra]
-    table.header, table.titles = header.line, header_in(Row(0, joined(levels)), table.rows, table.divider)
+    header_rows = levels_of(header, table)
+    further_rows = {row.line: row for row in header_rows if row is not header}
+    table.note("further lines of the header", list(further_rows.values()))
+    table.rows = [row for row in table.rows if row.line not in further_rows]
+    table.header, table.titles = (
+        header.line,
+        header_in(Row(0, joined(header_rows)), table.rows, table.divider),
+    )
     table.columns = columns_of(table.titles)
     if None in map(number_in, header.cells):  # a header of numbers may recur as data
-        _cut_repeated_headers(table, [row.cells for row in levels])
+        _cut_repeated_headers(table, [row.cells for row in header_rows])
     _cut_further_tables(table, is_chosen)
-    return levels
+    return header_rows
 
 
 def _cut_repeated_headers(table: Table, header: list[list[str]]) -> None:
@@ -109,11 +113,14 @@ def _cut_repeated_headers(table: Table, header: list[list[str]]) -> None:
     >>> table("Run 1", "source,target", "a,b", "Run 2", "source,target", "b,c").column(0)
     ['a', 'b']
     """
-    above = (a for a, b in pairwise(table.rows) if b.cells in header and not any(a.cells[1:]))
-    first = {re.sub(r"\d", "", row.cells[0]) for row in table.above}
-    captions = {row.line for row in above if re.sub(r"\d", "", row.cells[0]) in first}
-    note = "repeated headers and captions left out" if captions else "repeated headers left out"
-    cut_rows(table, captions | {row.line for row in table.rows if row.cells in header}, note)
+    # A repeated caption is a row with a single cell directly above a repeated header.
+    rows_above_headers = (a for a, b in pairwise(table.rows) if b.cells in header and not any(a.cells[1:]))
+    first_captions = {re.sub(r"\d", "", row.cells[0]) for row in table.above}
+    caption_lines = {
+        row.line for row in rows_above_headers if re.sub(r"\d", "", row.cells[0]) in first_captions
+    }
+    note = "repeated headers and captions left out" if caption_lines else "repeated headers left out"
+    cut_rows(table, caption_lines | {row.line for row in table.rows if row.cells in header}, note)
 
 
 def _cut_further_tables(table: Table, is_chosen: bool) -> None:

@@ -20,13 +20,16 @@ def read_gains(content: Content) -> NetworkFile:
         if not is_tossim(row.cells):
             allowed = "gain, two nodes and dB; or noise, a node and two numbers"
             raise table.error(row, allowed, "not a line of TOSSIM")
-    noises = _rows_of(table, "noise")
-    weak = _link_gains(table, {row.cells[1]: number_in(row.cells[2]) or 0.0 for row in noises}, draft)
-    for row in noises:
+    noise_rows = _rows_of(table, "noise")
+    # A row `noise 1 -105.0 4.0` has the node in its second cell and the noise floor in its third.
+    weak_count = _link_gains(
+        table, {row.cells[1]: number_in(row.cells[2]) or 0.0 for row in noise_rows}, draft
+    )
+    for row in noise_rows:
         draft.named(row.cells[1], table.where(row))
     draft.notes.append("gains were left out: a gain in either direction is a link")
-    if weak:
-        draft.notes.append(f"gains below the receiver's noise floor give no link: {weak:,}")
+    if weak_count:
+        draft.notes.append(f"gains below the receiver's noise floor give no link: {weak_count:,}")
     return draft.finish("tossim", content.name)
 
 
@@ -44,6 +47,7 @@ def _link_gains(table: Table, noise_floors: dict[str, float], draft: Draft) -> i
     for row in _rows_of(table, "gain"):
         where = table.where(row)
         sender, receiver = (draft.named(cell, where) for cell in row.cells[1:3])
+        # A row is `gain sender receiver dB`. The two directions of a pair give one link.
         if receiver in noise_floors and (number_in(row.cells[3]) or 0.0) < noise_floors[receiver]:
             weak += 1
         elif (receiver, sender) not in draft.links:

@@ -44,24 +44,26 @@ def _named(content: Content, table: Table, roles: Columns) -> Columns | None:
     >>> _named(content(), table("i,j,onset,terminus", "1,2,0,20"), INTERVAL)
     {'start': 2, 'end': 3, 'source': 0, 'target': 1}
     """
-    found = table.columns if content.columns else _named_times(table.titles)
-    if "duration" in roles and "time" in found:
-        found = {"start": found["time"]} | found
-    found = {role: k for role, k in found.items() if role in roles}
+    columns = table.columns if content.columns else _named_times(table.titles)
+    # Beside a duration, a column named `time` is the start.
+    if "duration" in roles and "time" in columns:
+        columns = {"start": columns["time"]} | columns
+    columns = {role: k for role, k in columns.items() if role in roles}
     if not content.columns:
-        found |= _named_ends(table.titles, found)
-    return found if len(found) == len(roles) else None
+        columns |= _named_ends(table.titles, columns)
+    return columns if len(columns) == len(roles) else None
 
 
 def _named_times(names: list[str]) -> Columns:
     """Return the columns that are named as a start, an end, a duration or a time."""
     words = [word_and_unit(name)[0] for name in names]
+    # Each name is tried with and without a trailing unit, so that `start_ms` matches `start`.
     spellings = [{word, word.removesuffix(unit_in(name))} for word, name in zip(words, names, strict=True)]
-    found = {role: k for role in _BOUNDS for k, spelled in enumerate(spellings) if spelled & _BOUNDS[role]}
+    columns = {role: k for role in _BOUNDS for k, spelled in enumerate(spellings) if spelled & _BOUNDS[role]}
     time = next((k for k, name in enumerate(names) if is_time(name)), time_column(names))
     if time is not None:
-        found["time"] = time
-    return found
+        columns["time"] = time
+    return columns
 
 
 def _named_ends(names: list[str], times: Columns) -> Columns:
@@ -106,20 +108,23 @@ def fitting_formats(content: Content) -> dict[str, Columns]:
         is_log = columns["time"] < columns["source"] or len(set(pairs)) < len(pairs)
         fits = content.columns or (is_log and any(table.column(columns["time"])))
         return {"contacts": columns} if fits else {}
+    # Only a table without any column names is judged by its values.
     if content.columns or table.titles:
         return {}
-    found = {"contacts": SIGHTING} if _are_sightings(table) else {}
-    return found | {"contact-intervals": INTERVAL} if _are_intervals(table) else found
+    formats = {"contacts": SIGHTING} if _are_sightings(table) else {}
+    return formats | {"contact-intervals": INTERVAL} if _are_intervals(table) else formats
 
 
 def _are_sightings(table: Table) -> bool:
     """Return whether a table without a header is `time a b`: ascending numbers, then two columns that share ids."""
     times = series_in(table, 0) if _are_ends(table, SIGHTING) and table.is_numeric(0) else []
+    # A first column that is only a row index, beside links that never repeat, is not a time.
     is_index = table.divider == "," and times[:1] == [0] and first_end(table)  # as pandas writes it
     is_index = is_index and len({*zip(table.column(1), table.column(2), strict=True)}) == len(times)
-    goes_on = len(set(times)) > 1 and sorted(times) == times and not is_index
+    time_advances = len(set(times)) > 1 and sorted(times) == times and not is_index
     by_chance = 0.15 if table.is_counted(0) else 0  # the coordinates of numbered nodes share a few values
-    return goes_on and _overlap(table, 1, 2) > max(by_chance, 2 * _overlap(table, 0, 1))
+    # The second and third columns must share clearly more values than the first and second do.
+    return time_advances and _overlap(table, 1, 2) > max(by_chance, 2 * _overlap(table, 0, 1))
 
 
 def _are_intervals(table: Table) -> bool:
@@ -134,6 +139,7 @@ def with_states(table: Table, used: Columns) -> Columns:
     """Return `used` (column index by role) plus the columns of delivery ratios, and any column of `up` and `down`."""
     for k, title in enumerate(table.titles[:20] if "time" in used else ()):
         if meaning_of(title) == "state" and k >= table.settled and k not in used.values():
+            # The column must have words for both states, such as `up` and `down`, and nothing else, not even yes or no.
             levels = {None if cell in FLAGS else STATES.get(cell) for cell in cells_of(table, k)}
             used = {"state": k} | used if levels == {0, 1} else used
     return with_measures(table, used)
@@ -141,12 +147,12 @@ def with_states(table: Table, used: Columns) -> Columns:
 
 def columns_to_read(content: Content, table: Table, roles: Columns) -> Columns:
     """Return the named columns, or `roles` for a table without names, with any states and dates. Raises ScenarioError."""
-    found = _of_intervals(content, table) if roles is INTERVAL else _named(content, table, roles)
-    if found is None and (content.columns or table.has("source", "target")):
+    named_columns = _of_intervals(content, table) if roles is INTERVAL else _named(content, table, roles)
+    if named_columns is None and (content.columns or table.has("source", "target")):
         given = ", ".join(content.columns or table.titles)[:60]
         allowed = f"{', '.join(roles)}, named by a header or by --columns"
         raise ScenarioError(table.name, given, allowed, "not a table of contacts")
-    return _with_date(content, table, with_states(table, found or roles))
+    return _with_date(content, table, with_states(table, named_columns or roles))
 
 
 def _with_date(content: Content, table: Table, columns: Columns) -> Columns:

@@ -27,21 +27,24 @@ class Measurement(NamedTuple):
 
 
 def _bursts(measured: list[Measurement]) -> list[list[Measurement]]:
-    """The rows of each burst, in the order of time. A burst ends after `BURST_S`, or when a receiver reports again."""
+    """Group the rows of a K7 trace into bursts, in time order. A burst is one sender's turn, with a row for each receiver.
+
+    A burst ends after `BURST_S`, or when a receiver reports again. `measured` must be in time order.
+    """
     by_sender = defaultdict(list)
-    for m in measured:
-        by_sender[m.source].append(m)
+    for row in measured:
+        by_sender[row.source].append(row)
     bursts: list[list[Measurement]] = []
     for rows in by_sender.values():
-        start, heard = -math.inf, set[str]()
+        burst_start, reported = -math.inf, set[str]()
         for t, group in groupby(rows, key=attrgetter("t")):
-            now = list(group)
-            receivers = {m.target for m in now}
-            if t - start > BURST_S or heard & receivers:
-                start, heard = t, set()
+            simultaneous = list(group)
+            receivers = {row.target for row in simultaneous}
+            if t - burst_start > BURST_S or reported & receivers:
+                burst_start, reported = t, set()
                 bursts.append([])
-            heard |= receivers
-            bursts[-1] += now
+            reported |= receivers
+            bursts[-1] += simultaneous
     return sorted(bursts, key=lambda burst: burst[0].t)
 
 
@@ -52,14 +55,14 @@ def _is_heard(burst: list[Measurement]) -> bool:
 
 def _second_round_s(bursts: list[list[Measurement]]) -> float:
     """Return the time when a sender is first heard in a second burst, or a direction first has a second row."""
-    senders, directions = set[str](), set[tuple[str, str]]()
+    earlier_senders, earlier_directions = set[str](), set[tuple[str, str]]()
     for burst in bursts:
         sender = {burst[0].source} if _is_heard(burst) else set()
-        measured = {(m.source, m.target) for m in burst}
-        if sender & senders or measured & directions:
+        burst_directions = {(m.source, m.target) for m in burst}
+        if sender & earlier_senders or burst_directions & earlier_directions:
             return burst[0].t
-        senders |= sender
-        directions |= measured
+        earlier_senders |= sender
+        earlier_directions |= burst_directions
     return math.inf
 
 
@@ -68,12 +71,14 @@ def record(measured: list[Measurement], recording: Recording) -> None:
     bursts, single_rows, second_round_s = _bursts_and_single_rows(measured)
     recording.draft.notes += _deaf_note(bursts, recording.draft.ids)
     replay = _Replay(bursts, second_round_s)
+    # Single rows and bursts are replayed together, in the order of their first rows.
     groups = [([m], False) for m in single_rows] + [(burst, True) for burst in bursts]
     for rows, is_burst in sorted(groups, key=lambda group: group[0][0].t):
         if is_burst:
             replay.add_burst(rows)
         else:
             replay.add_single_row(rows[0])
+    # Each row gives one change, so any further changes are the zeros for receivers that lacked a row.
     if missing := len(replay.changes) - len(measured):
         recording.draft.notes.append(
             f"missing rows that count as a ratio of 0, because other nodes heard the sender: {missing:,}; "
@@ -113,13 +118,15 @@ class _Replay:
 
     def add_burst(self, rows: list[Measurement]) -> None:
         """Set the ratio of each row, and a ratio of 0 for each former receiver that has no row."""
-        first, hearing = rows[0], self.receivers[rows[0].source]
-        gone = {target for target, until_s in hearing.items() if until_s < first.t} - {m.target for m in rows}
-        for target in sorted(gone):
+        first, known_receivers = rows[0], self.receivers[rows[0].source]
+        silent_receivers = {target for target, until_s in known_receivers.items() if until_s < first.t} - {
+            row.target for row in rows
+        }
+        for target in sorted(silent_receivers):
             self.changes.append((self._in_run(first.t), first.source, target, 0.0))
-            del hearing[target]
-        for m in rows:
-            self._add(self._in_run(m.t), m, until_s=-math.inf)
+            del known_receivers[target]
+        for row in rows:
+            self._add(self._in_run(row.t), row, until_s=-math.inf)
 
     def add_single_row(self, m: Measurement) -> None:
         """Set the ratio of one direction. It applies from second 0 unless the first round measured it earlier."""
@@ -142,10 +149,11 @@ class _Replay:
 def _deaf_note(bursts: list[list[Measurement]], nodes: list[str]) -> list[str]:
     """Return a note on nodes that are still heard but no longer report, so that their links seem to be one-way."""
     last_report = {m.target: burst[0].t for burst in bursts for m in burst}
-    unanswered: dict[str, int] = defaultdict(int)
+    bursts_since_report: dict[str, int] = defaultdict(int)
+    # Count the bursts that each node sent after it last reported a reception.
     for first, *_ in bursts:
-        unanswered[first.source] += first.t > last_report.get(first.source, math.inf)
-    deaf = [node for node in nodes if unanswered[node] > DEAF_ROUNDS]
+        bursts_since_report[first.source] += first.t > last_report.get(first.source, math.inf)
+    deaf = [node for node in nodes if bursts_since_report[node] > DEAF_ROUNDS]
     if not deaf:
         return []
     return [f"nodes that stop receiving but are still heard, so their links work one way: {listed(deaf)}"]

@@ -56,26 +56,27 @@ def contact_readings(content: Content) -> list[Reading]:
 
     The alternatives take delivery ratios, states or durations from columns that the first interpretation ignores.
     """
-    table, found = table_of(content), []
+    table, readings = table_of(content), []
     fit = Fit.BY_HEADER if table.titles or content.columns else Fit.BY_VALUES
-    for name, used in fitting_formats(content).items():
-        reading, measures = Reading(name, fit), with_states(table, used)
+    for format_name, used in fitting_formats(content).items():
+        reading, measures = Reading(format_name, fit), with_states(table, used)
         rivals = [] if content.columns else with_rivals(table, reading, used, measures)[1:]
         if measures != used:  # only a further column with two values may still switch the links
             states = ((r, r.columns.index("state")) for r in rivals if "state" in r.columns)
             rivals = [r for r, k in states if k not in measures.values() and len(set(table.column(k))) == 2]
-        found += [
+        readings += [
             reading,
             *([] if content.columns else other_ratios(table, reading, used, measures)),
             *rivals,
         ]
-    return found
+    return readings
 
 
 class _Rows:
     """The rows of a table, with their ends as the nodes of a recording. Raises ScenarioError."""
 
     def __init__(self, content: Content, roles: Columns) -> None:
+        """Parse the chosen channel of a contact table, find its columns for these `roles`, and register its nodes."""
         self.table = table = on_channel(table_of(content), content.channel)
         self.columns = columns_to_read(content, table, roles)
         if self.has_ratios and _has_several_channels(table):
@@ -83,6 +84,7 @@ class _Rows:
             raise table.error(None, allowed, "delivery ratios of several channels")
         self.recording = Recording(table.name)
         self.recording.draft.notes += table.notes + notes_on_measures(table, self.columns)
+        # Rows whose frame counts give no delivery ratio say nothing about their link.
         if lines := uncounted_lines(table, self.columns):
             self.table = replace(table, rows=[row for row in table.rows if row.line not in lines])
         self.ends = self._add_nodes()
@@ -113,22 +115,25 @@ class _Rows:
         units.
         """
         table, notes = self.table, self.recording.draft.notes
-        others = [title_with_unit(table, self.columns[role], []) for role in roles[1:]]
+        other_titles = [title_with_unit(table, self.columns[role], []) for role in roles[1:]]
         title = title_with_unit(table, self.columns[roles[0]], notes)
-        for other in others:
-            unit = unit_in(other)
+        for other_title in other_titles:
+            unit = unit_in(other_title)
             if unit and SECONDS.get(unit) != SECONDS.get(unit_in(title) or "s"):
-                raise ScenarioError(table.name, other, f"the unit of {title}", "times in different units")
-        date = ["date"] if "date" in self.columns else []
+                raise ScenarioError(
+                    table.name, other_title, f"the unit of {title}", "times in different units"
+                )
+        date_role = ["date"] if "date" in self.columns else []
+        # The columns are stacked into one column of times, each beside its date if the table has dates.
         rows = [
-            Row(row.line, [row.cells[self.columns[name]] for name in (role, *date)])
+            Row(row.line, [row.cells[self.columns[name]] for name in (role, *date_role)])
             for role in roles
             for row in table.rows
         ]
         # Only the first column is expected to be in order, so each later time is a series of its own.
         series = [0 if k < len(table.rows) else k for k in range(len(rows))]
-        columns = {name: k for k, name in enumerate(("time", *date))}
-        times = seconds_in(replace(table, rows=rows, titles=[title, *date]), columns, series, notes)
+        columns = {name: k for k, name in enumerate(("time", *date_role))}
+        times = seconds_in(replace(table, rows=rows, titles=[title, *date_role]), columns, series, notes)
         for row, t in zip(rows, times, strict=True):
             if not 0 <= t < float("inf"):
                 raise ScenarioError(table.where(row), row.cells[0][:60], "0 or more seconds", "not a time")
@@ -157,12 +162,16 @@ def _read_sightings(content: Content) -> NetworkFile:
     times = rows.seconds("time")
     if rows.has_ratios or ("state" in rows.columns and _are_switches(rows.table, rows.columns["state"])):
         changes = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
+        # A table with all the column names of a K7 trace follows that format's rules.
         if not content.columns and {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             return _as_k7_trace(rows, changes)
         return _as_changes(rows, times, changes)
+    # Otherwise each row whose ratio is not 0 links its nodes for one sampling period.
     period_s = _period_s(times, rows.ends)
-    seen = compress(zip(times, rows.ends, strict=True), rows.ratios())
-    rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
+    sightings = compress(zip(times, rows.ends, strict=True), rows.ratios())
+    rows.recording.add_contacts(
+        [Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in sightings]
+    )
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
 
 
@@ -170,8 +179,10 @@ def _as_k7_trace(rows: _Rows, changes: list[_Change]) -> NetworkFile:
     """Return the network of a K7 trace that a spreadsheet has saved in another dialect."""
     columns = channel_columns(rows.table)
     channels = rows.table.column(columns[0]) if columns else [""] * len(changes)
-    found = (k7.Measurement(*row, None, bool(cell)) for row, cell in zip(changes, channels, strict=True))
-    k7.record(sorted(found), rows.recording)
+    measurements = (
+        k7.Measurement(*row, None, bool(cell)) for row, cell in zip(changes, channels, strict=True)
+    )
+    k7.record(sorted(measurements), rows.recording)
     return rows.finish("contacts", "the rows of a K7 trace")
 
 
@@ -181,6 +192,7 @@ def _as_changes(rows: _Rows, times: list[float], changes: list[_Change]) -> Netw
     sent = series_in(rows.table, rows.columns["sent"]) if "sent" in rows.columns else []
     if _keeps_growing(sent, times, rows.ends):
         notes.append("the growing counts were read per interval; if they are totals, use their differences")
+    # A bare state, such as `up`, applies to both directions of a link.
     if not rows.has_ratios:
         changes = _without_direction(changes)
     elif "state" not in rows.columns:
@@ -237,8 +249,9 @@ def _period_s(times: list[float], ends: list[tuple[str, str]]) -> float:
     most pairs recur at a regular interval that is at least ten times as long.
     """
     period_s = min((round(b - a, 6) for a, b in pairwise(sorted(set(times)))), default=0) or SHORTEST_S
-    seen = sorted(set(zip(ends, times, strict=True)))
-    gaps = sorted(round(b - a, 6) for (pair, a), (other, b) in pairwise(seen) if pair == other)
+    sightings = sorted(set(zip(ends, times, strict=True)))
+    # These are the intervals between successive sightings of the same pair. Regular gaps are within 10 % of the shortest.
+    gaps = sorted(round(b - a, 6) for (pair, a), (other, b) in pairwise(sightings) if pair == other)
     regular = [gap for gap in gaps if 10 * period_s <= gap <= 1.1 * gaps[0]]
     return regular[-1] if len(regular) > max(1, len(gaps) / 2) else period_s
 
@@ -253,13 +266,14 @@ def _read_intervals(content: Content) -> NetworkFile:
         times += [round(t + duration, 6) for t, duration in zip(times, durations, strict=True)]
     else:
         times = rows.seconds("start", "end")
+    # `times` has the starts of all rows, followed by their ends. A contact without a length lasts SHORTEST_S.
     contacts = []
-    for k, (row, ends, ratio) in enumerate(zip(rows.table.rows, rows.ends, rows.ratios(), strict=True)):
+    for k, (row, nodes, ratio) in enumerate(zip(rows.table.rows, rows.ends, rows.ratios(), strict=True)):
         start, end = times[k], times[len(rows.ends) + k]
         if end < start:
             allowed = "an end at or after the start; or --columns with duration instead of end"
             raise rows.table.error(row, allowed, "a contact ends before it starts")
-        contacts.append(Contact(start, end if end > start else start + SHORTEST_S, *ends, ratio))
+        contacts.append(Contact(start, end if end > start else start + SHORTEST_S, *nodes, ratio))
     rows.recording.add_contacts(contacts, directed=rows.has_ratios)
     return rows.finish("contact-intervals", "contact intervals")
 

@@ -76,15 +76,15 @@ def _too_many(content: Content, what: str, count: int, most: int) -> ScenarioErr
 def _rows(content: Content) -> Iterator[_Row]:
     """Yield the rows of all channels. Raises ScenarioError."""
     lines = _csv_lines(content)
-    skipped = content.text.count("\n") + 1 - len(lines)
+    lines_above = content.text.count("\n") + 1 - len(lines)
     reader = csv.reader(lines)
     try:
-        filled = (cells for cells in reader if "".join(cells).strip())
-        header = _Header(content.name, next(filled, []), skipped + 1)
-        for cells in filled:
-            yield header.row(cells, skipped + reader.line_num)
+        non_empty_rows = (cells for cells in reader if "".join(cells).strip())
+        header = _Header(content.name, next(non_empty_rows, []), lines_above + 1)
+        for cells in non_empty_rows:
+            yield header.row(cells, lines_above + reader.line_num)
     except csv.Error as error:
-        where = f"{content.name}, line {skipped + reader.line_num}"
+        where = f"{content.name}, line {lines_above + reader.line_num}"
         raise ScenarioError(where, str(error)[:60], "fields between commas", "not CSV") from None
 
 
@@ -126,6 +126,7 @@ class _Header:
         if (channels := self.channels_of(channel)) is None:
             allowed = "a whole number such as 26, or nothing"
             raise ScenarioError(f"{self.file}, line {line}", channel[:60], allowed, "not a channel")
+        # These are the column indices of `datetime`, `src`, `dst` and `pdr`.
         when, source, target, ratio = self.needed
         rssi = "" if self.rssi is None else cells[self.rssi]
         return _Row(
@@ -144,7 +145,7 @@ def _channels(cell: str) -> tuple[int, ...] | None:
 
 def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
     """Parse the rows, and sort them by their time since the earliest row. Raises ScenarioError."""
-    found = []
+    parsed = []
     for row in rows:
         where, ratio, rssi = f"{content.name}, line {row.line}", row.ratio.strip(), row.rssi.strip()
         if (t := date_in(row.datetime.strip())) is None:
@@ -154,9 +155,9 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
             raise ScenarioError(where, ratio[:60], "a pdr from 0 to 1", "not a delivery ratio")
         ends = (_node(row.source), _node(row.target))
         dbm = float(rssi) if is_number(rssi) else None
-        found.append(Measurement(t, *ends, abs(float(ratio)), dbm, bool(row.channels)))
-    found.sort(key=attrgetter("t"))
-    return [m._replace(t=round(m.t - found[0].t, 6)) for m in found]
+        parsed.append(Measurement(t, *ends, abs(float(ratio)), dbm, bool(row.channels)))
+    parsed.sort(key=attrgetter("t"))
+    return [m._replace(t=round(m.t - parsed[0].t, 6)) for m in parsed]
 
 
 def _node(cell: str) -> str:
@@ -171,18 +172,20 @@ def _read(content: Content) -> NetworkFile:
     if channels and channel not in channels:
         allowed = ", ".join(map(str, channels[:40]))
         raise ScenarioError("channel", channel, allowed, f"{content.name} has no rows for this channel")
-    chosen = (row for row in _rows(content) if _is_on(row, channel))
-    rows = list(islice(chosen, MOST_ROWS))
-    if more := sum(1 for _ in chosen):
-        raise _too_many(content, "rows of one channel", len(rows) + more, MOST_ROWS)
+    channel_rows = (row for row in _rows(content) if _is_on(row, channel))
+    rows = list(islice(channel_rows, MOST_ROWS))
+    # Rows beyond the limit are only counted, for the error message.
+    if excess := sum(1 for _ in channel_rows):
+        raise _too_many(content, "rows of one channel", len(rows) + excess, MOST_ROWS)
     measured = _measurements(content, list(filter(_has_ends, rows)))
     recording = Recording(content.name)
     draft = recording.draft
-    lines = {
+    # The rows are reversed, so that each node keeps the line of its first mention.
+    first_line_of = {
         _node(end): row.line for row in reversed(rows) if _has_ends(row) for end in (row.source, row.target)
     }
-    for node in sorted(lines, key=lambda node: (len(node), node)):  # 2 comes before 10
-        draft.node(node, f"{content.name}, line {lines[node]}")
+    for node in sorted(first_line_of, key=lambda node: (len(node), node)):  # 2 comes before 10
+        draft.node(node, f"{content.name}, line {first_line_of[node]}")
     if len(channels) > 1 and content.channel is None:
         draft.notes.append(
             f"the trace has {len(channels)} channels from {channels[0]} to {channels[-1]}; "
@@ -190,8 +193,8 @@ def _read(content: Content) -> NetworkFile:
         )
     draft.without_end = len(rows) - len(measured)
     record(measured, recording)
-    which = f", channel {channel}" if channels else ""
-    return recording.finish("k7", f"read as a K7 trace{which}: {len(measured):,} rows")
+    channel_text = f", channel {channel}" if channels else ""
+    return recording.finish("k7", f"read as a K7 trace{channel_text}: {len(measured):,} rows")
 
 
 K7 = Format("k7", "K7 connectivity trace", attrgetter("is_k7"), _read, None, (".k7",))

@@ -33,15 +33,16 @@ def _read(content: Content) -> NetworkFile:
     Events about messages are counted and left out. Raises ScenarioError for any other line.
     """
     recording = Recording(content.name)
-    events, of_messages = [], 0
+    events, message_events = [], 0
     for number, line in enumerate(content.text.split("\n"), 1):
         words, where = line.split(), f"{content.name}, line {number}"
         if not words or words[0].startswith("#"):
             continue
         has_time = len(words) > 3 and is_number(words[0]) and 0 <= float(words[0]) < float("inf")
         if has_time and words[1] in _OF_MESSAGES:
-            of_messages += 1
+            message_events += 1
             continue
+        # A connection event is `time CONN host host up|down`, perhaps followed by the name of an interface.
         if not has_time or words[1] != "CONN" or len(words) not in (5, 6):
             raise ScenarioError(where, line.strip()[:60], _ALLOWED, "not an event of The ONE")
         if words[4].lower() not in ("up", "down"):
@@ -51,17 +52,18 @@ def _read(content: Content) -> NetworkFile:
     events.sort(key=lambda event: event[0])
     origin = time_origin(events[0][0] if events else 0.0, recording.draft.notes)
     contacts: list[Contact] = []
-    since: dict[tuple[frozenset[str], str], Contact] = {}  # by the two hosts and their interface
+    open_contacts: dict[tuple[frozenset[str], str], Contact] = {}  # by the two hosts and their interface
+    # A repeated `up`, and a `down` without an `up`, change nothing. A contact that is never closed has no end.
     for t, a, b, interface, is_up in events:
         key, t = (frozenset((a, b)), interface), round(t - origin, 6)
         if is_up:
-            since.setdefault(key, Contact(t, None, a, b))
-        elif key in since:
-            contacts.append(since.pop(key)._replace(end_s=t))
-    recording.add_contacts([*contacts, *since.values()])
+            open_contacts.setdefault(key, Contact(t, None, a, b))
+        elif key in open_contacts:
+            contacts.append(open_contacts.pop(key)._replace(end_s=t))
+    recording.add_contacts([*contacts, *open_contacts.values()])
     recording.note_first_failures((t - origin, a, b, is_up) for t, a, b, _, is_up in events)
-    if of_messages:
-        recording.draft.notes.append(f"events about messages left out: {of_messages:,}")
+    if message_events:
+        recording.draft.notes.append(f"events about messages left out: {message_events:,}")
     return recording.finish("one", f"read as connection events of The ONE: {len(events):,} lines")
 
 
