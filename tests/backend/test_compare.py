@@ -101,7 +101,7 @@ def test_a_side_by_side_run_follows_seeking_branching_undo_and_redo(server: Serv
             assert max(b - a for a, b in pairwise(curves)) <= 1.0, "no gap"
 
 
-def test_a_side_by_side_run_notes_an_unsupported_command_and_gets_the_same_random_faults(
+def test_a_side_by_side_run_replaces_an_unsupported_command_by_a_note_and_gets_the_same_random_faults(
     server: Serving,
 ) -> None:
     with two(server) as runs:

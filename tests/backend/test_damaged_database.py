@@ -76,7 +76,9 @@ def rescued(folder, links):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("damage", ["cut", "zeros", "garbage"])
-def test_recovery_saves_at_least_the_rows_sqlite_can_read_whichever_page_is_damaged(tmp_path, whole, damage):
+def test_database_recovery_rescues_every_row_that_sqlite_can_still_read_whichever_page_is_damaged(
+    tmp_path, whole, damage
+):
     data, links = whole
     for at in range(PAGE, len(data), PAGE):
         page = bytes(PAGE) if damage == "zeros" else random.Random(at).randbytes(PAGE)
@@ -109,7 +111,7 @@ def test_a_damaged_header_or_schema_loses_no_session_or_link(tmp_path, whole, at
 
 
 @pytest.mark.parametrize("name", [b"scenarjo", b"scen\xffrio"])
-def test_a_damaged_column_name_loses_nothing(tmp_path, whole, name):
+def test_a_damaged_column_name_in_the_schema_loses_no_session_or_link(tmp_path, whole, name):
     data, links = whole
     written(tmp_path, data.replace(b"scenario TEXT", name + b" TEXT"))
     assert len(rescued(tmp_path, links)) == len(SESSIONS) + len(links)

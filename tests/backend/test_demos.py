@@ -47,7 +47,7 @@ def way(publication):
 
 
 @pytest.mark.parametrize("name", BUILT_IN)
-def test_every_protocol_has_complete_catalogue_metadata_a_working_and_a_failing_demo(name):
+def test_every_protocol_has_a_complete_catalogue_entry_and_both_a_normal_and_a_fault_demo(name):
     spec = BUILT_IN[name]
     described = describe(spec)
     assert len(re.findall(r"\.(?: |$)", described["how"])) == 3
@@ -60,7 +60,7 @@ def test_every_protocol_has_complete_catalogue_metadata_a_working_and_a_failing_
 
 
 @pytest.mark.parametrize("name", PUB_SUB)
-def test_the_show_me_demo_delivers_once_to_every_subscriber(name):
+def test_the_normal_demo_of_each_pubsub_protocol_delivers_exactly_once_to_every_subscriber(name):
     demo = demos.of(BUILT_IN[name]).show
     subscribers = {event["node"] for event in demo.scenario["events"] if event["do"] == "subscribe"}
     published = publications(demo)
@@ -89,14 +89,14 @@ def test_a_publication_in_the_show_me_demo_takes_the_described_route(name, numbe
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["phoenix", "mft"])
-def test_the_show_me_demo_has_publications_for_a_subscriber_that_is_out_of_reach(name):
+def test_the_normal_demos_of_phoenix_and_mft_publish_while_a_subscriber_is_unreachable(name):
     published = publications(demos.of(BUILT_IN[name]).show)
     assert sum(p["out_of_reach"] == ["s"] for p in published) >= 3
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PUB_SUB)
-def test_the_break_it_demo_misses_or_duplicates_a_delivery_soon_after_it_opens(name):
+def test_the_fault_demo_of_each_pubsub_protocol_soon_misses_or_duplicates_a_delivery(name):
     demo = demos.of(BUILT_IN[name]).break_it
     assert next(filter(went_wrong, publications(demo)))["t"] <= demo.from_s + SOON_S
 
@@ -148,7 +148,7 @@ def test_a_plugin_without_its_own_catalogue_metadata_is_listed_under_others_with
     assert (demos.of(mine).show, demos.of(mine).break_it) == (None, None)
 
 
-def test_a_profile_appears_in_the_description_but_does_not_change_the_protocols_hash():
+def test_catalogue_metadata_appears_in_the_description_of_a_protocol_but_does_not_change_its_hash():
     plain = replace(BUILT_IN["flooding"], name="mine", profile=None)
     mine = replace(plain, profile=Profile("My flood", Family.TREES, "It floods.", ("Nothing.",)))
     assert (describe(mine)["family"], describe(mine)["assumes"]) == ("Trees and flooding", ["Nothing."])

@@ -85,13 +85,15 @@ def test_after_the_same_fault_psvr_heals_later_and_misses_more_deliveries_than_p
 
 
 @pytest.mark.slow
-def test_ringps_takes_thirteen_messages_where_psvr_takes_seven() -> None:
+def test_ringps_needs_13_messages_for_an_example_publication_and_psvr_needs_7() -> None:
     walk = played("ringps-walk").publications[0]
     assert (walk.messages, walk.missing(), walk.duplicates) == (13, set(), 0)
     assert played("psvr-fig4").publications[0].messages == 7
 
 
-def test_shen_quickly_repairs_one_nodes_lost_state_but_not_that_of_two_nodes_at_once() -> None:
+def test_the_shen_protocol_repairs_state_lost_at_one_node_quickly_but_state_lost_at_two_nodes_slowly() -> (
+    None
+):
     run = played("shen-loss")
     assert missing(run) == [[], [], ["n5"], []]
     wrong = {t: counts[-1] for t, counts in run.samples}
@@ -192,7 +194,7 @@ def test_psvr_delivers_little_while_nodes_move_and_everything_soon_after_they_st
 
 
 @pytest.mark.slow
-def test_every_pubsub_protocol_delivers_exactly_once_before_the_comparison_sweeps_fault() -> None:
+def test_in_the_comparison_sweep_every_pubsub_protocol_delivers_exactly_once_until_the_fault() -> None:
     sweep = load_sweep(examples.document("protocols"))
     assert {spec.name for spec in sweep.protocols} == {
         name for name, spec in protocols().items() if "publish" in spec.services

@@ -48,7 +48,7 @@ def drawn(key: str) -> Thumbnail:
 
 
 @pytest.mark.slow
-def test_the_pictures_of_psvr_agree_with_fig_5_of_its_paper() -> None:
+def test_the_psvr_thumbnails_show_the_route_in_figure_5_of_the_psvr_paper() -> None:
     """d publishes for a and b with three messages, one of them over the shortcut to c."""
     network = drawn("examples/psvr-fig5")
     names = "".join(Run(load_scenario(examples.scenario("psvr-fig5"))).network.ids)

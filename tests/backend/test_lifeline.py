@@ -101,7 +101,7 @@ def test_hanging_check_workers_and_session_processes_end_with_their_parent(tmp_p
         wait_for(lambda: all(map(has_ended, family)), "the processes to end")
 
 
-def test_a_process_ends_if_its_parent_has_ended_before_it_began_to_watch():
+def test_a_child_process_exits_if_its_parent_died_before_the_child_began_to_monitor_it():
     watched, held = Pipe(duplex=False)
     held.close()
     code = (

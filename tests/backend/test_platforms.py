@@ -52,7 +52,7 @@ def test_the_limit_on_open_files_is_raised_as_far_as_macos_allows(tmp_path):
 
 
 @pytest.mark.long
-def test_run_check_and_memory_measurement_work_on_macos(tmp_path):
+def test_the_run_and_check_commands_and_memory_measurement_work_on_an_imitated_macos(tmp_path):
     env, file = served.like_macos(tmp_path), tmp_path / "line.json"
     file.write_text(json.dumps(scenario()))
     here, there = (json.loads(served.run("run", file, env=each))["digest"] for each in (None, env))

@@ -41,7 +41,7 @@ def test_a_session_runs_a_protocol_with_one_layer_and_no_judge(
     assert Report.model_validate(report).legitimacy == {}
 
 
-def test_state_frames_include_the_token_rings_token_messages_by_default(server: Serving) -> None:
+def test_viewers_of_the_token_ring_protocol_receive_its_token_messages_by_default(server: Serving) -> None:
     session = server.create(protocol={"name": "token-ring"}, events=[])
     with server.viewer(session) as viewer:
         welcome = viewer.all("welcome")[0]

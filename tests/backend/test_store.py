@@ -73,7 +73,7 @@ def test_a_file_that_is_not_a_database_is_renamed_and_replaced(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("damage", ["pages", "end"])
-def test_a_damaged_database_gives_back_its_readable_rows(tmp_path: Path, damage: str) -> None:
+def test_the_readable_rows_of_a_damaged_database_are_recovered(tmp_path: Path, damage: str) -> None:
     names = [f"s{k}" for k in range(400)]
     store = Store(tmp_path)
     with store.database() as db:
@@ -114,7 +114,9 @@ def test_an_unusable_data_folder_raises_an_error_that_names_the_setting(tmp_path
         Store(tmp_path / "file" / "below")
 
 
-def test_short_links_are_named_by_their_content_and_kept_while_they_are_used(tmp_path: Path) -> None:
+def test_equal_share_links_get_the_same_short_id_and_only_unused_short_links_are_pruned(
+    tmp_path: Path,
+) -> None:
     now = 1_000_000.0
     store = Store(tmp_path, clock=lambda: now)
     first, second = store.keep_link("s1.abc", 12), store.keep_link("s1.def", 12)

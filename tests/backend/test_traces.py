@@ -96,7 +96,7 @@ def test_a_k7_trace_loaded_or_saved_by_pandas_gives_the_same_scenario(trace, tmp
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::UserWarning")
-def test_a_sweep_document_takes_the_output_of_the_topology_command(trace, tmp_path, capsys):
+def test_a_sweep_accepts_the_json_output_of_the_topology_command_as_a_network(trace, tmp_path, capsys):
     assert main(["topology", str(trace), "--to", "json", "--speed", "100"]) == 0
     axis = {"path": "topology", "values": [json.loads(capsys.readouterr().out)], "labels": ["attic"]}
     document = {"version": 1, "base": SCENARIO, "axes": [axis], "repetitions": 1}

@@ -22,7 +22,7 @@ def publish(run):
 
 
 @pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.services])
-def test_all_14_subscribers_are_reached_and_again_after_a_router_on_the_route_has_failed(name):
+def test_each_protocol_reaches_all_14_subscribers_and_survives_a_router_failure_if_it_promises_to(name):
     example = examples.scenario("first-visit")
     subscriptions = [event for event in example["events"] if event["do"] == "subscribe"]
     document = {**example, "protocol": {"name": name}, "events": subscriptions, "duration_s": 400}

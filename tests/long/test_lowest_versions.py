@@ -45,7 +45,7 @@ def installed(tmp_path_factory):
     return environment
 
 
-def test_the_server_simulates_a_run_for_a_browser(installed):
+def test_the_server_and_the_web_ui_work_with_the_lowest_dependency_versions(installed):
     installed.check_parts()
     installed.check_browser("/")
 
@@ -74,7 +74,7 @@ def test_the_lowest_and_the_locked_dependency_versions_give_the_same_run_digest(
     assert json.loads(report)["digest"] == json.loads(expected)["digest"]
 
 
-def test_the_python_example_runs(installed):
+def test_the_python_example_runs_with_the_lowest_dependency_versions(installed):
     installed.check_example()
 
 

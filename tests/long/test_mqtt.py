@@ -153,7 +153,7 @@ def test_mqtt_qos_1_messages_arrive_once_and_in_order_despite_cut_links_and_kill
     assert subscriber.line() == "count end"
 
 
-def test_a_message_waits_until_a_partition_ends(mesh):
+def test_an_mqtt_message_published_during_a_partition_arrives_after_the_partition_ends(mesh):
     subscriber, middle = mesh.subscribe(FAR, "letter"), [(2, 3), (6, 7)]
     for link in middle:
         mesh.network.set_link(*link, works=False)

@@ -38,7 +38,7 @@ def test_the_listed_surviving_mutants_belong_to_the_sample_and_have_reasons():
     assert all(survivor["reason"].strip() for survivor in SURVIVORS)
 
 
-def test_at_most_2_per_cent_of_the_wrong_mutants_are_missed():
+def test_the_checker_misses_at_most_2_percent_of_the_faulty_protocol_mutants():
     missed = sum(survivor["verdict"] == "missed" for survivor in SURVIVORS)
     caught = len(MUTANTS) - len(SURVIVORS)
     assert caught >= 0.98 * (caught + missed)

@@ -70,7 +70,7 @@ def test_requests_from_other_origins_are_refused(browser, origin):
     assert browser.post("api/sessions", json={"scenario": scenario()}, headers=forged).status_code == 403
 
 
-def test_a_public_port_other_than_nginxs_own_works(hosting, browser):
+def test_the_origin_check_works_when_the_public_port_differs_from_the_port_of_nginx(hosting, browser):
     """As behind the port mapping of a container: the browser's Host has the public port."""
     for host in ("localhost", "localhost:8443"):
         own = {"Host": host, "Origin": f"https://{host}"}

@@ -14,7 +14,7 @@ def test_a_protocol_keeps_its_promises_in_1000_cases_with_default_parameters(nam
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_a_protocol_keeps_its_promises_in_90_cases_with_other_parameters(name):
+def test_each_protocol_keeps_its_promises_in_90_cases_with_non_default_parameters(name):
     check_choices(name, range(90))
 
 

@@ -130,7 +130,9 @@ def rows(store, path):
     return pq.read_table(f"{path}/rows", filesystem=store, partitioning=None).sort_by("run").to_pylist()
 
 
-def test_a_sweep_to_s3_equals_a_plain_loop_and_never_shows_the_secret_key(store, port, tmp_path):
+def test_a_sweep_stored_on_s3_has_the_same_rows_as_a_sequential_run_and_never_reveals_the_secret_key(
+    store, port, tmp_path
+):
     sweep = support.sweep()
     out = f"s3://{KEY}:{quote(SECRET, safe='')}@results/a b?endpoint_override=127.0.0.1:{port}&scheme=http"
     words = command(sweep, tmp_path, out)
@@ -191,7 +193,7 @@ def test_an_s3_folder_refuses_a_concurrent_sweep_but_lets_a_killed_sweep_resume(
     assert not [name for name in files(store, "results/owned") if "/." in name]
 
 
-def test_exactly_one_of_simultaneous_writers_owns_a_folder():
+def test_exactly_one_of_four_simultaneous_writers_gets_ownership_of_an_s3_folder():
     barrier = threading.Barrier(4)
 
     def contend(_):

@@ -104,12 +104,12 @@ def test_the_run_command_writes_the_same_report_on_windows_as_on_linux(wine, fol
 
 
 @pytest.mark.parametrize("command", ["check psvr2 --cases 12", "protocols", "topology leipzig", "lesson"])
-def test_a_command_prints_what_it_prints_on_linux(wine, folder, env, command):
+def test_commands_print_the_same_output_on_windows_as_on_linux(wine, folder, env, command):
     expected = served.run(*command.split(), cwd=folder)
     assert succeeded(wine.run(*CLI, *command.split(), cwd=folder, env=env)) == expected
 
 
-def test_an_error_is_reported_in_one_line(wine, folder):
+def test_a_command_error_on_windows_is_reported_in_one_line(wine, folder):
     status, _, errors = wine.run(*CLI, "run", "δ.json", cwd=folder)
     assert (status, errors.count("\n")) == (2, 1)
     assert "δ.json" in errors

@@ -20,7 +20,7 @@ def test_a_run_has_its_pinned_digest(name, radio):
     assert found["deliveries"] or not protocol(name).services
 
 
-def test_every_protocol_and_kind_of_radio_is_pinned():
+def test_the_pinned_digests_cover_every_protocol_and_every_radio_model():
     assert {path.stem for path in FOLDER.glob("*.json")} == set(protocols())
     assert {type(load_radio(radio)) for radio in RADIOS.values()} == set(get_args(Models))
 

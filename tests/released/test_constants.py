@@ -52,7 +52,7 @@ def test_the_node_state_view_still_has_the_released_column_of_subscribed_channel
         ("docs_site.promises:WRONG_DELIVERIES", (Kind.MISSED, Kind.TWICE, Kind.UNWANTED)),
     ],
 )
-def test_a_constant_of_2_1_0_stays_with_a_warning(name, value):
+def test_a_deprecated_constant_of_version_2_1_0_keeps_its_value_and_warns(name, value):
     with pytest.deprecated_call():
         assert resolve_name(name) == value
 
@@ -66,7 +66,7 @@ def test_a_constant_of_2_1_0_stays_with_a_warning(name, value):
         pytest.param("docs_site.promises:search", marks=pytest.mark.slow),
     ],
 )
-def test_the_renamed_argument_promise_still_works_with_a_warning(name):
+def test_counterexample_functions_accept_the_old_keyword_promise_with_a_deprecation_warning(name):
     with pytest.deprecated_call():
         assert resolve_name(name)(spec=BUILT_IN["simple-routing"], promise=Promise.REBOOT) is not None
 

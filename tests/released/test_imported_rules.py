@@ -84,7 +84,9 @@ def test_an_old_plugin_that_lacks_newer_psvr_state_fields_runs_on_the_compiled_e
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "timer"), [("psvr", "clean"), ("shen", "exchange")])
-def test_an_old_plugin_whose_timer_never_resets_the_new_rate_limit_still_forwards_subscriptions(name, timer):
+def test_an_old_plugin_keeps_forwarding_subscriptions_although_it_never_resets_the_newer_rate_limit(
+    name, timer
+):
     """Node 2 subscribes more often than a node forwards SUBs in one period."""
     changes = [
         {"t": 20 + k / 10, "do": "unsubscribe" if k % 2 else "subscribe", "node": "2", "channel": "x"}
@@ -99,7 +101,7 @@ def test_an_old_plugin_whose_timer_never_resets_the_new_rate_limit_still_forward
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["shen", "single-tree", "brokers"])
-def test_injected_publications_keep_their_digest_with_old_plugin_timers(name):
+def test_a_plugin_that_imports_built_in_timers_gives_the_released_digest_with_injected_publications(name):
     inject = {"do": "inject", "from": "0", "to": "1", "message": "PUB"}
     events = [*(subscribe(str(v)) for v in range(6)), publish("3", 25)]
     events += [inject | {"t": 30 + 8 * k} for k in range(12)]

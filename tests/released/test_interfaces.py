@@ -169,6 +169,6 @@ def test_the_records_of_a_testbed_begin_with_their_released_fields():
         ("engine.run.code.tables:tables", "simulation v changes"),
     ],
 )
-def test_helpers_take_their_released_arguments(name, arguments):
+def test_internal_helper_functions_keep_the_positional_parameters_of_earlier_releases(name, arguments):
     bound = inspect.signature(pkgutil.resolve_name(name)).bind(*arguments.split())
     assert list(bound.arguments) == arguments.split()

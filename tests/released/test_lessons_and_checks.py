@@ -67,7 +67,9 @@ def test_an_exercise_answer_of_an_earlier_release_loads(ringcast, files_of, file
 
 
 @each("checks.json", fast="2.1.0-failed")
-def test_a_check_gives_the_same_report_as_in_the_release(ringcast, files_of, tmp_path, version, name, then):
+def test_the_check_command_reproduces_the_reports_of_earlier_releases(
+    ringcast, files_of, tmp_path, version, name, then
+):
     words = [word.replace("HERE", str(files_of(version))) for word in then["words"]]
     file = tmp_path / "report.json"
     ringcast("check", *words, "--out", tmp_path, "--report", file, expected=then["code"])

@@ -119,7 +119,7 @@ def test_param_and_layer_accept_their_old_signatures_with_a_deprecation_warning(
     assert Param("by", "node", "Title", "Help", choices=(("node", ""),)).default == "node"
 
 
-def test_run_view_is_a_deprecated_alias_of_run_simulation():
+def test_the_view_attribute_of_a_run_is_a_deprecated_alias_of_its_simulation_attribute():
     run = played("flooding")
     with pytest.deprecated_call(match="use run.simulation"):
         assert run.view is run.simulation
@@ -128,7 +128,7 @@ def test_run_view_is_a_deprecated_alias_of_run_simulation():
 @pytest.mark.parametrize(
     "name", [case(x, x, slow=RESEARCH_MODULES) for x in (*compat.MODULES, *backend.MODULES)]
 )
-def test_an_old_module_warns_and_is_documented(name):
+def test_a_deprecated_module_warns_on_import_and_is_listed_in_the_compatibility_guide(name):
     sys.modules.pop(name, None)
     refusals = [AssertionError] if name.endswith("windows_loop") and sys.platform != "win32" else []
     with pytest.deprecated_call(match=f"{name} is deprecated") as caught, suppress(*refusals):

@@ -110,7 +110,7 @@ def test_the_testbed_report_keeps_its_released_keys(ringcast, tmp_path, monkeypa
     ("name", "value"),
     [("link:MOST_ITEMS", 8192), ("node:MOST_INBOX", 4096), ("mqtt:WINDOW", 64), ("topics:REPEAT_S", 10.0)],
 )
-def test_a_constant_of_a_2_2_0_node_keeps_its_value_with_a_warning(name, value):
+def test_a_deprecated_real_node_constant_of_version_2_2_0_keeps_its_value_and_warns(name, value):
     with pytest.deprecated_call():
         assert resolve_name(f"backend.real.{name}") == value
 

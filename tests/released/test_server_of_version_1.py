@@ -10,7 +10,9 @@ from tests.released.support import get
 
 
 @pytest.mark.parametrize("processes", [False, pytest.param(True, marks=pytest.mark.slow)])
-def test_the_scenario_check_route_counts_the_network_or_names_the_invalid_field(tmp_path, processes):
+def test_the_scenario_check_endpoint_returns_node_and_link_counts_or_names_the_invalid_field(
+    tmp_path, processes
+):
     with serving(settings_for(tmp_path, processes=processes, max_nodes=5)) as server:
         answer = server.http.post("/api/scenarios/check", json=LINE)
         assert answer.json() == {"ok": True, "nodes": 5, "links": 4, "events": 1}
@@ -49,7 +51,7 @@ def settings(folder, **env):
     return Settings.from_env({f"RINGCAST_{name}": value for name, value in env.items()}, data=folder)
 
 
-def test_the_settings_frame_s_and_slice_s_reach_the_session(tmp_path):
+def test_the_frame_interval_and_time_slice_settings_of_version_1_still_apply_to_sessions(tmp_path):
     with serving(settings(tmp_path, FRAME_S="5000", SLICE_S="0.002")) as server:
         made = server.create({"scenario": LINE})
         session = server.sessions.live[made["id"]]
@@ -59,7 +61,7 @@ def test_the_settings_frame_s_and_slice_s_reach_the_session(tmp_path):
 
 
 @pytest.mark.parametrize(("nodes", "kept"), [("0", 0), ("12", 2), ("", 4)])
-def test_the_setting_undo_nodes_limits_the_snapshots(tmp_path, nodes, kept):
+def test_the_undo_nodes_setting_of_version_1_still_limits_the_number_of_snapshots(tmp_path, nodes, kept):
     with serving(settings(tmp_path, UNDO_NODES=nodes)) as server:
         session = server.sessions.live[server.create()["id"]]
         run = session.snapshots.run_towards(session.run.scenario, 0.0)

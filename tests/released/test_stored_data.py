@@ -138,7 +138,7 @@ def test_a_stored_sweep_keeps_its_results(server_of, version):
 
 
 @each_version("sweep.json")
-def test_a_sweep_is_found_without_the_database(files_of, version):
+def test_a_sweep_of_an_earlier_release_is_recovered_from_its_folder_without_the_database(files_of, version):
     (entry,) = folders.recover(files_of(version) / "data/sweeps", set())
     assert (entry.id, entry.state) == (frozen(version, "sweep-results.json")["id"], "done")
 

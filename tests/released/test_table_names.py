@@ -35,7 +35,7 @@ def old_module(name):
         ("<graphml/>", ()),
     ],
 )
-def test_the_deprecated_format_detectors_fits_and_weigh_return_a_tables_possible_formats(text, names):
+def test_the_deprecated_format_detection_functions_still_return_the_possible_formats_of_a_table(text, names):
     with pytest.deprecated_call():
         assert evidence.fits(content(text)) == names
         assert evidence.weigh(content(text)) == evidence.Evidence(names, None)
@@ -57,7 +57,7 @@ def test_the_deprecated_function_odd_end_detects_a_footer_row_in_an_edge_list():
 @pytest.mark.parametrize(
     ("text", "expected"), [("1 2\n2 3\n", (False, True)), ("1.5 20.5\n7.5 3.5\n", (True, False))]
 )
-def test_the_deprecated_places_or_links_tells_coordinates_from_links(text, expected):
+def test_the_deprecated_function_places_or_links_still_distinguishes_coordinates_from_links(text, expected):
     assert old_module("numbers").places_or_links(table_of(content(text))) == expected
 
 

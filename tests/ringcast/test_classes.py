@@ -88,7 +88,7 @@ def run_cell(text, monkeypatch, has_source=True):
     return namespace["FromCell"]
 
 
-def test_run_nodes_maps_each_label_to_the_nodes_protocol_object():
+def test_the_nodes_attribute_of_a_run_maps_each_node_label_to_its_protocol_object():
     events = [{"t": 1, "do": "publish", "node": (0, 0), "channel": "a"}]
     events += [{"t": 0.5, "do": "fail-node", "node": (1, 1)}]
     run = ringcast.run(nx.grid_2d_graph(2, 2), protocol=MyFlood, events=events, duration_s=2)

@@ -49,7 +49,7 @@ def test_flooding_takes_shortest_paths_and_results_keep_the_graphs_node_labels(g
     assert used["energy_j"].sum() == pytest.approx(run.report["radio_use"]["total"]["energy_j"], abs=1e-7)
 
 
-def test_the_tree_has_shortest_paths_from_the_chosen_root_and_the_ring_walks_around_it():
+def test_the_spanning_tree_has_shortest_paths_from_the_chosen_root_and_the_ring_follows_its_edges():
     graph = nx.grid_2d_graph(3, 4)
     run = play(graph, protocol={"name": "psvr", "params": {"root": (2, 3)}})
     tree, ring = run.graph("tree"), run.graph("ring")
@@ -84,12 +84,12 @@ def test_events_name_nodes_by_their_labels():
     assert [v for v, alive in links.nodes(data="alive") if not alive] == [(1, 1), (2, 2)]
 
 
-def test_an_integer_in_the_field_nodes_is_a_count_and_not_a_label():
+def test_an_integer_in_the_nodes_field_of_an_event_means_a_number_of_nodes_and_not_a_node_label():
     links = play(nx.path_graph(6), [{"t": 1, "do": "fail-node", "nodes": 4}], duration_s=2).graph()
     assert sum(not alive for _, alive in links.nodes(data="alive")) == 4
 
 
-def test_parameters_clients_and_paths_name_nodes_by_their_labels():
+def test_graph_labels_identify_nodes_in_protocol_parameters_client_locations_and_mobility_paths():
     graph = nx.path_graph(4)
     brokers = play(graph, protocol={"name": "mft", "params": {"brokers": [1, 2]}}, duration_s=1)
     assert brokers.report["scenario"]["protocol"]["params"] == {"brokers": ["1", "2"]}
@@ -178,7 +178,7 @@ def test_other_edge_attributes_and_weights_of_1_give_no_warning():
     assert edges(play(graph, duration_s=1).graph()) == edges(graph)
 
 
-def test_following_the_warning_about_ignored_edge_losses_gives_a_network_with_them():
+def test_edge_losses_in_a_data_frame_become_link_qualities_with_advice_to_use_the_measured_radio():
     graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {"loss": 0.5})])
     for radio, is_advised in (("ideal", True), ("measured", False)):
         with pytest.warns(UserWarning, match="^DataFrame: ") as caught:
@@ -187,7 +187,7 @@ def test_following_the_warning_about_ignored_edge_losses_gives_a_network_with_th
     assert run.report["scenario"]["topology"]["quality"] == [[0.75, 0.75], [0.5, 0.5]]
 
 
-def test_a_link_with_an_empty_loss_cell_is_counted_in_a_note():
+def test_a_link_without_a_loss_value_is_reported_in_a_warning():
     graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {})])
     with pytest.warns(UserWarning, match="^DataFrame: ") as caught:
         run = play(nx.to_pandas_edgelist(graph), radio={"kind": "measured"}, duration_s=1)

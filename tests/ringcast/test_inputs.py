@@ -325,7 +325,7 @@ def test_the_positions_of_a_graph_work_with_every_radio_also_if_nodes_move(kind,
         assert ranged.digest == run.digest
 
 
-def test_mobility_needs_range_m_if_no_radio_range_explains_the_graphs_links():
+def test_mobile_nodes_need_an_explicit_radio_range_if_none_can_be_inferred_from_the_graph():
     graph = placed(nx.path_graph(3), 0, 40, 20)
     with pytest.raises(ringcast.ScenarioError, match=r"mobile nodes need a range.*range_m"):
         ringcast.run(graph, mobility=WALK, **traffic(0, 1))

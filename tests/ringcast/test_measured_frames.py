@@ -79,7 +79,7 @@ def test_named_index_levels_are_read_as_columns(table, options):
     assert set(run(table, **options).graph().edges) == {(1, 2), (2, 3)}
 
 
-def test_column_roles_are_refused_if_it_is_unclear_whether_they_cover_the_frames_index():
+def test_the_columns_option_is_refused_if_it_is_unclear_whether_it_includes_the_data_frame_index():
     frame = BY_LINK.pdr.agg(["min", "max"]).rename_axis(["p", "q"])
     with pytest.raises(ringcast.ScenarioError, match=r"with or without the index.*p, q, min, max"):
         run(frame, columns="source,target")
@@ -145,7 +145,7 @@ def test_a_matrix_that_may_contain_loss_rates_is_refused_as_ambiguous():
 @pytest.mark.parametrize(
     "graph", [nx.cycle_graph("abcde"), nx.cycle_graph(range(1, 6)), nx.path_graph(4), nx.petersen_graph()]
 )
-def test_an_adjacency_list_with_its_nodes_in_the_index_needs_reset_index(graph):
+def test_an_adjacency_list_with_nodes_in_the_data_frame_index_is_refused_until_the_index_is_reset(graph):
     frame = pd.DataFrame.from_dict(nx.to_dict_of_lists(graph), orient="index")
     for options in ({}, {"format": "adjlist"}):
         with pytest.raises(ringcast.ScenarioError, match="reset_index"):

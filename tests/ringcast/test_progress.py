@@ -12,7 +12,7 @@ from spark_batch.progress_bar import ProgressBar
 
 
 @pytest.mark.slow
-def test_a_long_run_shows_a_bar_in_a_notebook_but_not_in_a_log(monkeypatch, capsys):
+def test_a_long_run_shows_a_progress_bar_in_a_notebook_but_not_on_redirected_stderr(monkeypatch, capsys):
     monkeypatch.setattr(terminal, "SILENT_S", 0.0)
     monkeypatch.setattr(played, "EVENTS_PER_SLICE", {"interpreted": 100})
     digest = ringcast.run("psvr-fig5", engine="interpreted").digest

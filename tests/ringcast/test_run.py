@@ -79,7 +79,7 @@ def test_a_share_link_runs_until_the_shared_time_unless_a_duration_is_given():
 
 
 @pytest.mark.slow
-def test_a_scenario_gives_the_same_run_as_a_dict_a_file_or_an_example_name(tmp_path):
+def test_a_scenario_runs_identically_whether_given_as_a_dict_a_file_or_an_example_name(tmp_path):
     document = json.loads((Path(__file__).parents[2] / "backend/examples/psvr-fig5.json").read_text())[
         "scenario"
     ]

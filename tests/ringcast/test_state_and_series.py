@@ -38,7 +38,7 @@ def test_protocol_state_variables_refer_to_nodes_by_their_graph_labels(engine):
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::UserWarning")
 @pytest.mark.parametrize("protocol", list(ringcast.protocols()))
-def test_every_field_and_every_series_of_every_protocol_can_be_read(protocol):
+def test_the_node_state_and_the_time_series_of_every_protocol_can_be_read(protocol):
     run = ringcast.run(nx.cycle_graph("abcd"), protocol=protocol, duration_s=2, engine="interpreted")
     for layer in vars(run.nodes["a"]).values():
         assert all(hasattr(layer, name) for name in dir(layer))
@@ -92,7 +92,7 @@ def counting(amount):
 
 
 @pytest.mark.slow
-def test_a_series_uses_the_protocol_of_its_run_after_the_class_was_redefined():
+def test_a_time_series_uses_the_original_protocol_class_even_after_the_class_was_redefined():
     first, second = (ringcast.run(WARM, protocol=counting(amount)) for amount in (1, 10))
     registered = ringcast.protocols()
     assert first.over_time(10, ["count.seen"])["count.seen"].tolist() == [2, 4]
@@ -164,7 +164,9 @@ class Repeating(ringcast.Protocol):
 
 
 @pytest.mark.filterwarnings("ignore::UserWarning")
-def test_the_delays_leave_out_the_warm_up_and_late_subscribers_but_not_unreachable_subscribers(own_registry):
+def test_delay_statistics_exclude_warmup_and_late_subscribers_but_include_briefly_unreachable_ones(
+    own_registry,
+):
     events = [
         *({"t": t, "do": "subscribe", "node": v, "channel": "a"} for v, t in ((1, 0), (3, 0), (2, 2.6))),
         *({"t": t, "do": "publish", "node": 0, "channel": "a"} for t in (0.5, 2.5)),

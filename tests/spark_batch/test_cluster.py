@@ -69,7 +69,7 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
         made.stop()
 
 
-def test_a_sweep_completes_although_workers_lack_the_result_folder_hang_or_die(
+def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and_one_hangs_and_dies(
     cluster: Cluster, tmp_path: Path, closed_address
 ) -> None:
     with pytest.raises(ScenarioError, match="a cluster is already running"):
@@ -174,7 +174,7 @@ def test_a_worker_uses_the_shipped_compiled_code_without_recompiling(tmp_path: P
     assert {path.parent.name for path in tmp_path.rglob("*.nbc")} == set(program.compiled)
 
 
-def test_sources_pack_reproducibly_and_unpack_only_into_a_private_folder(
+def test_the_source_archive_is_reproducible_and_is_not_unpacked_into_a_world_writable_folder(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))

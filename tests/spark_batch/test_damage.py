@@ -170,7 +170,9 @@ def test_the_server_offers_to_resume_a_damaged_sweep(out, tmp_path, monkeypatch)
         ([(0, 2), (2, 6), (6, 8), (8, 12), (10, 12)], "0 of its 12 runs are missing, and 2 surplus"),
     ],
 )
-def test_overlapping_or_missing_runs_from_version_2_1_0_are_reported_and_repaired(session, out, spans, says):
+def test_duplicate_or_missing_runs_in_a_result_folder_of_version_2_1_0_are_reported_and_repaired(
+    session, out, spans, says
+):
     out.write("_done", b"")
     for number, span in enumerate(spans):
         out.write(f"rows/chunk={number:06d}/part.parquet", as_released(*span))
@@ -201,7 +203,7 @@ def test_a_stray_copy_of_a_chunk_file_adds_no_rows(session, out):
 
 
 @pytest.mark.parametrize("on_summary", [None, lambda: None], ids=["unwatched", "watched"])
-def test_a_chunk_overwritten_by_another_writer_keeps_the_sweep_from_completing(session, tmp_path, on_summary):
+def test_a_sweep_fails_if_another_writer_overwrites_one_of_its_result_chunks(session, tmp_path, on_summary):
     out = support.folder(tmp_path, SWEEP)
     out.write_plan(PLAN)
 
@@ -223,7 +225,7 @@ def test_a_small_sweeps_division_into_chunks_can_be_reconstructed_from_the_chunk
         assert {number: restored.chunk(number) for number in range(restored.chunks)} == chunks, values
 
 
-def test_a_sweeps_division_into_chunks_cannot_be_reconstructed_from_the_first_chunk():
+def test_the_chunk_plan_of_a_large_sweep_cannot_be_inferred_from_its_first_chunk_alone():
     assert Plan.fitting(100_000, {0: (0, 2)}) is None
 
 
@@ -285,7 +287,9 @@ def test_reserving_a_result_folder_reports_an_edited_sweep_json_and_restores_a_m
     assert contents(out) == contents(intact)
 
 
-def test_one_foreign_result_file_does_not_let_another_sweep_take_over_a_2_1_0_folder(out, tmp_path):
+def test_a_sweep_cannot_claim_an_old_result_folder_just_because_one_of_its_chunks_was_copied_there(
+    out, tmp_path
+):
     for number in range(PLAN.chunks):
         out.chunk(number).write_bytes(as_released(*PLAN.chunk(number)))
     copy_from_other_sweep(out, tmp_path, 1)

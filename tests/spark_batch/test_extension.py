@@ -230,7 +230,9 @@ def test_the_command_extends_a_sweep_without_resume_and_refuses_fewer_repetition
 
 
 @pytest.mark.usefixtures("own_registry")
-def test_extending_a_sweep_with_other_settings_engine_or_plug_ins_is_refused_harmlessly(simulated, tmp_path):
+def test_extending_a_sweep_is_refused_and_changes_no_file_if_its_settings_engine_or_plugin_differ(
+    simulated, tmp_path
+):
     def refused(message, **changes):
         before = {path: path.read_bytes() for path in out.path.rglob("*") if path.is_file()}
         with pytest.raises(ScenarioError, match=message):
@@ -250,7 +252,7 @@ def test_extending_a_sweep_with_other_settings_engine_or_plug_ins_is_refused_har
     refused(r"simulated by engine 2\.2\.0")
 
 
-def test_extending_a_sweep_reruns_damaged_rows_and_keeps_rows_if_sweep_json_was_edited(
+def test_extending_a_sweep_refuses_an_edited_sweep_json_and_simulates_damaged_rows_again(
     simulated, tmp_path, capsys
 ):
     play(out := Folder(tmp_path), sweep(1))
@@ -271,7 +273,7 @@ def test_extending_a_sweep_reruns_damaged_rows_and_keeps_rows_if_sweep_json_was_
     assert (len(set(simulated)), support.rows(Folder(tmp_path))) == (3, support.plain_loop(sweep(2)))
 
 
-def test_a_server_gives_a_sweep_with_more_seeds_the_runs_of_the_earlier_sweep(
+def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlier_sweep(
     simulated, tmp_path, monkeypatch
 ):
     monkeypatch.setattr(worker_process, "command_of", lambda _: [sys.executable, str(SCRIPT)])

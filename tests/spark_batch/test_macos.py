@@ -14,7 +14,7 @@ def test_the_server_completes_a_sweep_on_macos(tmp_path):
     assert list((tmp_path / "Library/Application Support/ringcast/sweeps").rglob("summary.json"))
 
 
-def test_a_cluster_starts_and_stops(tmp_path):
+def test_a_local_spark_cluster_starts_and_stops_on_an_imitated_macos(tmp_path):
     env = served.like_macos(tmp_path)
     master = served.run("cluster", "start", "--workers", "1", env=env).strip()
     try:

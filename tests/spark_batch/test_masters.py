@@ -119,7 +119,7 @@ def test_error_messages_omit_the_token_in_a_master_url(master, closed_address):
     assert "s3cret" not in reason(RuntimeError(f"cannot reach {master}"))
 
 
-def test_yarn_may_keep_a_session_in_its_queue_beyond_the_timeout(monkeypatch):
+def test_the_start_timeout_does_not_apply_while_a_spark_session_waits_in_the_yarn_queue(monkeypatch):
     states, ended = [], threading.Event()
 
     def start(master, conf):

@@ -82,7 +82,7 @@ def test_workers_run_a_protocol_class_from_a_notebook_and_pick_up_its_redefiniti
 
 
 @pytest.mark.slow
-def test_own_metrics_and_percentiles_on_spark_equal_those_of_single_runs(session, tmp_path):
+def test_custom_metrics_and_percentiles_in_a_spark_sweep_equal_those_of_single_runs(session, tmp_path):
     names = []
     for k, source in enumerate((measuring.CLASS, measuring.DECLARED.replace('"measuring"', '"declared"'))):
         (tmp_path / f"measuring{k}.py").write_text(source, "utf-8")

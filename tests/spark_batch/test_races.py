@@ -14,7 +14,9 @@ from spark_batch import lease, shipping
 from spark_batch.lease import Lease
 
 
-def test_a_lease_check_waits_while_a_late_renewal_looks_for_other_writers(tmp_path, monkeypatch):
+def test_a_folder_lease_check_does_not_fail_while_another_thread_renews_the_overdue_lease(
+    tmp_path, monkeypatch
+):
     monkeypatch.setattr(Lease, "_keep", lambda self: None)
     held, contend, decided = Lease(Folder(tmp_path)), Lease._contend, threading.Event()
     held._renewed_at -= lease.EXPIRY_S  # as after a pause of the store

@@ -73,7 +73,7 @@ def test_folders_of_released_versions_give_their_stored_statistics(path):
 
 
 @pytest.mark.filterwarnings("ignore::UserWarning")
-def test_editing_a_scenario_or_the_document_does_not_change_other_runs():
+def test_mutating_a_scenario_returned_by_read_sweep_does_not_affect_the_scenarios_of_other_runs():
     found = ringcast.read_sweep(FOLDERS[0])
     before = json.dumps(found.scenario(1))
     for edited in (found.scenario(0), found.document["base"]):

@@ -264,7 +264,7 @@ def test_a_folder_is_removed_where_the_store_cannot_delete_many_files_at_once(re
     assert not list(remote.names("summary.parquet"))
 
 
-def test_a_file_that_is_deleted_between_opening_and_reading_is_missing(remote, monkeypatch):
+def test_reading_an_s3_file_that_is_deleted_after_opening_raises_file_not_found(remote, monkeypatch):
     open_file = Store.open_input_file
 
     def open_and_delete(self, path):

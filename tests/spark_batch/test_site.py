@@ -224,7 +224,9 @@ json.dump([said, slots, session.slots], sys.stdout)
 """
 
 
-def test_an_unsuitable_worker_python_is_reported_and_the_slot_count_tracks_executors(site, tmp_path):
+def test_an_unsuitable_python_on_a_worker_is_reported_and_task_slots_are_counted_from_live_executors(
+    site, tmp_path
+):
     site.add_worker()
     bare, packages = python_with(tmp_path / "bare", [])
     version = f"{sys.version_info.major}.{sys.version_info.minor}"

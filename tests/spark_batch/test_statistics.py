@@ -31,7 +31,7 @@ def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_rec
 
 
 @pytest.mark.slow
-def test_a_summary_in_several_files_is_correct_even_if_uploaded_rows_are_lost_once(
+def test_a_multi_part_summary_is_correct_even_if_spark_loses_the_uploaded_rows_once(
     session, tmp_path, monkeypatch
 ):
     out, plan = folder(tmp_path, SWEEP), Plan.of(20, 8, 8, 1)

@@ -103,7 +103,7 @@ def test_a_class_from_a_script_is_stored_without_the_rest_of_the_script(tmp_path
         ringcast.read_sweep(path).reproduce(0, trust_plugins=True)
 
 
-def test_stored_plug_in_source_is_refused_if_edited_or_damaged_and_rewritten_if_lost(tmp_path):
+def test_an_altered_copy_of_the_plugin_source_is_refused_and_rerunning_the_sweep_restores_it(tmp_path):
     ringcast.register(file := written(tmp_path))
     copy = swept(tmp_path / "out", GRID) / "plugins.json"
     intact = copy.read_text()
@@ -140,7 +140,7 @@ def test_the_missing_plug_in_warning_names_the_plug_in_that_the_requested_run_us
         found.reproduce(2)
 
 
-def test_reproducing_a_run_after_a_global_changed_warns_or_uses_the_stored_protocol_class(
+def test_reproducing_a_run_warns_if_a_global_variable_changed_unless_the_stored_class_is_trusted(
     tmp_path, monkeypatch
 ):
     script = tmp_path / "study.py"

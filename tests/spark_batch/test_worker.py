@@ -170,5 +170,5 @@ def test_the_batch_process_reports_an_unreachable_master_and_exits(
     assert one.process.wait(60) == 1
 
 
-def test_a_result_folder_loads_the_sweep_that_claimed_it(tmp_path: Path) -> None:
+def test_a_result_folder_loads_its_stored_sweep_definition(tmp_path: Path) -> None:
     assert Folder(folder(tmp_path, sweep()).path).sweep().name == "small"

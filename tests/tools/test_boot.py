@@ -51,7 +51,9 @@ def test_too_new_a_python_on_an_intel_mac_gives_an_immediate_error(tmp_path):
 
 
 @pytest.mark.parametrize("locale", ["C", "POSIX"])
-def test_python_can_read_a_clone_path_that_is_not_ascii_in_any_locale(monkeypatch, tmp_path, locale):
+def test_python_finds_the_project_in_a_non_ascii_path_under_the_c_and_posix_locales(
+    monkeypatch, tmp_path, locale
+):
     """The editable install is a .pth file with the clone's path, which Python decodes with the locale's encoding."""
     clone = tmp_path / "my clone ü"
     clone.mkdir()

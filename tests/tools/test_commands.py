@@ -42,7 +42,9 @@ def test_an_invalid_port_number_is_refused(port: str) -> None:
     assert "is not a port number; use 0 to 65535" in done.stderr
 
 
-def test_an_address_of_another_machine_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_host_flag_refuses_an_address_that_does_not_belong_to_this_machine(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr("socket.socket.bind", Mock(side_effect=OSError(errno.EADDRNOTAVAIL, "")))
     with pytest.raises(Stop, match=r"^--host 192\.0\.2\.1 is not an address of this machine"):
         _check_port("192.0.2.1", 0)
@@ -65,7 +67,7 @@ def test_an_unknown_suite_name_gives_an_error_that_lists_the_suites() -> None:
         ("", "", 1, False),
     ],
 )
-def test_the_system_python_replaces_an_unoptimised_python_unless_one_is_named(
+def test_the_system_python_is_preferred_to_an_unoptimised_build_unless_the_user_chose_a_python(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, built_with: str, named: str, exit_code: int, used: bool
 ) -> None:
     system = tmp_path / f"python3.{sys.version_info.minor}"

@@ -59,7 +59,7 @@ def test_the_manual_links_each_guarantee_that_a_protocol_lacks_to_a_counterexamp
                 assert any(p.missing() for p in run.publications)
 
 
-def test_the_manuals_deadline_table_shows_which_protocols_assume_one_unsubscription_at_a_time():
+def test_the_deadline_table_in_the_manual_marks_protocols_that_assume_one_unsubscription_at_a_time():
     header, _, *rows = (line.strip("| ").split(" | ") for line in promises.deadlines().splitlines())
     cells = {re.search(r"systems/(.+)\.md", row[0])[1]: row[header.index("single leaver")] for row in rows}
     assert (cells["psvr"], cells["psvr2"], cells["ringps"]) == ("yes", "yes", "–")
@@ -84,7 +84,7 @@ def counts(whose, pattern="*"):
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/figures/README.md", "docs/trust.md"])
-def test_the_manual_counts_the_verdicts_on_papers_and_on_our_own_claims_correctly(name):
+def test_the_verdict_totals_quoted_in_the_manual_match_the_recorded_verdicts(name):
     text = " ".join((ROOT / name).read_text("utf-8").split())
     if name == "docs/trust.md":  # it links to the totals instead of repeating them
         assert "verdicts on the papers' claims" not in text
@@ -128,7 +128,7 @@ def test_all_files_of_a_figure_name_the_same_engine_version(name):
     assert f">engine {engine}<" in (folder / f"{name}.svg").read_text("utf-8")
 
 
-def test_a_verdict_on_a_claim_of_a_paper_cites_the_paper():
+def test_every_verdict_on_a_published_claim_cites_the_section_or_slides_that_make_the_claim():
     for name, verdicts in verdicts_of().items():
         for verdict in verdicts:
             if verdict["whose"] == "paper":
@@ -180,7 +180,9 @@ def test_the_search_index_of_the_manual_has_every_command(site: Path) -> None:
         ("link href", "https://fonts.example/a.css", "is loaded from another host"),
     ],
 )
-def test_a_broken_link_is_found(tmp_path: Path, tag: str, address: str, problem: str) -> None:
+def test_the_link_checker_reports_missing_targets_and_resources_from_other_hosts(
+    tmp_path: Path, tag: str, address: str, problem: str
+) -> None:
     good = '<a id="top" href="#top"><a href="https://mesh.example"><a href="../index.html#lesson.leases">'
     (tmp_path / "page.html").write_text(f'{good}<{tag}="{address}">')
     assert links.problems(tmp_path) == [f"page.html: {address} {problem}"]

@@ -16,7 +16,7 @@ def test_no_two_sources_differ_only_in_case():
 
 
 @pytest.mark.slow
-def test_no_frontend_import_finds_another_file_if_case_is_ignored():
+def test_frontend_imports_resolve_to_the_same_files_on_a_case_insensitive_file_system():
     """`./lesson.svelte` means lesson.svelte.ts, but would find Lesson.svelte. Write `./lesson.svelte.js` then."""
     sources = [path for path in install.sources("frontend") if path.suffix in (".ts", ".svelte")]
     folded = {str(path).casefold(): path for path in sources}

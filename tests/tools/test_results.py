@@ -90,7 +90,9 @@ def test_a_pass_is_not_cached_if_an_input_changed_during_the_check(runs, clone):
 
 
 @pytest.mark.slow
-def test_the_failed_flag_repeats_only_the_failed_tests_until_they_pass(clone, tmp_path, monkeypatch, capsys):
+def test_the_option_to_rerun_failures_runs_only_the_failed_tests_until_they_pass(
+    clone, tmp_path, monkeypatch, capsys
+):
     monkeypatch.setattr(suites, "REPORTS", tmp_path)
     monkeypatch.setattr(suites, "CACHE", tmp_path)
     tests = clone / "test_two.py"

@@ -170,7 +170,7 @@ def test_a_stale_report_from_an_earlier_run_is_not_counted(run: Run, tmp_path: P
     assert run(a=crashed, b=suite("pass"))[1][-1] == "1 passed, 1 failed"
 
 
-def test_vitest_counts_a_file_that_does_not_load(tmp_path: Path) -> None:
+def test_a_vitest_file_that_fails_to_load_counts_as_a_failed_test(tmp_path: Path) -> None:
     report = tmp_path / "unit.json"
     report.write_text("""{"numPassedTests": 4, "numFailedTests": 1, "numPendingTests": 2, "numTodoTests": 1,
         "testResults": [

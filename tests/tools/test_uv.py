@@ -66,7 +66,9 @@ def fail_to_install():
     return f"{command} {stop.value} {(steps.LOGS / 'find-an-absent-package.log').read_text()}"
 
 
-def test_all_of_pips_indexes_are_asked_with_their_passwords(configure, index):
+def test_uv_queries_every_index_in_pip_conf_with_its_credentials_and_does_not_print_the_password(
+    configure, index
+):
     url = f"http://{LOGIN}@{index.host}"
     configure(
         f"index-url = {url}/main\nextra-index-url =\n  {url}/a\n  {url}/b\nfind-links = /no/folder\nquiet = 1"

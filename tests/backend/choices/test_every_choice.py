@@ -109,7 +109,7 @@ def test_a_disconnected_random_network_is_refused_with_the_offer_of_a_higher_mea
 
 
 @pytest.mark.slow
-def test_the_set_up_panels_api_routes_report_invalid_fields_and_unavailable_radios(server):
+def test_the_setup_panel_routes_name_an_invalid_field_and_list_the_unavailable_radios(server):
     def post(route, **body):
         return server.http.post(f"/api/scenarios/{route}", json=body)
 
@@ -126,7 +126,9 @@ def test_the_set_up_panels_api_routes_report_invalid_fields_and_unavailable_radi
 
 @pytest.mark.slow
 @pytest.mark.parametrize("network", [long_unless(name != "iotlab-grenoble", name) for name in NETWORKS])
-def test_any_network_radio_and_protocol_can_start_or_the_set_up_panel_offers_a_fix(user, network):
+def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_a_suggested_fix(
+    user, network
+):
     """Each triple passes the checks of a session. The next test shows that these agree with a real start."""
     _, on_network = user.choose(PLAIN, "network", NETWORKS[network])
     own = graph(load_scenario(on_network).network(drawn=False))
@@ -157,7 +159,7 @@ def test_any_network_radio_and_protocol_can_start_or_the_set_up_panel_offers_a_f
 
 @pytest.mark.slow
 @pytest.mark.parametrize("example", EXAMPLES)
-def test_every_example_can_start_after_a_change_of_radio_protocol_mobility_traffic_or_seed(user, example):
+def test_every_example_still_starts_after_the_user_changes_one_part_of_its_setup(user, example):
     """A protocol in a comparison gets the same document, without the actions that it does not support."""
     before = EXAMPLES[example]
     choices = [("radio", radio) for radio in RADIOS.values()] + [("protocol", name) for name in BUILT_IN]
@@ -177,7 +179,7 @@ def test_every_example_can_start_after_a_change_of_radio_protocol_mobility_traff
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", ["Ideal", "As measured", "IEEE 802.15.4"])
 @pytest.mark.parametrize("name", ["psvr2", "hash", "aodv"])
-def test_any_network_can_be_chosen_after_the_radio_and_the_protocol(user, radio, name):
+def test_every_network_is_still_selectable_after_a_radio_and_a_protocol_were_selected(user, radio, name):
     before = {**PLAIN, "topology": NETWORKS["file with qualities"] if radio == "As measured" else SMALL}
     before = user.choose(user.choose(before, "radio", RADIOS[radio])[1], "protocol", name)[1]
     marks = unavailable(before, SETTINGS).networks
@@ -208,7 +210,7 @@ def test_network_radio_and_protocol_give_the_same_scenario_in_any_order_of_selec
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", ["Ideal", "Unfair scheduler", "As measured", "Unit disk", "IEEE 802.15.4"])
-def test_every_protocol_delivers_on_every_radio_or_warns(user, radio):
+def test_every_protocol_delivers_on_every_radio_once_the_fix_for_any_warning_is_applied(user, radio):
     topology = NETWORKS["file with qualities" if radio == "As measured" else "file with positions"]
     _, before = user.choose({**PLAIN, "topology": topology}, "radio", RADIOS[radio])
     for name in (name for name, spec in BUILT_IN.items() if spec.services):

@@ -482,7 +482,7 @@ def test_errors_of_the_engine_are_one_line_even_with_line_breaks_in_them() -> No
     assert "\n" not in str(ScenarioError("a", "x\ny", "b"))
 
 
-def test_run_prints_the_reports_warnings_and_the_detected_text_encoding(tmp_path, capsys):
+def test_the_run_command_prints_scenario_warnings_and_the_detected_file_encoding_to_stderr(tmp_path, capsys):
     late = {"t": 100, "do": "fail-node", "node": "0"}
     document = {"version": 1, "name": "Köln", "topology": {"kind": "line", "n": 2}, "events": [late]}
     text = json.dumps({**document, "protocol": {"name": "flooding"}, "duration_s": 1}, ensure_ascii=False)

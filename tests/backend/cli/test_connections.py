@@ -89,7 +89,7 @@ def test_a_connection_beyond_the_limit_of_its_ip_address_is_closed(
 
 
 @pytest.mark.slow
-def test_the_maximum_number_of_viewers_on_one_ip_address_can_watch_four_compared_runs(
+def test_the_connection_limit_per_ip_address_lets_every_allowed_viewer_watch_four_runs(
     own_server, monkeypatch
 ):
     monkeypatch.setattr(PatientProtocol, "spare", 1)

@@ -96,7 +96,7 @@ def test_engine_auto_compiles_once_several_interpreted_runs_add_up_to_a_long_run
 
 
 @pytest.mark.slow
-def test_engine_auto_interprets_a_single_short_run_but_uses_compiled_code_for_a_batch():
+def test_automatic_engine_choice_interprets_one_short_run_but_compiles_a_batch_of_runs():
     assert run_batch(DOCUMENT, [{}])["method"] == ["interpreted"]
     assert set(run_batch(DOCUMENT, [{"seed": seed} for seed in range(20)])["method"]) == {"compiled"}
 

@@ -47,7 +47,7 @@ def routes(monkeypatch: pytest.MonkeyPatch) -> dict[int, str]:
         ("10.0.0.7", {V4: "192.168.1.5"}, "10.0.0.7"),
     ],
 )
-def test_the_lan_address_follows_from_the_listening_host_and_the_routes(
+def test_the_lan_address_is_derived_from_the_bind_address_and_the_os_routing_table(
     routes: dict[int, str], host: str, found: dict[int, str], expected: str | None
 ) -> None:
     routes.update(found)
@@ -63,7 +63,7 @@ def test_the_start_up_message_names_the_lan_address(routes: dict[int, str]) -> N
     assert "    http://[2001:db8::5]:8000/" in lines
 
 
-def test_serve_listens_on_loopback_by_default_and_on_all_addresses_with_class() -> None:
+def test_serve_binds_to_loopback_by_default_and_to_all_addresses_with_the_class_flag() -> None:
     hosts = [parser().parse_args(["serve", *option]).host for option in ([], ["--class"])]
     assert hosts == ["127.0.0.1", "0.0.0.0"]
 

@@ -41,7 +41,7 @@ def scope(browser, address=HALL):
 
 
 @pytest.mark.slow
-def test_300_students_pass_the_rate_limit_while_two_clients_at_their_address_flood():
+def test_300_students_are_served_while_two_flooding_clients_at_the_same_ip_address_are_limited():
     limits = Limits()
     assert limits.passed(5_000, "hammer") == limits.passed(5_000) == 40
     assert all(limits.passed(4, f"student {k}") == 4 for k in range(300))
@@ -72,7 +72,7 @@ def test_retry_after_gives_the_time_until_the_rate_limit_admits_a_request():
     assert limits.retry_s("a") == 0
 
 
-def test_ipv6_clients_are_rate_limited_by_64_bit_network_and_48_bit_site():
+def test_ipv6_clients_share_rate_limits_by_64_bit_and_by_48_bit_address_prefix():
     limits = Limits()
     assert sum(limits.passed(1, address=f"2001:db8:0:1::{k:x}") for k in range(100)) == 40
     assert sum(limits.passed(40, address=f"2001:db8:0:{k:x}::1") for k in range(2, 100)) == 120

@@ -115,7 +115,7 @@ def test_each_version_of_a_file_is_compressed_once(site, monkeypatch):
     assert compress.call_count == 2
 
 
-def test_downloading_the_standalone_file_with_a_run_is_rate_limited_for_each_method(site):
+def test_get_head_and_post_downloads_of_the_standalone_html_file_with_a_run_share_a_rate_limit(site):
     server = site(create_burst=3, create_rate=1e-6)
     server.http.get("/")  # gives the client the cookie by which it is counted
     asks = [

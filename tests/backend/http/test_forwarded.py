@@ -81,7 +81,7 @@ def test_forwarded_headers_are_trusted_only_from_configured_proxies(own_server, 
 
 
 @pytest.mark.parametrize("headers", [{}, {"X-Forwarded-For": "127.0.0.1"}, {"X-Forwarded-For": "192.0.2.1"}])
-def test_the_operator_routes_need_the_key_whatever_the_client_address(proxied, headers):
+def test_operator_routes_refuse_a_request_without_the_key_even_if_forwarded_for_localhost(proxied, headers):
     assert proxied.http.get("/api/work", headers=headers).status_code == 403
     assert proxied.http.delete("/api/work/some", headers=headers).status_code == 403
 
@@ -188,7 +188,7 @@ def test_the_client_address_comes_from_x_forwarded_for_or_else_from_forwarded(ow
     )
 
 
-def test_a_refused_handshake_names_the_address_that_the_proxy_has_reported(proxied):
+def test_the_error_for_a_refused_websocket_origin_names_the_host_that_the_proxy_forwarded(proxied):
     with pytest.raises(InvalidStatus) as refusal:
         Viewer(
             f"ws://127.0.0.1:{proxied.port}/ws/x",

@@ -63,7 +63,7 @@ def test_a_share_link_opens_a_run_identical_to_the_original(server: Serving) -> 
             assert {p["data"] for p in welcome["publications"] + other.all("publication")} == {"hello"}
 
 
-def test_viewers_see_the_digest_of_a_share_link_made_while_events_were_still_due(
+def test_a_share_link_made_before_pending_events_have_run_has_the_digest_that_viewers_see(
     server: Serving,
 ) -> None:
     """The events at time 0 have not run yet, just as a single step may leave events of an instant."""
@@ -75,7 +75,9 @@ def test_viewers_see_the_digest_of_a_share_link_made_while_events_were_still_due
         assert viewer.all("run")[-1]["digest"] == link["digest"]
 
 
-def test_a_link_to_a_moment_starts_running_three_seconds_before_it(server: Serving) -> None:
+def test_a_share_link_to_a_chosen_time_starts_playback_three_seconds_before_that_time(
+    server: Serving,
+) -> None:
     whole = fragment(20.0)
     shared = server.http.post("/api/moments", json={"fragment": whole, "question": "Why so late? "}).json()
     assert shared["digest"] == share_link.decode(whole).digest

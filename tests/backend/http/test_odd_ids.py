@@ -12,7 +12,7 @@ IDS = ["10.0.0.1/24", "a?b=c", "#1", "100%", "%2F", "a/../b", "/x/", "x/origin",
 
 @pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
-def test_the_origin_route_accepts_node_ids_with_special_url_characters(own_server):
+def test_the_variable_origin_endpoint_accepts_node_ids_with_special_url_characters(own_server):
     server = own_server(create_rate=1e6, create_burst=10**6)
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in IDS], "links": list(pairwise(IDS))}
     document = scenario(topology=topology, protocol={"name": "psvr"}, events=[])

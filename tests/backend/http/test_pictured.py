@@ -20,7 +20,9 @@ AIRY: dict[str, Any] = scenario(
 )
 
 
-def test_viewers_get_link_qualities_from_the_network_or_the_radio_model(server: Serving) -> None:
+def test_viewers_receive_link_qualities_taken_from_the_network_data_or_the_radio_model(
+    server: Serving,
+) -> None:
     def quality(document: dict[str, Any]) -> tuple[dict[str, Any], list[float]]:
         """Return the `world` message of a new session, and the link qualities in it."""
         with server.viewer(server.create({"scenario": document, "play": False})) as viewer:

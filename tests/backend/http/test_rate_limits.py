@@ -39,7 +39,7 @@ def test_the_openapi_description_has_exactly_the_declared_routes(server):
         ("POST", "/api/sessions", 422),
     ],
 )
-def test_a_request_counts_once_against_the_rate_limit(own_server, method, path, status):
+def test_each_request_uses_exactly_one_token_of_the_rate_limit(own_server, method, path, status):
     server = own_server(create_burst=3, create_rate=0.001)
     path = path.format(id=server.create()["id"])
     assert [server.http.request(method, path).status_code for _ in range(6)] == [status] * 2 + [429] * 4
@@ -84,7 +84,7 @@ def test_a_built_in_network_is_rate_limited_only_when_it_is_not_cached(own_serve
 
 
 @pytest.mark.slow
-def test_the_openapi_description_lists_the_errors_of_the_guard_and_the_body_parser(server):
+def test_the_openapi_description_lists_the_errors_for_a_bad_host_origin_or_request_body(server):
     for path, operations in server.http.get("/api/openapi.json").json()["paths"].items():
         for method, operation in operations.items():
             bad = [{"headers": {"Host": "other.example"}}]

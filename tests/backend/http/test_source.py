@@ -53,7 +53,7 @@ def test_the_source_of_a_plugin_is_shown_only_if_the_operator_allows_it(
 
 
 @pytest.mark.hosts("local", "processes")
-def test_the_debugger_trace_matches_each_forward_and_backward_step_in_compared_runs(server):
+def test_the_step_endpoint_reports_the_same_handler_calls_when_stepping_forward_and_backward(server):
     other = {"protocol": {"name": "flooding", "params": {"memory": 4}}}
     session = server.create({"scenario": {**LINE, "compare": [other]}, "play": False})
     with server.viewer(session) as viewer:
@@ -107,7 +107,7 @@ def test_a_step_trace_is_computed_once_and_only_while_the_run_is_paused(server, 
     assert len(replays) == 1
 
 
-def test_requesting_a_share_link_with_the_stay_option_does_not_advance_a_stepped_run(server):
+def test_a_share_link_requested_with_stay_true_does_not_run_pending_events_in_a_paused_session(server):
     session = server.create({"scenario": LINE, "play": False})
     address = f"/api/sessions/{session['id']}/link"
     with server.viewer(session) as viewer:

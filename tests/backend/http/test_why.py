@@ -50,7 +50,9 @@ def test_the_why_endpoint_explains_the_route_of_a_delivery_and_the_cause_of_a_lo
     assert second["hops"][row["way"][-1]]["outcome"] == "dead-link"
 
 
-def test_explaining_an_unknown_publication_with_the_background_option_gets_204(server: Serving) -> None:
+def test_a_background_request_to_explain_an_unknown_publication_gets_204_instead_of_422(
+    server: Serving,
+) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     assert ask(server, session, 3).status_code == 422
     path = f"/api/sessions/{session['id']}/publications/{{}}/why?background=true"
@@ -87,7 +89,7 @@ def test_the_origin_route_explains_which_message_set_a_node_variable(server: Ser
         assert (response.status_code, response.json()["error"]["path"]) == (422, wrong)
 
 
-def test_listed_messages_of_a_protocol_layer_refer_to_the_messages_that_caused_them(server: Serving) -> None:
+def test_each_listed_hop_of_a_publication_names_the_previous_hop_as_its_parent(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     ask(server, session, 1)  # waits for the replay
     path = f"/api/sessions/{session['id']}/layers/pubsub/messages"

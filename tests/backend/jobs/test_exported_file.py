@@ -46,7 +46,7 @@ SIZES = {
         ([LOSS], {"metrics": ["events"]}, 0),
     ],
 )
-def test_an_exported_sweep_with_any_kind_of_axes_gives_statistics_and_runs(
+def test_an_exported_sweep_with_any_axes_yields_its_statistics_and_can_reproduce_a_run(
     axes: list[Any], more: dict[str, Any], pairs: int, tmp_path: Path
 ) -> None:
     sweep = load_sweep({"version": 1, "base": BASE, "axes": axes, "repetitions": 2, **more})

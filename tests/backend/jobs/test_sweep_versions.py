@@ -146,7 +146,9 @@ def test_results_in_an_old_format_can_be_exported_but_not_resumed(
 
 
 @pytest.mark.slow
-def test_a_sweep_of_a_pre_release_keeps_its_id(old, tmp_path):
+def test_resubmitting_a_sweep_stored_by_a_prerelease_leaves_the_old_folder_listed_and_unchanged(
+    old, tmp_path
+):
     early = Folder(shutil.copytree(old.path, old.path.with_name(folders.id_with_engine(ID))))
     early.write("versions.json", json.dumps({"format": 2, "engine": ENGINE_VERSION}).encode())
     before = files(early)
@@ -157,7 +159,7 @@ def test_a_sweep_of_a_pre_release_keeps_its_id(old, tmp_path):
     assert files(early) == before
 
 
-def test_an_old_folder_without_results_gets_the_current_engine_version(tmp_path):
+def test_an_old_sweep_folder_without_results_is_stamped_with_the_current_engine_version(tmp_path):
     shutil.copy(RELEASED / "sweep.json", tmp_path)
     Folder(tmp_path).begin()
     assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 4, "engine": ENGINE_VERSION}

@@ -87,7 +87,7 @@ def test_the_summary_response_matches_its_schema_and_counts_the_runs(finished: t
     assert [p["values"]["topology"] for p in summary["points"]] == ["five", "four"] * 3
 
 
-def test_the_scatter_plot_endpoint_returns_a_metric_for_all_successful_runs_or_a_sample(
+def test_the_scatter_plot_endpoint_returns_one_value_per_successful_run_or_a_sample_of_them(
     finished: tuple[Serving, str],
 ) -> None:
     dots = get(finished, "/dots", metric="messages").json()
@@ -172,7 +172,9 @@ def test_a_network_picture_has_no_tree_if_the_tree_cannot_be_predicted(
 
 
 @pytest.mark.parametrize(("setting", "parent"), [("auto", None), ("off", [-1, 0, 0])])
-def test_a_lossy_networks_picture_shows_the_tree_only_if_nodes_do_not_filter_links(setting, parent):
+def test_the_picture_of_a_lossy_network_shows_the_spanning_tree_only_if_link_selection_is_off(
+    setting, parent
+):
     links, quality = [["a", "b"], ["b", "c"], ["a", "c"]], [[1, 1], [1, 1], [0.3, 0.3]]
     topology = {"kind": "explicit", "nodes": [{"id": v} for v in "abc"], "links": links, "quality": quality}
     protocol, radio = {"name": "psvr", "params": {"root": "a"}}, {"kind": "measured"}

@@ -17,7 +17,7 @@ def row_of(document: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-def test_a_session_fast_forwards_to_its_start_time_and_verifies_the_runs_hash_at_the_end(
+def test_a_session_skips_to_its_start_time_and_verifies_the_expected_digest_when_the_run_ends(
     server: Serving,
 ) -> None:
     document = scenario(radio={"kind": "ideal", "delay_s": 0.05, "loss": 0.1})

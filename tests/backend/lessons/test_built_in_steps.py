@@ -46,7 +46,7 @@ def told_first(step):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_a_lesson_step_shows_the_screen_parts_that_its_text_mentions(name):
+def test_each_lesson_step_displays_the_ui_elements_that_its_text_mentions(name):
     *steps, challenge = lessons.played(name).lesson.steps
     for step in (*steps, challenge):
         for words, parts in NEEDS.items():
@@ -63,7 +63,7 @@ def test_a_lesson_step_shows_the_screen_parts_that_its_text_mentions(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_quiz_options_have_one_format_and_the_correct_estimate_is_near_the_simulated_value(name):
+def test_quiz_options_share_one_format_and_the_correct_estimate_is_within_15_percent_of_the_result(name):
     for step in lessons.played(name).lesson.steps:
         if not step.prediction:
             continue
@@ -91,21 +91,21 @@ def test_the_first_paragraph_that_uses_a_term_introduces_it_in_bold(term):
     assert re.search(rf"\*\*{term}s?\*\*", first)
 
 
-def test_every_lesson_step_lists_its_screen_parts_and_summaries_have_at_most_60_characters():
+def test_every_lesson_has_a_short_summary_and_each_of_its_steps_declares_what_to_display():
     for title in lessons.titles():
         assert len(title.summary) <= 60, title.name
         assert all(step.show for step in lessons.files(None)[title.name].steps), title.name
 
 
 @pytest.mark.slow
-def test_the_first_lessons_show_one_picture_at_a_time():
+def test_steps_of_the_introductory_lessons_display_the_expected_map_ring_and_unfolding_views():
     first = lessons.played("publish-subscribe").steps[0]
     assert (first.show, [label.at for label in first.labels]) == (["map"], [["D"], ["E", "D"], ["G"]])
     assert lessons.played("why-a-ring").steps[1].show == ["ring", "count"]
     assert "unfolding" in lessons.played("from-tree-to-ring").steps[2].show
 
 
-def test_the_hashes_that_key_students_stored_lesson_results_are_those_of_2_2_0():
+def test_the_hashes_under_which_lesson_results_are_stored_are_unchanged_since_version_2_2_0():
     assert [title.rules for title in lessons.titles()] == [
         *("8034fad4", "df999b3b", "6c921ce5", "9da97060", "989bc259", "2a9bab72", "bec4ca48"),
         *("36d969d1", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1"),

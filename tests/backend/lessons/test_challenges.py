@@ -74,7 +74,7 @@ def test_every_lesson_challenge_rejects_the_wrong_attempts_that_its_file_lists(n
         ("side-by-side", lambda p: len(p.delivered) == 3 and max(p.delivered.values())[0] - p.t < 1.5),
     ],
 )
-def test_a_lesson_challenge_is_solved_exactly_by_the_publishers_whose_run_meets_its_goal(name, solves):
+def test_publishing_from_a_node_solves_a_challenge_exactly_if_the_result_meets_the_goal(name, solves):
     player = lessons.played(name)
     for node in player.runs[-1].network.ids:
         run, result = published_at(player, node, 8.0)
@@ -82,7 +82,7 @@ def test_a_lesson_challenge_is_solved_exactly_by_the_publishers_whose_run_meets_
 
 
 @pytest.mark.slow
-def test_an_attempt_with_duplicates_is_refused_only_when_their_count_is_final():
+def test_a_challenge_attempt_with_duplicate_deliveries_stays_open_until_their_count_is_final():
     player = lessons.played("the-printed-rule")
     run, result = published_at(player, "n10", 3.0)
     assert (len(run.publications[-1].delivered), result.state) == (3, "open")
@@ -108,7 +108,7 @@ def test_a_goal_placeholder_in_a_lesson_text_is_replaced_by_the_goals_threshold(
     ]
 
 
-def test_a_challenge_goal_can_define_the_message_shown_for_a_failed_attempt():
+def test_a_challenge_goal_can_set_its_own_failure_message():
     player = play(LESSON.replace("delay < 1", "delay < 1, else: It took {delay} s, **too long**."))
     assert published_at(player, "0")[1].reason == "It took 1.5 s, **too long**."
 
@@ -139,7 +139,7 @@ def test_an_error_in_a_challenge_names_its_line(usual, typed, line, problem):
     assert caught.value.path == f"x.md:{line}"
 
 
-def test_lesson_format_1_treats_goal_lines_as_text_and_solves_a_challenge_when_it_ends():
+def test_in_lesson_format_1_a_goal_line_is_plain_text_and_any_finished_attempt_solves_the_challenge():
     player = play(LESSON.removeprefix("Format: 2\n").replace("{goal delay}", "1"))
     assert player.steps[0].before[0].startswith("Goal: delivered = 1 and delay < 1 Fails: publish node=0")
     assert published_at(player, "0")[1].state == "solved"

@@ -76,7 +76,7 @@ def states(report):
 
 
 @pytest.mark.parametrize("name", [FLOOD, ONCE])
-def test_the_class_based_and_declarative_versions_of_an_exercise_have_the_same_grading_task(name):
+def test_an_exercise_is_graded_by_the_same_rules_in_class_style_and_in_declarative_style(name):
     """The browser stores a result under `rules`, so an exercise that was solved in the declared style stays solved."""
     now, before = lessons.exercise(name).exercise, declared(name).exercise
     assert (now.rules, now.task) == (before.rules, before.task)
@@ -201,7 +201,7 @@ def test_a_wrong_flooding_answer_fails_the_delivery_goal_and_later_goals_are_ski
 
 
 @pytest.mark.slow
-def test_shrinking_the_counterexample_of_an_almost_correct_answer_stops_at_a_message_limit(monkeypatch):
+def test_the_grader_stops_shrinking_a_counterexample_when_it_has_simulated_too_many_messages(monkeypatch):
     """This answer fails only under about 20 simultaneous publications, so most attempts to shrink it cause a storm."""
     shrinking = Checker.shrinking
 

@@ -101,7 +101,9 @@ def test_the_lesson_command_requires_failing_starting_code_and_a_passing_solutio
 
 
 @pytest.mark.slow
-def test_a_server_offers_an_exercise_without_running_it_or_revealing_the_solution(own_server, tmp_path):
+def test_the_server_offers_an_exercise_without_executing_its_code_or_revealing_the_solution(
+    own_server, tmp_path
+):
     folder, mark = tmp_path / "course", tmp_path / "ran"
     folder.mkdir()
     text = TEXT.replace("FLOOD = ", f"open({str(mark)!r}, 'w').close()\nFLOOD = ")
@@ -184,14 +186,14 @@ def test_grading_writes_a_report_even_if_the_answer_crashes_or_hangs(
 
 
 @pytest.mark.slow
-def test_a_check_without_an_exercise_reports_on_the_guarantees_that_the_protocol_declares(tmp_path):
+def test_the_check_report_marks_each_guarantee_as_ok_not_tested_or_not_promised(tmp_path):
     assert ringcast(tmp_path, "check", "shen", "--cases", "1", "--report", "r.json").returncode == 0
     states = {x["promise"]: x["state"] for x in json.loads((tmp_path / "r.json").read_text())["promises"]}
     assert [states[p] for p in ("quiet", "reboot", "corruption")] == ["ok", "not tested", "not promised"]
 
 
 @pytest.mark.slow
-def test_check_uses_the_message_budget_of_an_exercise_file_and_refuses_the_promise_flag(tmp_path):
+def test_checking_against_an_exercise_file_uses_its_message_budget_and_refuses_the_promise_flag(tmp_path):
     (tmp_path / "mine.md").write_text(TEXT.replace("Budget: 40", "Budget: 20"), "utf-8")
     words = ["check", "flooding", "--exercise", "mine.md", "--cases", "3"]
     assert "and the budget is 20." in ringcast(tmp_path, *words).stdout

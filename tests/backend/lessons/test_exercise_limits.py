@@ -100,7 +100,9 @@ PASSES = "passes 1 of 1 cases"
         ((LEASES, COUNT_DOWN, ""), "A stale route does not end"),
     ],
 )
-def test_an_answer_passes_at_the_exercises_hop_time_or_table_limit_and_fails_just_beyond(answer, words):
+def test_an_answer_passes_if_it_just_meets_a_limit_of_the_exercise_and_fails_if_it_just_misses_it(
+    answer, words
+):
     name, *edits = answer
     assert words in judged(name, code(name, "solution", *edits), cases=1).sentence
 
@@ -126,7 +128,7 @@ BEYOND_REACH = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("answer", BEYOND_REACH.values(), ids=BEYOND_REACH)
-def test_an_answer_that_supports_slightly_smaller_networks_than_the_exercise_requires_fails(answer):
+def test_the_checker_fails_an_answer_that_works_only_below_the_network_size_that_the_exercise_sets(answer):
     name, *edits = answer
     task = lessons.exercise(name).task
     checker = Checker(registered(code(name, "solution", *edits)), task.promises, task.params, task.times)
@@ -146,6 +148,6 @@ def test_an_answer_that_floods_only_eight_neighbours_gets_a_ten_node_counterexam
 @pytest.mark.parametrize(
     "answer", [gives_up_after(46), in_generations(47)], ids=["routes of 46 s", "generations of 47"]
 )
-def test_an_answer_with_just_enough_message_lifetime_or_duplicate_memory_passes(answer):
+def test_an_answer_passes_if_its_message_lifetime_or_duplicate_cache_is_just_large_enough(answer):
     name, *edits = answer
     assert judged(name, code(name, "solution", *edits), cases=1).outcome == "passed"

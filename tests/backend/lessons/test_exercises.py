@@ -503,7 +503,7 @@ def test_an_answer_that_fails_only_on_long_routes_is_caught(answer):
 
 
 @pytest.mark.slow
-def test_a_ring_answer_that_only_discards_duplicates_exceeds_the_message_budget():
+def test_an_answer_to_the_ring_exercise_that_only_discards_duplicates_exceeds_the_message_budget():
     _, *answer = WRONG["drops duplicates when they arrive"]
     assert OVER in judged(RULE, code(*answer), cases=1, limits=Limits()).sentence
 

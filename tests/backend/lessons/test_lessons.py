@@ -154,7 +154,9 @@ def test_the_right_quiz_option_is_the_exact_match_or_the_nearest_estimate() -> N
 
 
 @pytest.mark.slow
-def test_the_command_line_checks_a_lesson(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_lesson_command_prints_the_score_to_beat_for_a_file_and_its_help_without_a_file(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
     assert main(["lesson", str(next(lessons.FOLDER.glob("*.md")))]) == 0
     assert "To beat: " in capsys.readouterr().out
     assert main(["lesson"]) == 0

@@ -71,7 +71,7 @@ def refusal(folder, capsys, text):
 
 
 @pytest.mark.slow
-def test_the_base_lesson_of_the_limit_tests_is_accepted(tmp_path):
+def test_a_lesson_within_the_size_and_time_limits_is_accepted(tmp_path):
     (tmp_path / "mine.md").write_text(LESSON.replace("publish node=0", "publish t=290 node=0"), "utf-8")
     assert main(["lesson", str(tmp_path / "mine.md")]) == 0
 

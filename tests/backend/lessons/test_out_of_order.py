@@ -77,7 +77,7 @@ def test_the_reordering_challenge_is_solved_only_by_the_message_order_that_the_c
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "status"), [(NAME, 200), ("publish-subscribe", 404), ("nothing", 404)])
-def test_the_counterexample_route_gives_404_except_for_the_lesson_on_message_reordering(server, name, status):
+def test_only_the_lesson_on_message_reordering_has_a_counterexample_endpoint(server, name, status):
     assert server.http.get(f"/api/lessons/{name}/counterexample").status_code == status
 
 
@@ -122,7 +122,7 @@ def test_challenge_commands_are_counted_while_the_run_is_paused(last):
         ([act("deliver", "SUB"), {"do": "subscribe", "node": "A", "channel": "x"}], "refused"),
     ],
 )
-def test_the_reordering_challenge_allows_several_commands_but_only_on_a_single_message(events, state):
+def test_the_reordering_challenge_accepts_several_commands_only_if_all_act_on_the_same_message(events, state):
     player, run = paused_after(*events)
     result = player.judge(run.scenario, run.now + 80)
     assert (result.state, result.value) == (state, len(events))

@@ -39,7 +39,7 @@ def test_a_lesson_step_inherits_the_previous_steps_screen_parts_but_not_its_map_
 
 
 @pytest.mark.parametrize("first", ["", "Format: 1\n", "Format: 2\n"])
-def test_before_format_5_show_and_label_lines_are_text_and_everything_is_shown(first):
+def test_old_lesson_formats_treat_show_and_label_lines_as_plain_text_and_display_the_whole_ui(first):
     (step,) = steps("## A\nShow: map\n\nLabel: a = x", HEAD.replace("Format: 5\n", first))
     assert (step.before, step.show, step.labels) == (["Show: map", "Label: a = x"], WHOLE, [])
 

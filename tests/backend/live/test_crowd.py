@@ -20,7 +20,7 @@ def crowd(monkeypatch):
 
 
 @pytest.mark.usefixtures("crowd")
-def test_a_command_is_saved_and_confirmed_before_the_watchers_get_it(server, monkeypatch):
+def test_a_command_is_saved_and_acknowledged_to_the_owner_before_it_is_sent_to_watchers(server, monkeypatch):
     order, save, make = [], Saving.command, Viewer.__init__
 
     async def saving(*arguments):
@@ -78,7 +78,7 @@ def test_a_viewer_joining_a_paused_run_causes_no_frame_for_other_viewers(server)
             assert watcher.mirror.state() == owner.mirror.state()
 
 
-def test_a_pipe_sends_a_full_batch_at_once_and_keeps_messages_in_order():
+def test_an_interprocess_pipe_flushes_a_full_batch_immediately_and_preserves_message_order():
     async def story():
         here, there = socket.socketpair()
         sender, receiver = await Pipe.on(here), await Pipe.on(there)

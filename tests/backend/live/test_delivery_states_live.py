@@ -24,7 +24,7 @@ def published(t):
     return {"t": t, "do": "publish", "node": "0", "channel": "c"}
 
 
-def test_pausing_on_a_missed_delivery_ignores_a_late_one_and_fires_once_for_a_loss():
+def test_a_breakpoint_on_missed_deliveries_fires_once_for_a_lost_message_and_not_for_a_slow_one():
     run = Run(load_scenario({**SLOW, "events": [WANTED, published(10), published(30), CUT]}))
     breakpoint, stops = Breakpoint(run, Until(type="until", what="miss")), []
     while run.now < 60:

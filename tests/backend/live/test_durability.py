@@ -142,7 +142,9 @@ def test_a_full_disk_is_reported_and_the_session_keeps_running(
     assert "is full" in server.end(signal.SIGTERM)
 
 
-def test_a_session_with_pending_changes_is_not_reported_as_unsaved(tmp_path: Path) -> None:
+def test_saving_the_progress_of_a_changed_session_does_not_mark_the_session_as_unsaved(
+    tmp_path: Path,
+) -> None:
     told: list[bool] = []
     session: Any = SimpleNamespace(
         main=SimpleNamespace(changed=True),

@@ -29,7 +29,7 @@ def test_no_recovery_is_predicted_for_a_protocol_that_declares_no_guarantees(mon
     assert outlook(run) == ("unpromised", "The protocol does not stabilise.")
 
 
-def test_cutting_or_restoring_a_link_counts_as_partition_or_merge_only_for_a_cut_edge(monkeypatch):
+def test_a_link_fault_counts_as_a_partition_or_merge_only_if_it_splits_or_rejoins_the_network(monkeypatch):
     run = declaring(monkeypatch, Promises({Promise.PARTITION: "apart", Promise.MERGE: "together"}))
     reasons = []
     for command in CUT, BRIDGE, {**CUT, "do": "restore-link"}, {**BRIDGE, "do": "restore-link"}:
@@ -61,7 +61,9 @@ def test_a_guaranteed_recovery_that_takes_too_long_is_reported_as_overdue():
 
 
 @pytest.mark.parametrize(("protocol", "state"), [("psvr", "promised"), ("simple-routing", "unpromised")])
-def test_the_recovery_forecast_for_a_random_fault_series_follows_from_each_fault(protocol, state):
+def test_recovery_from_a_fault_storm_of_link_flaps_is_predicted_for_psvr_but_not_simple_routing(
+    protocol, state
+):
     run = start(protocol, {}, 1)
     run.command({"do": "storm", "duration_s": 10, "link_flaps_per_s": 2})
     run.advance(run.now + 5)
@@ -82,7 +84,7 @@ def test_a_run_with_correctness_checks_turned_off_gets_no_recovery_forecast():
     assert outlook_of(run, run) is None
 
 
-def test_a_publication_is_called_flooded_exactly_if_a_flood_carried_it():
+def test_a_publication_is_explained_as_flooded_exactly_when_flood_messages_were_sent_for_it():
     run, told = start("psvr2", {}, 1), set()
     run.command({"do": "fail-node", "node": "e"})
     for _ in range(40):

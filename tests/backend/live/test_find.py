@@ -98,7 +98,7 @@ def test_the_debugger_search_reports_invalid_targets_no_match_and_its_time_limit
 
 
 @pytest.mark.hosts("local", "processes")
-def test_checking_a_scenarios_expected_delivery_ignores_commands_given_in_the_session(server):
+def test_the_verdict_on_the_expected_delivery_of_a_scenario_ignores_interactive_commands(server):
     def verdict(scenario, *commands):
         """Create a session, give these commands, and return its verdict."""
         session = server.create({"scenario": scenario, "play": False})
@@ -172,7 +172,7 @@ def test_the_share_link_of_a_modified_counterexample_omits_its_expected_outcome(
 
 @pytest.mark.hosts("local")
 @pytest.mark.parametrize("last", [[], [{"do": "drop-message", "from": "1", "to": "2"}]])
-def test_a_backward_search_finds_handlers_that_commands_ran_at_the_current_time(server, last):
+def test_a_backward_debugger_search_finds_a_handler_call_that_a_command_just_triggered(server, last):
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         find(viewer, sends="PUB")
@@ -207,7 +207,7 @@ def test_the_debugger_steps_into_a_protocol_handler_that_raises_and_back_out(fai
         viewer.until(lambda m: kind(m) == "run" and m["present"] is None and m["stopped"])
 
 
-def test_a_command_just_before_a_handler_raises_gets_an_error_and_stops_the_run(failing):
+def test_a_command_sent_just_before_a_protocol_handler_raises_gets_an_error_and_the_run_stops(failing):
     session = failing.create({"scenario": GRID, "play": False})
     with failing.viewer(session) as viewer:
         for _ in range(2):
@@ -236,7 +236,7 @@ def test_the_debugger_steps_into_and_out_of_a_handler_error_in_a_side_by_side_ru
 
 
 @pytest.mark.parametrize(("back", "events", "t"), [(True, 1, 10.0), (False, 10**6, 10.002)])
-def test_a_debugger_search_from_an_inconsistent_event_count_skips_no_match(server, back, events, t):
+def test_a_debugger_search_skips_no_match_if_its_start_time_and_event_count_disagree(server, back, events, t):
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         play_to(viewer, 10.003)

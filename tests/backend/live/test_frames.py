@@ -67,7 +67,7 @@ def test_a_ring_position_delta_turns_the_old_positions_into_the_new_positions(
     assert mirror.positions == new
 
 
-def test_sends_drops_samples_and_deliveries_survive_encoding_and_decoding() -> None:
+def test_all_four_kinds_of_event_record_survive_encoding_and_decoding_of_a_binary_frame() -> None:
     sends = [(1.25, 0.5, 1, 2, 3, -1, 4, 0), (1.5, 0.25, 2, 1, -1, 9, -1, 255)]
     drops = [(2.5, 1, 2, 3, 0)]
     deliveries = [(3.5, 4, 1), (3.75, 5, -1), (4.0, 6, 2)]

@@ -66,7 +66,7 @@ def test_a_vote_with_an_invalid_answer_or_poll_id_is_refused(
         assert {vote(watcher, poll, "a", *answer) for answer in wrong} == {"vote.answer"}
 
 
-def test_watchers_are_redirected_to_the_next_session_until_the_presenter_returns(
+def test_watchers_are_redirected_to_the_presenters_next_session_until_the_presenter_returns(
     own_server: Callable[..., Serving],
 ) -> None:
     server = own_server(park_s=0.5)

@@ -82,7 +82,7 @@ def test_every_protocol_shows_a_publication_within_five_seconds_of_wall_time(nam
     [{"kind": "unit-disk"}, {"kind": "log-distance"}, {"kind": "log-distance", "mac": "ieee802.15.4"}],
     ids=["unit disk", "CSMA", "IEEE 802.15.4"],
 )
-def test_start_up_fast_forward_on_a_shared_medium_is_paced_to_under_2_5_seconds(
+def test_the_start_up_fast_forward_on_a_shared_radio_medium_takes_under_2500_ms_of_wall_time(
     radio: dict[str, Any],
 ) -> None:
     params = suited_params(protocol("psvr"), load_radio(radio).protocol_hints)

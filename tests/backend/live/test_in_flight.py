@@ -159,7 +159,7 @@ def test_a_debugger_search_for_several_message_types_pauses_when_any_is_in_fligh
 
 @pytest.mark.slow
 @pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
-def test_stepping_back_shows_the_messages_in_flight_before_a_deliver_or_drop_command(server, do):
+def test_stepping_back_over_a_deliver_or_drop_command_restores_the_list_of_messages_in_flight(server, do):
     session = server.create({"scenario": LINE, "play": False})
 
     def rows():

@@ -36,7 +36,7 @@ def play(viewer):
 
 @pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
-def test_a_run_pauses_at_each_breakpoint_in_the_present_and_in_the_past(server):
+def test_a_run_pauses_at_each_breakpoint_both_on_the_first_pass_and_after_seeking_back(server):
     session, plain = (server.create({"scenario": LINE, "play": False}) for _ in range(2))
     # Node 0 publishes at 10 s. Both neighbours of node 1 get its broadcast in one instant.
     rules = {FLOODING: [*PUBLISH[FLOODING], line_of("if is_known(")]}
@@ -104,7 +104,7 @@ def test_a_breakpoint_in_a_compared_run_pauses_all_runs(server):
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")
-def test_breakpoints_are_validated_and_end_with_their_connection(server):
+def test_invalid_breakpoints_are_refused_and_valid_ones_are_cleared_when_the_viewer_disconnects(server):
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         viewer.send(type="breakpoints", lines=DELIVER)

@@ -15,7 +15,9 @@ pytestmark = pytest.mark.hosts("local", "processes")
 FIG5 = {"example": "psvr-fig5", "play": False, "from_s": 0}
 
 
-def test_the_welcome_message_has_the_scenario_protocol_network_and_run_state(server: Serving) -> None:
+def test_the_websocket_welcome_message_describes_the_session_and_the_state_of_its_run(
+    server: Serving,
+) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
         welcome = viewer.all("welcome")[0]
@@ -34,7 +36,7 @@ def test_the_welcome_message_has_the_scenario_protocol_network_and_run_state(ser
         assert (first.n, first.m, first.epoch) == (5, 4, welcome["world"]["epoch"])
 
 
-def test_frames_show_mobile_clients_moving_and_routers_static(server: Serving) -> None:
+def test_mobile_clients_change_position_between_state_frames_while_routers_do_not(server: Serving) -> None:
     walk = {"kind": "waypoint", "speed_m_per_s": 60, "width_m": 400, "height_m": 400}
     zones = {"kind": "zones", "Z": 2, "clients": 4}
     session = server.create(topology=zones, protocol={"name": "hash"}, mobility=walk, events=[])
@@ -147,7 +149,9 @@ def test_two_viewers_see_the_same_state_and_only_the_owner_can_give_commands(ser
         assert watcher.mirror.state() == owner.mirror.state()
 
 
-def test_watchers_get_the_presenters_map_view_and_those_who_follow_it_are_counted(server: Serving) -> None:
+def test_watchers_receive_the_map_view_of_the_presenter_who_sees_how_many_are_following(
+    server: Serving,
+) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         usual = {"type": "looked", "box": None, "pane": None, "selected": [], "lesson": None}
@@ -234,7 +238,9 @@ def test_control_messages_are_streamed_only_to_viewers_who_ask_for_them(server: 
         assert "BEACON" in viewer.until("error")["allowed"]
 
 
-def test_selecting_a_node_streams_its_layers_routing_table_and_messages(server: Serving) -> None:
+def test_selecting_a_node_streams_the_state_and_the_messages_of_that_node_to_the_viewer(
+    server: Serving,
+) -> None:
     with server.viewer(server.create(FIG5)) as viewer:
         viewer.send(type="speed", value=100)
         viewer.send(type="play")

@@ -48,7 +48,9 @@ def compared(welcome):
     return [(run["id"].partition(".")[2], run["variant"]["protocol"]["name"]) for run in welcome["compared"]]
 
 
-def test_a_comparison_run_stays_stored_while_its_plugin_is_missing_despite_later_edits(visit, tmp_path):
+def test_a_comparison_run_whose_plugin_is_missing_survives_session_edits_and_returns_with_the_plugin(
+    visit, tmp_path
+):
     register(written(tmp_path))
     with visit(compare=[MINE, SHEN]) as (viewer, _):
         play_to(viewer, 2)

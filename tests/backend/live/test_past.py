@@ -169,7 +169,9 @@ def test_a_run_forked_around_the_end_of_the_warmup_reports_only_messages_sent_af
     assert report["messages"] == {name: count - early[name] for name, count in fresh.counts.items()}
 
 
-def test_a_command_in_the_past_makes_a_branch_and_a_refused_one_does_not(server: Serving) -> None:
+def test_a_command_given_after_seeking_back_creates_a_branch_unless_the_command_is_refused(
+    server: Serving,
+) -> None:
     with server.viewer(server.create()) as viewer:
         now = play_to(viewer, 20.0)
         viewer.send(type="seek", t=10.0)
@@ -284,7 +286,7 @@ def test_watchers_see_the_past_but_cannot_seek_or_change_branches(server: Servin
             assert late.mirror.state() == owner.mirror.state()
 
 
-def test_a_seek_to_the_present_is_answered_even_if_the_present_is_shown(server: Serving) -> None:
+def test_a_seek_to_the_latest_time_gets_a_reply_even_if_the_viewer_is_already_there(server: Serving) -> None:
     """The web UI waits for each answer before it asks for another moment."""
     with server.viewer(server.create()) as viewer:
         now = play_to(viewer, 10.0)
@@ -373,7 +375,7 @@ def test_seeking_keeps_the_digest_with_content_based_subscriptions(server: Servi
         ),
     ],
 )
-def test_run_until_pauses_at_an_incorrect_layer_a_delivery_or_a_missed_delivery(
+def test_a_run_until_request_pauses_the_run_when_the_requested_condition_occurs(
     server: Serving, what: str, name: str, commands: list[dict[str, Any]], after: tuple[float, float]
 ) -> None:
     subscribers = [

@@ -87,9 +87,7 @@ def test_a_full_server_never_evicts_the_only_watched_session_of_a_browser(hall):
 
 
 @pytest.mark.slow
-def test_a_session_loaded_by_a_websocket_counts_towards_that_browsers_share_of_a_full_server(
-    hall, monkeypatch
-):
+def test_a_session_reopened_by_websocket_counts_towards_the_session_quota_of_that_browser(hall, monkeypatch):
     monkeypatch.setattr("backend.live.host.RETURN_S", 0.0)
     host, first, second = hall(2, HALL, HALL)
     session = second.post().json()

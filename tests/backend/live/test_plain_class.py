@@ -26,7 +26,7 @@ class Hoarder(Protocol):
 
 
 @pytest.mark.slow
-def test_a_message_with_several_publications_is_drawn_logged_and_listed(own_server):
+def test_a_message_carrying_several_publications_appears_in_frames_the_log_and_the_in_flight_list(own_server):
     loaded()
     server = own_server(show_plugins=True)
     assert server.http.get("/api/protocols/batcher/source").json()["start"] == {

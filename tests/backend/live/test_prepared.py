@@ -88,7 +88,7 @@ def test_the_event_log_covers_the_replayed_part_of_a_shared_run(server: Serving)
             assert len([line for line in log if line["kind"] == "delivery"]) == 1
 
 
-def test_only_one_session_may_replay_a_shared_run_until_its_lock_expires(tmp_path: Path) -> None:
+def test_the_lock_for_replaying_a_shared_run_excludes_other_sessions_until_it_expires(tmp_path: Path) -> None:
     now = 0.0
     prepared = Prepared(tmp_path, 1_000, clock=lambda: now)
     assert prepared.may_replay("run", "first")

@@ -33,7 +33,7 @@ def check(viewer, t, tint, report):
 
 
 @pytest.mark.slow
-def test_the_bytes_and_energy_sent_to_viewers_equal_the_run_report_at_the_shown_time(server):
+def test_the_byte_and_energy_metrics_that_viewers_receive_match_the_run_report_for_the_same_time(server):
     session = server.create(events=EVENTS, compare=[FLOODING])
     with (
         server.viewer(session) as owner,

@@ -38,7 +38,7 @@ def keepers(run: Run, layer: str) -> set[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "role"), [("hash", "broker"), ("rb", "rendezvous")])
-def test_the_broker_marked_on_the_map_stores_the_subscription_and_is_replaced_on_failure(
+def test_the_map_marks_the_broker_that_stores_the_subscription_also_after_the_first_broker_fails(
     protocol: str, role: str
 ) -> None:
     run = played(protocol)

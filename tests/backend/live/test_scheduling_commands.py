@@ -11,7 +11,7 @@ B, C, D = 1, 2, 3
 PUB = {"from": "B", "message": "PUB"}
 
 
-def test_viewers_see_delayed_and_dropped_messages_also_after_a_seek(server):
+def test_viewers_see_message_delays_and_drops_and_still_see_the_delay_after_seeking_back(server):
     with server.viewer(server.create(**flood())) as viewer:
         before = play_to(viewer, 10.125)
         viewer.command(1, do="delay-message", to="C", by_s=2, **PUB)
@@ -43,7 +43,7 @@ def test_a_warning_appears_when_drop_message_in_the_scenario_finds_no_message(se
         assert "drop-message had no effect" in warning
 
 
-def test_an_event_after_the_duration_causes_a_warning_until_the_session_reaches_it(server):
+def test_the_warning_about_an_event_after_the_scenario_end_disappears_once_the_event_has_run(server):
     document = flood(*({"t": t, "do": "note", "text": "note"} for t in (40, 1, 2)))
     with server.viewer(server.create(**document)) as viewer:
         assert "comes after the end" in play_to(viewer, 25)["warnings"][0]
@@ -53,7 +53,7 @@ def test_an_event_after_the_duration_causes_a_warning_until_the_session_reaches_
 
 
 @pytest.mark.slow
-def test_a_share_link_to_an_earlier_time_does_not_warn_of_commands_after_the_duration(server):
+def test_a_share_link_to_an_earlier_time_adds_no_warning_about_commands_after_the_scenario_end(server):
     workload = {"subscribers": 1, "publishers": 1, "subscribe_s": 1, "start_s": 2, "rate_per_s": 1}
     session = server.create(**flood(workload=workload))
     with server.viewer(session) as viewer:

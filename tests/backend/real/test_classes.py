@@ -45,7 +45,9 @@ def test_every_publication_of_a_burst_arrives_with_its_payload(cls):
     assert mesh.total("payload missing") == mesh.total("rule failed") == mesh.total("malformed") == 0
 
 
-def test_a_protocol_class_is_told_of_neighbours_and_keeps_a_stored_publications_payload(monkeypatch):
+def test_a_protocol_class_gets_neighbour_callbacks_and_its_stored_publications_keep_their_payloads(
+    monkeypatch,
+):
     monkeypatch.setattr(host_module, "PAYLOADS", 4)
     mesh = mesh_of(Handover)
     mesh.kill(1)
@@ -96,7 +98,7 @@ def test_a_protocols_timers_on_a_real_node_repeat_and_can_be_cancelled():
     assert (node.ticks, node.got) == (10, [])
 
 
-def test_rebroadcasts_of_a_publication_are_capped_on_receipt_but_not_from_timers():
+def test_rebroadcasts_of_a_publication_are_capped_in_message_handlers_but_not_in_timers():
     class Echo(Protocol):
         def publish(self, p):
             self.every(0.1, self.all.again, p, False)
@@ -131,7 +133,7 @@ def nested(depth):
     ],
     ids=range(8),
 )
-def test_received_messages_beyond_the_channel_node_depth_or_length_limits_are_dropped(
+def test_a_received_message_is_dropped_if_an_id_is_out_of_range_or_it_is_too_deep_or_too_long(
     name, values, is_accepted
 ):
     mesh = mesh_of(Taker)

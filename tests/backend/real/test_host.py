@@ -48,7 +48,7 @@ def test_each_protocol_delivers_over_several_hops_and_only_to_subscribers(protoc
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr2", "psvr", "single-tree", "flooding"])
-def test_the_network_recovers_after_the_root_dies_and_after_neighbours_forget_it(protocol):
+def test_delivery_recovers_after_the_root_node_is_killed_and_again_after_it_restarts(protocol):
     mesh = Mesh(ring(6), protocol)
     root = min(mesh.stations, key=lambda k: mesh[k].v)
     before, after = (root - 1) % 6, (root + 1) % 6
@@ -223,7 +223,7 @@ def test_a_real_node_refuses_invalid_protocol_parameters_node_counts_and_node_na
         node_id(spec, name, configure(spec, params, nodes)[0].env.n)
 
 
-def test_an_unacknowledged_own_message_with_a_wrong_list_size_is_reported(caplog):
+def test_a_malformed_list_in_an_unacknowledged_message_returned_to_its_sender_is_logged(caplog):
     mesh = Mesh(line(2), "psvr2").run(3)
     kind, message = next((k, m.type) for k, m in enumerate(BUILT_IN["psvr2"].messages) if has_list(m.type))
     values = [int(f.name == "size") for f in fields(message)][:-1]

@@ -66,7 +66,7 @@ def test_an_unacknowledged_unicast_is_returned_to_its_sender_after_four_tries():
     assert mesh[0].link.is_idle
 
 
-def test_a_node_without_listed_peers_broadcasts_to_a_node_that_lists_it():
+def test_the_broadcast_of_a_node_with_no_configured_peers_reaches_a_node_that_has_it_as_a_peer():
     mesh = Mesh(line(2))
     mesh.links = []
     mesh.start(1)

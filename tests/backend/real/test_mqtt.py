@@ -90,7 +90,7 @@ def test_a_property_that_paho_cannot_decode_blocks_no_message(net, lab):
     ],
     ids=["network limit", "announced limit", "negative PUBACK", "closed connection"],
 )
-def test_a_message_that_a_bridge_or_broker_refuses_causes_a_warning_and_blocks_no_other(
+def test_a_message_refused_by_a_bridge_or_broker_causes_a_warning_and_does_not_block_later_messages(
     net, lab, payload, node, reason
 ):
     receiver, sender = lab.application(net.b, "reading"), lab.application(net.a)
@@ -139,7 +139,7 @@ def test_a_second_node_on_a_broker_stops_with_an_error_that_names_the_first(net,
     assert receiver.receive_until("9") == numbers(0, 10)
 
 
-def test_killed_bridges_lose_no_message_and_count_those_the_broker_drops_meanwhile(net, lab):
+def test_killing_a_bridge_loses_only_the_messages_that_the_broker_drops_and_these_are_counted(net, lab):
     receiver, sender = lab.application(net.b, "log"), lab.application(net.a)
     net.link.works = False
     sender.publish("log", *numbers(0, 100))

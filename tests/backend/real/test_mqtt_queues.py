@@ -52,13 +52,13 @@ def export(messages):
     return asyncio.run(run())
 
 
-def test_a_full_bridge_queue_drops_counts_and_acknowledges_its_oldest_messages(monkeypatch):
+def test_a_full_bridge_queue_drops_its_oldest_messages_and_both_acknowledges_and_counts_them(monkeypatch):
     m = Publication("t", bytes(50_000), 1, False)
     monkeypatch.setattr(_mqtt_export, "MOST_BYTES", 160_000)
     assert export([m] * 5) == ([1, 2], {"lost: queue full": 2})
 
 
-def test_a_stopping_node_says_how_many_unconfirmed_messages_it_leaves_to_the_broker(caplog):
+def test_a_stopping_node_logs_how_many_unconfirmed_messages_remain_with_its_mqtt_broker(caplog):
     assert export([Publication("t", b"", 1, False)] * 20) == ([], {})
     assert "leaves unconfirmed messages (20) to its MQTT broker" in caplog.text
 
@@ -97,7 +97,7 @@ def test_a_bridge_warns_only_when_restoring_a_retained_value_that_may_have_been_
     assert "retained value on deleted" in caplog.text
 
 
-def test_queued_qos_0_messages_displace_no_qos_1_and_count_as_lost_at_shutdown():
+def test_a_flood_of_qos_0_messages_is_counted_as_lost_and_does_not_evict_a_queued_qos_1_message():
     flood = [Publication("t", bytes(65_536), 0, False)] * 1000
     acknowledged, lost = export([Publication("t", b"", 1, False), *flood])
     assert acknowledged == []
@@ -105,7 +105,9 @@ def test_queued_qos_0_messages_displace_no_qos_1_and_count_as_lost_at_shutdown()
 
 
 @pytest.mark.parametrize("has_serial_ids", [False, True])
-def test_a_repeated_acknowledged_message_is_a_duplicate_only_if_packet_ids_are_sequential(has_serial_ids):
+def test_a_redelivered_message_counts_as_a_duplicate_only_if_the_broker_uses_sequential_packet_ids(
+    has_serial_ids,
+):
     async def run():
         async with ringcast.Node(listen=0) as node:
             exporter, m = _mqtt_export.Exporter(node), Publication("t", b"on", 1, False)
@@ -142,7 +144,7 @@ def test_an_oversized_message_is_dropped_on_arrival():
     ("has_claim", "stored", "verdict"),
     [(True, b"other", "OUTDATED"), (False, b"other", "NEWER"), (False, b"initial", "OUTDATED")],
 )
-def test_a_brokers_differing_retained_value_is_outdated_unless_it_restarted_empty(
+def test_a_different_retained_value_on_a_reconnected_broker_is_outdated_unless_the_broker_was_reset(
     latest, has_claim, stored, verdict
 ):
     copies, m = _mqtt_retained.RetainedCopies(), Publication("t", latest, 1, True)

@@ -132,7 +132,7 @@ def test_a_node_warns_if_no_subscriber_confirms(caplog):
     assert "its latest messages are not confirmed" in caplog.text
 
 
-def test_the_testbeds_comparison_reports_deliveries_that_are_still_in_transit():
+def test_the_comparison_of_testbed_and_simulator_reports_deliveries_that_are_still_in_transit():
     events = [{"t": 0, "do": "subscribe", "node": "3", "channel": "news"}]
     events += [{"t": 1, "do": "publish", "node": "0", "channel": "news"}]
     run = Run(load_scenario(scenario("flooding", events)))
@@ -238,7 +238,7 @@ def test_an_argument_of_a_wrong_type_raises_scenario_error(value):
     asyncio.run(use())
 
 
-def test_a_single_peer_needs_no_list_and_a_missing_key_file_is_a_scenario_error(tmp_path):
+def test_a_node_accepts_a_single_port_as_its_peers_argument_and_refuses_a_missing_key_file(tmp_path):
     assert ringcast.Node(peers=8733)._endpoint.listed == [("127.0.0.1", 8733)]  # nothing is opened yet
     with pytest.raises(ScenarioError, match="No such file"):
         ringcast.Node(key_file=tmp_path / "missing")
@@ -389,7 +389,7 @@ def test_a_scenario_that_only_the_simulator_can_run_is_refused(document, problem
 
 
 @pytest.mark.slow
-def test_a_testbed_in_the_web_ui_accepts_only_the_operators_commands_and_no_replay(tmp_path):
+def test_a_testbed_served_in_the_web_ui_takes_commands_only_from_its_operator_and_refuses_replays(tmp_path):
     (tmp_path / "grid.json").write_text(json.dumps(scenario()))
     command = [
         *RINGCAST,

@@ -45,7 +45,7 @@ def test_a_retained_value_delayed_by_a_partition_does_not_replace_a_later_value(
     assert [(m.payload, m.retain) for m in mesh[0].inbox] == [(b"later", True)]
 
 
-def test_many_retained_messages_reach_a_late_subscriber_and_then_cost_no_traffic():
+def test_a_late_subscriber_gets_1100_retained_messages_once_and_little_traffic_follows():
     mesh = Mesh(line(2), "psvr2")
     for k in range(1100):
         publish(mesh, 0, bytes(500), f"sensor/{k}", qos=0, retain=True, stored=True)
@@ -71,7 +71,9 @@ def test_a_second_subscription_gets_the_retained_message_again():
     assert mesh.run(15)[1].payloads == [b"x", b"x"]
 
 
-def test_a_retained_message_is_resent_even_after_leaving_the_retransmission_buffer(monkeypatch):
+def test_a_retained_message_evicted_from_the_retransmission_buffer_still_arrives_after_a_link_outage(
+    monkeypatch,
+):
     monkeypatch.setattr(_store, "STORE_BYTES", 1000)
     mesh = settled(line(2), 1)
     mesh.cut_link(0, 1)

@@ -95,7 +95,7 @@ def test_a_stale_retained_value_never_reaches_the_broker_of_a_just_restarted_nod
 
 @pytest.mark.parametrize("delay_s", [0, 10])
 @pytest.mark.parametrize(("absence_s", "winner"), [(5, b"waited"), (20, b"live")])
-def test_a_retained_value_queued_during_bridge_downtime_loses_only_to_a_change_in_that_time(
+def test_a_retained_value_queued_while_a_bridge_was_down_wins_unless_the_topic_changed_meanwhile(
     delay_s, absence_s, winner
 ):
     site = Site(1)
@@ -136,7 +136,9 @@ def test_live_subscribers_get_an_outdated_retained_value_followed_by_the_current
 
 
 @pytest.mark.parametrize("delay_s", [0, 10])
-def test_a_delayed_retained_value_that_replaces_a_nearly_simultaneous_value_warns(delay_s, caplog):
+def test_a_warning_is_logged_when_a_delayed_retained_value_replaces_one_of_almost_the_same_age(
+    delay_s, caplog
+):
     site = Site(1)
     site.run(12)
     site.publish(0, b"live")

@@ -51,7 +51,9 @@ def test_a_killed_subscriber_gets_its_unconfirmed_and_missed_messages_after_a_re
 
 
 @pytest.mark.parametrize(("is_resumed", "expected"), [(True, [b"earlier"]), (False, [])])
-def test_only_a_resuming_subscriber_gets_earlier_messages_from_a_publisher_new_to_it(is_resumed, expected):
+def test_a_subscriber_gets_earlier_messages_of_an_unknown_publisher_only_if_it_resumes_a_session(
+    is_resumed, expected
+):
     mesh = bridges(2)
     mesh.kill(1)
     start_bridge(mesh, 0)
@@ -105,7 +107,7 @@ def test_a_restarted_publisher_awaits_confirmation_from_a_bridge_that_it_hears_l
     assert (mesh.run(15)[2].payloads, streams.is_settled(ticket)) == ([b"x"], True)
 
 
-def test_a_publisher_that_started_isolated_counts_no_message_as_delivered_prematurely():
+def test_a_publisher_that_starts_isolated_counts_a_message_as_delivered_only_after_it_arrives():
     mesh = bridges(2)
     mesh.cut_link(0, 1)
     streams = start_bridge(mesh, 0).topics.streams
@@ -171,7 +173,7 @@ def test_a_subscriber_counts_the_missing_messages_of_a_killed_publisher_as_lost(
     assert "node host 0 has restarted after it was killed" in caplog.text
 
 
-def test_a_bridge_leaving_for_good_counts_pending_messages_as_lost_and_is_not_awaited():
+def test_a_bridge_that_ends_its_session_counts_pending_messages_as_lost_and_is_no_longer_awaited():
     mesh = bridges(2)
     mesh[1].settles = False
     publish(mesh, 0, b"x")
@@ -180,7 +182,7 @@ def test_a_bridge_leaving_for_good_counts_pending_messages_as_lost_and_is_not_aw
     assert mesh[0].topics.streams.publisher.unconfirmed()[1] == []
 
 
-def test_a_subscriber_without_a_session_confirms_long_before_the_publisher_stops():
+def test_a_sessionless_subscriber_confirms_a_message_without_waiting_for_the_publisher_to_stop():
     mesh = Mesh(line(2), "psvr2")
     mesh[1].topics.subscribe("news")
     publish(mesh, 0, b"x")
@@ -226,7 +228,7 @@ def test_every_message_reaches_every_bridge_through_random_kills_cuts_and_loss(s
 
 
 @pytest.mark.parametrize("seed", [0, 1, *(pytest.param(k, marks=pytest.mark.long) for k in range(2, 12))])
-def test_a_publisher_that_restarts_repeatedly_counts_exactly_what_an_absent_bridge_misses(seed):
+def test_the_loss_count_of_a_repeatedly_restarted_publisher_equals_what_an_absent_bridge_misses(seed):
     mesh, random = bridges(3), Random(seed)
     mesh.kill(2) if seed % 2 else mesh.cut_link(1, 2)
     sent, queued, counted = set(), [], 0

@@ -140,7 +140,7 @@ def test_a_subscriber_behind_a_slow_link_delays_only_itself(links, monkeypatch, 
 
 
 @pytest.mark.slow
-def test_a_slow_reader_beside_a_fast_reader_loses_its_own_messages_and_counts_them(monkeypatch):
+def test_a_slow_subscriber_counts_the_messages_it_loses_while_a_fast_subscriber_gets_them_all(monkeypatch):
     monkeypatch.setattr(_store, "STORE_BYTES", 400 * 230)
     mesh, sent = Mesh([(0, 1), (0, 2)], "psvr2"), []
     for k in 1, 2:
@@ -166,7 +166,7 @@ def test_a_backlog_larger_than_version_2_2s_retransmission_window_arrives_comple
 
 @pytest.mark.slow
 @pytest.mark.parametrize("pause_s", [0, 0.3, 5, 40])
-def test_a_second_subscription_repeats_nothing_and_reports_no_loss(pause_s):
+def test_resubscribing_delivers_no_message_twice_and_reports_no_loss(pause_s):
     mesh = settled(line(3), 2)
     publish(mesh, 0, b"first")
     mesh.run(0.01)[2].topics.unsubscribe("#")
@@ -201,7 +201,7 @@ def test_a_subscriber_does_not_confirm_delivery_while_a_fragment_is_missing():
 
 
 @pytest.mark.parametrize("publishes_again", [False, True])
-def test_a_subscriber_that_stops_before_the_publisher_confirms_what_it_has_received(publishes_again):
+def test_a_stopping_subscriber_confirms_the_messages_it_has_received_but_no_later_ones(publishes_again):
     mesh = settled(line(3), 2)
     publish(mesh, 0, b"read")
     mesh.run(1)[2].topics.streams.close()
@@ -212,7 +212,7 @@ def test_a_subscriber_that_stops_before_the_publisher_confirms_what_it_has_recei
     assert mesh.run(5)[0].topics.streams.is_confirmed != publishes_again
 
 
-def test_a_publisher_without_subscriptions_stops_resending_a_replaced_retained_value():
+def test_a_replaced_retained_value_is_not_resent_even_if_its_publisher_subscribes_to_nothing():
     mesh = Mesh(line(3), "psvr2").run(12)
     publish(mesh, 0, b"old", retain=True)
     publish(mesh.run(3), 1, b"new", retain=True)

@@ -79,7 +79,7 @@ def test_qos_1_delivers_everything_despite_frame_loss_link_cuts_crashes_and_a_pa
     assert mesh[0].counters["parts sent again"] > 0
 
 
-def test_a_message_from_before_the_network_has_formed_arrives():
+def test_a_message_published_before_the_network_has_formed_is_still_delivered():
     mesh = Mesh(line(4), "psvr2")
     mesh[3].topics.subscribe("news")
     publish(mesh, 0, b"early")
@@ -156,7 +156,7 @@ def test_a_message_from_before_the_subscription_is_not_reported_as_lost(age_s):
 
 
 @pytest.mark.slow
-def test_a_slow_link_far_away_slows_the_publisher_and_nothing_is_dropped():
+def test_a_slow_link_several_hops_away_throttles_the_publisher_so_that_no_message_is_dropped():
     mesh, count = settled(line(4), 3), 0
     mesh.delays_s[2] = 0.01
     for _ in range(1500):
@@ -207,7 +207,7 @@ def test_a_later_subscriber_gets_the_latest_retained_message_once(qos):
 @pytest.mark.parametrize("restart_as", ["host 0", "another name"])
 @pytest.mark.parametrize("was_stored", [False, True])
 @pytest.mark.parametrize("stored", [False, True])
-def test_a_retained_value_changed_during_bridge_downtime_wins_only_if_seen_as_published(
+def test_after_a_restart_a_live_retained_value_replaces_the_old_one_but_a_stored_copy_does_not(
     restart_as, was_stored, stored
 ):
     mesh = settled(line(3), 2)
@@ -220,7 +220,7 @@ def test_a_retained_value_changed_during_bridge_downtime_wins_only_if_seen_as_pu
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("again", "winner"), [(False, b"live"), (True, b"stored")])
-def test_a_value_found_on_a_broker_replaces_a_live_value_only_if_known_to_be_later(again, winner):
+def test_a_retained_value_stored_on_a_broker_replaces_a_live_value_only_if_known_to_be_newer(again, winner):
     mesh = settled(line(3), 2)
     mesh[0].topics.subscribe("#")
     publish(mesh, 1, b"live", retain=True)
@@ -230,7 +230,7 @@ def test_a_value_found_on_a_broker_replaces_a_live_value_only_if_known_to_be_lat
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("version", "malformed"), [(2**62 - 1, 0), (2**62, 1), (2**64 - 1, 1), (-1, 1)])
-def test_an_extreme_version_of_a_retained_message_does_not_block_later_messages(version, malformed):
+def test_a_retained_message_with_an_extreme_version_number_does_not_block_later_messages(version, malformed):
     mesh = settled(line(2), 1)
     mesh[0].topics.subscribe("#")
     whole = encode(Whole("news", b"odd", "host 0", 0, version, False))
@@ -265,7 +265,7 @@ _RECORDS = st.one_of(
 
 @pytest.mark.slow
 @given(st.lists(_RECORDS.map(encode) | st.binary(max_size=20), max_size=12))
-def test_arbitrary_records_neither_raise_nor_block_later_messages(payloads):
+def test_arbitrary_received_payloads_cause_no_exception_and_do_not_block_later_messages(payloads):
     mesh = Mesh(line(2), "flooding")
     mesh[1].topics.streams.publisher._origin = mesh[1].topics.streams.subscriber._origin = 7
     mesh[1].topics.subscribe("#")
@@ -295,7 +295,7 @@ def test_publishing_an_invalid_message_raises_an_error(topic, size, qos, problem
 
 
 @pytest.mark.slow
-def test_fifty_hosts_carry_two_hundred_messages_a_second():
+def test_a_mesh_of_fifty_hosts_delivers_200_messages_per_simulated_second_in_order():
     links = [(k, k + 1) for k in range(50) if k % 10 < 9] + [(k, k + 10) for k in range(40)]
     mesh, subscribers, sent = Mesh(links, "psvr2", nodes=64), (9, 25, 40, 49), [b"%d" % k for k in range(400)]
     for k in subscribers:

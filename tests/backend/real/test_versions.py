@@ -43,7 +43,7 @@ def test_the_handshake_includes_a_parameter_added_after_2_2_only_if_it_is_not_de
     assert "it has early_renewals = 3, and this node has its default" in caplog.text
 
 
-def test_max_neighbours_below_the_possible_degree_selects_the_newer_message_version():
+def test_limiting_max_neighbours_below_node_count_minus_one_selects_the_newer_message_version():
     sources = [configure(BUILT_IN["psvr2"], {"max_neighbours": most}, 8)[1]["source"] for most in (6, 7)]
     assert sources == ["Ringcast 2.3.0", "Ringcast 2.2.0"]
 

@@ -177,7 +177,7 @@ def test_the_psvr_papers_route_length_claims_fail_if_the_results_show_no_gain_ov
         ((-5, -40), (30, 50), "differs"),
     ],
 )
-def test_the_claim_that_ringps_saves_messages_over_flooding_mostly_with_few_subscribers_is_checked(
+def test_the_verdict_on_the_ringps_claim_of_fewer_messages_than_flooding_follows_the_measured_gains(
     weak, strong, word
 ):
     cells = []
@@ -197,7 +197,7 @@ def test_the_claim_that_ringps_saves_messages_over_flooding_mostly_with_few_subs
         ((9, 12), (1, 1), ["differs", "differs"]),
     ],
 )
-def test_psvrs_claims_of_under_8_percent_overhead_and_a_density_effect_are_judged_from_the_data(
+def test_the_verdicts_on_the_overhead_and_density_claims_of_the_psvr_paper_follow_the_measured_data(
     percent, slopes, words
 ):
     """`percent`: the overhead for each kind of shortcuts. `slopes`: its slope for few and many subscribers."""

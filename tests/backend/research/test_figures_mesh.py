@@ -105,7 +105,7 @@ def verdicts(module: str, axis: str, at: dict[int, dict[tuple[str, str], float]]
     return found
 
 
-def test_the_hash_papers_cost_claims_get_the_expected_verdicts_on_closed_form_message_counts() -> None:
+def test_the_cost_claims_of_the_hash_paper_get_the_expected_verdicts_for_analytic_message_counts() -> None:
     """The paper's claims about order hold without copies and with few matches; the one about four attributes does not."""
     highest, lowest = verdicts("hash_2", "zones_per_side", {z: expected(z) for z in (10, 20, 60)})
     assert (highest.verdict, lowest.verdict) == ("agrees", "agrees")
@@ -144,7 +144,7 @@ def test_the_hash_papers_mobility_claim_holds_if_messages_grow_linearly_but_not_
     assert [verdict.verdict for verdict in verdicts("hash_8", "crossings", at)] == words
 
 
-def test_the_claim_that_rb_costs_more_than_spine_fails_if_they_are_equal_at_one_point():
+def test_the_claim_that_protocol_rb_costs_more_than_spine_fails_if_their_costs_tie_at_one_data_point():
     def costs(rb):
         names = {"sf": 100, "sf, shortest tree": 100, "spine": 100, "rb": rb}
         return [(name, [x, x]) for name, x in names.items()]
@@ -169,7 +169,9 @@ def test_the_spine_papers_churn_claims_are_judged_on_the_published_protocol_not_
 
 
 @pytest.mark.parametrize(("spine", "word"), [(50, "agrees"), (150, "undetermined"), (300, "differs")])
-def test_a_spine_versus_sf_cost_claim_is_undetermined_if_it_depends_on_sfs_spanning_tree(spine, word):
+def test_the_claim_that_spine_costs_about_as_much_as_sf_is_undetermined_if_it_depends_on_the_tree(
+    spine, word
+):
     costs = {"sf": 100, "sf, shortest tree": 200, "spine": spine, "rb": 1000}
     cells = [cell(name, {"x": 1}, "underlay", [x, x]) for name, x in costs.items()]
     assert spine_12.compare(Points("x", cells), "Fig. 13", "characters")[0].verdict == word

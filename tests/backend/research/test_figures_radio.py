@@ -86,7 +86,7 @@ def test_a_figure_with_a_lossy_radio_is_reproducible_byte_for_byte(name: str, tm
 
 
 @pytest.mark.slow
-def test_smaller_areas_have_more_links_and_psvr_and_shen_use_the_same_network() -> None:
+def test_psvr_figure_8_has_more_links_in_smaller_areas_and_runs_psvr_and_shen_on_the_same_network() -> None:
     base = psvr_8.document(psvr_8.PLANS["full"])
     networks = [
         network_of(varied(base, {"topology.side_m": side, "seed": 1})) for side in (200.0, 140.0, 100.0)
@@ -225,7 +225,7 @@ def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
     return cells
 
 
-def test_claims_on_psvr2s_delivery_healing_and_overhead_hold_for_good_results_and_fail_for_bad() -> None:
+def test_the_six_claims_about_psvr2_are_confirmed_by_good_results_and_rejected_by_bad_results() -> None:
     good, bad = cells_of_psvr2(0.02, 5.0, 2.4), cells_of_psvr2(0.1, 15.0, 2.9)
     assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 6
     assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 6

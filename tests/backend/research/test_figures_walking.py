@@ -62,7 +62,7 @@ def test_the_mft_authors_data_supports_all_their_claims_except_the_lead_over_aod
 
 
 @pytest.mark.parametrize(("received", "higher", "word"), [(400, 0, "differs"), (600, 25, "agrees")])
-def test_mft_and_aodv_delivery_rates_are_both_measured_against_all_subscribed_deliveries(
+def test_mft_and_aodv_are_compared_by_the_share_of_all_subscriber_deliveries_that_they_achieve(
     received, higher, word, monkeypatch
 ):
     """MFT-PubSub delivers all that its brokers routed, AODV half of everything."""
@@ -79,7 +79,9 @@ def test_mft_and_aodv_delivery_rates_are_both_measured_against_all_subscribed_de
     assert verdict.cause.endswith("MFT-PubSub has the higher rate at 25 combinations.")
 
 
-def test_mfts_published_delivery_rate_is_not_called_inflated_if_it_counts_all_subscribers(monkeypatch):
+def test_the_claim_that_delivery_rates_overstate_the_lead_of_mft_fails_if_they_count_all_subscribers(
+    monkeypatch,
+):
     def play(*point):
         """Return the authors' results, but as if publications had been routed to all subscribers."""
         return [with_ratios({**row, "routed": row["subscribed"]}) for row in as_published(*point)]

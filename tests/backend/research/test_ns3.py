@@ -42,7 +42,7 @@ def test_the_simple_csma_model_disagrees_with_ns3_in_delivery_and_delay():
     ("delivered", "delay_ms", "wrong"),
     [(781, 3.61, 0), (839, 5.49, 0), (779, 4, 1), (841, 4, 1), (800, 3.59, 1), (800, 5.51, 1), (0, 0, 2)],
 )
-def test_agreement_with_ns3_tolerates_two_points_of_delivery_and_ten_percent_of_delay(
+def test_agreement_with_ns3_allows_two_percentage_points_in_delivery_and_ten_percent_in_delay(
     delivered, delay_ms, wrong
 ):
     theirs = [Outcome(1000, 800, 800 * 0.004), Outcome(1000, 820, 820 * 0.005)]
@@ -62,7 +62,7 @@ def test_agreement_with_ns3_tolerates_two_points_of_delivery_and_ten_percent_of_
     ],
     ids=str,
 )
-def test_half_of_the_frames_arrive_at_the_range_that_the_radios_summary_states(settings):
+def test_half_of_the_frames_arrive_at_the_distance_that_the_radio_summary_gives_as_its_range(settings):
     radio = load_radio(
         {"kind": "log-distance", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26} | settings
     )

@@ -44,7 +44,7 @@ def test_the_convergence_study_finds_that_every_case_becomes_legitimate(protocol
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "sf"])
-def test_legitimate_networks_deliver_exactly_once(protocol: str) -> None:
+def test_the_exactly_once_study_finds_no_violation_in_converged_networks(protocol: str) -> None:
     outcome = study("exactly-once", 15, protocol)
     assert outcome.failed == []
     assert re.fullmatch(r".* 15 cases, [1-9]\d* receivers expected, zero violations", outcome.lines[0])

@@ -57,7 +57,7 @@ def test_the_comparison_sweeps_are_up_to_date_and_avoid_the_tuning_seeds(file):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("system", [s for s in SYSTEMS if "tree" in PROTOCOLS[s].overlays] + ["hash", "rb"])
-def test_the_root_failure_sweep_fails_each_protocols_actual_root_or_rendezvous(system):
+def test_the_root_failure_sweep_kills_the_actual_root_or_rendezvous_node_of_each_protocol(system):
     document = sweep(ROOT).document(points(ROOT)[Point(ROOT, system, "default")] * sweep(ROOT).repetitions)
     early = {"workload.subscribe_s": 12, "events.0.t": 15}
     run = Run(
@@ -204,7 +204,7 @@ def test_flooding_and_mft_deliver_over_99_percent_in_every_setting_without_unifo
     assert f"{least} % or more" in PAGE
 
 
-def test_mpl_delivers_everything_and_costs_more_than_flooding_at_a_high_rate():
+def test_the_published_results_show_full_delivery_for_mpl_and_the_manual_quotes_its_cost_correctly():
     assert min(mean("mpl", "delivered", file) for file in files_of("mpl")) >= 99.95
     mpl, flooding = (mean(system, "total", RATES, rate=1.2) for system in ("mpl", "flooding"))
     assert f"it sends {mpl / flooding:.1f} times as many bytes as flooding" in PAGE

@@ -32,14 +32,14 @@ def rows(path: Path) -> list[dict[str, str]]:
 
 
 @pytest.mark.parametrize("system", tuning.SYSTEMS)
-def test_each_protocol_has_24_distinct_tuning_candidates_or_18_with_one_group_of_timers(system):
+def test_each_protocol_has_24_distinct_tuning_candidates_or_18_if_all_its_timers_scale_together(system):
     published, *others = tuning.candidates(system).values()
     assert published == {}
     single_group = "all ×1" in tuning.candidates(system)
     assert len({json.dumps(params) for params in others}) == len(others) == (18 if single_group else 24)
 
 
-def test_a_tuning_candidate_scales_timeouts_with_their_periods_and_uses_psvr2s_tree():
+def test_a_tuning_candidate_scales_timeouts_with_their_periods_and_uses_the_tree_settings_of_psvr2():
     assert tuning.candidates("shen")["below ×2, top ×4"] == {
         "hello_s": 2.0,
         "hello_timeout_s": 6.4,
@@ -51,7 +51,7 @@ def test_a_tuning_candidate_scales_timeouts_with_their_periods_and_uses_psvr2s_t
     assert tuning.candidates("psvr2")["below ×1, top ×1"] == {}, "it is the tree of PSVR 2"
 
 
-def test_the_fastest_tuning_candidates_respect_parameter_minimums_and_have_results():
+def test_the_tuning_candidates_with_the_shortest_timers_obey_parameter_minimums_and_have_results():
     assert tuning.params_of("psvr", "below ×1, top ×0.125") == tuning.QUIET_TREE | {
         "lease_s": 1.25,
         "forget_s": 3.125,
@@ -161,7 +161,7 @@ def test_a_protocol_beats_psvr2_only_if_it_always_heals_as_fast_with_less_overhe
     assert [v.verdict == "agrees" for v in verdicts] == agree
 
 
-def test_the_claim_that_psvr2_beats_tree_protocols_names_non_tree_protocols_that_do_better():
+def test_the_verdict_that_psvr2_beats_tree_protocols_also_names_treeless_protocols_that_do_better():
     verdicts = figure.verdicts({"psvr2": curve(4, 2, 60), "shen": curve(5, 3, 70), "mft": curve(1, 1, 30)})
     assert [v.verdict for v in verdicts] == ["agrees"] * 4
     assert ["fails for protocols without that tree: MFT-PubSub" in v.why for v in verdicts[2:]] == [

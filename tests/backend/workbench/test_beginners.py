@@ -235,7 +235,7 @@ def test_a_message_storm_is_stopped_while_it_is_small(sandbox, storm, most, side
     assert sum(run.simulation.sim.sent_by) < most
 
 
-def test_a_no_error_expectation_fails_at_the_time_at_which_the_editor_stops_a_message_storm(sandbox):
+def test_the_no_error_expectation_and_the_editor_detect_a_message_storm_at_the_same_time_and_node(sandbox):
     run = run_in_editor(sandbox, NO_STOP, expect={"what": "no-error", "by_s": 3})
     found = verdict(run.scenario)
     run.advance(found.t)
@@ -245,7 +245,7 @@ def test_a_no_error_expectation_fails_at_the_time_at_which_the_editor_stops_a_me
 
 
 @pytest.mark.slow
-def test_a_message_storm_is_stopped_at_the_same_event_for_any_event_budget_per_call(sandbox):
+def test_a_message_storm_is_stopped_at_the_same_event_however_the_run_is_split_into_slices(sandbox):
     text = NO_STOP.replace(DELIVER, f"{DELIVER}; print(v)")
     shown = set()
     for budget in (None, 1, 50, 700):
@@ -275,7 +275,7 @@ def test_a_message_storm_is_stopped_at_the_same_event_for_any_event_budget_per_c
     ],
     ids=["storm", "second receiver of a broadcast", "publisher"],
 )
-def test_the_step_view_of_a_failed_run_shows_the_call_that_raised_the_error(sandbox, text):
+def test_the_debugger_shows_the_handler_call_that_raised_the_error_in_a_failed_run(sandbox, text):
     sandbox.load(text)
     session = sandbox.play(GRID)
     mistake = sandbox.ask("GET", "workbench/output")["mistake"]
@@ -356,7 +356,7 @@ def test_advice_in_the_editor_mentions_no_shell_command_or_file(sandbox, right, 
     assert not re.search(r"ringcast \w|docs/|__main__|install that", remedy)
 
 
-def test_messages_that_differ_only_in_a_list_field_are_not_a_message_storm(sandbox):
+def test_many_messages_that_differ_only_in_a_list_field_are_not_mistaken_for_a_message_storm(sandbox):
     """As with source routing, where each subscriber gets a copy with its own route."""
     text = SOURCE.replace("import (NONE,", "import (Ints, NONE,").replace(
         "publication: int", "publication: int\n    size: int\n    route: Ints"
@@ -494,7 +494,9 @@ def test_an_error_about_the_net_object_calls_it_net_instead_of_its_internal_clas
         "def is_own(st, v, j):\n    other = j\n    return other == v\n",
     ],
 )
-def test_comparing_a_helper_functions_parameters_is_not_reported_as_mixing_slots_and_nodes(sandbox, helper):
+def test_a_comparison_in_a_helper_function_is_not_misreported_as_mixing_neighbour_slots_and_nodes(
+    sandbox, helper
+):
     text = declared("write-flooding").code["solution"].text
     assert sandbox.load(f"{text}\n\n{helper}")["mistake"] is None
 

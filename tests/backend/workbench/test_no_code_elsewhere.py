@@ -28,7 +28,7 @@ DOCUMENTS = [
 
 
 @pytest.mark.hosts("local", "processes")
-def test_no_server_has_the_routes_of_the_workbench(server):
+def test_an_ordinary_server_does_not_expose_the_endpoints_of_the_code_editor(server):
     assert ("POST", "/api/workbench/code") in ROUTES
     for method, path in ROUTES:
         assert server.http.request(method, path, json=CODE).status_code in (404, 405)
@@ -41,7 +41,7 @@ def test_the_in_browser_server_outside_the_sandbox_has_no_workbench_routes(sandb
     sandbox.ask("POST", "workbench/code", CODE, status=405)
 
 
-def test_the_server_serves_the_protocol_template_as_editable_code_but_refuses_plug_in_code(
+def test_the_editable_code_endpoint_serves_the_protocol_template_but_not_the_source_of_a_plugin(
     server, tmp_path, own_registry
 ):
     assert server.http.get("/api/protocols/template/editable").json() == {**CODE, "file": "my-flood.py"}

@@ -83,7 +83,9 @@ def test_a_run_resumed_from_a_snapshot_shows_earlier_print_output_but_not_anothe
     assert texts(edited, branch) == first
 
 
-def test_printed_lines_stay_when_a_live_command_adds_table_sizes_to_the_scenario(own_registry):
+def test_print_output_stays_visible_after_a_command_changes_the_protocol_settings_of_the_scenario(
+    own_registry,
+):
     source = Path(flooding.__file__).read_text(encoding="utf-8").replace('"flooding"', '"my-flooding"')
     made = Edited(Code(file="mine.py", text=source.replace("net.deliver(", "print(v); net.deliver(")))
     registry.add([made.spec])
