@@ -51,17 +51,20 @@ VARIANTS: dict[str, dict[str, Any]] = {
 
 
 def delivered(networks: Sequence[Mapping[str, Any]], variant: Mapping[str, Any]) -> str:
-    """Simulate a variant with all seeds, and format the mean percentage delivered with its confidence interval."""
-    shares = []
+    """Simulate PSVR with all seeds, and format the mean percentage delivered with its confidence interval.
+
+    `networks` and `variant` are changes to the scenario `BASE`. The seeds use the entries of `networks` in turn.
+    """
+    percentages = []
     for seed in SEEDS:
         row = play_one(
             BASE, {**networks[seed % len(networks)], **variant, "seed": seed}, "compiled", judged=False
         )
         if row["error"]:
             raise RuntimeError(f"seed {seed}: {row['error']}")
-        shares.append(100 * row["delivered"] / row["expected"])
-    found = cell("psvr", {}, "delivered", shares)
-    return f"{found.mean:.1f} ±{found.half:.1f}"
+        percentages.append(100 * row["delivered"] / row["expected"])
+    summary = cell("psvr", {}, "delivered", percentages)
+    return f"{summary.mean:.1f} ±{summary.half:.1f}"
 
 
 def main() -> None:
@@ -70,6 +73,7 @@ def main() -> None:
     parser.add_argument("trace", type=Path, nargs="?", help="the Grenoble trace, for two more rows")
     path, networks = parser.parse_args().trace, dict(NETWORKS)
     try:
+        # With a trace, add a table row for a quiet and for a busy radio channel, with a network for each measurement round.
         for channel in (QUIET, BUSY) if path else ():
             ratios = read_trace(Content(path.read_bytes(), str(path), reads_k7=True), channel).ratios
             networks[f"Grenoble, channel {channel}"] = [{"topology": x} for x in topologies(ratios)]

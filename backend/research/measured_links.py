@@ -59,20 +59,24 @@ def read_trace(content: Content, channel: int) -> Trace:
     A sender that has no row in a round keeps its previous ratios. Raises: ScenarioError
     """
     rows = k7.measurements(content, channel)
+    # This gives each row the number of its round. Every long pause between two rows begins another round.
     rounds = np.cumsum(np.diff([m.t for m in rows], prepend=0.0) > PAUSE_S)
     if not rows or rounds[-1] == 0:
         allowed = (
             f"two or more rounds of measurements on channel {channel}, with pauses of over {PAUSE_S:g} s"
         )
         raise ScenarioError("trace", content.name, allowed, "too few rounds")
+    # Sorting by length first puts numeric ids into numerical order.
     nodes = sorted({node for m in rows for node in (m.source, m.target)}, key=lambda node: (len(node), node))
     index = {node: v for v, node in enumerate(nodes)}
+    # Both arrays are indexed by round, sender and receiver.
     shape = rounds[-1] + 1, len(nodes), len(nodes)
     ratios, rssi = np.zeros(shape), np.full(shape, np.nan)
-    at = rounds, [index[m.source] for m in rows], [index[m.target] for m in rows]
-    ratios[at], rssi[at] = [m.ratio for m in rows], np.array([m.rssi for m in rows], float)
+    row_indices = rounds, [index[m.source] for m in rows], [index[m.target] for m in rows]
+    ratios[row_indices], rssi[row_indices] = [m.ratio for m in rows], np.array([m.rssi for m in rows], float)
     # Keep the nodes that received something in over 90 % of the rounds.
     reporting = np.flatnonzero(ratios.any(axis=1).mean(axis=0) > 0.9)
+    # A sender that nobody heard in a round keeps its ratios from the round before.
     for k in range(1, len(ratios)):
         ratios[k] = np.where(ratios[k].any(axis=1, keepdims=True), ratios[k], ratios[k - 1])
     kept = np.ix_(np.arange(len(ratios)), reporting, reporting)
@@ -80,22 +84,27 @@ def read_trace(content: Content, channel: int) -> Trace:
 
 
 def statistics(networks: Sequence[Ratios]) -> dict[str, float]:
-    """Return the mean degree, and the percentages of weak, asymmetric and unstable links, over all these networks."""
-    there = np.hstack([ratios.reshape(len(ratios), -1) for ratios in networks])
-    back = np.hstack([ratios.swapaxes(1, 2).reshape(len(ratios), -1) for ratios in networks])
-    heard, linked = there >= HEARD, np.maximum(there, back) >= HEARD
-    lasting = abs(there.mean(axis=0) - back.mean(axis=0))[linked.any(axis=0)]
-    changes = abs(np.diff(there, axis=0))[heard[1:] | heard[:-1]]
+    """Return the mean degree, and the percentages of weak, asymmetric and unstable links, over all these networks.
+
+    Each network is an array of delivery ratios by measurement round, sender and receiver.
+    """
+    # Both arrays have a row for each round and a column for each ordered pair of nodes, in opposite directions.
+    forward = np.hstack([ratios.reshape(len(ratios), -1) for ratios in networks])
+    reverse = np.hstack([ratios.swapaxes(1, 2).reshape(len(ratios), -1) for ratios in networks])
+    heard, linked = forward >= HEARD, np.maximum(forward, reverse) >= HEARD
+    mean_asymmetry = abs(forward.mean(axis=0) - reverse.mean(axis=0))[linked.any(axis=0)]
+    changes = abs(np.diff(forward, axis=0))[heard[1:] | heard[:-1]]
+    # Each value is an array of booleans, whose mean is the share of the cases with this property.
     shares = {
-        "deliver between a tenth and nine tenths": there[heard] < GOOD,
-        "directions differ by over 40 points in a round": abs(there - back)[linked] > 0.4,
-        "directions differ by over 40 points on average": lasting > 0.4,
+        "deliver between a tenth and nine tenths": forward[heard] < GOOD,
+        "directions differ by over 40 points in a round": abs(forward - reverse)[linked] > 0.4,
+        "directions differ by over 40 points on average": mean_asymmetry > 0.4,
         "change by over 20 points between rounds": changes > 0.2,
-        "good in one round, below half in the next": there[1:][there[:-1] >= GOOD] < 0.5,
+        "good in one round, below half in the next": forward[1:][forward[:-1] >= GOOD] < 0.5,
     }
     nodes = sum(ratios.shape[1] for ratios in networks)
-    return {"neighbours per node": float(heard.sum() / len(there) / nodes)} | {
-        f"{name}, %": 100 * float(found.mean()) for name, found in shares.items()
+    return {"neighbours per node": float(heard.sum() / len(forward) / nodes)} | {
+        f"{name}, %": 100 * float(flags.mean()) for name, flags in shares.items()
     }
 
 
@@ -108,14 +117,18 @@ def modelled(like: Ratios, fading_db: float, seed: int) -> Ratios:
     site = Builtin(kind="builtin", name="iotlab-grenoble", range_m=3).build(drawn=False).positions
     positions = [site[v] for v in draw.choice(np.arange(len(site)), n, replace=False)]
     radio, pairs = LogDistance(kind="log-distance", mac="ieee802.15.4"), list(combinations(range(n), 2))
+    # Tabulate the delivery ratio by received power.
     levels_dbm = np.arange(-115, -85, 0.05)
-    curve = np.array(radio.qualities((10 ** (levels_dbm / 10)).tolist(), FRAME_BYTES))
+    ratio_by_level = np.array(radio.qualities((10 ** (levels_dbm / 10)).tolist(), FRAME_BYTES))
+    # The mean powers fill the upper triangle of the matrix. The maximum with its transpose mirrors them.
     power_dbm = np.full((n, n), -np.inf)
     power_dbm[np.triu_indices(n, 1)] = 10 * np.log10(radio.mean_powers(seed, positions, pairs))
-    faded = np.maximum(power_dbm, power_dbm.T) + draw.normal(0, fading_db, like.shape)
+    faded_dbm = np.maximum(power_dbm, power_dbm.T) + draw.normal(0, fading_db, like.shape)
     # Shift all powers so that as many links are heard as in the trace.
-    faded += levels_dbm[curve >= HEARD][0] - np.sort(faded, axis=None)[-(like >= HEARD).sum()]
-    return _sampled(np.interp(faded, levels_dbm, curve), draw)
+    faded_dbm += (
+        levels_dbm[ratio_by_level >= HEARD][0] - np.sort(faded_dbm, axis=None)[-(like >= HEARD).sum()]
+    )
+    return _sampled(np.interp(faded_dbm, levels_dbm, ratio_by_level), draw)
 
 
 def generated(rounds: int, seed: int) -> Ratios:
@@ -135,25 +148,31 @@ def _sampled(ratios: Ratios, draw: np.random.Generator) -> Ratios:
 def link_table(content: Content) -> Iterator[str]:
     """Yield Markdown that compares the link statistics of the trace with those of Ringcast's link models."""
     traces = {channel: read_trace(content, channel) for channel in {QUIET, BUSY, *k7.channels_in(content)}}
-    channels = {channel: statistics([trace.ratios]) for channel, trace in traces.items()}
-    like, rssi = traces[QUIET]
+    by_channel = {channel: statistics([trace.ratios]) for channel, trace in traces.items()}
+    # The models imitate the measurement on the quiet channel.
+    quiet_ratios, rssi = traces[QUIET]
     seeds = range(1, SEEDS + 1)
     models = {
-        "IEEE 802.15.4": statistics([modelled(like, 0, seed) for seed in seeds]),
-        f"with {FADING_DB:g} dB of fading": statistics([modelled(like, FADING_DB, seed) for seed in seeds]),
-        "`weak_links`": statistics([generated(len(like), seed) for seed in seeds]),
+        "IEEE 802.15.4": statistics([modelled(quiet_ratios, 0, seed) for seed in seeds]),
+        f"with {FADING_DB:g} dB of fading": statistics(
+            [modelled(quiet_ratios, FADING_DB, seed) for seed in seeds]
+        ),
+        "`weak_links`": statistics([generated(len(quiet_ratios), seed) for seed in seeds]),
     }
     rows = []
-    for name in channels[QUIET]:
-        values = [found[name] for found in channels.values()]
-        measured = f"{channels[QUIET][name]:.1f}", f"{channels[BUSY][name]:.1f}"
+    for name in by_channel[QUIET]:
+        values = [link_statistics[name] for link_statistics in by_channel.values()]
+        measured = f"{by_channel[QUIET][name]:.1f}", f"{by_channel[BUSY][name]:.1f}"
         span = f"{min(values):.1f}–{max(values):.1f}"
-        rows.append([name, *measured, span, *(f"{found[name]:.1f}" for found in models.values())])
+        rows.append(
+            [name, *measured, span, *(f"{link_statistics[name]:.1f}" for link_statistics in models.values())]
+        )
     yield table(
-        ["links", f"channel {QUIET}", f"channel {BUSY}", f"all {len(channels)} channels", *models], rows
+        ["links", f"channel {QUIET}", f"channel {BUSY}", f"all {len(by_channel)} channels", *models], rows
     )
-    if (always := rssi[:, ~np.isnan(rssi).any(axis=0)]).size:
-        spread_db = np.median(always.std(axis=0, ddof=1))
+    # Only links that have a signal strength in every round count.
+    if (complete_rssi := rssi[:, ~np.isnan(rssi).any(axis=0)]).size:
+        spread_db = np.median(complete_rssi.std(axis=0, ddof=1))
         yield f"Median standard deviation of a link's signal strength on channel {QUIET}: {spread_db:.1f} dB"
 
 
@@ -166,20 +185,24 @@ def topologies(ratios: Ratios, *, lossless: bool = False) -> list[dict[str, Any]
     mean = ratios.mean(axis=0)
     backbone = np.minimum(mean, mean.T) >= BACKBONE
     nodes = components(len(mean), [np.flatnonzero(row).tolist() for row in backbone])[0]
-    found = []
-    for now in [backbone * 1.0] if lossless else ratios:
-        links = [(a, b) for a, b in combinations(nodes, 2) if now[a, b] or now[b, a]]
-        found.append(
+    documents = []
+    # Multiplying by 1.0 turns the backbone's booleans into delivery ratios of 0 and 1.
+    for round_ratios in [backbone * 1.0] if lossless else ratios:
+        links = [(a, b) for a, b in combinations(nodes, 2) if round_ratios[a, b] or round_ratios[b, a]]
+        documents.append(
             {
                 "kind": "explicit",
                 "nodes": [
                     {"id": str(v), "x": v % 8, "y": v // 8} for v in nodes
                 ],  # the trace has no positions
                 "links": [[str(a), str(b)] for a, b in links],
-                "quality": [[float(now[a, b]) or NEVER, float(now[b, a]) or NEVER] for a, b in links],
+                # A quality of 0 would mean "as good as the other direction", so a dead direction gets the tiny `NEVER`.
+                "quality": [
+                    [float(round_ratios[a, b]) or NEVER, float(round_ratios[b, a]) or NEVER] for a, b in links
+                ],
             }
         )
-    return found
+    return documents
 
 
 def simulate(file: str, system: str, networks: Sequence[dict[str, Any]]) -> tuple[str, float]:
@@ -188,39 +211,44 @@ def simulate(file: str, system: str, networks: Sequence[dict[str, Any]]) -> tupl
     Returns the percentage delivered with its confidence interval, as text, and the mean number of bytes sent.
     """
     grid, rows = sweep(file), []
-    first = points(file)[Point(file, system, DEFAULT)] * SEEDS
+    # The runs of the protocol's sweep point are numbered consecutively, with one run for each seed.
+    first_run = points(file)[Point(file, system, DEFAULT)] * SEEDS
     for k in range(SEEDS):
-        fields = grid.run(first + k) | {"topology": networks[k % len(networks)]}
+        fields = grid.run(first_run + k) | {"topology": networks[k % len(networks)]}
         rows.append(row := with_ratios(play_one(grid.base, fields, "compiled", judged=False)))
         if row["error"]:
             raise RuntimeError(f"{system}, seed {fields['seed']}: {row['error']}")
-    shares = [x for row in rows if (x := COLUMNS["delivered"].value(row)) is not None]
-    delivered = cell(system, {}, "delivered", shares)
+    percentages = [x for row in rows if (x := COLUMNS["delivered"].value(row)) is not None]
+    delivered = cell(system, {}, "delivered", percentages)
     return f"{delivered.mean:.1f} ±{delivered.half:.1f}", fmean(row["bytes"] for row in rows)
 
 
 def protocol_tables(content: Content, systems: Sequence[str]) -> Iterator[str]:
     """Yield Markdown tables of the protocols' results on generated and measured links, without and with link selection."""
     quiet, busy = (read_trace(content, channel).ratios for channel in (QUIET, BUSY))
-    links = {
+    topologies_by_name = {
         "no loss": topologies(quiet, lossless=True),
         "generated": [sweep(WEAK).base["topology"]],
         f"channel {QUIET}": topologies(quiet),
         f"channel {BUSY}": topologies(busy),
     }
     for file in (WEAK, FILTERED):
+        # Flooding always runs, because the bytes of all protocols are given as a multiple of its bytes.
         results = {
-            system: [simulate(file, system, networks) for networks in links.values()]
+            system: [simulate(file, system, networks) for networks in topologies_by_name.values()]
             for system in dict.fromkeys(("flooding", *systems))
             if Point(file, system, DEFAULT) in points(file)
         }
         rows = []
-        for system, found in results.items():
-            pairs = zip(found, results["flooding"], strict=True)
-            texts = [f"{delivered} ({sent / flooded:.2f})" for (delivered, sent), (_, flooded) in pairs]
+        for system, outcomes in results.items():
+            pairs = zip(outcomes, results["flooding"], strict=True)
+            texts = [
+                f"{delivered} ({sent_bytes / flooding_bytes:.2f})"
+                for (delivered, sent_bytes), (_, flooding_bytes) in pairs
+            ]
             rows.append([PROTOCOLS[system].title, *texts])
         yield f"{SETTINGS[file].heading}: delivered, % (bytes as a multiple of flooding's)"
-        yield table(["protocol", *links], rows)
+        yield table(["protocol", *topologies_by_name], rows)
 
 
 def main() -> None:

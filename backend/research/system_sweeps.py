@@ -145,23 +145,32 @@ def label(system: str, variant: str) -> str:
 
 
 def document(file: str) -> Document:
-    """Return the sweep document of the setting with this file name."""
+    """Return the sweep document that compares the protocols in the setting `SETTINGS[file]`.
+
+    Each protocol appears with its default parameters, and again with its tuned parameters if these differ. The sweep of
+    publication rates has only the defaults.
+    """
     setting = SETTINGS[file]
     base = varied(SCENARIO, setting.changes)
+    # A workload with content filters excludes the protocols that support only channels.
     systems = [name for name in SYSTEMS if PROTOCOLS[name].by_content or "content" not in base["workload"]]
     protocols = {}
     for name in systems:
-        given = routing(name) | {
+        # Both variants get the routing parameters, and the setting's parameters as far as the protocol has them.
+        shared_params = routing(name) | {
             p.name: setting.params[p.name] for p in PROTOCOLS[name].all_params() if p.name in setting.params
         }
-        protocols[label(name, DEFAULT)] = {"name": name} | ({"params": given} if given else {})
+        protocols[label(name, DEFAULT)] = {"name": name} | (
+            {"params": shared_params} if shared_params else {}
+        )
         if TUNED[name] and file != RATES:
-            protocols[label(name, TUNED_VARIANT)] = {"name": name, "params": TUNED[name] | given}
+            protocols[label(name, TUNED_VARIANT)] = {"name": name, "params": TUNED[name] | shared_params}
     values = list(protocols.values())
     axes: list[Document] = [{"path": "protocol", "values": values, "labels": list(protocols)}]
     if file == ROOT:
-        fails = [[LEADERS[p["name"]]] if p["name"] in LEADERS else CENTRE for p in values]
-        axes = [{"zip": [*axes, {"path": "events.0.nodes", "values": fails}]}]
+        # The failing node depends on the protocol, so a "zip" axis varies both together.
+        failing_nodes = [[LEADERS[p["name"]]] if p["name"] in LEADERS else CENTRE for p in values]
+        axes = [{"zip": [*axes, {"path": "events.0.nodes", "values": failing_nodes}]}]
     if file == RATES:
         axes.append({"path": "workload.rate_per_s", "values": list(RATES_PER_S)})
     return {

@@ -116,20 +116,30 @@ def _scaled(system: str, pairs: Iterable[tuple[float, float]], alone: Iterable[f
     """
     spec = PROTOCOLS[system]
     defaults = {p.name: p.default for p in spec.all_params()}
-    least = {p.name: p.lo for p in spec.all_params()}
-    start = defaults | quiet_tree(system) | {name: x for name, x in EARLY_RENEWAL.items() if name in defaults}
-    top = [p.name for p in spec.layers[-1].params if _is_time(p)]
-    below = [p.name for p in spec.all_params() if _is_time(p) and p.name not in top]
-    factors = (
-        {f"below ×{a:g}, top ×{b:g}": dict.fromkeys(below, a) | dict.fromkeys(top, b) for a, b in pairs}
-        if top and below
-        else {f"all ×{a:g}": dict.fromkeys(below + top, a) for a in alone}
+    minimums = {p.name: p.lo for p in spec.all_params()}
+    # Scaling starts from the defaults, with PSVR 2's tree settings and early renewal where the protocol has them.
+    base_params = (
+        defaults | quiet_tree(system) | {name: x for name, x in EARLY_RENEWAL.items() if name in defaults}
     )
-    found: dict[str, Params] = {}
+    top_times = [p.name for p in spec.layers[-1].params if _is_time(p)]
+    lower_times = [p.name for p in spec.all_params() if _is_time(p) and p.name not in top_times]
+    # Map each candidate's label to the factor for each time parameter.
+    factors = (
+        {
+            f"below ×{a:g}, top ×{b:g}": dict.fromkeys(lower_times, a) | dict.fromkeys(top_times, b)
+            for a, b in pairs
+        }
+        if top_times and lower_times
+        else {f"all ×{a:g}": dict.fromkeys(lower_times + top_times, a) for a in alone}
+    )
+    params_by_label: dict[str, Params] = {}
     for label, by_name in factors.items():
-        params = start | {name: max(least[name], round(start[name] * x, 6)) for name, x in by_name.items()}
-        found[label] = {name: value for name, value in params.items() if value != defaults[name]}
-    return found
+        params = base_params | {
+            name: max(minimums[name], round(base_params[name] * x, 6)) for name, x in by_name.items()
+        }
+        # A candidate lists only the values that differ from the defaults.
+        params_by_label[label] = {name: value for name, value in params.items() if value != defaults[name]}
+    return params_by_label
 
 
 def quiet_tree(system: str) -> Params:
@@ -151,11 +161,12 @@ def choose(scores: Mapping[str, Score]) -> str:
 
 def _reliable(scores: Mapping[str, Score]) -> list[str]:
     """Return the labels of the candidates that heal as often as the published parameters, and deliver about as much."""
-    old = scores[PUBLISHED]
+    published = scores[PUBLISHED]
     return [
         label
-        for label, new in scores.items()
-        if new.healed >= old.healed and new.delivered >= old.delivered - DELIVERY_MARGIN
+        for label, candidate in scores.items()
+        if candidate.healed >= published.healed
+        and candidate.delivered >= published.delivered - DELIVERY_MARGIN
     ]
 
 
@@ -166,11 +177,11 @@ def front(scores: Mapping[str, Score]) -> list[str]:
 
 def pareto(scores: Mapping[str, Score], labels: Iterable[str]) -> list[str]:
     """Return the Pareto front of `labels`, in which each heals later than its predecessor but has less control overhead."""
-    found: list[str] = []
+    front_labels: list[str] = []
     for label in sorted(labels, key=lambda label: (scores[label].healing_s, scores[label].upkeep)):
-        if not found or scores[label].upkeep < scores[found[-1]].upkeep:
-            found.append(label)
-    return found
+        if not front_labels or scores[label].upkeep < scores[front_labels[-1]].upkeep:
+            front_labels.append(label)
+    return front_labels
 
 
 CHOSEN = {

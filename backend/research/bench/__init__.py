@@ -35,20 +35,24 @@ def parser(part: str | None) -> argparse.ArgumentParser:
     others = ", ".join(f"ringcast bench {other}" for other in PARTS[1:])
     options = argparse.ArgumentParser(
         prog=f"ringcast bench {part}" if part else "ringcast bench",
+        # The description is the text after the colon in the first line of the module's docstring.
         description=(module.__doc__ or "").splitlines()[0].partition(": ")[2],
         epilog="" if part else f"Other benchmarks, each with its own --help: {others}.",
     )
     module.add_options(options)
+    # The help of the plain `ringcast bench` also lists the options of the deprecated benchmark `interpreted`.
     if part is None:
         import_module(FORMER_DEFAULT).add_options(options)
     return options
 
 
 def main(argv: list[str]) -> int:
-    """Run the benchmark that the arguments name, and return its exit code."""
+    """Run the benchmark that the first argument names, or else the default benchmark, and return its exit code."""
+    # An option of the deprecated benchmark `interpreted`, such as --nodes=100, selects that benchmark.
     if argv and argv[0].partition("=")[0] in import_module(FORMER_DEFAULT).FLAGS:
         argv = ["interpreted", *argv]
     part = argv[0] if argv and argv[0] in PARTS else None
+    # Without a name, `part` stays None only for --help, which then describes all benchmarks.
     if part is None and not {"-h", "--help"} & set(argv):
         part, argv = PARTS[0], [PARTS[0], *argv]  # which refuses the options of the former default
     args = parser(part).parse_args(argv[1:] if part else argv)

@@ -47,24 +47,28 @@ class Browser:
     def _fetch(self, url: str, data: bytes | None = None) -> bytes:
         """Return the body of a response, retrying after each `Retry-After` for up to `PATIENCE_S`. Raises OSError."""
         headers = {} if data is None else {"Content-Type": "application/json", "Origin": self.origin}
-        end = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + PATIENCE_S
         while True:
             try:
                 with self._opener.open(urllib.request.Request(url, data, headers), timeout=PATIENCE_S) as got:
                     return bytes(got.read())
             except HTTPError as error:
                 with error:
-                    wait = error.headers.get("Retry-After", "")
-                    if not wait.isdigit() or time.monotonic() + int(wait) > end:
+                    retry_after = error.headers.get("Retry-After", "")
+                    # Give up if the server names no waiting time, or a time that ends after the deadline.
+                    if not retry_after.isdigit() or time.monotonic() + int(retry_after) > deadline:
                         raise OSError(
                             f"{url}: {error.code} {error.read(300).decode(errors='replace')}"
                         ) from None
                 self.refused = True
-                time.sleep(int(wait))
+                time.sleep(int(retry_after))
 
     @asynccontextmanager
     async def socket(self, track: str, token: str | None = None) -> AsyncIterator[ClientConnection]:
-        """Open the WebSocket of a track, send the hello message, and yield the connection."""
+        """Open the WebSocket of a track (one run of a session), send the hello message, and yield the connection.
+
+        With the session's `token`, the client connects as the owner instead of as a viewer.
+        """
         async with connect(
             f"{self.url.replace('http', 'ws', 1)}ws/{track}",
             ssl=self.tls,

@@ -99,6 +99,7 @@ def measure(options: argparse.Namespace) -> int:
 
 async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
     """Start a session, let the viewers watch it and the visitors open its link, and return the table's rows."""
+    # Each HTTP request blocks a thread, and all visitors may be waiting at the same time.
     asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(options.visitors + 8))
     async with _server(options.url, options.visitors) as url:
         new_browser = partial(Browser, url, tls)
@@ -106,11 +107,12 @@ async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
         await presenter.load_page()
         session = await presenter.ask("api/sessions", {"example": "first-visit"})
         async with presenter.socket(session["id"], session["token"]) as socket:
-            nodes = (await _until(socket, "welcome"))["world"]["ids"]
+            node_ids = (await _until(socket, "welcome"))["world"]["ids"]
             tracks = [session["id"], *await _compare(socket, COMPARED[: options.tracks - 1])]
             rows = await _lecture(
-                new_browser, tracks, options.watchers, partial(_click, socket, nodes, options.seconds)
+                new_browser, tracks, options.watchers, partial(_click, socket, node_ids, options.seconds)
             )
+            # Comparing with an empty list of runs removes the added tracks, so that the link opens only the main run.
             if options.tracks > 1:
                 await socket.send(json.dumps({"type": "compare", "ref": 0, "runs": []}))
                 await _until(socket, "compared")
@@ -130,9 +132,10 @@ async def _server(url: str | None, visitors: int) -> AsyncIterator[str]:
         server: Process = await asyncio.create_subprocess_exec(*command, env=env, stdout=PIPE)
         try:
             assert server.stdout is not None
-            found = re.search(r"http://\S+/", (await server.stdout.readline()).decode())
-            assert found is not None, "the server did not start"
-            yield found[0]
+            # With port 0 the system chooses a free port, so the URL is read from the first line that the server prints.
+            url_match = re.search(r"http://\S+/", (await server.stdout.readline()).decode())
+            assert url_match is not None, "the server did not start"
+            yield url_match[0]
         finally:
             server.terminate()
             await server.wait()
@@ -143,6 +146,7 @@ async def _until(socket: ClientConnection, kind: str, ref: int | None = None) ->
     async with asyncio.timeout(PATIENCE_S):
         while True:
             data = await socket.recv()
+            # Checking the prefix avoids parsing the JSON of all other messages.
             if isinstance(data, str) and data.startswith(f'{{"type":"{kind}"'):
                 message: dict[str, Any] = json.loads(data)
                 if ref in (None, message.get("ref")):
@@ -169,26 +173,31 @@ async def _lecture(
     watchers: int,
     click: Callable[[], Awaitable[list[float]]],
 ) -> Rows:
-    """Connect the viewers, let the presenter click, and return rows for dropped viewers, frame gaps and click latency."""
+    """Connect the viewers, let the presenter click, and return rows for dropped viewers, frame gaps and click latency.
+
+    Each of the `watchers` viewers watches all `tracks`. `click` sends the presenter's commands, and returns their
+    latencies in seconds.
+    """
     watching = Watching()
     tasks = [
         asyncio.create_task(_watch(new_browser(), tracks, watching, ARRIVE_S * k / watchers))
         for k in range(watchers)
     ]
     try:
+        # Wait until every connection has received its first frame or has failed.
         for _ in range(watchers * len(tracks)):
             await asyncio.wait_for(watching.arrived.acquire(), PATIENCE_S)
         watching.gaps.clear()  # ignores the gaps while the viewers were arriving
-        clicks = await click()
+        click_latencies_s = await click()
     finally:
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
-    late = quantiles(watching.gaps, n=100)[98] if len(watching.gaps) > 1 else 0.0
+    gap_p99_s = quantiles(watching.gaps, n=100)[98] if len(watching.gaps) > 1 else 0.0
     return [
         (f"{watchers} viewers of {len(tracks)} runs: dropped", f"{len(watching.dropped)}"),
-        ("99th percentile of the gap between frames", f"{1_000 * late:,.0f} ms"),
-        ("the presenter's click, median", f"{1_000 * median(clicks):,.0f} ms"),
+        ("99th percentile of the gap between frames", f"{1_000 * gap_p99_s:,.0f} ms"),
+        ("the presenter's click, median", f"{1_000 * median(click_latencies_s):,.0f} ms"),
     ]
 
 
@@ -199,38 +208,46 @@ async def _watch(browser: Browser, tracks: list[str], watching: Watching, after_
 
 
 async def _watch_track(browser: Browser, track: str, watching: Watching) -> None:
-    """Receive a track's state frames, and record in `watching` the gaps between them and any loss of the connection."""
-    before = 0.0
+    """Receive a track's state frames, and record in `watching` the gaps between them and any loss of the connection.
+
+    `watching.arrived` is released exactly once: at the first frame, or when the connection fails before that frame.
+    """
+    last_frame_at = 0.0
     try:
         async with browser.socket(track) as socket:
             while True:
+                # State frames are the binary messages.
                 if isinstance(await socket.recv(), bytes):
                     now = time.monotonic()
-                    if before:
-                        watching.gaps.append(now - before)
+                    if last_frame_at:
+                        watching.gaps.append(now - last_frame_at)
                     else:
                         watching.arrived.release()
-                    before = now
+                    last_frame_at = now
     except (OSError, WebSocketException) as error:
         sys.stderr.write(f"a viewer was dropped: {error}\n")
         watching.dropped.add(browser)
-        if not before:
+        if not last_frame_at:
             watching.arrived.release()
 
 
 async def _click(presenter: ClientConnection, nodes: list[str], seconds: float) -> list[float]:
     """Alternately fail and restore nodes for this many seconds, and return how long each command's answer took."""
-    took: list[float] = []
+    latencies_s: list[float] = []
     end = time.monotonic() + seconds
-    while not took or time.monotonic() < end:
-        ref = len(took)
-        event = {"do": "fail-node" if ref % 2 == 0 else "restore-node", "node": nodes[ref // 2 % len(nodes)]}
+    # At least one command is sent. Each node fails in an even iteration, and is restored in the next iteration.
+    while not latencies_s or time.monotonic() < end:
+        click_number = len(latencies_s)
+        event = {
+            "do": "fail-node" if click_number % 2 == 0 else "restore-node",
+            "node": nodes[click_number // 2 % len(nodes)],
+        }
         begin = time.monotonic()
-        await presenter.send(json.dumps({"type": "command", "ref": ref + 1, "event": event}))
-        await _until(presenter, "done", ref + 1)
-        took.append(time.monotonic() - begin)
+        await presenter.send(json.dumps({"type": "command", "ref": click_number + 1, "event": event}))
+        await _until(presenter, "done", click_number + 1)
+        latencies_s.append(time.monotonic() - begin)
         await asyncio.sleep(CLICK_S)
-    return took
+    return latencies_s
 
 
 # --- many visitors open a link
@@ -239,17 +256,20 @@ async def _click(presenter: ClientConnection, nodes: list[str], seconds: float) 
 async def _open_link(visitors: list[Browser], fragment: str) -> Rows:
     """Let all visitors open the link within `ARRIVE_S`, and return rows for the refusals and the longest wait."""
     count = len(visitors)
-    took = await asyncio.gather(
+    waits_s = await asyncio.gather(
         *(_visit(one, fragment, ARRIVE_S * k / count) for k, one in enumerate(visitors))
     )
     return [
         (f"{count} visitors: refused", f"{sum(visitor.refused for visitor in visitors)}"),
-        ("the longest wait for the run", f"{max(took, default=0.0):,.1f} s"),
+        ("the longest wait for the run", f"{max(waits_s, default=0.0):,.1f} s"),
     ]
 
 
 async def _visit(browser: Browser, fragment: str, after_s: float) -> float:
-    """Open the link after `after_s` seconds, and return the seconds until its run has been replayed."""
+    """Open a shared link after `after_s` seconds, and return the seconds until the server has replayed its run.
+
+    `fragment` is the part of the link that encodes the run. A visitor whose connection fails is marked as refused.
+    """
     await asyncio.sleep(after_s)
     begin = time.monotonic()
     try:

@@ -28,6 +28,10 @@ class Engine:
     """Ringcast's compiled or interpreted engine, running the beacon workload."""
 
     def __init__(self, kind: str, spec: Any, values: dict[str, Any], peers: Peers, *, observed: bool) -> None:
+        """Set up the engine `kind`, "compiled" or "interpreted", for the protocol `spec` on the adjacency lists `peers`.
+
+        `values` override the protocol's default parameters. With `observed`, the engine computes the digest of the run.
+        """
         par = as_tuple(spec, {p.name: p.default for p in spec.all_params()} | values)
         self.sim: engine.Engine
         if kind == "compiled":
@@ -60,6 +64,7 @@ class Stack(Engine):
     """The whole PSVR stack, with ten subscribers and a publication every ten seconds."""
 
     def __init__(self, kind: str, peers: Peers, *, observed: bool) -> None:
+        """Set up PSVR on the engine `kind`, and let evenly spaced nodes subscribe to channel 0."""
         spec = protocol("psvr")
         values = parameters(spec, {}, [str(v) for v in range(len(peers))])
         super().__init__(kind, spec, {**values, "max_depth": MAX_DEPTH}, peers, observed=observed)
@@ -72,6 +77,7 @@ class Stack(Engine):
         while (self.published + 1) * PUBLICATION_INTERVAL_S <= until:
             self.published += 1
             self.sim.run(self.published * PUBLICATION_INTERVAL_S)
+            # The nodes take turns to publish on channel 0.
             self.sim.inject(self.published % self.sim.n, self.publish(0, self.published))
         self.sim.run(until)
 

@@ -56,24 +56,31 @@ def measure(args: argparse.Namespace) -> int:
 def run(*, quick: bool, on_progress: OnProgress) -> Measured:
     """Measure each simulator's event rate, the slowdown of a long run, start-up times, and the gain from two threads."""
     sizes: Sequence[int] = (100,) if quick else (100, 1000, 10_000)
+    # Each simulator is timed in this many time slices, each of about `cpu_s` CPU seconds.
     slices, cpu_s = (2, 0.02) if quick else (25, 0.2)
     results: list[Result] = []
     with tempfile.TemporaryDirectory() as folder:
-        program = compile_cpp(Path(folder))
-        programs = {} if program is None else {CPP: [str(program)]}
+        cpp_program = compile_cpp(Path(folder))
+        external_commands = {} if cpp_program is None else {CPP: [str(cpp_program)]}
         for name in (BEACONS[0], PSVR[0]):  # compiles them before the races
             peers = network(sizes[0], DEGREE, SEED)
             race([name], peers, programs={}, slices=1, cpu_s=cpu_s, on_progress=on_progress)
         for n in sizes:
             peers = network(n, DEGREE, SEED)
-            for names in ((*BEACONS, *programs), PSVR):
+            # One race compares the simulators on the beacon workload, and another compares the engines on all of PSVR.
+            for names in ((*BEACONS, *external_commands), PSVR):
                 results += race(
-                    names, peers, programs=programs, slices=slices, cpu_s=cpu_s, on_progress=on_progress
+                    names,
+                    peers,
+                    programs=external_commands,
+                    slices=slices,
+                    cpu_s=cpu_s,
+                    on_progress=on_progress,
                 )
     return Measured(
         machine=machine(),
         results=results,
-        cpp=program is not None,
+        cpp=cpp_program is not None,
         growth=growth(10**6 if quick else 10**8, on_progress),
         starts=starts("beacons" if quick else "psvr", 1 if quick else 3, on_progress),
         threads=threads(2 if quick else 96, 1 if quick else 5, on_progress),
@@ -101,14 +108,15 @@ def growth(max_events: int, on_progress: OnProgress) -> list[tuple[int, float]]:
     child = Child("psvr compiled", network(LONG_NODES, DEGREE, SEED))
     rows: list[tuple[int, float]] = []
     try:
-        target, best = 10**5, float("inf")
-        while target <= max_events:
+        target_events, best_ns = 10**5, float("inf")
+        while target_events <= max_events:
             on_progress(f"a long run: {child.events:,} events")
-            events, cpu_s, _ = child.play(1.0 if target <= 10**6 else 10.0)
-            best = min(best, cpu_s / events * 1e9)
-            if child.events >= target:
-                rows.append((target, best))
-                target, best = 10 * target, float("inf")
+            # The first targets are small, so shorter slices of virtual time avoid overshooting them by far.
+            events, cpu_s, _ = child.play(1.0 if target_events <= 10**6 else 10.0)
+            best_ns = min(best_ns, cpu_s / events * 1e9)
+            if child.events >= target_events:
+                rows.append((target_events, best_ns))
+                target_events, best_ns = 10 * target_events, float("inf")
     finally:
         child.close()
     return rows
@@ -130,7 +138,8 @@ def starts(workload: str, repeat: int, on_progress: OnProgress) -> list[Start]:
     The fastest of `repeat` measurements counts.
     """
     fastest: list[Start] = []
-    for turn in range(repeat):
+    for repetition in range(repeat):
+        # The cache starts empty. The cold start fills it for the warm start that follows.
         with tempfile.TemporaryDirectory() as cache:
             latest = []
             for name, kind in (
@@ -138,25 +147,28 @@ def starts(workload: str, repeat: int, on_progress: OnProgress) -> list[Start]:
                 ("compiled, cold", "compiled"),
                 ("compiled, warm", "compiled"),
             ):
-                on_progress(f"start {turn + 1} of {repeat}: {name}")
+                on_progress(f"start {repetition + 1} of {repeat}: {name}")
                 begin = time.perf_counter()
-                done = subprocess.run(
+                process = subprocess.run(
                     [sys.executable, "-P", "-c", START, f"{workload} {kind}"],
                     env={**os.environ, "RINGCAST_CACHE": cache},
                     stdout=subprocess.PIPE,
                     text=True,
                     check=True,
                 )
-                cpu_s, peak = map(float, done.stdout.split())
-                latest.append(Start(name, time.perf_counter() - begin, cpu_s, peak))
+                # The script `START` prints its CPU seconds and its peak memory in MB.
+                cpu_s, peak_memory_mb = map(float, process.stdout.split())
+                latest.append(Start(name, time.perf_counter() - begin, cpu_s, peak_memory_mb))
+        # For each of the three cases, keep the faster of the best start so far and the latest start.
         fastest = [min(pair, key=lambda s: s.seconds) for pair in zip(fastest or latest, latest, strict=True)]
     return fastest
 
 
 def threads(runs: int, repeat: int, on_progress: OnProgress) -> tuple[float, float]:
-    """Return the seconds that a batch of runs takes on one thread and on two.
+    """Return the seconds that a batch of `runs` runs takes on one thread and on two.
 
     Of `repeat` pairs, the pair with the median ratio counts: the fastest times would mostly show the machine's other load.
+    Raises RuntimeError if a run has no digest, or if the digests differ between batches.
     """
     base = {
         "version": 1,
@@ -167,12 +179,14 @@ def threads(runs: int, repeat: int, on_progress: OnProgress) -> tuple[float, flo
     seeds = [{"seed": seed} for seed in range(1, runs + 1)]
     run_batch(base, seeds[:1])  # compiles
     pairs, digests = [], []
-    for turn in range(repeat):
+    for repetition in range(repeat):
         pair = []
-        for count in (1, 2):
-            on_progress(f"batch {turn + 1} of {repeat} on {count} thread{'s' * (count - 1)}")
+        for thread_count in (1, 2):
+            on_progress(
+                f"batch {repetition + 1} of {repeat} on {thread_count} thread{'s' * (thread_count - 1)}"
+            )
             begin = time.perf_counter()
-            columns = run_batch(base, seeds, threads=count)
+            columns = run_batch(base, seeds, threads=thread_count)
             pair.append(time.perf_counter() - begin)
             digests.append(columns["digest"])
         pairs.append((pair[0], pair[1]))

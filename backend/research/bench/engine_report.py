@@ -169,6 +169,7 @@ def plot(measured: Measured, path: Path) -> None:
 def _panel(axes: Axes, measured: Measured, title: str, *, psvr: bool) -> None:
     """Plot the event rates of one workload over the network size, with a label at the end of each line."""
     sizes = measured.sizes
+    # Each label is (the rate at the right end of its line, text, colour).
     labels: list[tuple[float, str, str]] = []
     for name, (label, colour, dashes) in STYLES.items():
         rows = [r for n in sizes if (r := measured.find(name, n)) is not None]
@@ -179,12 +180,14 @@ def _panel(axes: Axes, measured: Measured, title: str, *, psvr: bool) -> None:
         labels.append((rates[-1], label, colour))
     all_rates = [r.rate for r in measured.results]
     axes.set(xscale="log", yscale="log", xlabel="nodes")
+    # The x axis extends beyond the largest size to leave room for the labels.
     axes.set(xlim=(sizes[0] / 1.3, sizes[-1] * 16), ylim=(min(all_rates) / 1.6, max(all_rates) * 1.6))
     axes.set_title(title, loc="left", fontsize=11)
     axes.set_xticks(sizes, [f"{n:,}" for n in sizes])
     axes.yaxis.set_major_formatter(lambda rate, _: f"{rate:g}")
     style_axes(axes)
-    y = 0.0
+    # Place the labels from the bottom up, and raise a label if it would overlap the label below it.
+    label_y = 0.0
     for rate, label, colour in sorted(labels):
-        y = max(rate, y * LABEL_DISTANCE)
-        axes.annotate(label, (sizes[-1] * 1.2, y), color=colour, va="center", fontsize=9)
+        label_y = max(rate, label_y * LABEL_DISTANCE)
+        axes.annotate(label, (sizes[-1] * 1.2, label_y), color=colour, va="center", fontsize=9)

@@ -59,6 +59,7 @@ def row(protocol: str, nodes: int) -> list[str]:
     """Measure a protocol, and return its table row: the growth of each cost, and µs per event in both networks."""
     cost(protocol, FEWEST_NODES)  # the first run loads code
     runs = [cost(protocol, nodes, seed) for seed in range(1, SEEDS + 1)]
+    # `small` holds the mean of each cost over the seeds. The network with `FACTOR` times the nodes runs only once.
     small, large = Cost(*map(fmean, zip(*runs, strict=True))), cost(protocol, FACTOR * nodes)
     growth = [after / before for before, after in zip(small, large, strict=True)]
     return [protocol, *map(three_digits, [*growth, *(1e6 * c.cpu_s / c.events for c in (small, large))])]

@@ -48,29 +48,33 @@ def _peak_mb(nodes: int) -> float:
 
 
 def measure(args: argparse.Namespace) -> int:
-    """Run the benchmark and print rates and ratios. Raises: ScenarioError"""
+    """Print the event rates of the interpreted engine and of SimPy, their ratios, and PSVR's peak memory.
+
+    Raises: ScenarioError if a network has too few nodes.
+    """
     for flag, nodes in (("--nodes", args.nodes), ("--memory-nodes", args.memory_nodes)):
         if nodes and nodes <= DEGREE:
             raise ScenarioError(flag, nodes, f"more than {DEGREE}, the mean degree", "too few")
     sys.stderr.write("ringcast bench interpreted is deprecated; use ringcast bench engine\n")
-    peers, best = network(args.nodes, DEGREE, SEED), dict.fromkeys(CONTENDERS, 0.0)
-    for turn in range(args.repeat):
+    peers, best_rates = network(args.nodes, DEGREE, SEED), dict.fromkeys(CONTENDERS, 0.0)
+    for repetition in range(args.repeat):
         for title, (name, until) in CONTENDERS.items():
-            show_progress(f"turn {turn + 1}: {title}")
+            show_progress(f"turn {repetition + 1}: {title}")
             contender = make(name, peers)
             begin = time.process_time()
             contender.play(until)
-            best[title] = max(best[title], contender.events / (time.process_time() - begin) / 1e6)
+            best_rates[title] = max(best_rates[title], contender.events / (time.process_time() - begin) / 1e6)
     clear_progress()
-    say, lean, idiomatic = sys.stdout.write, best["SimPy, lean"], best["SimPy, idiomatic"]
-    say(
+    write, lean, idiomatic = sys.stdout.write, best_rates["SimPy, lean"], best_rates["SimPy, idiomatic"]
+    write(
         f"{args.nodes} nodes, mean degree {DEGREE}; millions of events per CPU second, best of {args.repeat}\n"
     )
-    say(f"{'':<40}{'M events/s':>12}{'x lean SimPy':>14}{'x idiomatic':>14}\n")
-    for title, rate in best.items():
-        say(f"{title:<40}{rate:>12.3f}{rate / lean:>14.2f}{rate / idiomatic:>14.2f}\n")
+    write(f"{'':<40}{'M events/s':>12}{'x lean SimPy':>14}{'x idiomatic':>14}\n")
+    for title, rate in best_rates.items():
+        write(f"{title:<40}{rate:>12.3f}{rate / lean:>14.2f}{rate / idiomatic:>14.2f}\n")
     if args.memory_nodes:
-        with ProcessPoolExecutor(1, get_context("spawn")) as fresh:
-            mb = fresh.submit(_peak_mb, args.memory_nodes).result()
-        say(f"PSVR stack on {args.memory_nodes:,} nodes: peak memory {mb:,.0f} MB\n")
+        # A separate process keeps the memory of the runs above out of the peak.
+        with ProcessPoolExecutor(1, get_context("spawn")) as pool:
+            mb = pool.submit(_peak_mb, args.memory_nodes).result()
+        write(f"PSVR stack on {args.memory_nodes:,} nodes: peak memory {mb:,.0f} MB\n")
     return 0

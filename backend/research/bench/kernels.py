@@ -72,20 +72,21 @@ def race(degree: int, slices: int, batch: int, on_progress: OnProgress) -> list[
     Raises RuntimeError if their counts differ.
     """
     kernel(degree, range(1))  # compiles
-    rows = [Result(name, degree) for name in ("kernel", "kernel, all five schemes", "networkx")]
-    for turn in range(slices):
-        on_progress(f"degree {degree}: slice {turn + 1} of {slices}")
-        seeds = range(turn * batch, (turn + 1) * batch)
-        for row, ways in zip(rows, (COMPARED_WAYS, WAYS), strict=False):
+    results = [Result(name, degree) for name in ("kernel", "kernel, all five schemes", "networkx")]
+    for iteration in range(slices):
+        on_progress(f"degree {degree}: slice {iteration + 1} of {slices}")
+        seeds = range(iteration * batch, (iteration + 1) * batch)
+        # Time the kernel on the routing schemes that networkx implements, and then on all schemes.
+        for result, ways in zip(results, (COMPARED_WAYS, WAYS), strict=False):
             begin = time.process_time()
             counts = kernel(degree, seeds, ways)
-            row.slices.append((batch, time.process_time() - begin))
+            result.slices.append((batch, time.process_time() - begin))
         cases = networkx_cases(degree, seeds[:2])
         begin = time.process_time()
         reference = [networkx_analysis.analysis(*case) for case in cases]
-        rows[2].slices.append((len(cases), time.process_time() - begin))
+        results[2].slices.append((len(cases), time.process_time() - begin))
         check_counts(degree, counts, reference)
-    return rows
+    return results
 
 
 def check_counts(degree: int, counts: dict[str, list[int]], reference: Sequence[dict[str, int]]) -> None:
@@ -129,18 +130,21 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 
 def measure(args: argparse.Namespace) -> int:
-    """Run the benchmark or the comparison and print the results. Raises: ScenarioError"""
+    """Print the speed of the kernels and of networkx, or with --prove compare the kernels with the event engine.
+
+    Raises: ScenarioError if --way is given without --prove.
+    """
     if args.way and not args.prove:
         raise ScenarioError(
             "--way", args.way, "with --prove N only", "the benchmark always measures all routing schemes"
         )
     if args.prove is not None:
-        for way in (args.way,) if args.way else proof.PLAYED:
+        for scheme in (args.way,) if args.way else proof.PLAYED:
             begin = time.perf_counter()
-            compared = proof.compare(way, range(args.prove), show_progress)
+            publication_count = proof.compare(scheme, range(args.prove), show_progress)
             seconds = time.perf_counter() - begin
             clear_progress()
-            text = f"{way}: {compared:,} publications on {args.prove:,} networks, the same in both engines"
+            text = f"{scheme}: {publication_count:,} publications on {args.prove:,} networks, the same in both engines"
             sys.stdout.write(f"{text} ({seconds:.0f} s)\n")
         return 0
     slices, batch = (2, 50) if args.quick else (25, 500)

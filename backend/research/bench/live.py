@@ -78,7 +78,8 @@ class Visit:
         """
         session, ids = self.session, self.session.run.network.ids
         session.start()
-        pump, node = asyncio.create_task(self.viewer.pump()), ids[len(ids) // 3]
+        # The task writes the viewer's queued messages to its fake socket. The node is an arbitrary node to inspect.
+        pump_task, node = asyncio.create_task(self.viewer.pump()), ids[len(ids) // 3]
         session.playback.enter()
         await self._time("first picture", session.call(lambda: session.join(self.viewer, session.main)))
         await self._watch("at 1×, from power-on", 1.0)
@@ -94,16 +95,18 @@ class Visit:
         await self._time("undo", self._ask(messages.Undo(type="undo", ref=0)))
         self.rows.append(("peak memory so far", f"{peak_mb():,.0f} MB"))
         answers, run = Answers(session.load), session.main.present
+        # Time two queries of the web UI: about the latest publication, and about what last set the node's tree parent.
         await self._time("*Why?*", answers.to(Question.about(session.main, len(run.publications) - 1)))
         await self._time(
             "*Who set this?*", answers.find(who_set(session.main, node, ("tree", "Parent"), "", None))
         )
         self.rows.append(("peak memory", f"{peak_mb():,.0f} MB"))
-        pump.cancel()
-        plain = Run(run.scenario, trace="none", engine="auto", judged=False)
-        plain.advance(run.now)
-        if plain.digest != run.digest:
-            raise RuntimeError(f"the session's digest is {run.digest}, not {plain.digest}")
+        pump_task.cancel()
+        # Simulating the resulting scenario without a session must give the same digest.
+        plain_run = Run(run.scenario, trace="none", engine="auto", judged=False)
+        plain_run.advance(run.now)
+        if plain_run.digest != run.digest:
+            raise RuntimeError(f"the session's digest is {run.digest}, not {plain_run.digest}")
         return self.rows
 
     async def _ask(self, message: Any) -> None:
@@ -125,14 +128,23 @@ class Visit:
         session, frames = self.session, self.session.main.broadcast.frames
         await self._ask(messages.Speed(type="speed", value=speed))
         await self._ask(messages.Play(type="play"))
-        begin, cpu, t, number = session.clock(), time.process_time(), session.run.now, frames.number
+        begin, cpu_before, virtual_before, frames_before = (
+            session.clock(),
+            time.process_time(),
+            session.run.now,
+            frames.number,
+        )
         await asyncio.sleep(seconds)
         await self._ask(messages.Pause(type="pause"))
-        took = session.clock() - begin
-        reached, load = (session.run.now - t) / took, (time.process_time() - cpu) / took
+        elapsed_s = session.clock() - begin
+        reached_speed, cpu_load = (
+            (session.run.now - virtual_before) / elapsed_s,
+            (time.process_time() - cpu_before) / elapsed_s,
+        )
         self.rows.append(
             (
                 what,
-                f"{reached:.1f}×, {(frames.number - number) / took:.0f} frames/s, {100 * load:.0f} % of a core",
+                f"{reached_speed:.1f}×, {(frames.number - frames_before) / elapsed_s:.0f} frames/s, "
+                f"{100 * cpu_load:.0f} % of a core",
             )
         )

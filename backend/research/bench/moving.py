@@ -42,7 +42,8 @@ def event_s(nodes: int, protocol: str, radio: str, repetitions: int) -> tuple[fl
 
     Both runs are timed alternately in short slices. For each slice the fastest repetition counts, which removes noise.
     """
-    best, events = [[inf] * SLICES for _ in range(2)], [0, 0]
+    # Index 0 is the static run and index 1 the mobile run. Each run has the least CPU seconds for each slice.
+    least_cpu_s, events = [[inf] * SLICES for _ in range(2)], [0, 0]
     for _ in range(repetitions):
         runs = [
             Run(
@@ -53,16 +54,19 @@ def event_s(nodes: int, protocol: str, radio: str, repetitions: int) -> tuple[fl
             )
             for moves in (False, True)
         ]
+        # The start-up until `START_S` is not timed.
         for run in runs:
             run.advance(START_S)
-        before = [run.events for run in runs]
-        for k in range(SLICES):
-            for i, run in enumerate(runs):
+        events_before = [run.events for run in runs]
+        for slice_index in range(SLICES):
+            for run_index, run in enumerate(runs):
                 begin = time.process_time()
-                run.advance(START_S + (k + 1) * SLICE_S)
-                best[i][k] = min(best[i][k], time.process_time() - begin)
-        events = [run.events - count for run, count in zip(runs, before, strict=True)]
-    return sum(best[0]) / events[0], sum(best[1]) / events[1]
+                run.advance(START_S + (slice_index + 1) * SLICE_S)
+                least_cpu_s[run_index][slice_index] = min(
+                    least_cpu_s[run_index][slice_index], time.process_time() - begin
+                )
+        events = [run.events - count for run, count in zip(runs, events_before, strict=True)]
+    return sum(least_cpu_s[0]) / events[0], sum(least_cpu_s[1]) / events[1]
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -77,9 +81,9 @@ def measure(args: argparse.Namespace) -> int:
     for protocol in PROTOCOLS:
         for radio in RADIOS:
             show_progress(f"{protocol}, {radio} ")
-            standing, moving = event_s(args.nodes, protocol, radio, args.repeat)
-            costs = (three_digits(standing * 1e9), three_digits(moving * 1e9))
-            rows.append((protocol, radio, *costs, f"{moving / standing:.2f}"))
+            static_s, mobile_s = event_s(args.nodes, protocol, radio, args.repeat)
+            costs = (three_digits(static_s * 1e9), three_digits(mobile_s * 1e9))
+            rows.append((protocol, radio, *costs, f"{mobile_s / static_s:.2f}"))
     clear_progress()
     head = ("protocol", "radio", "static, ns/event", "mobile, ns/event", "ratio")
     sys.stdout.write(f"{args.nodes} nodes\n\n{table(head, rows)}\n")

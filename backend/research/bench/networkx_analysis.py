@@ -15,12 +15,12 @@ def analysis(graph: Graph, subscribers: AbstractSet[int], publishers: Sequence[i
     root = centre(graph)
     tree = breadth_first(graph, root)
     walk = ring(tree, root)
-    pos: Positions = {v: [p for p, w in enumerate(walk) if w == v] for v in graph}
-    following = next_subscribers(walk, subscribers)
-    trees = {v: breadth_first(graph, v) for v in set(publishers)}
+    ring_positions: Positions = {v: [p for p, w in enumerate(walk) if w == v] for v in graph}
+    next_subscriber = next_subscribers(walk, subscribers)
+    publisher_trees = {v: breadth_first(graph, v) for v in set(publishers)}
     return {
-        "psvr_all_links": sum(psvr(graph, walk, pos, following, v) for v in publishers),
-        "tree_of_publisher": sum(pruned(trees[v], {v, *subscribers}) for v in publishers),
+        "psvr_all_links": sum(psvr(graph, walk, ring_positions, next_subscriber, v) for v in publishers),
+        "tree_of_publisher": sum(pruned(publisher_trees[v], {v, *subscribers}) for v in publishers),
         "tree_of_root": sum(pruned(tree, {v, *subscribers}) for v in publishers),
     }
 
@@ -32,13 +32,16 @@ def centre(graph: Graph) -> int:
         """Return the node with the most hops, and the lowest-numbered node in a tie."""
         return max(hops, key=lambda v: (hops[v], -v))
 
+    # Two breadth-first searches find a and b, which are far apart.
     a = farthest(nx.single_source_shortest_path_length(graph, 0))
     from_a = nx.single_source_shortest_path_length(graph, a)
     b = farthest(from_a)
     from_b = nx.single_source_shortest_path_length(graph, b)
     length = from_a[b]
     halves = (length // 2, (length + 1) // 2)
+    # These nodes lie halfway along a shortest path from a to b.
     middle = [v for v in sorted(graph) if from_a[v] + from_b[v] == length and from_a[v] in halves]
+    # The division rounds up, so that taking every step-th node leaves at most 32.
     step = -(-len(middle) // 32)
     best: int = min(middle[::step], key=lambda v: (nx.eccentricity(graph, v), v))
     return best
@@ -56,11 +59,13 @@ def breadth_first(graph: Graph, root: int) -> Graph:
 def ring(tree: Graph, root: int) -> list[int]:
     """Return the virtual ring: the 2(n - 1) nodes on a depth-first walk around the tree, with children in node order."""
     walk = []
-    for u, v, way in nx.dfs_labeled_edges(tree, root, sort_neighbors=sorted):
-        if way == "forward":
+    # The walk visits v when the search descends to v, and u again when the search returns from its child v.
+    for u, v, direction in nx.dfs_labeled_edges(tree, root, sort_neighbors=sorted):
+        if direction == "forward":
             walk.append(v)
-        elif way == "reverse" and u != v:
+        elif direction == "reverse" and u != v:
             walk.append(u)
+    # The last entry is the root again, where the ring closes.
     return walk[:-1]
 
 
@@ -94,18 +99,25 @@ def psvr(
     # Each pending copy is (its ring position, the end of the ring segment that it must serve).
     pending = [(start, start)]
     while pending:
-        cur, ep = pending.pop()
-        v = walk[cur]
-        for p, after in zip(pos[v], pos[v][1:] + pos[v][:1], strict=True):
-            if cur == ep or p == cur or in_open(p, cur, ep, length):
-                new_ep = after if p == ep or in_open(after, p, ep, length) else ep
-                ns = following[p]
-                if ns is not None and in_open(ns, p, new_ep, length):
+        position, segment_end = pending.pop()
+        v = walk[position]
+        # Each position p of the node is responsible for the ring up to the node's next position.
+        for p, next_own in zip(pos[v], pos[v][1:] + pos[v][:1], strict=True):
+            # Only positions within the copy's segment count. A segment that ends where it begins is the whole ring.
+            if position == segment_end or p == position or in_open(p, position, segment_end, length):
+                # The copy sent from p serves the ring up to the node's next position, but not beyond the segment's end.
+                copy_end = (
+                    next_own if p == segment_end or in_open(next_own, p, segment_end, length) else segment_end
+                )
+                subscriber_position = following[p]
+                if subscriber_position is not None and in_open(subscriber_position, p, copy_end, length):
                     # Forward to the neighbours' position that gets farthest without passing the subscriber.
-                    near: Iterable[int] = (q for w in graph[v] for q in pos[w])
-                    ahead = (ns - p) % length
-                    goal = p + max(d for q in near if 0 < (d := (q - p) % length) <= ahead)
-                    pending.append((goal % length, new_ep))
+                    neighbour_positions: Iterable[int] = (q for w in graph[v] for q in pos[w])
+                    subscriber_distance = (subscriber_position - p) % length
+                    goal = p + max(
+                        d for q in neighbour_positions if 0 < (d := (q - p) % length) <= subscriber_distance
+                    )
+                    pending.append((goal % length, copy_end))
                     messages += 1
     return messages
 

@@ -45,6 +45,7 @@ class Process:
     """A child process that runs one node with `node_process`, and takes commands on its standard input."""
 
     def __init__(self, stack: ExitStack, **me: Any) -> None:
+        """Start the process, which is killed when `stack` closes. `me` holds the settings that `node_process` expects."""
         command = [sys.executable, "-m", "backend.research.bench.node_process", json.dumps(me)]
         self.popen = stack.enter_context(LineProcess(command))
         stack.callback(self.popen.kill)
@@ -61,9 +62,13 @@ class Process:
 
 @contextmanager
 def _network(contender: str, links: Sequence[tuple[int, int]]) -> Iterator[list[Process]]:
-    """Start a process for each node of these links, and yield them once messages get from the first node to the last."""
+    """Start a process for each node of these links, and yield them once messages get from the first node to the last.
+
+    `contender` names the software that the nodes run, and is a key of `CONTENDERS`.
+    """
     nodes = range(links[-1][1] + 1)
     with ExitStack() as stack:
+        # Find a free port for each node by binding sockets, which are closed again before the nodes start.
         kind = socket.SOCK_DGRAM if contender == "ringcast" else socket.SOCK_STREAM
         sockets = [stack.enter_context(socket.socket(type=kind)) for _ in nodes]
         for sock in sockets:
@@ -72,15 +77,19 @@ def _network(contender: str, links: Sequence[tuple[int, int]]) -> Iterator[list[
         stack.close()
         processes = []
         for k in nodes:
+            # If node k is one end of the link (a, b), then a + b - k is the other end.
             peers = [ports[a + b - k] for a, b in links if k in (a, b)]
             processes.append(
                 Process(stack, contender=contender, k=k, port=ports[k], peers=peers, is_sink=k == nodes[-1])
             )
+            # The answer shows that the node has started.
             processes[-1].ask("cpu")
+        # Send single probes until a probe arrives, which shows that a route exists.
         for _ in _patiently(contender):
             if _send(processes, 1, 0):
                 break
         time.sleep(SETTLE_S)
+        # Fetching the arrivals clears them, so that late probes are not counted in a measurement.
         processes[-1].ask("arrivals")
         yield processes
 
@@ -104,9 +113,10 @@ def _send(processes: list[Process], messages: int, rate: int) -> list[list[float
     arrivals: list[list[float]] = []
     while len(arrivals) < messages:
         time.sleep(0.5)
-        if not (more := processes[-1].ask("arrivals")):
+        # If nothing has arrived for half a second, the remaining messages count as lost.
+        if not (latest_arrivals := processes[-1].ask("arrivals")):
             break
-        arrivals += more
+        arrivals += latest_arrivals
     return arrivals
 
 
@@ -120,14 +130,16 @@ def _relayed(processes: list[Process], messages: int, rate: int) -> tuple[float,
 def _pause(contender: str) -> float:
     """Measure failover: suspend the active relay of two, and return the longest gap between arrivals in seconds."""
     with _network(contender, DIAMOND) as processes:
-        before = {relay: relay.ask("cpu") for relay in processes[1:3]}
+        cpu_before = {relay: relay.ask("cpu") for relay in processes[1:3]}
         _send(processes, PACED_RATE, PACED_RATE)
         # The relay that has used more CPU time is the one on the route.
-        in_use = max(before, key=lambda relay: float(relay.ask("cpu") - before[relay]))
+        active_relay = max(cpu_before, key=lambda relay: float(relay.ask("cpu") - cpu_before[relay]))
+        # Keep publishing in the background while the relay is suspended.
         processes[0].tell(f"publish {int(2 * PATIENCE_S * PROBE_RATE)} {PROBE_RATE}")
         time.sleep(1.0)
-        psutil.Process(in_use.popen.pid).suspend()
+        psutil.Process(active_relay.popen.pid).suspend()
         failed_at, arrivals = time.monotonic(), []
+        # Each arrival is [time sent, time arrived]. Wait for a message that was sent over 5 s after the failure.
         for _ in _patiently(contender):
             time.sleep(0.5)
             arrivals += processes[-1].ask("arrivals")
@@ -137,19 +149,24 @@ def _pause(contender: str) -> float:
 
 
 def _row(contender: str, burst: int, faults: int) -> list[str]:
-    """Measure latency, throughput, loss, memory and failover time of Ringcast or Zenoh, and return the table row."""
+    """Measure latency, throughput, loss, memory and failover time of Ringcast or Zenoh, and return the table row.
+
+    `burst` is the number of messages that are sent as fast as possible, and `faults` the number of failovers to time.
+    """
     with _network(contender, LINE) as processes:
         latency_s = median(arrived - sent for sent, arrived in _send(processes, 2 * PROBE_RATE, PROBE_RATE))
-        in_burst, lost_in_burst = _relayed(processes, burst, 0)
-        paced, lost_paced = _relayed(processes, min(burst, 3 * PACED_RATE), PACED_RATE)
-        memory = peak_mb(processes[2].popen.pid)
+        burst_throughput, lost_in_burst = _relayed(processes, burst, 0)
+        paced_throughput, lost_paced = _relayed(processes, min(burst, 3 * PACED_RATE), PACED_RATE)
+        memory_mb = peak_mb(processes[2].popen.pid)
+    # The fixed width makes the texts sort in numerical order.
     pauses = sorted(f"{_pause(contender):5.1f}" for _ in range(faults))
     numbers = [
         three_digits(1000 * latency_s / len(LINE)),
-        *(f"{round(x, -2):,.0f}" for x in (in_burst, paced)),
+        *(f"{round(x, -2):,.0f}" for x in (burst_throughput, paced_throughput)),
     ]
+    # Show "shortest to longest", or a single number if both are equal.
     pause = " to ".join(dict.fromkeys(x.strip() for x in (pauses[0], pauses[-1])))
-    return [CONTENDERS[contender], *numbers, f"{lost_in_burst + lost_paced:,}", f"{memory:.0f}", pause]
+    return [CONTENDERS[contender], *numbers, f"{lost_in_burst + lost_paced:,}", f"{memory_mb:.0f}", pause]
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:

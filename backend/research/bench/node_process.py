@@ -46,6 +46,7 @@ async def _zenoh(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[b
         "mode": "router",
         "scouting": {"multicast": {"enabled": False}, "gossip": {"enabled": False}},
         "listen": {"endpoints": [f"tcp/127.0.0.1:{me['port']}"]},
+        # Only the end of a link with the higher port connects, so that each link has a single connection.
         "connect": {"endpoints": [f"tcp/127.0.0.1:{port}" for port in me["peers"] if port < me["port"]]},
         "transport": {"shared_memory": {"enabled": False}, **tuning},
     }
@@ -63,7 +64,12 @@ async def _zenoh(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[b
 
 
 async def _serve(me: dict[str, Any]) -> None:
-    """Start the node that `me` describes, and answer commands from standard input until that ends."""
+    """Start the node that the settings `me` describe, and answer commands from standard input until that ends.
+
+    `publish COUNT RATE` sends COUNT messages at RATE per second, or without pauses if RATE is 0. `arrivals` is answered
+    with the (time sent, time arrived) of each message since the last such command. All other commands, including
+    `publish`, are answered with the CPU seconds of this process.
+    """
     arrivals: list[tuple[float, ...]] = []
     async with AsyncExitStack() as stack:
         start = _ringcast if me["contender"] == "ringcast" else _zenoh
@@ -77,9 +83,9 @@ async def _serve(me: dict[str, Any]) -> None:
                     if rate:
                         await asyncio.sleep(begin + k / rate - time.monotonic())
                     await publish(PAYLOAD.pack(time.monotonic()))
-            taken = arrivals[:] if words[0] == "arrivals" else []
-            del arrivals[: len(taken)]  # Zenoh's thread may append meanwhile
-            sys.stdout.write(json.dumps(taken if words[0] == "arrivals" else time.process_time()) + "\n")
+            reported = arrivals[:] if words[0] == "arrivals" else []
+            del arrivals[: len(reported)]  # Zenoh's thread may append meanwhile
+            sys.stdout.write(json.dumps(reported if words[0] == "arrivals" else time.process_time()) + "\n")
             sys.stdout.flush()
 
 

@@ -36,10 +36,12 @@ class Case:
     def __init__(self, seed: int) -> None:
         stream = Stream(seed, "proof")
         n = 2 + stream.below(59)
+        # Choose a kind of network, and a mean degree between 4.5 and 12.5.
         self.topology = KINDS[stream.below(len(KINDS))](n, 4.5 + 8 * stream.uniform())
         self.seed, self.root = seed, stream.below(n)
-        order = sorted(range(n), key=lambda v: stream.word())
-        self.subscribers = order[: 1 + stream.below(n if stream.below(2) else min(n, 5))]
+        shuffled_nodes = sorted(range(n), key=lambda v: stream.word())
+        # Half of the cases are limited to five subscribers.
+        self.subscribers = shuffled_nodes[: 1 + stream.below(n if stream.below(2) else min(n, 5))]
         self.publishers = [stream.below(n) for _ in range(PUBLICATIONS)]
 
     def run(self, way: str) -> Run:
@@ -48,8 +50,8 @@ class Case:
         Raises RuntimeError if the layers never become legitimate.
         """
         name, params = PLAYED[way]
-        if root := protocol(name).name_of(Role.ROOT):
-            params = {**params, root: str(self.root)}
+        if root_parameter := protocol(name).name_of(Role.ROOT):
+            params = {**params, root_parameter: str(self.root)}
         subscriptions = [
             {"t": 0.0, "do": "subscribe", "node": str(v), "channel": "c"} for v in self.subscribers
         ]
@@ -62,6 +64,7 @@ class Case:
             "duration_s": MAX_S,
         }
         run = Run(load_scenario(document), trace="none", engine="compiled", drawn=False)
+        # `run.since` has None for each layer whose variables are not yet all correct.
         while None in run.since:
             if run.now > MAX_S:
                 raise RuntimeError(f"case {self.seed} is not legitimate after {MAX_S:g} s: {run.samples[-1]}")
@@ -78,7 +81,7 @@ def compare(way: str, seeds: Sequence[int], on_progress: Callable[[str], None] =
     Raises RuntimeError at the first publication that differs in its messages, in missed subscribers, or, with PSVR, in
     duplicates or in the hops to its receivers.
     """
-    hops = f"hops_{way.removeprefix('psvr_')}"
+    hops_column = f"hops_{way.removeprefix('psvr_')}"
     compared = 0
     for done, seed in enumerate(seeds):
         on_progress(f"{way}: {done:,} of {len(seeds):,} networks")
@@ -86,14 +89,17 @@ def compare(way: str, seeds: Sequence[int], on_progress: Callable[[str], None] =
         run = case.run(way)
         n, links = len(run.network.ids), run.network.links
         columns = messages(n, links, case.root, case.subscribers, case.publishers, [way])
-        played = {
+        simulated = {
             way: [p.messages for p in run.publications],
             "missed": [len(p.missing()) for p in run.publications],
             "duplicates": [p.duplicates for p in run.publications],
-            hops: [sum(h or 0 for _, h in p.delivered.values()) for p in run.publications],
+            hops_column: [sum(h or 0 for _, h in p.delivered.values()) for p in run.publications],
         }
-        counted = {name: columns[name] for name in played if name in columns}
-        if counted != {name: played[name] for name in counted}:
-            raise RuntimeError(f"{way}, case {seed}: the event engine has {played}, the kernel {counted}")
+        # Only the metrics that the kernel reports for this routing scheme are compared.
+        from_kernel = {name: columns[name] for name in simulated if name in columns}
+        if from_kernel != {name: simulated[name] for name in from_kernel}:
+            raise RuntimeError(
+                f"{way}, case {seed}: the event engine has {simulated}, the kernel {from_kernel}"
+            )
         compared += len(case.publishers)
     return compared

@@ -79,10 +79,10 @@ def cost(protocol: str, nodes: int) -> Cost:
 
 def row(protocol: str, nodes: int, costs: dict[tuple[str, int], Cost]) -> list[str]:
     """Return the table row for a protocol and a network size, with the columns of `HEAD`."""
-    own, reference = costs[protocol, nodes], costs.get((REFERENCE, nodes))
-    ratio = "–" if reference is None else f"{own.event_s / reference.event_s:.1f}"
-    times = f"{own.play_s:,.2f}", three_digits(own.event_s * 1e9)
-    return [protocol, f"{nodes:,}", f"{own.events:,}", *times, ratio, three_digits(own.peak_mb)]
+    measured, reference = costs[protocol, nodes], costs.get((REFERENCE, nodes))
+    ratio = "–" if reference is None else f"{measured.event_s / reference.event_s:.1f}"
+    times = f"{measured.play_s:,.2f}", three_digits(measured.event_s * 1e9)
+    return [protocol, f"{nodes:,}", f"{measured.events:,}", *times, ratio, three_digits(measured.peak_mb)]
 
 
 def size(text: str) -> int:
@@ -105,8 +105,9 @@ def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print the table."""
     costs: dict[tuple[str, int], Cost] = {}
     with fresh_processes() as pool:
-        for wanted, protocol in product(args.nodes, args.protocols):
-            nodes = min(wanted, MOST_NODES.get(protocol, wanted))
+        for requested_nodes, protocol in product(args.nodes, args.protocols):
+            # Some protocols have a size limit, so several requested sizes may lead to the same run.
+            nodes = min(requested_nodes, MOST_NODES.get(protocol, requested_nodes))
             if (protocol, nodes) not in costs:
                 show_progress(f"{protocol}, {nodes:,} nodes ")
                 pool.submit(compile_for, protocol, nodes).result()

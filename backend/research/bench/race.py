@@ -50,6 +50,7 @@ class Child:
     def __init__(
         self, name: str, peers: Sequence[Sequence[int]], program: Sequence[str] | None = None
     ) -> None:
+        """Start the simulator `name`, or else the command `program`, and send it the network's adjacency lists `peers`."""
         self.result = Result(name, len(peers))
         code = f"from backend.research.bench.contender import main; main({name!r})"
         self.process = LineProcess(program or [sys.executable, "-P", "-c", code])
@@ -74,13 +75,14 @@ class Child:
         """Simulate this many further virtual seconds. Return their events and CPU seconds, and the state's checksum."""
         self.t += seconds
         self._send(str(self.t))
+        # The answer has the total events so far, the total CPU seconds so far, and the checksum.
         answer = self.process.receive().split()
         if len(answer) != 3:
             raise self._died()
         events, cpu_s = int(answer[0]), float(answer[1])
-        more = events - self.events, cpu_s - self.cpu_s
+        increase = events - self.events, cpu_s - self.cpu_s
         self.events, self.cpu_s = events, cpu_s
-        return *more, int(answer[2])
+        return *increase, int(answer[2])
 
     def warm_up(self) -> None:
         """Simulate until the state is steady, and record the checksum and the number of events at that point."""
@@ -89,11 +91,12 @@ class Child:
 
     def slice_s(self, cpu_s: float) -> float:
         """Find by trial runs, and return, how many virtual seconds take about `cpu_s` of CPU time."""
-        seconds, spent = 1.0, 0.0
-        while 4 * spent < cpu_s:
-            seconds *= 2
-            _, spent, _ = self.play(seconds)
-        return seconds * cpu_s / spent
+        virtual_s, spent_cpu_s = 1.0, 0.0
+        # Double the trial until it takes at least a quarter of `cpu_s`, and then extrapolate.
+        while 4 * spent_cpu_s < cpu_s:
+            virtual_s *= 2
+            _, spent_cpu_s, _ = self.play(virtual_s)
+        return virtual_s * cpu_s / spent_cpu_s
 
     def finish(self) -> Result:
         """Record the peak memory, end the process, and return the result."""
@@ -131,12 +134,12 @@ def race(
             children.append(Child(name, peers, programs.get(name)))
             children[-1].warm_up()
         check_same_work([child.result for child in children])
-        lengths = [child.slice_s(cpu_s) for child in children]
-        for turn in range(slices):
-            for child, length in zip(children, lengths, strict=True):
-                on_progress(f"{child.result.name}, {len(peers):,} nodes: slice {turn + 1} of {slices}")
-                events, spent, _ = child.play(length)
-                child.result.slices.append((events, spent))
+        slice_lengths_s = [child.slice_s(cpu_s) for child in children]
+        for iteration in range(slices):
+            for child, virtual_s in zip(children, slice_lengths_s, strict=True):
+                on_progress(f"{child.result.name}, {len(peers):,} nodes: slice {iteration + 1} of {slices}")
+                events, spent_cpu_s, _ = child.play(virtual_s)
+                child.result.slices.append((events, spent_cpu_s))
         return [child.finish() for child in children]
     finally:
         for child in children:
@@ -145,9 +148,9 @@ def race(
 
 
 def check_same_work(results: Sequence[Result]) -> None:
-    """Raise RuntimeError unless all contenders have simulated about as many events and have equal checksums.
+    """Raise RuntimeError unless all benchmarked simulators have about equal event counts and equal checksums after warm-up.
 
-    Contenders with a digest are compared with each other, and so are the rest.
+    A simulator whose name ends in "digest" has another kind of checksum, so these simulators are compared separately.
     """
     first = results[0]
     for other in results[1:]:
@@ -155,7 +158,7 @@ def check_same_work(results: Sequence[Result]) -> None:
             raise RuntimeError(
                 f"{other.name} simulates {other.warm_events:,} events, but {first.name} simulates {first.warm_events:,}"
             )
-    for digests in (False, True):
-        checks = {r.name: r.check for r in results if r.name.endswith("digest") == digests}
-        if len(set(checks.values())) > 1:
-            raise RuntimeError(f"the contenders' states differ: {checks}")
+    for with_digest in (False, True):
+        checksums = {r.name: r.check for r in results if r.name.endswith("digest") == with_digest}
+        if len(set(checksums.values())) > 1:
+            raise RuntimeError(f"the contenders' states differ: {checksums}")

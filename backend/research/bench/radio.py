@@ -82,32 +82,37 @@ def measure_one(
     """
     start(power, "compiled").advance(1.0)  # compiles
     on_progress(f"{power:g} dBm, compiled")
-    run = start(power, "compiled")
-    compiled = empty_result(run, power)
+    compiled_run = start(power, "compiled")
+    compiled = empty_result(compiled_run, power)
     if stretch_s:
-        play(run, whole_s / 2, compiled)
-        other = Run.resume(run.snapshot(), trace="none")
+        # The copy that resumes from the snapshot runs on the interpreted engine.
+        play(compiled_run, whole_s / 2, compiled)
+        interpreted_run = Run.resume(compiled_run.snapshot(), trace="none")
         until = whole_s / 2 + stretch_s
-        play(run, until, compiled)
+        play(compiled_run, until, compiled)
     else:
-        other, until = start(power, "interpreted"), whole_s
-        play(run, whole_s, compiled)
-    digest = run.digest
-    if run.now < whole_s:
-        play(run, whole_s, compiled)
-    on_progress(f"{power:g} dBm, interpreted, {until - other.now:g} virtual seconds")
-    interpreted = empty_result(other, power)
-    play(other, until, interpreted)
-    if other.digest != digest:
-        raise RuntimeError(f"at {power:g} dBm the interpreted engine ends with {other.digest}, not {digest}")
+        interpreted_run, until = start(power, "interpreted"), whole_s
+        play(compiled_run, whole_s, compiled)
+    # Record the digest at the time `until`, where the interpreted run will stop.
+    digest = compiled_run.digest
+    if compiled_run.now < whole_s:
+        play(compiled_run, whole_s, compiled)
+    on_progress(f"{power:g} dBm, interpreted, {until - interpreted_run.now:g} virtual seconds")
+    interpreted = empty_result(interpreted_run, power)
+    play(interpreted_run, until, interpreted)
+    if interpreted_run.digest != digest:
+        raise RuntimeError(
+            f"at {power:g} dBm the interpreted engine ends with {interpreted_run.digest}, not {digest}"
+        )
     return compiled, interpreted
 
 
 def markdown(results: Sequence[tuple[Result, Result]]) -> str:
-    """Return the results as a Markdown table."""
+    """Return a Markdown table with a row for each engine of the (compiled, interpreted) pairs of results."""
     rows = []
     for pair in results:
-        total = pair[0].events
+        # The CPU times of both engines are scaled to the events of the whole run, which the compiled engine simulated.
+        total_events = pair[0].events
         rows += [
             (
                 f"{r.power:g}",
@@ -116,8 +121,8 @@ def markdown(results: Sequence[tuple[Result, Result]]) -> str:
                 f"{r.virtual_s:,.0f}",
                 f"{r.events:,}",
                 three_digits(r.cost_s * 1e6),
-                three_digits(r.cost_s * total),
-                three_digits(r.least_s * total),
+                three_digits(r.cost_s * total_events),
+                three_digits(r.least_s * total_events),
             )
             for r in pair
         ]

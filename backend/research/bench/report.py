@@ -23,14 +23,15 @@ def peak_mb(pid: int | str = "self") -> float:
     """
     process = psutil.Process(None if pid == "self" else int(pid))
     if sys.platform == "win32":
-        peak = process.memory_info().peak_wset
+        peak_bytes = process.memory_info().peak_wset
     elif sys.platform == "darwin":
-        own = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-        peak = own if pid == "self" else process.memory_info().rss
+        own_peak_bytes = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+        peak_bytes = own_peak_bytes if pid == "self" else process.memory_info().rss
     else:  # psutil has no peak here, and with `getrusage` a new process starts with the peak of its parent
         status = Path(f"/proc/{process.pid}/status").read_bytes()
-        peak = 1024 * int(status.partition(b"VmHWM:")[2].split()[0])
-    return peak / 2**20
+        # VmHWM is the peak resident memory in KiB.
+        peak_bytes = 1024 * int(status.partition(b"VmHWM:")[2].split()[0])
+    return peak_bytes / 2**20
 
 
 def machine() -> str:

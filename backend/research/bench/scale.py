@@ -67,10 +67,14 @@ def set_up(nodes: int) -> Run:
 
 
 def cost(nodes: int) -> Cost:
-    """Simulate one network in this process, and return the cost. Raises RuntimeError if PSVR fails on the network."""
+    """Simulate PSVR until all its variables are correct, publish once, write the report, and return the cost of all that.
+
+    Raises RuntimeError if PSVR does not stabilise, or if the publication does not reach every subscriber exactly once.
+    """
     begin = time.process_time()
     run = set_up(nodes)
-    ready = time.process_time()
+    setup_end = time.process_time()
+    # For each layer, `run.since` has the time since which its variables are correct, or None while they are not.
     while None in run.since:
         if run.now >= GIVE_UP_S:
             raise RuntimeError(f"{nodes:,} nodes are not legitimate after {GIVE_UP_S} s")
@@ -79,14 +83,16 @@ def cost(nodes: int) -> Cost:
     legitimate_s = max(since or 0.0 for since in run.since)
     run.command({"do": "publish", "node": run.network.ids[run.root], "channel": "c1"})
     run.advance(run.now + DELIVERY_S)
-    played = time.process_time()
+    simulation_end = time.process_time()
     with open(os.devnull, "w", encoding="utf-8") as file:
         json.dump(run_report(run), file, indent=2)
-    report_s = time.process_time() - played
+    report_s = time.process_time() - simulation_end
     (publication,) = run.publications
     if not publication.delivered or publication.missing() or publication.duplicates:
         raise RuntimeError(f"on {nodes:,} nodes the publication did not reach every subscriber once")
-    return Cost(nodes, legitimate_s, run.events, ready - begin, played - ready, report_s, peak_mb())
+    return Cost(
+        nodes, legitimate_s, run.events, setup_end - begin, simulation_end - setup_end, report_s, peak_mb()
+    )
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:

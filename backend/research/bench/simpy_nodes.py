@@ -15,8 +15,11 @@ class SimpyNodes:
     def __init__(self, peers: Sequence[Sequence[int]]) -> None:
         self.env = simpy.Environment()
         self.peers, self.n, self.events = peers, len(peers), 0
+        # back[v][j] is the index of v in the adjacency list of its j-th neighbour.
         self.back = [[peers[w].index(v) for w in peers[v]] for v in range(self.n)]
+        # Node 0 is the root, and the distance n stands for "unknown".
         self.dist = [0 if v == 0 else self.n for v in range(self.n)]
+        # For each neighbour, a node stores the distance in its latest beacon, and whether that neighbour is its child.
         self.heard = [[self.n] * len(row) for row in peers]
         self.child = [[False] * len(row) for row in peers]
         self.random = Random(SEED).random
@@ -51,8 +54,10 @@ def lean(peers: Sequence[Sequence[int]]) -> SimpyNodes:
         v = event._value
         nodes.events += 1
         dist, parent = nodes.choose(v)
+        # Node v is at index i in the adjacency list of its neighbour w. A timeout's value carries the beacon.
         for w, i in zip(peers[v], nodes.back[v], strict=True):
             simpy.Timeout(env, DELAY_S, (w, i, dist, parent)).callbacks.append(arrive)
+        # The period is one second, with a jitter of 10 %.
         simpy.Timeout(env, 0.9 + 0.2 * nodes.random(), v).callbacks.append(tick)
 
     for v in range(nodes.n):

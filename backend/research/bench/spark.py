@@ -29,17 +29,26 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 
 def markdown(slices: list[dict[str, Any]]) -> str:
-    """Return the results as a Markdown table."""
+    """Return a Markdown table that compares the throughput of Spark and of a process pool, for each kind of run.
+
+    Each of `slices` has a kind, a number of runs, and the seconds that these runs took on Spark and on the pool.
+    """
     rows = []
     for kind, title in TITLES.items():
         of_kind = [s for s in slices if s["kind"] == kind]
         if not of_kind:
             continue
-        runs, spark, pool = (sum(s[name] for s in of_kind) for name in ("runs", "spark", "pool"))
-        middle = 100 * median(s["pool"] / s["spark"] for s in of_kind)
-        share = f"**{100 * pool / spark:.0f} %**"
-        rate = [three_digits(runs / pool), three_digits(runs / spark), share, f"{middle:.0f} %"]
-        rows.append((title, f"{runs:,}", three_digits(2e3 * pool / runs), *rate))
+        runs, spark_s, pool_s = (sum(s[name] for s in of_kind) for name in ("runs", "spark", "pool"))
+        median_percent = 100 * median(s["pool"] / s["spark"] for s in of_kind)
+        share = f"**{100 * pool_s / spark_s:.0f} %**"
+        rate_cells = [
+            three_digits(runs / pool_s),
+            three_digits(runs / spark_s),
+            share,
+            f"{median_percent:.0f} %",
+        ]
+        # The pool has two processes, so the milliseconds per run are 2 × 1000 × its seconds, divided by the runs.
+        rows.append((title, f"{runs:,}", three_digits(2e3 * pool_s / runs), *rate_cells))
     head = ("engine", "runs", "ms/run", "pool, runs/s", "Spark, runs/s", "Spark : pool", "median slice")
     return machine_and_table(head, rows)
 
@@ -52,6 +61,7 @@ def measure(args: argparse.Namespace) -> int:
     slices: list[dict[str, Any]] = []
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
+        # The process prints a line of JSON with the times of each slice (a share of the runs) that it has finished.
         for line in process.stdout:
             slices.append(json.loads(line))
             latest = slices[-1]

@@ -72,6 +72,7 @@ class SkippingSelector(selectors.DefaultSelector):
 
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
         """Poll without blocking. If nothing is ready, add the timeout to the skipped time instead of waiting."""
+        # A timeout of None stays None, and still blocks until a file is ready.
         ready = super().select(timeout and 0.0)
         if timeout and not ready:
             self.skipped_s += timeout
@@ -95,16 +96,17 @@ class Sink:
 def commands(run: Run) -> list[dict[str, Any]]:
     """Return a sample command of each kind that the run's protocol supports."""
     ids, links = run.network.ids, run.network.links
-    node, other, far = ids[len(ids) // 3], ids[len(ids) // 2], ids[-1]
+    node, other, last_node = ids[len(ids) // 3], ids[len(ids) // 2], ids[-1]
     link = [ids[v] for v in links[len(links) // 2]]
     x, y = run.network.x[-1], run.network.y[-1]
     services = [
         {"do": "subscribe", "node": node, "channel": "c"},
         {"do": "subscribe", "node": other, "channel": "c"},
-        {"do": "publish", "node": far, "channel": "c"},
+        {"do": "publish", "node": last_node, "channel": "c"},
         {"do": "unsubscribe", "node": other, "channel": "c"},
     ]
-    by_place = run.schedule.registry.by_place
+    # Where links follow from the nodes' positions, the added node is given no explicit links.
+    links_by_position = run.schedule.registry.by_place
     return [
         *(event for event in services if event["do"] in run.protocol.services),
         {"do": "fail-node", "node": node},
@@ -112,7 +114,13 @@ def commands(run: Run) -> list[dict[str, Any]]:
         {"do": "fail-link", "link": link},
         {"do": "restore-link", "link": link},
         {"do": "move-node", "node": other, "x": x, "y": y},
-        {"do": "add-node", "id": "new", "x": x, "y": y, "links": [] if by_place else [node, far]},
+        {
+            "do": "add-node",
+            "id": "new",
+            "x": x,
+            "y": y,
+            "links": [] if links_by_position else [node, last_node],
+        },
         {"do": "partition", "nodes": ids[: len(ids) // 2]},
         {"do": "restore-all"},
         {"do": "set-loss", "loss": 0.1},
@@ -143,15 +151,20 @@ def without_waiting(work: Callable[[Callable[[], float]], Coroutine[Any, Any, T]
 
 
 async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[str, float]:
-    """Run a session, give it each command, and return the CPU seconds of the longest step by command."""
+    """Run a session of the scenario `document`, give it each command, and return the longest step's CPU seconds by command.
+
+    A step is what the session's task does before it yields to the event loop.
+    """
     settings = Settings.from_env()
     run = await asyncio.to_thread(lambda: build(load_scenario(document), settings))
     session = Session("bench", "", run, settings, Start(play=True, speed=SPEED), clock=clock)
+    # Wrap the session's main coroutine, so that each of its steps is timed.
     timer = StepTimer(session.work())
     session.work = lambda: timer  # type: ignore[method-assign]
     session.start()
+    # Connect an owner whose socket discards all messages.
     viewer = Viewer(Sink(), "owner", 20.0)
-    pump = asyncio.create_task(viewer.pump())
+    pump_task = asyncio.create_task(viewer.pump())
     session.playback.enter()
     session.post(lambda: session.join(viewer, session.main))
     await asyncio.sleep(2 * PLAY_S)
@@ -160,6 +173,7 @@ async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[st
         """Send a viewer's message, and let the session run for `PLAY_S` while its steps count under `label`."""
         timer.label = label
         control.post(session, session.main, viewer, message)
+        # The empty call is queued behind the message, so it returns once the session has taken the message.
         await session.call(lambda: None)
         await asyncio.sleep(PLAY_S)
 
@@ -171,7 +185,7 @@ async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[st
     timer.label = "stop"
     session.task.cancel()
     await asyncio.wait([session.task])
-    pump.cancel()
+    pump_task.cancel()
     return timer.longest
 
 
@@ -189,25 +203,29 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 def measure(args: argparse.Namespace) -> int:
     """Print the longest steps of each protocol on each network."""
-    for name in args.network or NETWORKS:
+    for network_name in args.network or NETWORKS:
         for protocol in args.protocol or protocols():
             document: dict[str, Any] = {
                 "version": 1,
                 "protocol": {"name": protocol},
                 "duration_s": 60,
-                **NETWORKS[name],
+                **NETWORKS[network_name],
             }
-            if name != "testbed":
+            # The testbed has a fixed number of nodes.
+            if network_name != "testbed":
                 document["topology"] = {**document["topology"], "n": args.nodes}
             try:
                 steps = longest_steps(document)
+            # A combination that is refused is reported, and the other combinations still run.
             except ScenarioError as error:
                 clear_progress()
-                sys.stdout.write(f"{protocol} on {name}: {error}\n")
+                sys.stdout.write(f"{protocol} on {network_name}: {error}\n")
                 continue
             clear_progress()
-            slow = sorted(((s, step) for step, s in steps.items() if 1000 * s > args.above), reverse=True)
-            listed = ", ".join(f"{step} {1000 * s:.0f}" for s, step in slow)
-            sys.stdout.write(f"{protocol} on {name} (ms): {listed or 'none'}\n")
+            slow_steps = sorted(
+                ((cpu_s, step) for step, cpu_s in steps.items() if 1000 * cpu_s > args.above), reverse=True
+            )
+            listed = ", ".join(f"{step} {1000 * cpu_s:.0f}" for cpu_s, step in slow_steps)
+            sys.stdout.write(f"{protocol} on {network_name} (ms): {listed or 'none'}\n")
             sys.stdout.flush()
     return 0

@@ -79,19 +79,26 @@ class Version:
         return subprocess.Popen([sys.executable, "-P", "-m", "backend.cli", *words], env=env, **options)
 
     def command(self, *words: str, document: object = None, cold: bool = False) -> Took:
-        """Time a command that reads `document` from standard input. Raises ScenarioError."""
-        seen: dict[int, float] = {}
+        """Time the `ringcast` command `words`, which reads `document` from standard input. Raises ScenarioError.
+
+        With `cold`, the cache of compiled code is empty.
+        """
+        polled_cpu_s: dict[int, float] = {}
         before, begin, ended = os.times(), time.perf_counter(), threading.Event()
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.DEVNULL, "stderr": subprocess.PIPE}
         with self._start(words, cold, **pipes) as process:
-            threading.Thread(target=_watch, args=(process.pid, seen, ended), daemon=True).start()
+            threading.Thread(target=_watch, args=(process.pid, polled_cpu_s, ended), daemon=True).start()
             errors = process.communicate(json.dumps(document).encode())[1].decode(errors="replace")
         wall_s, after = time.perf_counter() - begin, os.times()
         ended.set()
         if process.returncode:
             raise ScenarioError("command", " ".join(words), "a command that works", errors.strip()[-300:])
-        waited_s = after.children_user + after.children_system - before.children_user - before.children_system
-        return Took(wall_s, max(waited_s, sum(list(seen.values()))))
+        # The system counts only child processes that were waited for, and polling misses the last moments of each
+        # process. Both values are therefore lower bounds of the CPU time, and the larger value counts.
+        children_cpu_s = (
+            after.children_user + after.children_system - before.children_user - before.children_system
+        )
+        return Took(wall_s, max(children_cpu_s, sum(list(polled_cpu_s.values()))))
 
     def run(self, duration_s: float, engine: str, cold: bool = False) -> Took:
         """Time `ringcast run` for `duration_s` virtual seconds. With `cold`, the cache of compiled code is empty."""
@@ -109,9 +116,9 @@ class Version:
         with self._start(("serve", "--port", "0"), False, stdout=subprocess.PIPE) as server:
             try:
                 assert server.stdout is not None
-                found = re.search(r"http://\S+/", server.stdout.readline().decode())
-                assert found is not None, "the server did not start"
-                return asyncio.run(_click(Browser(found[0], ssl.create_default_context())))
+                url_match = re.search(r"http://\S+/", server.stdout.readline().decode())
+                assert url_match is not None, "the server did not start"
+                return asyncio.run(_click(Browser(url_match[0], ssl.create_default_context())))
             finally:
                 server.terminate()
 
@@ -129,10 +136,12 @@ def _watch(pid: int, cpu_s: dict[int, float], ended: threading.Event) -> None:
 
 async def _click(browser: Browser) -> Took:
     """Start a sweep as the web UI does, and return the time until its first statistics are available."""
+    # The form asks for an estimate, which lets the server start Spark while the user is still choosing.
     await browser.ask("api/sweeps/estimate", SWEEP)
     await asyncio.sleep(CHOOSING_S)
     begin = time.perf_counter()
     job = await browser.ask("api/sweeps", SWEEP)
+    # `summary_version` is 0 until the first statistics exist.
     while not job["summary_version"] and job["state"] in ("queued", "running"):
         await asyncio.sleep(POLL_S)
         job = await browser.ask(f"api/sweeps/{job['id']}")
@@ -210,6 +219,7 @@ def cells(own: Took, other: Took | None = None) -> list[str]:
 
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print its table. Raises ScenarioError, MissingExtra."""
+    # The first version is this source tree.
     sources = [Path(__file__).parents[3]]
     if args.against is not None:
         if not (args.against / "backend" / "cli").is_dir():
@@ -227,9 +237,11 @@ def measure(args: argparse.Namespace) -> int:
             version.run(0.001, "interpreted" if args.only == ["compile"] else "compiled")
         for name, case in (case for part in args.only for case in PARTS[part]()):
             show_progress(f"{name} ")
-            turns = [[case(version) for version in versions] for _ in range(args.repeat)]
-            rows.append([name, *cells(*map(min, zip(*turns, strict=True)))])
+            repetitions = [[case(version) for version in versions] for _ in range(args.repeat)]
+            # For each version, the repetition with the shortest wall-clock time counts.
+            rows.append([name, *cells(*map(min, zip(*repetitions, strict=True)))])
     clear_progress()
+    # The last two columns exist only with --against.
     head = ("case", "seconds", "CPU seconds", "× other version", "× its CPU time")[: len(rows[0])]
     publish(machine_and_table(head, rows), "ringcast bench waits --write docs", args.write)
     return 0

@@ -41,6 +41,7 @@ def network(n: int, degree: float, seed: int) -> list[list[int]]:
         graph = nx.fast_gnp_random_graph(n, degree / (n - 1), seed=seed)
         if nx.is_connected(graph):
             return [sorted(graph[v]) for v in range(n)]
+        # The graph is not connected, so try another seed.
         seed += 1000
 
 

@@ -50,9 +50,12 @@ def outcome(hello_s: float, seed: int, variant: str) -> Outcome:
     scenario = load_scenario(spine_16.document(hello_s, seed, variant))
     run = Run(scenario, trace="none", engine="compiled", drawn=False, judged=False)
     run.advance(spine_16.SETTLED_S)
-    dissolved = run.counts["DISSOLVE"]
-    while run.now < scenario.duration_s and run.counts["DISSOLVE"] == dissolved:
+    dissolves_before = run.counts["DISSOLVE"]
+    while run.now < scenario.duration_s and run.counts["DISSOLVE"] == dissolves_before:
         run.advance(run.now + 0.5)
-    early = sum(p.t < run.now - 1.0 for p in run.publications)
+    # Count the publications made more than a second before the first further DISSOLVE was noticed.
+    before_rejoining = sum(p.t < run.now - 1.0 for p in run.publications)
     run.advance(scenario.duration_s)
-    return Outcome([len(p.expected & p.delivered.keys()) / len(p.expected) for p in run.publications], early)
+    return Outcome(
+        [len(p.expected & p.delivered.keys()) / len(p.expected) for p in run.publications], before_rejoining
+    )

@@ -20,7 +20,10 @@ def plot_line(
     label: str | None,
     shift: float = 0.0,
 ) -> None:
-    """Draw means and intervals by degree. `shift` moves the line sideways, so that intervals do not hide each other."""
+    """Draw the means and confidence intervals of `points`, multiplied by `scale`, over the networks' mean degree.
+
+    `shift` moves the line sideways, so that the intervals of different lines do not hide each other.
+    """
     axes.errorbar(
         [c.axes["degree"] + shift for c in points],
         [scale * c.mean for c in points],

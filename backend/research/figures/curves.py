@@ -93,6 +93,7 @@ class Curves:
     def _draw(self, figure: Figure, cells: list[Cell]) -> None:
         """Draw each series that has several points as a line with a confidence band."""
         axes, points = figure.subplots(), Points(self.axis, cells)
+        # Unless `drawn` lists the series, all series with the plotted metric are candidates.
         names = self.drawn or dict.fromkeys(c.series for c in cells if c.metric == self.metric)
         lines = {name: points.line(name, self.metric) for name in names}
         lines = {name: line for name, line in lines.items() if len(line) > 1}

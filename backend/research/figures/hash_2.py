@@ -14,11 +14,14 @@ def play(side: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Judge the paper's claims about which protocol needs the most and the fewest messages."""
+    """Judge the Hash paper's claims that the protocol SB needs the most messages, and Hash the fewest.
+
+    The series "hash-copies" also counts the copies that Hash sends to a broker's neighbours.
+    """
     # The break-even ratio of publications to subscriptions: SB pays more to subscribe, and Hash to publish.
-    flooded = points.last("sb", "subscribing") - points.last("hash", "subscribing")
-    even = flooded / (points.last("hash", "publishing") - points.last("sb", "publishing"))
-    copied = points.where_less("hash-copies", "spine", "messages")
+    extra_subscribing = points.last("sb", "subscribing") - points.last("hash", "subscribing")
+    break_even = extra_subscribing / (points.last("hash", "publishing") - points.last("sb", "publishing"))
+    sides_won_with_copies = points.where_less("hash-copies", "spine", "messages")
     return [
         Verdict(
             "the SB approach generates the highest message overhead",
@@ -30,7 +33,7 @@ def verdicts(points: Points) -> list[Verdict]:
                     points.where_less(name, "sb", "messages") == points.x for name in ("hash-copies", "spine")
                 )
             ),
-            f"SB floods only subscriptions. Hash would need more messages than SB with over {even:.0f} "
+            f"SB floods only subscriptions. Hash would need more messages than SB with over {break_even:.0f} "
             f"publications per subscription and {points.x[-1]:g} zones per side.",
         ),
         Verdict(
@@ -41,7 +44,11 @@ def verdicts(points: Points) -> list[Verdict]:
             else "Hash does not need fewer messages than SPINE in every network",
             agreement(points.where_less("hash", "spine", "messages") == points.x),
             "This excludes the copies that Hash sends to a broker's neighbours. With these copies, the claim holds "
-            + (f"for {copied[0]:g} or more zones per side" if copied else "in none of these networks")
+            + (
+                f"for {sides_won_with_copies[0]:g} or more zones per side"
+                if sides_won_with_copies
+                else "in none of these networks"
+            )
             + ". Each publication matches one subscription; hash-4 has results for several matches.",
         ),
     ]

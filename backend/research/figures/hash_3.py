@@ -15,8 +15,9 @@ def play(count: int, plan: Plan) -> Samples:
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the claim that Hash needs fewer subscription messages than SPINE."""
-    fewer = points.where_less("hash-copies", "spine", "messages") == points.x
-    share, copied = (
+    # The series "hash-copies" also counts the copies that Hash sends to a broker's neighbours.
+    always_fewer = points.where_less("hash-copies", "spine", "messages") == points.x
+    ratio, ratio_with_copies = (
         points.last(name, "messages") / points.last("spine", "messages") for name in ("hash", "hash-copies")
     )
     return [
@@ -24,10 +25,11 @@ def verdicts(points: Points) -> list[Verdict]:
             "compared with SPINE, Hash generates fewer subscription messages",
             "Hash §IV.B, Fig. 3",
             f"subscription messages for {points.places} subscriptions: "
-            f"{points.in_words('messages', 'hash', 'spine')}; Hash needs {share:.2f} times as many as SPINE",
-            agreement(fewer),
+            f"{points.in_words('messages', 'hash', 'spine')}; Hash needs {ratio:.2f} times as many as SPINE",
+            agreement(always_fewer),
             "The claim agrees if Hash needs fewer messages even with the copies for a broker's neighbours. It "
-            f"then needs {copied:.2f} times as many as SPINE. The copies take up to 4 messages per subscription, "
+            f"then needs {ratio_with_copies:.2f} times as many as SPINE. The copies take up to 4 "
+            "messages per subscription, "
             "which reverses the order with fewer than 14 zones per side.",
         )
     ]

@@ -14,30 +14,36 @@ MATCHES = (2, 3, 4)
 
 
 def play(count: int, plan: Plan) -> Samples:
-    """Simulate Hash and SPINE with 1,000 subscriptions and `count` publications."""
-    found: dict[tuple[str, str], list[float]] = {}
+    """Simulate Hash and SPINE with 1,000 subscriptions and `count` publications, and return their message counts.
+
+    Each publication matches one subscription. At the largest `count`, further series have several matches.
+    """
+    samples: dict[tuple[str, str], list[float]] = {}
     for matches in (1, *MATCHES) if count == plan.places[-1] else (1,):
         cases = [topics(plan.side, seed, 1000, count, matches=matches) for seed in range(plan.runs)]
-        more = f", {matches} matches" if matches > 1 else ""
-        found |= play_systems({f"hash{more}": HASH, f"spine{more}": SPINE}, cases)
-    return found
+        suffix = f", {matches} matches" if matches > 1 else ""
+        samples |= play_systems({f"hash{suffix}": HASH, f"spine{suffix}": SPINE}, cases)
+    return samples
 
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge whether Hash and SPINE need equally many publication messages, and how their totals depend on the matches."""
-    share = points.last("hash", "publishing") / points.last("spine", "publishing")
+    ratio = points.last("hash", "publishing") / points.last("spine", "publishing")
+    # Map the number of matches per publication to the total messages of [Hash, SPINE].
     totals = {
-        k: [points.last(f"{name}{more}", "messages") for name in ("hash", "spine")]
-        for k, more in {1: "", **{k: f", {k} matches" for k in MATCHES}}.items()
+        matches: [points.last(f"{name}{suffix}", "messages") for name in ("hash", "spine")]
+        for matches, suffix in {1: "", **{matches: f", {matches} matches" for matches in MATCHES}}.items()
     }
-    lower = [k for k, (ours, theirs) in totals.items() if ours < theirs]
+    matches_won_by_hash = [
+        matches for matches, (hash_total, spine_total) in totals.items() if hash_total < spine_total
+    ]
     return [
         Verdict(
             "the notification messages of Hash and SPINE are similar",
             "Hash §IV.B, Fig. 4",
             f"publication messages for {points.places} publications: "
-            f"{points.in_words('publishing', 'hash', 'spine')}; Hash needs {share:.2f} times as many as SPINE",
-            agreement(abs(share - 1) < 0.1),
+            f"{points.in_words('publishing', 'hash', 'spine')}; Hash needs {ratio:.2f} times as many as SPINE",
+            agreement(abs(ratio - 1) < 0.1),
             "The claim agrees if the counts differ by less than a tenth. They include the route to the broker in "
             "Hash, and the route along the column in SPINE.",
         ),
@@ -46,13 +52,23 @@ def verdicts(points: Points) -> list[Verdict]:
             "a limit of Hash §IV.B, Fig. 2, where each publication has one match",
             f"total messages of Hash and SPINE for 1,000 subscriptions and {points.x[-1]:,g} publications, by "
             "matches per publication: "
-            + "; ".join(f"{ours:,.0f} and {theirs:,.0f} with {k}" for k, (ours, theirs) in totals.items()),
-            agreement(all(a < b for a, b in pairwise(ours / theirs for ours, theirs in totals.values()))),
+            + "; ".join(
+                f"{hash_total:,.0f} and {spine_total:,.0f} with {matches}"
+                for matches, (hash_total, spine_total) in totals.items()
+            ),
+            agreement(
+                all(
+                    a < b
+                    for a, b in pairwise(
+                        hash_total / spine_total for hash_total, spine_total in totals.values()
+                    )
+                )
+            ),
             "The finding agrees if Hash's count, divided by SPINE's, rises with every match. Further subscribers "
             "lengthen Hash's notification tree along both axes, whereas SPINE has already paid for the whole column. "
             + (
-                f"Hash has the lower mean with up to {max(lower)} matches per publication."
-                if lower
+                f"Hash has the lower mean with up to {max(matches_won_by_hash)} matches per publication."
+                if matches_won_by_hash
                 else "Hash has the lower mean with none of these numbers of matches."
             ),
             whose="own",

@@ -15,6 +15,7 @@ def play_both(count: int, plan: Plan) -> Samples:
     """Count the matching operations of Hash and SPINE for 1,000 subscriptions and `count` publications."""
     cases = [topics(plan.side, seed, 1000, count) for seed in range(plan.runs)]
     by_hash, by_spine = (play(system, cases) for system in (HASH, SPINE))
+    # Hash matches a publication once, at its broker. SPINE matches it at the publisher and at each receiver of a PUB.
     return {
         ("hash", "matchings"): by_hash["publications"],
         ("spine", "matchings"): add(by_spine["publications"], by_spine["travel.PUB.overlay"]),

@@ -12,24 +12,29 @@ PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 3, 50
 
 
 def play_both(count: int, plan: Plan) -> Samples:
-    """Simulate Hash and SPINE with `count` subscriptions; at the last x value, also with skewed topics."""
-    found: dict[tuple[str, str], list[float]] = {}
+    """Simulate Hash and SPINE with `count` subscriptions, and return how many subscriptions their routers store.
+
+    The metric "kept" is the mean over all routers, and "most_kept" the maximum. At the largest `count`, further series
+    have topics of unequal popularity.
+    """
+    samples: dict[tuple[str, str], list[float]] = {}
     for skewed in (False, True) if count == plan.places[-1] else (False,):
-        more = ", skewed topics" if skewed else ""
+        suffix = ", skewed topics" if skewed else ""
         cases = [topics(plan.side, seed, count, 0, skewed=skewed) for seed in range(plan.runs)]
         for name, system in (("hash", HASH), ("spine", SPINE)):
             columns = play(system, cases)
             # In SPINE the subscriber's own router matches, too.
-            own = count / plan.side**2 if system is SPINE else 0.0
-            found[name + more, "kept"] = [x + own for x in columns["records.mean"]]
-            found[name + more, "most_kept"] = list(columns["records.most"])
-    return found
+            local_subscriptions = count / plan.side**2 if system is SPINE else 0.0
+            samples[name + suffix, "kept"] = [x + local_subscriptions for x in columns["records.mean"]]
+            samples[name + suffix, "most_kept"] = list(columns["records.most"])
+    return samples
 
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the claims about the subscriptions stored at the average and at the busiest router."""
+    # "kept" is the mean number of subscriptions at a router, and "most_kept" the number at the busiest router.
     ratio = points.last("spine", "kept") / points.last("hash", "kept")
-    skewed = [points.last(f"{name}, skewed topics", "most_kept") for name in ("hash", "spine")]
+    busiest = [points.last(f"{name}, skewed topics", "most_kept") for name in ("hash", "spine")]
     return [
         Verdict(
             "Hash uses much less memory than SPINE",
@@ -43,9 +48,9 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "when topics are not equally popular, the busiest router stores more subscriptions in Hash than in SPINE",
             "a limit of Hash §IV.A, whose topics are randomly generated strings",
-            f"the busiest router stores {skewed[0]:.0f} subscriptions in Hash and {skewed[1]:.0f} in SPINE, out of "
+            f"the busiest router stores {busiest[0]:.0f} subscriptions in Hash and {busiest[1]:.0f} in SPINE, out of "
             f"{points.x[-1]:,g}",
-            agreement(skewed[0] > skewed[1]),
+            agreement(busiest[0] > busiest[1]),
             "The k-th topic is chosen in proportion to 1/k, so the first topic has about "
             f"{points.x[-1] / sum(1 / (k + 1) for k in range(points.x[-1])):.0f} subscriptions, and one broker stores "
             "them all. With equally popular topics, the numbers for Hash and SPINE are "

@@ -26,7 +26,10 @@ Walk = list[tuple[int, int]]
 
 
 def walks(side: int, crossings: int, seed: int) -> Iterator[Walk]:
-    """Yield for each client the zones that it visits in `crossings` zone changes."""
+    """Yield for each client the zones (x, y) that it visits in `crossings` zone changes, on a `side` × `side` lattice.
+
+    A client heads for a random zone, always along the axis with the larger remaining distance, and then for the next.
+    """
     for k in range(CLIENTS):
         draw = Stream(seed, "walk", k)
         x, y = goal = draw.below(side), draw.below(side)
@@ -62,17 +65,21 @@ def moving_subscriptions(side: int, crossings: int, seed: int, threshold: float)
     `threshold`, which is a fraction of the lattice's side.
     """
     events = []
-    for k, walk in enumerate(walks(side, crossings, seed)):
-        channel, at = f"{seed}.{k}", None
+    for client, walk in enumerate(walks(side, crossings, seed)):
+        channel, subscribed_zone = f"{seed}.{client}", None
         for step, (x, y) in enumerate(walk):
-            if at is not None and not needs_handover(x - at[0], y - at[1], side, threshold):
+            if subscribed_zone is not None and not needs_handover(
+                x - subscribed_zone[0], y - subscribed_zone[1], side, threshold
+            ):
                 continue
-            t, new = GAP_S * step, f"r{x}-{y}"
-            events.append({"t": t, "do": "subscribe", "node": new, "channel": channel})
-            if at is not None:
-                old = f"r{at[0]}-{at[1]}"
-                events.append({"t": t + GAP_S / 2, "do": "unsubscribe", "node": old, "channel": channel})
-            at = x, y
+            t, new_router = GAP_S * step, f"r{x}-{y}"
+            events.append({"t": t, "do": "subscribe", "node": new_router, "channel": channel})
+            if subscribed_zone is not None:
+                old_router = f"r{subscribed_zone[0]}-{subscribed_zone[1]}"
+                events.append(
+                    {"t": t + GAP_S / 2, "do": "unsubscribe", "node": old_router, "channel": channel}
+                )
+            subscribed_zone = x, y
     return Case(lattice(side), events)
 
 
@@ -80,31 +87,40 @@ def play_both(crossings: int, plan: Plan) -> Samples:
     """Count the subscription messages of Hash and SPINE when each client changes its zone `crossings` times."""
     seeds, side = range(plan.runs), plan.side
     by_hash = play(HASH, [moving_clients(side, crossings, seed) for seed in seeds])
-    found = {("hash", "messages"): messages(HASH, by_hash, "subscription")}
+    samples = {("hash", "messages"): messages(HASH, by_hash, "subscription")}
     thresholds = {"spine": THRESHOLD}
+    # At the largest x value, SPINE also runs with subscriptions that follow the client at every zone change.
     if crossings == plan.places[-1]:
         thresholds["spine, no threshold"] = 0.0
     for name, threshold in thresholds.items():
         cases = [moving_subscriptions(side, crossings, seed, threshold) for seed in seeds]
-        found[name, "messages"] = messages(SPINE, play(SPINE, cases), "subscription")
-    return found
+        samples[name, "messages"] = messages(SPINE, play(SPINE, cases), "subscription")
+    return samples
 
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the paper's claims about the cost of a zone change."""
-    # `first`: messages without movement; `more`: extra messages per zone change of all clients; `steps`: the
-    # extra cost per client and zone change between data points; `bounds`: the cost of one re-subscription.
-    first = {name: points.line(name, "messages")[0].mean for name in RESUBSCRIPTION}
-    more = {name: (points.last(name, "messages") - x) / points.x[-1] for name, x in first.items()}
-    steps = {
+    # The messages of each protocol when no client moves.
+    static_cost = {name: points.line(name, "messages")[0].mean for name in RESUBSCRIPTION}
+    # The additional messages when all clients change their zone once.
+    change_cost = {
+        name: (points.last(name, "messages") - x) / points.x[-1] for name, x in static_cost.items()
+    }
+    # The additional messages per client and zone change, from each data point to the next.
+    slopes = {
         name: [
             (after.mean - before.mean) / (b - a) / CLIENTS
             for (a, before), (b, after) in pairwise(zip(points.x, points.line(name, "messages"), strict=True))
         ]
-        for name in first
+        for name in static_cost
     }
-    bounds = {name: RESUBSCRIPTION[name] * x / CLIENTS for name, x in first.items()}
-    growth = {x: max(x * more[name] / first[name] for name in first) for x in (RARELY, points.x[-1])}
+    # The messages that one client needs to subscribe again in another zone.
+    resubscription_cost = {name: RESUBSCRIPTION[name] * x / CLIENTS for name, x in static_cost.items()}
+    # The relative increase in messages for the worse protocol, with rare and with the most frequent zone changes.
+    growth = {
+        x: max(x * change_cost[name] / static_cost[name] for name in static_cost)
+        for x in (RARELY, points.x[-1])
+    }
     return [
         Verdict(
             "mobility of the clients does not affect the performance too much",
@@ -118,7 +134,8 @@ def verdicts(points: Points) -> list[Verdict]:
             "cost of a zone change.",
             cause="The paper's text does not say how often clients move. Mobility adds up to "
             + " and ".join(f"{100 * added:,.0f} % with {x:g}" for x, added in growth.items())
-            + f" zone changes. In Hash, the claim holds up to {first['hash'] / more['hash'] / 2:.1f} zone changes per "
+            + " zone changes. In Hash, the claim holds up to "
+            f"{static_cost['hash'] / change_cost['hash'] / 2:.1f} zone changes per "
             "subscription.",
         ),
         Verdict(
@@ -126,16 +143,16 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 8",
             "messages per zone change, from each data point to the next: "
             + "; ".join(
-                f"{name} {', '.join(f'{x:.1f}' for x in steps[name])} (a re-subscription costs {bound:.1f})"
-                for name, bound in bounds.items()
+                f"{name} {', '.join(f'{x:.1f}' for x in slopes[name])} (a re-subscription costs {bound:.1f})"
+                for name, bound in resubscription_cost.items()
             ),
-            agreement(all(max(steps[name]) <= 1.1 * bound for name, bound in bounds.items())),
+            agreement(all(max(slopes[name]) <= 1.1 * bound for name, bound in resubscription_cost.items())),
             'A subscriber "who moves from one zone to another … re-subscribes" (§III.C), so the paper expects a cost '
             "for every zone change, and it never claims that both protocols pay the same. The claim agrees if the cost "
             "grows at most linearly: a zone change may cost one re-subscription, plus a tenth. SPINE also ends the old "
             "subscription, but only after the client has moved a tenth of the area's width, so its cost grows in "
             "steps. Without that threshold, a zone change would cost "
-            f"{(points.last('spine, no threshold', 'messages') - first['spine']) / points.x[-1] / CLIENTS:.1f} "
+            f"{(points.last('spine, no threshold', 'messages') - static_cost['spine']) / points.x[-1] / CLIENTS:.1f} "
             "messages.",
             cause=OPEN,
         ),

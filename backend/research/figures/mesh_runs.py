@@ -59,12 +59,13 @@ def topics(
     `skewed`: the k-th topic is chosen in proportion to 1/k instead.
     """
     draw = Stream(seed, "requests")
-    count = max(1, subscriptions // matches)
-    popularity = list(accumulate(1 / (k + 1) for k in range(count)))
+    topic_count = max(1, subscriptions // matches)
+    # These cumulative weights let a binary search draw a topic in proportion to 1/k.
+    popularity = list(accumulate(1 / (k + 1) for k in range(topic_count)))
 
     def request(t: float, do: str, k: int) -> dict[str, Any]:
         """Return the k-th `subscribe` or `publish` command at time `t`, on a random router."""
-        topic = bisect_left(popularity, draw.uniform() * popularity[-1]) if skewed else k % count
+        topic = bisect_left(popularity, draw.uniform() * popularity[-1]) if skewed else k % topic_count
         content = dict.fromkeys(ATTRIBUTES[:attributes], f"{seed}.{topic}")
         return {"t": t, "do": do, "node": f"r{draw.below(side)}-{draw.below(side)}", "content": content}
 
@@ -77,16 +78,17 @@ def topics(
 
 
 def play(system: System, cases: Sequence[Case]) -> Columns:
-    """Simulate each case, with seeds 0, 1, …, and return the columns of `run_batch`.
+    """Simulate each case with the protocol `system`, with seeds 0, 1, …, and return the result columns of `run_batch`.
 
     Raises: AssertionError if a run failed, or if a publication did not arrive everywhere exactly once.
     """
-    last = max(event["t"] for case in cases for event in case.events)
+    last_event_s = max(event["t"] for case in cases for event in case.events)
     document = {
         "version": 1,
         "protocol": {"name": system.protocol, "params": system.params},
-        "duration_s": system.settled_s + last + GAP_S,
+        "duration_s": system.settled_s + last_event_s + GAP_S,
     }
+    # A case's times count from the moment at which the protocol has set itself up.
     fields = [
         {
             "seed": seed,
@@ -97,12 +99,15 @@ def play(system: System, cases: Sequence[Case]) -> Columns:
     ]
     columns = play_runs(document, fields, THREADS, judged=False)
     for seed, error in enumerate(columns["error"]):
-        found = [
+        tally = [
             columns[name][seed] for name in ("expected", "delivered", "duplicates", "kept", "unfinished")
         ]
-        if error is not None or found != [found[0], found[0], 0, 0, 0]:
-            counts = "of {} deliveries {} came, and {} twice; {} are kept, and {} publications are unfinished"
-            problem = error or counts.format(*found)
+        # All expected deliveries must have happened, with no duplicates and nothing still stored or in transit.
+        if error is not None or tally != [tally[0], tally[0], 0, 0, 0]:
+            template = (
+                "of {} deliveries {} came, and {} twice; {} are kept, and {} publications are unfinished"
+            )
+            problem = error or template.format(*tally)
             raise AssertionError(f"{system.protocol}, {dict(cases[seed].topology)}, seed {seed}: {problem}")
     return columns
 
@@ -126,13 +131,14 @@ def play_systems(systems: Mapping[str, System], cases: Sequence[Case]) -> dict[t
 
     Series `hash-copies` counts the copies that Hash makes for a broker's neighbours too. Whether the paper does is open.
     """
-    found: dict[tuple[str, str], Any] = {}
+    samples: dict[tuple[str, str], Any] = {}
     for name, system in systems.items():
+        # All protocols but Hash run only the first `FEW` cases, because they take longer and vary less.
         columns = play(system, cases if system is HASH else cases[:FEW])
-        found[name, "subscribing"] = messages(system, columns, "subscription")
-        found[name, "publishing"] = messages(system, columns, "publication")
-        found[name, "messages"] = add(found[name, "subscribing"], found[name, "publishing"])
+        samples[name, "subscribing"] = messages(system, columns, "subscription")
+        samples[name, "publishing"] = messages(system, columns, "publication")
+        samples[name, "messages"] = add(samples[name, "subscribing"], samples[name, "publishing"])
         if system is HASH:
             with_copies = name.replace("hash", "hash-copies")
-            found[with_copies, "messages"] = add(found[name, "messages"], columns["travel.COPY.underlay"])
-    return found
+            samples[with_copies, "messages"] = add(samples[name, "messages"], columns["travel.COPY.underlay"])
+    return samples

@@ -31,17 +31,19 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """Simulate every network size at every speed."""
     plan = PLANS[scale]
     table = Part(("delivery", "delivery_of_published"), plan.points)
-    found = cells_of([table, *parts_by_speed("delivery", plan)], plan.runs, on_progress)
-    return FigureResult(found, verdicts(Lines(found)), draw, (11.0, 4.4))
+    cells = cells_of([table, *parts_by_speed("delivery", plan)], plan.runs, on_progress)
+    return FigureResult(cells, verdicts(Lines(cells)), draw, (11.0, 4.4))
 
 
 def verdicts(lines: Lines) -> list[Verdict]:
     """Judge the paper's claims about speed, network size and AODV."""
     mft, aodv = (lines.over_sizes(series, "delivery") for series in SYSTEMS)
+    # `FITTED` is the variant of MFT-PubSub whose settings are calibrated to the authors' data.
     by_speed = [lines.over_speeds(series, "delivery") for series in ("mft", FITTED)]
-    ours, theirs = (_pairs(lines, "delivery_of_published", whose) for whose in ("", AUTHORS))
-    higher = sum(a.mean > b.mean for a, b in ours)
-    apart = [a.mean > b.mean for a, b in ours if not overlap(a, b)]
+    ringcast_pairs, authors_pairs = (_pairs(lines, "delivery_of_published", whose) for whose in ("", AUTHORS))
+    mft_wins = sum(a.mean > b.mean for a, b in ringcast_pairs)
+    # For each pair that differs significantly, this tells whether MFT-PubSub is ahead of AODV.
+    significant_wins = [a.mean > b.mean for a, b in ringcast_pairs if not overlap(a, b)]
     return [
         Verdict(
             "MFT-PubSub improves the delivery rate as the speed goes up",
@@ -65,12 +67,14 @@ def verdicts(lines: Lines) -> list[Verdict]:
         Verdict(
             "we improve on the message delivery rate of AODV",
             "MFT §7",
-            f"as a share of all publications, MFT-PubSub delivers more at {higher} of {len(ours)} combinations of "
-            f"size and speed (authors: {sum(a.mean > b.mean for a, b in theirs)}). It delivers significantly more "
-            f"at {sum(apart)} and significantly less at {len(apart) - sum(apart)}. Shares in {lines.places}: "
+            f"as a share of all publications, MFT-PubSub delivers more at {mft_wins} of "
+            f"{len(ringcast_pairs)} combinations of "
+            f"size and speed (authors: {sum(a.mean > b.mean for a, b in authors_pairs)}). It delivers significantly more "
+            f"at {sum(significant_wins)} and significantly less at "
+            f"{len(significant_wins) - sum(significant_wins)}. Shares in {lines.places}: "
             f"MFT-PubSub {lines.compared('mft', 'delivery_of_published')}; AODV "
             f"{lines.compared('aodv', 'delivery_of_published')}",
-            agreement(2 * higher > len(ours) and all(apart)),
+            agreement(2 * mft_wins > len(ringcast_pairs) and all(significant_wins)),
             "The claim agrees if MFT-PubSub delivers more at most combinations, and significantly less at none.",
             cause="The paper compares rates with different denominators: its rate for MFT-PubSub excludes subscribers "
             "that no broker on the route knew, whereas its rate for AODV includes all subscribers. With the "
@@ -100,8 +104,8 @@ def draw(figure: Figure, found: list[Cell]) -> None:
     lines = Lines(found)
     for axes, (series, metric, unit) in zip(figure.subplots(1, 3, sharey=True), PANELS, strict=True):
         for speed, shade in zip(lines.speeds, SHADES[-len(lines.speeds) :], strict=True):
-            ours, theirs = (lines.over_sizes(name, metric, speed) for name in (series, series + AUTHORS))
-            draw_line(axes, ours, theirs, shade, f"{speed:g} m/s")
+            ringcast, authors = (lines.over_sizes(name, metric, speed) for name in (series, series + AUTHORS))
+            draw_line(axes, ringcast, authors, shade, f"{speed:g} m/s")
         axes.set(title=SYSTEMS[series], xlabel="number of brokers (= subscribers)", ylim=(0, 1.03))
         axes.yaxis.set_major_formatter(PercentFormatter(1.0))
         finish(axes, unit)

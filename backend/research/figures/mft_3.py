@@ -24,20 +24,22 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """Simulate every network size at one speed, and every speed at one size."""
     plan = PLANS[scale]
     both = Part(("delivered", "delivery"), plan.lines)
-    found = cells_of([both, *parts_by_speed("delivered", plan)], plan.runs, on_progress)
-    return FigureResult(found, verdicts(Lines(found)), draw)
+    cells = cells_of([both, *parts_by_speed("delivered", plan)], plan.runs, on_progress)
+    return FigureResult(cells, verdicts(Lines(cells)), draw)
 
 
 def verdicts(lines: Lines) -> list[Verdict]:
     """Judge the paper's claims about speed, and about the delivery rates of Fig. 2."""
+    # `FITTED` is the variant of MFT-PubSub whose settings are calibrated to the authors' data.
     by_speed = [lines.over_speeds(series, "delivered") for series in ("mft", FITTED)]
+    # MFT-PubSub's mean divided by AODV's at each size, for the received messages and for the paper's delivery rate.
     gains = {
         metric: [
             a.mean / b.mean for a, b in zip(*(lines.over_sizes(s, metric) for s in SYSTEMS), strict=True)
         ]
         for metric in ("delivered", "delivery")
     }
-    times = {metric: ", ".join(f"{x:.2f}" for x in ratios) for metric, ratios in gains.items()}
+    gain_texts = {metric: ", ".join(f"{x:.2f}" for x in ratios) for metric, ratios in gains.items()}
     return [
         Verdict(
             "more messages are delivered at higher speeds, but from 6 m/s on fewer again",
@@ -53,8 +55,8 @@ def verdicts(lines: Lines) -> list[Verdict]:
         Verdict(
             "the difference in delivered messages is not as big as the delivery rate might suggest",
             "MFT §6.1, Fig. 3a",
-            f"compared with AODV in {lines.places}, MFT-PubSub delivers {times['delivered']} times as many "
-            f"messages, and has {times['delivery']} times the delivery rate",
+            f"compared with AODV in {lines.places}, MFT-PubSub delivers {gain_texts['delivered']} times as many "
+            f"messages, and has {gain_texts['delivery']} times the delivery rate",
             agreement(gains["delivery"][-1] > OVERSTATED * gains["delivered"][-1]),
             f"The claim agrees if, in the largest network, the ratio of the rates is more than {OVERSTATED:g} "
             "times the ratio of the messages. By definition it is never smaller. Messages received per "

@@ -15,14 +15,15 @@ CONGESTED = "C32"
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
-    """Simulate every network size at one speed."""
+    """Simulate every network size at one speed, and return the figure of the delivery delays of MFT-PubSub and AODV."""
     plan, metrics = PLANS[scale], ("delay_s", "late")
+    # The variant `AGAIN` skips the largest size, where a single run of it takes minutes.
     parts = [
         Part(metrics, plan.by_size, (*SYSTEMS, FITTED)),
         Part(metrics, [point for point in plan.by_size if CONGESTED not in point], (AGAIN,)),
     ]
-    found = cells_of(parts, plan.runs, on_progress)
-    return FigureResult(found, verdicts(Lines(found)), draw, (6.5, 4.6))
+    cells = cells_of(parts, plan.runs, on_progress)
+    return FigureResult(cells, verdicts(Lines(cells)), draw, (6.5, 4.6))
 
 
 def _bigger(lines: Lines, series: str, metric: str = "delay_s") -> list[Cell]:
@@ -32,7 +33,8 @@ def _bigger(lines: Lines, series: str, metric: str = "delay_s") -> list[Cell]:
 
 def verdicts(lines: Lines) -> list[Verdict]:
     """Judge the paper's claim about AODV's delay, and the authors' data about publications that wait at brokers."""
-    mft, again, aodv, their_mft, their_aodv = (
+    # These are the delays in the two largest networks. `again` is MFT-PubSub with the parameter replay = again.
+    mft, again, aodv, authors_mft, authors_aodv = (
         _bigger(lines, series) for series in ("mft", AGAIN, "aodv", "mft" + AUTHORS, "aodv" + AUTHORS)
     )
     size = aodv[0].axes["configuration"]
@@ -50,8 +52,8 @@ def verdicts(lines: Lines) -> list[Verdict]:
             f"{' and '.join(BIGGER)}. The claim agrees if MFT-PubSub has the lower mean delay in both. In the largest "
             f"network, the delay is {mft[-1].mean:.1f} ± {mft[-1].half:.1f} s for MFT-PubSub and {aodv[-1].mean:.1f} ± "
             f"{aodv[-1].half:.1f} s for AODV. The means cover only the publications that arrive.",
-            cause=f"The authors' AODV is much slower than Ringcast's: in {size} it takes {their_aodv[0].mean:.2g} s "
-            f"instead of {aodv[0].mean:.2g} s. Their own MFT-PubSub takes {their_mft[0].mean:.2g} s there, so it would "
+            cause=f"The authors' AODV is much slower than Ringcast's: in {size} it takes {authors_aodv[0].mean:.2g} s "
+            f"instead of {aodv[0].mean:.2g} s. Their own MFT-PubSub takes {authors_mft[0].mean:.2g} s there, so it would "
             "also lose against Ringcast's AODV. MFT-PubSub is slow because publications wait at brokers: in "
             f"Ringcast's {size}, {100 * _bigger(lines, 'mft', 'late')[0].mean:.0f} % of the deliveries take more than "
             "a second.",

@@ -21,18 +21,24 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """Simulate every network size at one speed."""
     plan = PLANS[scale]
     parts = [Part((COUNT, "messages", *PARTS), plan.by_size), Part((COUNT,), plan.by_size, (FITTED,))]
-    found = cells_of(parts, plan.runs, on_progress)
-    return FigureResult(found, verdicts(Lines(found)), draw, (6.5, 4.6))
+    cells = cells_of(parts, plan.runs, on_progress)
+    return FigureResult(cells, verdicts(Lines(cells)), draw, (6.5, 4.6))
 
 
 def verdicts(lines: Lines) -> list[Verdict]:
     """Judge the paper's claims about the message counts of both protocols, and of brokers."""
     mft, aodv = ([c.mean for c in lines.over_sizes(series, COUNT)] for series in SYSTEMS)
     brokers, clients = (lines.over_sizes("mft", part) for part in PARTS)
+    # The highest count divided by the lowest, for the default MFT-PubSub and for the variant fitted to the authors' data.
     spreads = [_spread(lines.over_sizes(series, COUNT)) for series in ("mft", FITTED)]
-    growth = max(aodv) / aodv[0]
-    large = [c for c in lines.over_sizes("aodv" + AUTHORS, COUNT) if c.axes["configuration"] not in SMALL]
-    times = {size: b / a for size, a, b in zip(lines.sizes, mft, aodv, strict=True) if size not in SMALL}
+    aodv_growth = max(aodv) / aodv[0]
+    authors_large = [
+        c for c in lines.over_sizes("aodv" + AUTHORS, COUNT) if c.axes["configuration"] not in SMALL
+    ]
+    # AODV's messages divided by MFT-PubSub's, for each size with more than 10 nodes.
+    aodv_ratios = {
+        size: b / a for size, a, b in zip(lines.sizes, mft, aodv, strict=True) if size not in SMALL
+    }
     return [
         Verdict(
             "for the smallest configuration AODV has better performance",
@@ -46,8 +52,9 @@ def verdicts(lines: Lines) -> list[Verdict]:
             "the number of messages barely changes with size in MFT-PubSub, and hugely in AODV",
             "MFT §6.3, Fig. 5",
             f"with MFT-PubSub, the highest count is {spreads[0]:.1f} times the lowest count ({spreads[1]:.1f} times "
-            f"{SETTINGS[FITTED]}); with AODV, the highest count is {growth:.1f} times the count in the smallest network",
-            agreement_over(spread <= FLAT < growth for spread in spreads),
+            f"{SETTINGS[FITTED]}); with AODV, the highest count is {aodv_growth:.1f} times the "
+            "count in the smallest network",
+            agreement_over(spread <= FLAT < aodv_growth for spread in spreads),
             f"The claim agrees if MFT-PubSub's factor is at most {FLAT:g} and AODV's factor is higher. The paper "
             "counts “a publication or any other kind of message”, and in the authors' data a subscriber sends one "
             "message for each PUB that it receives, but none for a REP. The counts therefore include one "
@@ -58,11 +65,14 @@ def verdicts(lines: Lines) -> list[Verdict]:
         Verdict(
             "with more than 10 nodes the number of messages is an order of magnitude lower than AODV's",
             "MFT §7",
-            f"AODV sends {', '.join(f'{x:.1f}' for x in times.values())} times as many messages in {', '.join(times)}",
-            agreement(min(times.values()) >= MAGNITUDE),
+            f"AODV sends {', '.join(f'{x:.1f}' for x in aodv_ratios.values())} times as many "
+            f"messages in {', '.join(aodv_ratios)}",
+            agreement(min(aodv_ratios.values()) >= MAGNITUDE),
             f"The claim agrees if AODV sends at least {MAGNITUDE:g} times as many messages at each of these sizes.",
-            cause=f"The authors' AODV sends far more than Ringcast's: {in_words(large)} messages per node at these sizes, "
-            f"instead of {in_words(lines.over_sizes('aodv', COUNT)[-len(large) :])}. Its routes are needlessly long. "
+            cause=f"The authors' AODV sends far more than Ringcast's: {in_words(authors_large)} "
+            "messages per node at these sizes, "
+            f"instead of {in_words(lines.over_sizes('aodv', COUNT)[-len(authors_large) :])}. Its "
+            "routes are needlessly long. "
             "In C4, where nearly all nodes hear each other, it takes 7 hops on average, and Ringcast's AODV takes one.",
         ),
         Verdict(
@@ -87,9 +97,13 @@ def draw(figure: Figure, found: list[Cell]) -> None:
     axes, lines = figure.subplots(), Lines(found)
     draw_systems(axes, lines, COUNT, FITTED)
     for part, colour in PARTS.items():
-        ours, theirs = (lines.over_sizes(series, part) for series in ("mft", "mft" + AUTHORS))
+        ringcast, authors = (lines.over_sizes(series, part) for series in ("mft", "mft" + AUTHORS))
         draw_line(
-            axes, ours, theirs, colour, part.removeprefix("messages_of_") + " of MFT-PubSub, without ACKs"
+            axes,
+            ringcast,
+            authors,
+            colour,
+            part.removeprefix("messages_of_") + " of MFT-PubSub, without ACKs",
         )
     axes.set(yscale="log", ylim=(50, 3_000_000))
     axes.yaxis.set_major_formatter(lambda y, _: f"{y:,.0f}")

@@ -31,12 +31,13 @@ def _ignore_progress(done: int) -> None:
 
 @contextmanager
 def on_spark(master: str) -> Iterator[None]:
-    """Send calls to this Spark master. Raises: ScenarioError if it does not answer."""
+    """Make `map_calls` use this Spark master within the `with` block. Raises: ScenarioError if it does not answer."""
     address = master.partition(";")[0]  # what follows may be a token
     if problem := spark_problem():
         raise ScenarioError("--master", address, "the same without --master", f"this {problem}")
     command = [sys.executable, "-P", "-m", "spark_batch", "calls", "--master", master]
     with LineProcess(command) as process:
+        # The first line of the process tells whether it has started.
         answer = _read_answer(process)
         if "error" in answer:
             raise ScenarioError("--master", address, "see there", answer["error"])
@@ -59,14 +60,14 @@ def map_calls(
     process = _spark_process.get()
     results: list[T] = []
     if process is None:
-        for each in arguments:
+        for keywords in arguments:
             on_progress(len(results))
-            results.append(function(**each))
+            results.append(function(**keywords))
         return results
     name = f"{function.__module__}:{function.__name__}"
-    for k in range(0, len(arguments), CALLS_PER_REQUEST):
-        on_progress(k)
-        request = {"function": name, "arguments": arguments[k : k + CALLS_PER_REQUEST]}
+    for first in range(0, len(arguments), CALLS_PER_REQUEST):
+        on_progress(first)
+        request = {"function": name, "arguments": arguments[first : first + CALLS_PER_REQUEST]}
         process.send(json.dumps(request))
         answer = _read_answer(process)
         if "error" in answer:
@@ -88,6 +89,7 @@ def play_runs(
         return run_batch(
             document, runs, threads=threads, engine="compiled", judged=judged, on_progress=on_progress
         )
+    # On Spark each run is a batch of its own. The single rows of these batches are then joined into columns.
     calls = [{"base": document, "runs": [dict(run)], "engine": "compiled", "judged": judged} for run in runs]
     batches = map_calls(run_batch, calls, on_progress)
     return columns({name: values[0] for name, values in batch.items()} for batch in batches)

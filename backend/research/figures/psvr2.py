@@ -90,37 +90,42 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     Delivery and overhead are measured on the lossy radios, and recovery times on the ideal radio.
     """
     plan, cells = PLANS[scale], []
-    steps = len(plan.sides) * (len(PROTOCOLS) * (len(RADIOS) + 1) + len(STEPS))
+    total_steps = len(plan.sides) * (len(PROTOCOLS) * (len(RADIOS) + 1) + len(STEPS))
     done = 0
     for side in plan.sides:
-        square = varied(document(plan), {"topology.side_m": side})
-        networks = connected_networks(square, plan.networks, first_seed=FIRST_SEED)
+        # The number of nodes is fixed, so the side of the square sets the density.
+        scenario = varied(document(plan), {"topology.side_m": side})
+        networks = connected_networks(scenario, plan.networks, first_seed=FIRST_SEED)
         degrees = [2 * len(network.links) / network.n for network in networks.values()]
         axes = {"side_m": side, "degree": fmean(degrees)}
         ratios: dict[str, list[float]] = {}
-        for title, (name, own) in PROTOCOLS.items():
+        for title, (name, own_params) in PROTOCOLS.items():
             for suffix, radio in RADIOS.items():
-                samples = _deliveries(square, name, own, radio, list(networks))
+                samples = _deliveries(scenario, name, own_params, radio, list(networks))
                 ratios[title + suffix] = samples["ratio"]
                 cells += [cell(title + suffix, axes, metric, x) for metric, x in samples.items()]
                 done += 1
-                on_progress(done / steps)
-            for metric, seconds in _healing(name, own, list(networks.values())).items():
+                on_progress(done / total_steps)
+            for metric, seconds in _healing(name, own_params, list(networks.values())).items():
                 cells.append(cell(title, axes, metric, seconds))
             done += 1
-            on_progress(done / steps)
+            on_progress(done / total_steps)
+        # These variants give PSVR some of PSVR 2's settings, one after the other.
         for title, params in STEPS.items():
-            sample = _deliveries(square, "psvr", params, {}, list(networks))["ratio"]
+            sample = _deliveries(scenario, "psvr", params, {}, list(networks))["ratio"]
             cells.append(cell(title, axes, "ratio", sample))
             done += 1
-            on_progress(done / steps)
+            on_progress(done / total_steps)
         for suffix, radio in RADIOS.items():
-            for title, (name, own) in VARIANTS.items():
-                samples = _deliveries(square, name, own, radio, list(networks))
+            for title, (name, own_params) in VARIANTS.items():
+                samples = _deliveries(scenario, name, own_params, radio, list(networks))
                 cells += [cell(title + suffix, axes, metric, x) for metric, x in samples.items()]
+            # The differences in delivery ratio are paired by network.
             for rival in ("Shen", QUIET_SHEN):
-                both = zip(ratios[f"PSVR 2{suffix}"], ratios[rival + suffix], strict=True)
-                cells.append(cell(f"PSVR 2 - {rival}{suffix}", axes, "difference", [a - b for a, b in both]))
+                ratio_pairs = zip(ratios[f"PSVR 2{suffix}"], ratios[rival + suffix], strict=True)
+                cells.append(
+                    cell(f"PSVR 2 - {rival}{suffix}", axes, "difference", [a - b for a, b in ratio_pairs])
+                )
     return FigureResult(cells, _verdicts(cells), _draw, (9.0, 7.0))
 
 
@@ -131,16 +136,17 @@ def _deliveries(
 
     `square` is the base scenario, `own` holds the protocol's parameters, and `radio` the changes to the radio.
     """
-    known = {p.name for p in protocol(name).all_params()}
-    params = {key: value for key, value in SETTLED.items() if key in known} | own
+    # Of the common settings for the lower layers, use only the parameters that this protocol has.
+    parameter_names = {p.name for p in protocol(name).all_params()}
+    params = {key: value for key, value in SETTLED.items() if key in parameter_names} | own
     change = {"protocol": {"name": name, "params": params}, **radio}
     columns = delivery_columns(square, [{**change, "seed": seed} for seed in seeds])
-    sent = zip(columns["transmissions"], columns["delivered"], strict=True)
-    upkeep = zip(columns["upkeep.structure"], columns["upkeep.subscriptions"], strict=True)
+    messages_and_deliveries = zip(columns["transmissions"], columns["delivered"], strict=True)
+    overhead_parts = zip(columns["upkeep.structure"], columns["upkeep.subscriptions"], strict=True)
     return {
         "ratio": columns["ratio"],
-        "messages": [a / b for a, b in sent],
-        "upkeep": [a + b for a, b in upkeep],
+        "messages": [a / b for a, b in messages_and_deliveries],
+        "upkeep": [a + b for a, b in overhead_parts],
     }
 
 
@@ -191,15 +197,15 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     degrees = ", ".join(f"{c.axes['degree']:.0f}" for c in line(cells, "PSVR", "ratio"))
     verdicts = []
     for suffix in RADIOS:
-        apart = line(cells, f"PSVR 2 - {QUIET_SHEN}{suffix}", "difference")
+        differences = line(cells, f"PSVR 2 - {QUIET_SHEN}{suffix}", "difference")
         verdicts.append(
             Verdict(
                 f"PSVR 2 delivers as much as Shen's protocol on the same tree{suffix}",
                 "docs/psvr2.md",
                 f"delivery ratio of PSVR 2 minus that of Shen, paired by network, at degree {degrees}: "
-                f"{means(apart)}. Delivery ratios: PSVR 2 {means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR "
+                f"{means(differences)}. Delivery ratios: PSVR 2 {means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR "
                 f"{means(line(cells, f'PSVR{suffix}', 'ratio'))}",
-                agreement(all(c.mean >= -CLOSE for c in apart)),
+                agreement(all(c.mean >= -CLOSE for c in differences)),
                 f"The claim agrees if the mean difference is at least -{CLOSE:g} at every density.",
                 whose="own",
             )
@@ -208,31 +214,31 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         ("healed_failure", "one router fails"),
         ("healed_corruption", "all variables are corrupted"),
     ):
-        new, old = line(cells, "PSVR 2", metric), line(cells, QUICK_PSVR, metric)
+        psvr2, psvr = line(cells, "PSVR 2", metric), line(cells, QUICK_PSVR, metric)
         verdicts.append(
             Verdict(
                 f"PSVR 2 recovers at least twice as fast as PSVR with the same tree and a lease of 5 s after {fault}",
                 "docs/psvr2.md",
-                f"recovery time in seconds at degree {degrees}: PSVR 2 {means(new)}; {QUICK_PSVR}: {means(old)}; "
+                f"recovery time in seconds at degree {degrees}: PSVR 2 {means(psvr2)}; {QUICK_PSVR}: {means(psvr)}; "
                 f"PSVR with default periods {means(line(cells, 'PSVR', metric))}",
-                agreement(all(2 * a.mean <= b.mean for a, b in zip(new, old, strict=True))),
+                agreement(all(2 * a.mean <= b.mean for a, b in zip(psvr2, psvr, strict=True))),
                 "The runs use the ideal radio and each protocol's default periods. Recovery times are capped at "
                 f"{HEALING_S:g} s.",
                 whose="own",
             )
         )
     for suffix, (words, factor) in OVERHEADS.items():
-        new, shen, slow = (
+        psvr2, shen, slow_shen = (
             line(cells, title + suffix, "upkeep") for title in ("PSVR 2", QUIET_SHEN, SLOW_SHEN)
         )
         verdicts.append(
             Verdict(
                 f"PSVR 2 has {words} control overhead than Shen's protocol on the same tree with tables every 2 s{suffix}",
                 "docs/psvr2.md",
-                f"control messages per node and second at degree {degrees}: PSVR 2 {means(new)}; Shen {means(shen)}",
-                agreement(all(a.mean <= factor * b.mean for a, b in zip(new, shen, strict=True))),
+                f"control messages per node and second at degree {degrees}: PSVR 2 {means(psvr2)}; Shen {means(shen)}",
+                agreement(all(a.mean <= factor * b.mean for a, b in zip(psvr2, shen, strict=True))),
                 "The claim agrees if it holds for the means at every density. It fails if Shen's protocol sends its "
-                f"tables every 4 s, which needs only {means(slow)} messages."
+                f"tables every 4 s, which needs only {means(slow_shen)} messages."
                 + (
                     " The bound was taken from these measurements, and is no prediction."
                     if factor > 1

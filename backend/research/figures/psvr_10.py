@@ -36,19 +36,24 @@ def log_distance(degree: float, networks: int) -> list[Hops]:
     """
     radio = LogDistance(kind="log-distance")
     unshadowed = radio.model_copy(update={"shadowing_db": 0.0})
-    reach = 1.0
-    while radio.quality(unshadowed.mean_power(0, (0.0, 0.0, 0.0), (reach + 0.1, 0.0, 0.0))) >= GOOD:
-        reach += 0.1
-    side = reach / range_for_degree(NODES, degree)
+    # Find, in steps of 0.1 m, the largest distance at which a link without shadowing is still good.
+    reach_m = 1.0
+    while radio.quality(unshadowed.mean_power(0, (0.0, 0.0, 0.0), (reach_m + 0.1, 0.0, 0.0))) >= GOOD:
+        reach_m += 0.1
+    side_m = reach_m / range_for_degree(NODES, degree)
     connected: list[tuple[int, list[tuple[int, int]]]] = []
     seed = 0
     while len(connected) < networks:
         placed = Geometric(
-            kind="geometric", n=NODES, range_m=reach, side_m=side, allow_disconnected=True
+            kind="geometric", n=NODES, range_m=reach_m, side_m=side_m, allow_disconnected=True
         ).build(seed)
-        heard = radio.linked(placed, seed)
-        assert heard.quality is not None
-        links = [pair for pair, (q, _) in zip(heard.links, heard.quality, strict=True) if q >= GOOD]
+        with_links = radio.linked(placed, seed)
+        assert with_links.quality is not None
+        links = [
+            pair
+            for pair, (quality, _) in zip(with_links.links, with_links.quality, strict=True)
+            if quality >= GOOD
+        ]
         if is_connected(NODES, tuple(links)):
             connected.append((seed, links))
         seed += 1
@@ -69,14 +74,14 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     done, total = 0, len(RADIOS) * len(DEGREES)
     for radio, (hops_of, networks_share) in RADIOS.items():
         for degree in DEGREES:
-            saved: dict[str, list[float]] = {name: [] for name in KINDS}
+            saved_percent: dict[str, list[float]] = {name: [] for name in KINDS}
             for hops in hops_of(degree, int(networks_share * NETWORKS[scale])):
                 on_progress(done / total)
-                for name, sample in saved.items():
+                for name, sample in saved_percent.items():
                     sample.append(100 - 100 * sum(hops[name]) / sum(hops["tree"]))
             done += 1
             axes = {"degree": degree, "range": round(range_for_degree(NODES, degree), 4)}
-            for name, sample in saved.items():
+            for name, sample in saved_percent.items():
                 cells.append(cell(f"{name}, {radio}", axes, "saved_percent", sample, box=True))
     return FigureResult(cells, _verdicts(cells), _draw, (8.0, 4.4))
 
@@ -86,22 +91,23 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     lines = {
         series: [c for c in cells if c.series == series] for series in dict.fromkeys(c.series for c in cells)
     }
-    ends = {
+    end_texts = {
         series: f"{series}: from {a.mean:.1f} ± {a.half:.1f} % to {b.mean:.1f} ± {b.half:.1f} %"
         for series, (a, *_, b) in lines.items()
     }
-    printed = lines["PSVR, non-tree, ideal"]
-    steps = [a.mean < b.mean and not overlap(a, b) for a, b in pairwise(printed)]
-    others = [series for series in lines if not series.endswith("ideal")]
+    # The paper's examples use only links outside the tree as shortcuts. Each series runs from sparse to dense.
+    non_tree = lines["PSVR, non-tree, ideal"]
+    step_rises = [a.mean < b.mean and not overlap(a, b) for a, b in pairwise(non_tree)]
+    lossy_series = [series for series in lines if not series.endswith("ideal")]
     rises = {series: a.mean < b.mean and not overlap(a, b) for series, (a, *_, b) in lines.items()}
     return [
         Verdict(
             "the denser the network, the more messages are saved",
             "PSVR §5, Fig. 10",
             f"messages saved as the degree grows from {DEGREES[0]} to {DEGREES[-1]}: "
-            f"{'; '.join(ends[x] for x in lines if x not in others)}",
-            agreement(all(rises[series] for series in lines if series not in others)),
-            f"{sum(steps)} of the {len(steps)} steps from one radio range to the next are larger than the "
+            f"{'; '.join(end_texts[x] for x in lines if x not in lossy_series)}",
+            agreement(all(rises[series] for series in lines if series not in lossy_series)),
+            f"{sum(step_rises)} of the {len(step_rises)} steps from one radio range to the next are larger than the "
             "confidence intervals.",
         ),
         Verdict(
@@ -109,9 +115,10 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR §5, Fig. 10",
             "; ".join(
                 f"degree {c.axes['degree']:g}: 90 % of subscriptions save {c.quantiles[0]:.0f} to {c.quantiles[-1]:.0f} %"
-                for c in (printed[0], printed[-1])
+                for c in (non_tree[0], non_tree[-1])
             ),
-            agreement(printed[-1].quantiles[2] > printed[0].quantiles[3]),
+            # Index 2 of the quantiles is the median, and index 3 the upper quartile.
+            agreement(non_tree[-1].quantiles[2] > non_tree[0].quantiles[3]),
             "The claim agrees if the median of the densest networks is above the upper quartile of the sparsest "
             "networks.",
         ),
@@ -119,8 +126,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "the gain also grows with the density on a realistic radio model",
             "PSVR §5, Fig. 10",
             f"messages saved on the log-distance radio, using links of quality {GOOD:g} or better: "
-            f"{'; '.join(ends[x] for x in others)}",
-            agreement(all(rises[series] for series in others)) if others else "not-tested",
+            f"{'; '.join(end_texts[x] for x in lossy_series)}",
+            agreement(all(rises[series] for series in lossy_series)) if lossy_series else "not-tested",
             "The routes are those of the stabilised network, with path loss and shadowing. The paper's radio "
             "model also has slow fading.",
         ),
@@ -134,8 +141,10 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
     width = 0.8 / len(series)
     for k, name in enumerate(series):
         line = [c for c in cells if c.series == name]
+        # A series is named "routing scheme, radio", and its colour depends on the scheme.
         colour = COLOURS[name.rpartition(", ")[0]]
         box = {"facecolor": colour} if name.endswith("ideal") else {"facecolor": "#ffffff", "hatch": "////"}
+        # The boxes of all series stand side by side, centred on their tick.
         shift = (k - (len(series) - 1) / 2) * width
         draw_boxes(axes, line, shift, colour, {**box, "alpha": 0.55}, widths=0.8 * width, label=name)
     axes.axhline(0, color="#999999", linewidth=1)

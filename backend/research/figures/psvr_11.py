@@ -115,13 +115,15 @@ def episodes(plan: Plan) -> list[Episode]:
     Each period, and each gap between periods, lasts half its mean length plus an exponentially distributed time.
     """
     result: list[Episode] = []
-    stream, t = Stream(1, "interference"), SETUP_S
+    stream, end = Stream(1, "interference"), SETUP_S
     while True:
-        start = round(t + plan.calm_s / 2 + exponential(stream, plan.calm_s / 2))
-        t = round(start + plan.episode_s / 2 + exponential(stream, plan.episode_s / 2))
-        if t + RECOVERY_S + WINDOW_S > plan.long_s - LAST_PUBLICATION_S:
+        start = round(end + plan.calm_s / 2 + exponential(stream, plan.calm_s / 2))
+        end = round(start + plan.episode_s / 2 + exponential(stream, plan.episode_s / 2))
+        # A period must leave time for the recovery and for one measurement window before the publications end.
+        if end + RECOVERY_S + WINDOW_S > plan.long_s - LAST_PUBLICATION_S:
             return result
-        result.append(Episode(float(start), float(t), round(0.3 + 0.5 * stream.uniform(), 2)))
+        # The loss rate is uniform between 30 % and 80 %.
+        result.append(Episode(float(start), float(end), round(0.3 + 0.5 * stream.uniform(), 2)))
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
@@ -130,34 +132,41 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     The scale `quick` takes under a minute on two cores once the code is compiled.
     """
     plan, cells = PLANS[scale], []
-    representative: dict[int, int] = {}
+    median_seeds: dict[int, int] = {}
     for k, n in enumerate(plan.sizes):
         base = document(n, plan.test_s)
-        draws = {name: list(connected_networks(base, plan.tests, least)) for name, least in DRAWS.items()}
-        all_seeds = sorted({seed for seeds in draws.values() for seed in seeds})
+        # Find the seeds of networks that are connected by any links, and of networks that are connected by good links.
+        seeds_by_kind = {
+            name: list(connected_networks(base, plan.tests, min_quality))
+            for name, min_quality in DRAWS.items()
+        }
+        all_seeds = sorted({seed for seeds in seeds_by_kind.values() for seed in seeds})
 
         def part(done: int, k: int = k, of: int = len(all_seeds)) -> None:
             """Report the progress after `done` runs of this network size."""
             on_progress(0.5 * (k + done / of) / len(plan.sizes))
 
         columns = delivery_columns(base, [{"seed": seed} for seed in all_seeds], part)
-        beside = delivery_columns(base, [PSVR_2 | {"seed": seed} for seed in draws["connected"]])
-        ratio = dict(zip(all_seeds, columns["ratio"], strict=True))
+        psvr2_columns = delivery_columns(
+            base, [PSVR_2 | {"seed": seed} for seed in seeds_by_kind["connected"]]
+        )
+        ratio_by_seed = dict(zip(all_seeds, columns["ratio"], strict=True))
         axes: dict[str, float] = {"nodes": n, "tx_dbm": TX_DBM}
-        for name, seeds in draws.items():
-            cells.append(cell(name, axes, "ratio", [ratio[s] for s in seeds], box=True))
-        cells.append(cell("connected, PSVR 2", axes, "ratio", beside["ratio"], box=True))
+        for name, seeds in seeds_by_kind.items():
+            cells.append(cell(name, axes, "ratio", [ratio_by_seed[s] for s in seeds], box=True))
+        cells.append(cell("connected, PSVR 2", axes, "ratio", psvr2_columns["ratio"], box=True))
         # The long run of this size uses the seed with the median delivery ratio.
-        middle = median_low([ratio[s] for s in draws["connected"]])
-        representative[n] = next(s for s in draws["connected"] if ratio[s] == middle)
+        median_ratio = median_low([ratio_by_seed[s] for s in seeds_by_kind["connected"]])
+        median_seeds[n] = next(s for s in seeds_by_kind["connected"] if ratio_by_seed[s] == median_ratio)
+        # At one size, the first few networks are also simulated with other transmit powers.
         if n == plan.power_size:
-            seeds = draws["connected"][: plan.power_tests]
-            cells += _power(n, TX_DBM, seeds, plan, [ratio[s] for s in seeds])
+            seeds = seeds_by_kind["connected"][: plan.power_tests]
+            cells += _power(n, TX_DBM, seeds, plan, [ratio_by_seed[s] for s in seeds])
             for power in plan.powers:  # the same nodes; nodes out of reach are not expected receivers
                 columns = delivery_columns(document(n, plan.test_s, power), [{"seed": s} for s in seeds])
                 cells += _power(n, power, seeds, plan, columns["ratio"])
     on_progress(0.7)
-    return _with_long_runs(plan, cells, representative)
+    return _with_long_runs(plan, cells, median_seeds)
 
 
 def _power(n: int, tx_dbm: float, seeds: Sequence[int], plan: Plan, ratios: list[float]) -> list[Cell]:
@@ -173,27 +182,32 @@ def _power(n: int, tx_dbm: float, seeds: Sequence[int], plan: Plan, ratios: list
 
 
 def _with_long_runs(plan: Plan, cells: list[Cell], representative: dict[int, int]) -> FigureResult:
-    """Simulate the long runs with interference, add their data points, and return the finished figure."""
+    """Simulate the long runs with interference, add their data points to `cells`, and return the finished figure.
+
+    `representative` gives the seed for each number of nodes.
+    """
     interference = episodes(plan)
-    for e in interference:
-        axes = {"t_s": e.start, "t_end_s": e.end}
-        cells.append(cell("interference", axes, "loss", [e.loss]))
+    for episode in interference:
+        axes = {"t_s": episode.start, "t_end_s": episode.end}
+        cells.append(cell("interference", axes, "loss", [episode.loss]))
     with ThreadPoolExecutor(THREADS) as pool:
-        order = sorted(plan.long_sizes, reverse=True)  # the longest first
-        publications_by_size = list(pool.map(lambda n: long_run(n, representative[n], plan), order))
-    runs = dict(zip(order, publications_by_size, strict=True))
+        sizes = sorted(plan.long_sizes, reverse=True)  # the longest first
+        publications_by_size = list(pool.map(lambda n: long_run(n, representative[n], plan), sizes))
+    runs = dict(zip(sizes, publications_by_size, strict=True))
     changes: dict[str, list[float]] = {"during - before": [], "after - before": [], "after - during": []}
     for n in plan.long_sizes:
         series, publications = f"{n} nodes, long run", runs[n]
+        # Each time window gives one point of the plotted delivery ratio.
         for k in range(int(plan.long_s // WINDOW_S)):
             sample = shares(publications, k * WINDOW_S, (k + 1) * WINDOW_S)
             if sample:
                 axes = {"nodes": n, "tx_dbm": TX_DBM, "t_s": k * WINDOW_S, "t_end_s": (k + 1) * WINDOW_S}
                 cells.append(cell(series, axes, "ratio", sample))
-        for e in interference:
-            before = fmean(shares(publications, e.start - WINDOW_S, e.start))
-            during = fmean(shares(publications, e.start, e.end))
-            after = fmean(shares(publications, e.end + RECOVERY_S, e.end + RECOVERY_S + WINDOW_S))
+        for episode in interference:
+            # Compare the delivery ratio before the interference, during it, and after some time for recovery.
+            before = fmean(shares(publications, episode.start - WINDOW_S, episode.start))
+            during = fmean(shares(publications, episode.start, episode.end))
+            after = fmean(shares(publications, episode.end + RECOVERY_S, episode.end + RECOVERY_S + WINDOW_S))
             changes["during - before"].append(during - before)
             changes["after - before"].append(after - before)
             changes["after - during"].append(after - during)
@@ -229,10 +243,11 @@ def _means(cells: Sequence[Cell]) -> str:
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     """Judge the paper's claims about the delivery ratio, the network size and recovery from interference."""
-    powers = sorted((c for c in cells if c.series == "by power"), key=lambda c: -c.axes["tx_dbm"])
-    by_power = [
+    power_cells = sorted((c for c in cells if c.series == "by power"), key=lambda c: -c.axes["tx_dbm"])
+    # Each transmit power has two consecutive data points: the delivery ratio, and then the depth of the networks.
+    power_texts = [
         f"{a.axes['tx_dbm']:g} dBm {a.mean:.2f} ± {a.half:.2f} at depth {b.mean:.1f}"
-        for a, b in zip(powers[::2], powers[1::2], strict=True)
+        for a, b in zip(power_cells[::2], power_cells[1::2], strict=True)
     ]
     by_size = {name: cells_by_size(cells, name) for name in DRAWS}
     averages = {name: fmean(c.mean for c in row) for name, row in by_size.items()}
@@ -242,8 +257,10 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR §5.1, Fig. 11",
             f"mean delivery ratio over all sizes at {TX_DBM:g} dBm: "
             + ", ".join(f"{x:.2f} with {name} nodes" for name, x in averages.items())
-            + f". With {powers[0].axes['nodes']:g} connected nodes, by power: {', '.join(by_power)}",
-            agreement_over(0.8 <= x <= 0.9 for x in (*averages.values(), *(c.mean for c in powers[::2]))),
+            + f". With {power_cells[0].axes['nodes']:g} connected nodes, by power: {', '.join(power_texts)}",
+            agreement_over(
+                0.8 <= x <= 0.9 for x in (*averages.values(), *(c.mean for c in power_cells[::2]))
+            ),
             f"The runs use PSVR's default lease, and {TX_DBM:g} dBm unless stated otherwise. At that power not all "
             "nodes hear each other, and connected networks of all sizes exist. The depth is the number of hops "
             "from a central node to the farthest node.",

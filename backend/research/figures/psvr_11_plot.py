@@ -65,10 +65,11 @@ def _over_time(axes: Axes, cells: list[Cell]) -> None:
     lines = dict.fromkeys(c.series for c in cells if c.series.endswith("long run"))
     for series, colour in zip(lines, COLOURS, strict=False):
         windows = [c for c in cells if c.series == series]
-        t = [(c.axes["t_s"] + c.axes["t_end_s"]) / 7200 for c in windows]
+        # Each point lies at the middle of its time window, in hours.
+        hours = [(c.axes["t_s"] + c.axes["t_end_s"]) / 7200 for c in windows]
         name = series.removesuffix(", long run")
-        y = [100 * c.mean for c in windows]
-        axes.plot(t, y, color=colour, marker="o", markersize=3, linewidth=1.3, label=name)
+        percentages = [100 * c.mean for c in windows]
+        axes.plot(hours, percentages, color=colour, marker="o", markersize=3, linewidth=1.3, label=name)
     axes.set(xlabel="hours", xlim=0)
     axes.set_title("one test each", loc="left", fontsize=11)
     style_axes(axes)

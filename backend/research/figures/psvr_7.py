@@ -56,25 +56,39 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
     T_D is a tree rooted at the publisher, and T_S the single spanning tree. The scale `quick` takes seconds.
     """
-    grid = [(n, degree, s) for n in SIZES[scale] for degree in _degrees(n) for s in SUBSCRIBERS if s < n]
+    grid = [
+        (n, degree, subscribers)
+        for n in SIZES[scale]
+        for degree in _degrees(n)
+        for subscribers in SUBSCRIBERS
+        if subscribers < n
+    ]
     cells: list[Cell] = []
     common = {
         "publications": PUBLICATIONS,
         "seeds": list(range(GRAPHS[scale])),
         "ways": [*WAYS.values(), *SHORTCUTS.values()],
     }
-    calls = [{**common, "n": n, "mean_degree": float(degree), "subscribers": s} for n, degree, s in grid]
+    calls = [
+        {**common, "n": n, "mean_degree": float(degree), "subscribers": subscribers}
+        for n, degree, subscribers in grid
+    ]
     results = map_calls(gains, calls, lambda done: on_progress(done / len(grid)))
-    for (n, degree, s), columns in zip(grid, results, strict=True):
-        wrong = sum(columns["duplicates"]) + sum(columns["missed"])
-        if wrong:
+    for (n, degree, subscribers), columns in zip(grid, results, strict=True):
+        violations = sum(columns["duplicates"]) + sum(columns["missed"])
+        if violations:
             raise AssertionError(
-                f"n={n}, degree {degree}, s={s}: {wrong} duplicates or misses on legitimate networks"
+                f"n={n}, degree {degree}, s={subscribers}: {violations} duplicates or misses on legitimate networks"
             )
-        for (way, tree), (kind, psvr) in product(WAYS.items(), SHORTCUTS.items()):
-            sample = [100 * b / a - 100 for a, b in zip(columns[tree], columns[psvr], strict=True)]
-            axes: dict[str, float] = {"nodes": n, "degree": degree, "subscribers": s}
-            cells.append(cell(f"over {way}, {kind}", axes, "gain_percent", sample))
+        for (tree_name, tree_column), (kind, psvr_column) in product(WAYS.items(), SHORTCUTS.items()):
+            sample = [
+                100 * psvr_messages / tree_messages - 100
+                for tree_messages, psvr_messages in zip(
+                    columns[tree_column], columns[psvr_column], strict=True
+                )
+            ]
+            axes: dict[str, float] = {"nodes": n, "degree": degree, "subscribers": subscribers}
+            cells.append(cell(f"over {tree_name}, {kind}", axes, "gain_percent", sample))
     return FigureResult(cells, _verdicts(cells), _draw, (12.0, 4.6))
 
 
@@ -96,31 +110,35 @@ def _largest_size(cells: list[Cell]) -> int:
 
 def _not_falling(cells: list[Cell], series: str) -> list[Cell]:
     """The points with 10 subscribers from which the overhead does not fall to the point with 40."""
-    at = {tuple(c.axes.values()): c for c in cells if c.series == series}
+    by_coordinates = {tuple(c.axes.values()): c for c in cells if c.series == series}
     return [
-        at[n, degree, 10] for (n, degree, s), c in at.items() if s == 40 and c.mean >= at[n, degree, 10].mean
+        by_coordinates[n, degree, 10]
+        for (n, degree, s), c in by_coordinates.items()
+        if s == 40 and c.mean >= by_coordinates[n, degree, 10].mean
     ]
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     """Judge the paper's claims about PSVR's extra messages over per-publisher trees (T_D) and a single tree (T_S)."""
-    covered = [c for c in cells if c.axes["nodes"] <= 100 and c.axes["subscribers"] >= 10]
-    literal, printed = (
-        max((c for c in covered if c.series == f"over T_D, {kind}"), key=lambda c: c.mean)
+    in_paper_range = [c for c in cells if c.axes["nodes"] <= 100 and c.axes["subscribers"] >= 10]
+    # The worst overhead with every link as a shortcut (the paper's Definition 2), and with only links outside the tree.
+    worst_all_links, worst_non_tree = (
+        max((c for c in in_paper_range if c.series == f"over T_D, {kind}"), key=lambda c: c.mean)
         for kind in SHORTCUTS
     )
-    against_t_d = _not_falling(covered, "over T_D, non-tree")
-    alone = [
+    counterexamples = _not_falling(in_paper_range, "over T_D, non-tree")
+    # For each network size, the overhead with a single subscriber, from the lowest density to the highest.
+    one_subscriber = [
         _by_density(cells, "over T_S, non-tree", n, 1) for n in dict.fromkeys(c.axes["nodes"] for c in cells)
     ]
     return [
         Verdict(
             "for n ≤ 100 and s ≥ 10 the overhead of PSVR over T_D is less than 8 %",
             "PSVR §5, Fig. 7",
-            f"the overhead is at most {_text(literal)} with the shortcuts of Definition 2, and at most "
-            f"{_text(printed)} with the shortcuts of the paper's examples",
-            agreement_over(c.mean < 8 for c in (literal, printed)),
-            f"The claim holds if every mean is below 8 %. Each mean is taken over {literal.n} networks.",
+            f"the overhead is at most {_text(worst_all_links)} with the shortcuts of Definition 2, and at most "
+            f"{_text(worst_non_tree)} with the shortcuts of the paper's examples",
+            agreement_over(c.mean < 8 for c in (worst_all_links, worst_non_tree)),
+            f"The claim holds if every mean is below 8 %. Each mean is taken over {worst_all_links.n} networks.",
             cause="The paper has two kinds of shortcuts, and does not say which kind it evaluated. By Definition 2, a "
             "tree link that skips a subtree is a shortcut too. The example in Fig. 4 does not use such links.",
         ),
@@ -128,19 +146,20 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "the difference decreases with the number of subscribers",
             "PSVR §5",
             "the overhead decreases from 10 to 40 subscribers at every size and density"
-            if not against_t_d
-            else f"the overhead does not decrease from {_text(against_t_d[0])}",
-            agreement(not against_t_d),
+            if not counterexamples
+            else f"the overhead does not decrease from {_text(counterexamples[0])}",
+            agreement(not counterexamples),
             "The test covers the paper's range, n ≤ 100 and s ≥ 10. In the densest networks the overhead is smallest "
             "with one subscriber, which most publishers reach directly.",
         ),
         _density(cells),
-        _single_tree(cells, covered),
+        _single_tree(cells, in_paper_range),
         Verdict(
             "with increasing density there are more shortcuts, allowing for shorter routing paths",
             "PSVR §5",
-            f"overhead over T_S with one subscriber: from {_text(alone[-1][0])} to {_text(alone[-1][-1])}",
-            agreement(all(b.mean < a.mean for a, *_, b in alone)),
+            f"overhead over T_S with one subscriber: from {_text(one_subscriber[-1][0])} to "
+            f"{_text(one_subscriber[-1][-1])}",
+            agreement(all(b.mean < a.mean for a, *_, b in one_subscriber)),
         ),
     ]
 
@@ -150,20 +169,22 @@ def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
 
     The overhead must also fall with more subscribers. `covered` holds the data points in the paper's range.
     """
-    at = {(c.series, *c.axes.values()): c for c in cells}
+    by_coordinates = {(c.series, *c.axes.values()): c for c in cells}
     is_lower = all(
-        c.mean < at[c.series.replace("T_S", "T_D"), *c.axes.values()].mean
+        c.mean < by_coordinates[c.series.replace("T_S", "T_D"), *c.axes.values()].mean
         for c in cells
         if c.series.startswith("over T_S")
     )
-    settings = sum(c.axes["subscribers"] == 40 for c in covered if c.series == "over T_S, non-tree")
-    falling = {kind: settings - len(_not_falling(covered, f"over T_S, {kind}")) for kind in SHORTCUTS}
-    holds_somewhere, holds_everywhere = max(falling.values()) > 0, min(falling.values()) == settings
+    # Count the combinations of size and density, and for each kind of shortcut the combinations in which the overhead
+    # falls from 10 to 40 subscribers.
+    combinations = sum(c.axes["subscribers"] == 40 for c in covered if c.series == "over T_S, non-tree")
+    falling = {kind: combinations - len(_not_falling(covered, f"over T_S, {kind}")) for kind in SHORTCUTS}
+    holds_somewhere, holds_everywhere = max(falling.values()) > 0, min(falling.values()) == combinations
     return Verdict(
         "the same trend, at a lower level, for T_S",
         "PSVR §5",
         f"the overhead over T_S is {'' if is_lower else 'not '}lower than the overhead over T_D at every data point. "
-        f"Of {settings} combinations of size and density, it decreases from 10 to 40 subscribers in "
+        f"Of {combinations} combinations of size and density, it decreases from 10 to 40 subscribers in "
         f"{falling['non-tree']} with the shortcuts of the paper's examples, and in {falling['all-links']} with the "
         "shortcuts of Definition 2",
         agreement_over([is_lower and holds_somewhere, is_lower and holds_everywhere]),
@@ -175,7 +196,8 @@ def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
 
 
 def _density(cells: list[Cell]) -> Verdict:
-    """Judge the claim that the overhead decreases with increasing density."""
+    """Judge the claim that PSVR's overhead over per-publisher trees (T_D) decreases with increasing density."""
+    # For each number s of subscribers: whether the overhead falls significantly at every size, with both kinds of shortcut.
     falls = dict.fromkeys(SUBSCRIBERS, True)
     for kind, (n, s) in product(SHORTCUTS, {(c.axes["nodes"], c.axes["subscribers"]) for c in cells}):
         sparse, *_, dense = _by_density(cells, f"over T_D, {kind}", n, s)
@@ -202,20 +224,29 @@ def _density(cells: list[Cell]) -> Verdict:
 def _draw(figure: Figure, cells: list[Cell]) -> None:
     """Draw PSVR's overhead by number of subscribers for each mean degree, and by link probability in a last panel."""
     size = _largest_size(cells)
-    *panels, last = figure.subplots(1, len(DEGREES) + 1, sharey=True)
+    *panels, density_panel = figure.subplots(1, len(DEGREES) + 1, sharey=True)
     for axes, degree in zip(panels, DEGREES, strict=True):
         _panel(axes, [c for c in cells if c.axes["nodes"] == size and c.axes["degree"] == degree])
         axes.set_title(f"{size} nodes, mean degree {degree}", loc="left", fontsize=11)
     panels[0].set_ylabel("additional messages relative to the tree (%)", color=GREY)
-    for (s, colour), kind in product(PLOTTED_SUBSCRIBERS.items(), SHORTCUTS):
-        line = _by_density(cells, f"over T_D, {kind}", size, s)
+    for (subscribers, colour), kind in product(PLOTTED_SUBSCRIBERS.items(), SHORTCUTS):
+        line = _by_density(cells, f"over T_D, {kind}", size, subscribers)
+        # In G(n, p), the link probability p is the mean degree divided by n - 1.
         x, dashes = [c.axes["degree"] / (size - 1) for c in line], "-" if kind == "all-links" else "--"
-        draw_means(last, x, line, colour, linestyle=dashes, markersize=4, label=f"{s} subscribers, {kind}")
-    last.axhline(0, color="#999999", linewidth=1)
-    last.set(xlabel="link probability p")
-    last.set_title(f"{size} nodes, relative to TD", loc="left", fontsize=11)
-    style_axes(last)
-    last.legend(frameon=False, fontsize=9)
+        draw_means(
+            density_panel,
+            x,
+            line,
+            colour,
+            linestyle=dashes,
+            markersize=4,
+            label=f"{subscribers} subscribers, {kind}",
+        )
+    density_panel.axhline(0, color="#999999", linewidth=1)
+    density_panel.set(xlabel="link probability p")
+    density_panel.set_title(f"{size} nodes, relative to TD", loc="left", fontsize=11)
+    style_axes(density_panel)
+    density_panel.legend(frameon=False, fontsize=9)
 
 
 def _panel(axes: Axes, cells: list[Cell]) -> None:

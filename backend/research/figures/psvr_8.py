@@ -110,32 +110,35 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """
     plan = PLANS[scale]
     base, cells = document(plan), []
-    for k, side in enumerate(plan.sides):
-        square = varied(base, {"topology.side_m": side})
-        by_seed = connected_networks(square, plan.networks, first_seed=FIRST_SEED)
+    for density_index, side in enumerate(plan.sides):
+        # The number of nodes is fixed, so the side of the square sets the density.
+        scenario = varied(base, {"topology.side_m": side})
+        by_seed = connected_networks(scenario, plan.networks, first_seed=FIRST_SEED)
         seeds, networks = list(by_seed), list(by_seed.values())
         degrees = [2 * len(network.links) / NODES for network in networks]
         depths = [max(hops_from(central_node(net), net.adjacency).values()) for net in networks]
-        on_standard = [network_of(varied(square, STANDARD | {"seed": seed})) for seed in seeds]
+        ieee_networks = [network_of(varied(scenario, STANDARD | {"seed": seed})) for seed in seeds]
         axes = {"side_m": side, "degree": fmean(degrees)}
         cells += [
             cell("network", axes, "degree", degrees),
             cell("network", axes, "tree_depth", depths),
-            cell(f"network, {claims.IEEE}", axes, "degree", [mean_degree(net) for net in on_standard]),
+            cell(f"network, {claims.IEEE}", axes, "degree", [mean_degree(net) for net in ieee_networks]),
         ]
         samples: dict[str, dict[str, list[float]]] = {}
-        names = [name for name in SERIES if k < 2 or name.endswith(MAIN_SETTINGS)]
+        # The two sparsest densities get all settings, and the other densities only the main settings.
+        names = [name for name in SERIES if density_index < 2 or name.endswith(MAIN_SETTINGS)]
         for done, name in enumerate(names, 1):
-            columns = delivery_columns(square, [SERIES[name] | {"seed": seed} for seed in seeds])
-            on_progress((k + done / len(names)) / len(plan.sides))
+            columns = delivery_columns(scenario, [SERIES[name] | {"seed": seed} for seed in seeds])
+            on_progress((density_index + done / len(names)) / len(plan.sides))
             samples[name] = _samples(columns)
             cells += [cell(name, axes, metric, sample) for metric, sample in samples[name].items()]
-        for setting in SETTINGS if k < 2 else MAIN_SETTINGS:
+        # Subtract Shen's delivery ratio and hop count from PSVR's, network by network.
+        for setting in SETTINGS if density_index < 2 else MAIN_SETTINGS:
             for metric, difference in (("ratio", "difference"), ("hops", "hops_difference")):
-                both = zip(
+                pairs = zip(
                     samples[f"PSVR, {setting}"][metric], samples[f"Shen, {setting}"][metric], strict=True
                 )
-                cells.append(cell(f"PSVR - Shen, {setting}", axes, difference, [a - b for a, b in both]))
+                cells.append(cell(f"PSVR - Shen, {setting}", axes, difference, [a - b for a, b in pairs]))
     return FigureResult(cells, claims.verdicts(cells), draw, (11.5, 4.6))
 
 
@@ -155,6 +158,7 @@ def _samples(columns: dict[str, list[Any]]) -> dict[str, list[float]]:
             a + b for a, b in zip(columns["upkeep.structure"], columns["upkeep.subscriptions"], strict=True)
         ],
     }
+    # `wrong.LAYER` counts a layer's incorrect variables. A protocol without that layer has no such column.
     for layer in ("tree", "ring", "pubsub"):
         if f"wrong.{layer}" in columns:
             samples[f"wrong_{layer}"] = columns[f"wrong.{layer}"]

@@ -33,10 +33,12 @@ def _ratios(cells: list[Cell], settings: Iterable[str]) -> str:
     """Describe the delivery ratios of PSVR and Shen in these settings, and their differences."""
     texts = []
     for setting in settings:
-        apart = _differences(cells, setting)
-        degrees = ", ".join(f"{c.axes['degree']:.0f}" for c in apart)
+        differences = _differences(cells, setting)
+        degrees = ", ".join(f"{c.axes['degree']:.0f}" for c in differences)
         psvr, shen = (means(line(cells, f"{name}, {setting}", "ratio")) for name in ("PSVR", "Shen"))
-        texts.append(f"{setting}, at degree {degrees}: PSVR {psvr}; Shen {shen}; difference {means(apart)}")
+        texts.append(
+            f"{setting}, at degree {degrees}: PSVR {psvr}; Shen {shen}; difference {means(differences)}"
+        )
     return "delivery ratios, and their differences paired by network. For " + ". For ".join(texts)
 
 
@@ -77,7 +79,7 @@ def verdicts(cells: list[Cell]) -> list[Verdict]:
 
 def _without_fading(cells: list[Cell]) -> Verdict:
     """Judge the claim that PSVR and Shen deliver equally much without fading."""
-    psvr, shen = (_mean(cells, f"{name}, {FAST}", "upkeep") for name in ("PSVR", "Shen"))
+    psvr_overhead, shen_overhead = (_mean(cells, f"{name}, {FAST}", "upkeep") for name in ("PSVR", "Shen"))
     return Verdict(
         "the throughput of both approaches is close to identical (without fading)",
         "PSVR §5, Fig. 8",
@@ -85,8 +87,8 @@ def _without_fading(cells: list[Cell]) -> Verdict:
         agreement_over(_close(cells, PERIODS)),
         f"The claim holds where the mean difference is at most {CLOSE:g}. Both protocols “use the same dynamically "
         "computed spanning tree”, here with sticky parents, and PSVR renews subscriptions as often as Shen's "
-        f"protocol exchanges tables. With {FAST}, PSVR sends {psvr:.1f} control messages per node and second, and "
-        f"Shen's protocol sends {shen:.1f}.",
+        f"protocol exchanges tables. With {FAST}, PSVR sends {psvr_overhead:.1f} control messages per node and second, and "
+        f"Shen's protocol sends {shen_overhead:.1f}.",
         cause="The paper states no timer period. PSVR needs a short period because its entries expire when "
         "unacknowledged renewals are lost, and become wrong when the ring is renumbered. Shen's entries do "
         f"neither. If entries expire after 125 s instead of 25 s, PSVR with {SLOW} delivers "
@@ -96,21 +98,26 @@ def _without_fading(cells: list[Cell]) -> Verdict:
 
 def _with_fading(cells: list[Cell]) -> Verdict:
     """Judge the claim that PSVR and Shen deliver equally much with slow fading."""
-    still, faded = (_mean(cells, f"PSVR, {x}", "wrong_ring") for x in (FAST, list(FADINGS)[-1]))
-    close = _close(cells, FADINGS)
-    everywhere = [setting for setting in FADINGS if all(_close(cells, [setting]))]
+    # The number of wrong variables in PSVR's ring layer, without fading and with the strongest fading.
+    wrong_without_fading, wrong_with_fading = (
+        _mean(cells, f"PSVR, {x}", "wrong_ring") for x in (FAST, list(FADINGS)[-1])
+    )
+    is_close = _close(cells, FADINGS)
+    always_close = [setting for setting in FADINGS if all(_close(cells, [setting]))]
     return Verdict(
         "the throughput of both approaches is close to identical (slow fading)",
         "PSVR §5, Fig. 8",
         _ratios(cells, FADINGS),
-        agreement_over(close),
+        agreement_over(is_close),
         f"The claim holds where the mean difference is at most {CLOSE:g}. The paper's radio model “includes path "
         "loss and slow fading”. The weakest fading here is that of the Grenoble testbed. Both protocols repair "
-        f"their tables every 2 s, which favours PSVR. The claim holds in {sum(close)} of these "
-        f"{len(close)} settings, and at every density for {len(everywhere)} of the {len(FADINGS)} strengths of fading.",
+        f"their tables every 2 s, which favours PSVR. The claim holds in {sum(is_close)} of these "
+        f"{len(is_close)} settings, and at every density for {len(always_close)} of the "
+        f"{len(FADINGS)} strengths of fading.",
         cause="The paper's text states neither the strength of the fading nor the densities. Strong fading keeps "
         "changing the tree, and each change renumbers PSVR's ring. At the end of a run, the ring layer has "
-        f"{faded:.0f} wrong variables with the strongest fading, and {still:.0f} without fading.",
+        f"{wrong_with_fading:.0f} wrong variables with the strongest fading, and "
+        f"{wrong_without_fading:.0f} without fading.",
     )
 
 
@@ -133,14 +140,18 @@ def _bounded(cells: list[Cell]) -> Verdict:
 
 def _compensation(cells: list[Cell]) -> Verdict:
     """Judge the claim that shorter routes compensate for the cost of maintaining the ring."""
-    hops = {setting: _differences(cells, setting, "hops_difference") for setting in ONE_SUBSCRIBER}
-    shorter = [c.mean + c.half < 0 for row in hops.values() for c in row]
+    hop_differences = {setting: _differences(cells, setting, "hops_difference") for setting in ONE_SUBSCRIBER}
+    # PSVR's routes are significantly shorter if the whole confidence interval of the difference is below zero.
+    shorter = [c.mean + c.half < 0 for row in hop_differences.values() for c in row]
     return Verdict(
         "shorter routes compensate the handicap of maintaining the ring",
         "PSVR §5, Fig. 8 and 9",
         f"{_ratios(cells, ONE_SUBSCRIBER)}. Hops per delivery, PSVR minus Shen: "
-        + "; ".join(f"{setting}: {means(row)}" for setting, row in hops.items()),
-        agreement_over(a and b for a, b in zip(shorter, _close(cells, ONE_SUBSCRIBER), strict=True)),
+        + "; ".join(f"{setting}: {means(row)}" for setting, row in hop_differences.items()),
+        agreement_over(
+            is_shorter and is_close
+            for is_shorter, is_close in zip(shorter, _close(cells, ONE_SUBSCRIBER), strict=True)
+        ),
         "The sentence explains the throughput by “shorter routes as depicted in Fig. 9”, which has “a single "
         "subscriber and each node is a publisher”. The claim holds where PSVR's routes are significantly shorter "
         f"in that scenario, and the mean difference of the delivery ratios is at most {CLOSE:g}.",

@@ -47,20 +47,32 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             hops = [row[name] for row in results]
             cells.append(cell(name, axes, "mean_hops", [fmean(row) for row in hops]))
             cells.append(cell(name, axes, "share_short", [share(row, 0, SHORT) for row in hops]))
-            for h in range(1, LONGEST + 1):
-                most = h if h < LONGEST else NODES
-                cells.append(cell(name, axes | {"hops": h}, "share", [share(row, h, most) for row in hops]))
-    for s in SUBSCRIBERS:
-        on_progress((len(DEGREES) + SUBSCRIBERS.index(s) / len(SUBSCRIBERS)) / (len(DEGREES) + 1))
-        results = hops_by_degree(SUBSCRIBERS_DEGREE, range(networks // 4), s)
+            # These are the bars of the histogram. The last bar includes all longer routes.
+            for length in range(1, LONGEST + 1):
+                max_length = length if length < LONGEST else NODES
+                cells.append(
+                    cell(
+                        name,
+                        axes | {"hops": length},
+                        "share",
+                        [share(row, length, max_length) for row in hops],
+                    )
+                )
+    # At one density, count the messages for several numbers of subscribers, on a quarter of the networks.
+    for subscribers in SUBSCRIBERS:
+        on_progress((len(DEGREES) + SUBSCRIBERS.index(subscribers) / len(SUBSCRIBERS)) / (len(DEGREES) + 1))
+        results = hops_by_degree(SUBSCRIBERS_DEGREE, range(networks // 4), subscribers)
         for name in WAYS:
             sample = [fmean(row[name]) for row in results]
-            cells.append(cell(name, {"degree": SUBSCRIBERS_DEGREE, "subscribers": s}, "messages", sample))
+            cells.append(
+                cell(name, {"degree": SUBSCRIBERS_DEGREE, "subscribers": subscribers}, "messages", sample)
+            )
     return FigureResult(cells, _verdicts(cells), _draw, (11.0, 3.9))
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     """Judge the paper's claims that PSVR's routes are shorter than the tree's, and compare with a reference model."""
+    # The bars of the histogram, which have a coordinate "hops", are not needed for the claims.
     by_key = {
         (c.metric, c.series, c.axes["degree"], c.axes["subscribers"]): c
         for c in cells
@@ -128,12 +140,17 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 def _compare_with_reference(
     find: Callable[[str, str, int], Cell], metric: str, degree: int, expected: tuple[float, ...]
 ) -> Verdict:
-    """Whether the means equal those of the reference, up to its last digit and the sampling error of both."""
+    """Judge whether the means of `metric` at this mean degree equal the values `expected` from an independent model.
+
+    `expected` has a value for each routing scheme of `WAYS`. `find(metric, scheme, degree)` returns a data point.
+    """
 
     def near(c: Cell, x: float) -> bool:
         """Return whether the mean equals the reference value `x`, within its rounding and both sampling errors."""
-        digit = 0.05 if metric == "mean_hops" else 0.005
-        return abs(c.mean - x) <= digit + c.half * math.sqrt(1 + c.n / REFERENCE_NETWORKS)
+        # The reference gives hops with one decimal place, and shares with two.
+        rounding_error = 0.05 if metric == "mean_hops" else 0.005
+        # The square root widens the confidence interval by the sampling error of the reference's own networks.
+        return abs(c.mean - x) <= rounding_error + c.half * math.sqrt(1 + c.n / REFERENCE_NETWORKS)
 
     row = [find(metric, name, degree) for name in WAYS]
     what = "mean hops" if metric == "mean_hops" else f"share of routes of up to {SHORT} hops"
@@ -160,7 +177,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
 
 
 def _panel(axes: Axes, cells: list[Cell]) -> None:
-    """Draw the histogram of route lengths for one density."""
+    """Draw the histogram of route lengths for one density, with a labelled dotted line at each routing scheme's mean."""
     width = 0.28
     for k, (name, colour) in enumerate(COLOURS.items()):
         bars = [c for c in cells if c.metric == "share" and c.series == name]
@@ -177,6 +194,7 @@ def _panel(axes: Axes, cells: list[Cell]) -> None:
         )
         (mean,) = (c for c in cells if c.metric == "mean_hops" and c.series == name)
         axes.axvline(mean.mean, color=colour, linewidth=1.2, linestyle=":", zorder=0)
+        # The labels are staggered, and the first stands left of its line, so that they do not overlap.
         axes.text(
             mean.mean + (-0.12 if k == 0 else 0.12),
             0.98 - 0.07 * k,

@@ -59,8 +59,9 @@ def delivery_columns(
     runs: Sequence[Mapping[str, Any]],
     on_progress: Callable[[int], None] = lambda done: None,
 ) -> dict[str, list[Any]]:
-    """The columns of `run_batch`, and `ratio`: delivered receivers as a share of the expected ones.
+    """Simulate the scenario `document` once with each set of changes in `runs`, and return the columns of `run_batch`.
 
+    The added column `ratio` has the deliveries as a share of the expected deliveries.
     Raises: AssertionError if a run failed or expected no receiver.
     """
     columns = play_runs(document, runs, THREADS, on_progress)

@@ -57,10 +57,10 @@ def cell(
 
 def quantile(sample: Sequence[float], q: float) -> float:
     """The q-quantile of a sample, interpolated linearly."""
-    ordered, at = sorted(sample), q * (len(sample) - 1)
-    low = int(at)
+    ordered, position = sorted(sample), q * (len(sample) - 1)
+    low = int(position)
     high = min(low + 1, len(sample) - 1)
-    return ordered[low] + (at - low) * (ordered[high] - ordered[low])
+    return ordered[low] + (position - low) * (ordered[high] - ordered[low])
 
 
 def overlap(a: Cell, b: Cell) -> bool:
@@ -131,7 +131,10 @@ class FigureResult:
         statistics = ["n", "mean", "sd", "ci95_low", "ci95_high", *quantiles]
         out.writerow(["series", *axes, "metric", *statistics, "engine"])
         for c in self.cells:
-            places = [x if isinstance(x, str) else f"{x:g}" for x in (c.axes.get(axis, "") for axis in axes)]
+            coordinates = [
+                x if isinstance(x, str) else f"{x:g}" for x in (c.axes.get(axis, "") for axis in axes)
+            ]
             numbers = [f"{x:.6g}" for x in (c.mean, c.sd, c.mean - c.half, c.mean + c.half, *c.quantiles)]
+            # A data point without quantiles leaves their columns empty.
             numbers += [""] * (len(quantiles) - len(c.quantiles))
-            out.writerow([c.series, *places, c.metric, c.n, *numbers, ENGINE_VERSION])
+            out.writerow([c.series, *coordinates, c.metric, c.n, *numbers, ENGINE_VERSION])

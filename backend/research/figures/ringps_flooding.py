@@ -54,11 +54,12 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     cells: list[Cell] = []
     for k, in_range in enumerate(RANGES):
         network = grid(in_range)
-        for s in SUBSCRIBERS:
-            on_progress((k + SUBSCRIBERS.index(s) / len(SUBSCRIBERS) / 2) / len(RANGES))
-            cells += _publication_messages(network, in_range, s, WORKLOADS[scale])
+        for subscribers in SUBSCRIBERS:
+            on_progress((k + SUBSCRIBERS.index(subscribers) / len(SUBSCRIBERS) / 2) / len(RANGES))
+            cells += _publication_messages(network, in_range, subscribers, WORKLOADS[scale])
         cells += _structure_messages(network, in_range, UNTIL_S[scale])
         cells.append(_flooding_messages(network, in_range))
+    # The sparsest and the densest grid are also simulated on a radio with collisions and fading.
     for in_range in (min(RANGES), max(RANGES)):
         cells += ringps_radio.measure(ringps_radio.PLANS[scale], in_range, RANGES[in_range])
     return FigureResult(cells, _verdicts(cells), _draw, (13.0, 4.4))
@@ -85,6 +86,7 @@ def _publication_messages(network: Network, in_range: int, subscribers: int, wor
     cells = []
     for name, sample in samples.items():
         cells.append(cell(name, axes, "messages", sample))
+        # Flooding needs one message per node.
         cells.append(cell(name, axes, "saved_percent", [100 - 100 * x / NODES for x in sample]))
     return cells
 
@@ -99,8 +101,10 @@ def _structure_messages(network: Network, in_range: int, until: float) -> list[C
     for name, protocol in (("PSVR", "psvr"), ("RingPS", "ringps")):
         run = Run(load_scenario(_document(network, protocol, until)), trace="none", drawn=False)
         run.advance(SETTLED_S)
+        # `run.since` has None for each layer whose variables are not yet all correct.
         if None in run.since:
             raise AssertionError(f"{protocol} on the grid with {in_range} in range is not legitimate in time")
+        # Map the name of each message to the layer that handles it.
         layer_of = {
             m.name: layer.name
             for layer in run.protocol.layers
@@ -115,6 +119,7 @@ def _structure_messages(network: Network, in_range: int, until: float) -> list[C
                 sent = sum(n - before[m] for m, n in run.counts.items() if layer_of[m] == layer)
                 sample.append(sent / 10.0)
         for layer, sample in rates.items():
+            # These runs have no publications, so the messages above the lower layers are subscription renewals.
             if layer not in LAYERS:
                 cells.append(cell(f"{name}, renewals", axes, "messages_per_second", sample))
             elif protocol == "psvr":  # both protocols have the same lower layers
@@ -166,37 +171,50 @@ def structure_rate(cells: list[Cell], in_range: int) -> float:
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     """Judge the claims about the message counts of PSVR, RingPS and flooding, by subscribers and density."""
-    at, rates = _by_cell(cells), _by_cell(cells, "messages_per_second")
-    lines = {(name, r): [at[name, r, s] for s in SUBSCRIBERS] for name, r in product(WAYS, RANGES)}
+    # The keys are (protocol, r, s), where r is the number of nodes in range and s the number of subscribers.
+    per_publication, rates = _by_cell(cells), _by_cell(cells, "messages_per_second")
+    lines = {
+        (name, r): [per_publication[name, r, s] for s in SUBSCRIBERS] for name, r in product(WAYS, RANGES)
+    }
     rising = all(a.mean < b.mean for line in lines.values() for a, b in pairwise(line))
-    cheaper = all(at["PSVR", r, s].mean < at["RingPS", r, s].mean for r, s in product(RANGES, SUBSCRIBERS))
-    dearest = max((c for c in at.values() if c.series == "RingPS"), key=lambda c: c.mean)
-    ends = [
+    psvr_is_cheaper = all(
+        per_publication["PSVR", r, s].mean < per_publication["RingPS", r, s].mean
+        for r, s in product(RANGES, SUBSCRIBERS)
+    )
+    costliest_ringps = max(
+        (c for c in per_publication.values() if c.series == "RingPS"), key=lambda c: c.mean
+    )
+    end_texts = [
         f"{name}, {r} in range: {line[0].mean:.1f} ± {line[0].half:.1f} with {SUBSCRIBERS[0]}, "
         f"{line[-1].mean:.1f} ± {line[-1].half:.1f} with {SUBSCRIBERS[-1]}"
         for (name, r), line in lines.items()
         if r in (4, 20)
     ]
-    flooded = {r: at["flooding", r, COUNTED_SUBSCRIBERS] for r in RANGES}
+    flooded = {r: per_publication["flooding", r, COUNTED_SUBSCRIBERS] for r in RANGES}
     densities = list(RANGES)
-    denser = all(
-        at[name, densities[-1], s].mean < at[name, densities[0], s].mean
+    denser_wins = all(
+        per_publication[name, densities[-1], s].mean < per_publication[name, densities[0], s].mean
         for name in WAYS
         for s in SUBSCRIBERS[:4]
     )
     # The publication rates above which PSVR's saving against flooding outweighs its control messages.
-    even = [structure_rate(cells, r) / (NODES - at["PSVR", r, COUNTED_SUBSCRIBERS].mean) for r in RANGES]
+    break_even_rates = [
+        structure_rate(cells, r) / (NODES - per_publication["PSVR", r, COUNTED_SUBSCRIBERS].mean)
+        for r in RANGES
+    ]
     renewals = [f"{name} {rates[f'{name}, renewals', 20, COUNTED_SUBSCRIBERS].mean:.0f}" for name in WAYS]
     return [
         Verdict(
             "more subscribers, increased routing efforts, less gain",
             "slides, Comparison vs Flooding",
-            f"messages per publication, by number of subscribers: {'; '.join(ends)}; flooding {NODES}",
+            f"messages per publication, by number of subscribers: {'; '.join(end_texts)}; flooding {NODES}",
             agreement(rising),
-            f"RingPS needs up to {dearest.mean:.0f} messages, because a publication may travel around the whole ring. "
+            f"RingPS needs up to {costliest_ringps.mean:.0f} messages, because a publication may "
+            "travel around the whole ring. "
             f"Maintaining the neighbourhood, the tree and the ring takes another {structure_rate(cells, max(RANGES)):.0f} "
             f"messages per second. With these messages and {COUNTED_SUBSCRIBERS} subscribers, PSVR costs less than "
-            f"flooding above {min(even):.1f} to {max(even):.1f} publications per second, depending on the density. "
+            f"flooding above {min(break_even_rates):.1f} to {max(break_even_rates):.1f} "
+            "publications per second, depending on the density. "
             f"Renewals add these messages per second: {', '.join(renewals)}.",
         ),
         ringps_radio.verdict(cells),
@@ -212,9 +230,9 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR needs fewer messages than RingPS",
             "PSVR §4.2, Resolving drawbacks of [14]",
             "PSVR needs fewer messages at every data point"
-            if cheaper
+            if psvr_is_cheaper
             else "PSVR does not need fewer messages at every data point",
-            agreement(cheaper),
+            agreement(psvr_is_cheaper),
             "In PSVR, a publication can branch, and it stops at the last subscriber.",
         ),
         Verdict(
@@ -222,8 +240,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "slides, Shorter Path; PSVR §5",
             f"with up to 10 subscribers, and {densities[-1]} instead of {densities[0]} nodes in range, "
             "publications need "
-            + ("fewer messages at every data point" if denser else "at least as many messages at some data points"),
-            agreement(denser),
+            + ("fewer messages at every data point" if denser_wins else "at least as many messages at some data points"),
+            agreement(denser_wins),
         ),
     ]  # fmt: skip
 
@@ -231,14 +249,18 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 def _draw(figure: Figure, cells: list[Cell]) -> None:
     """Draw the messages per publication without and with control overhead, and RingPS's saving on the lossy radio."""
     left, right, lossy = figure.subplots(1, 3)
-    at = _by_cell(cells)
-    for r, colour in COLOURS.items():
+    per_publication = _by_cell(cells)
+    for in_range, colour in COLOURS.items():
         for name, dashes in (("PSVR", "-"), ("RingPS", "--")):
-            line = [at[name, r, s] for s in SUBSCRIBERS]
-            label = f"{name}, {r} in range"
+            line = [per_publication[name, in_range, s] for s in SUBSCRIBERS]
+            label = f"{name}, {in_range} in range"
             draw_means(left, SUBSCRIBERS, line, colour, linestyle=dashes, markersize=3.5, label=label)
-            rate, messages_each = structure_rate(cells, r), at[name, r, COUNTED_SUBSCRIBERS].mean
-            right.plot(RATES, [messages_each + rate / x for x in RATES], dashes, color=colour)
+            control_per_s, messages_each = (
+                structure_rate(cells, in_range),
+                per_publication[name, in_range, COUNTED_SUBSCRIBERS].mean,
+            )
+            # At x publications per second, each publication bears 1/x of a second's control messages.
+            right.plot(RATES, [messages_each + control_per_s / x for x in RATES], dashes, color=colour)
     _finish(left, "without control overhead", "subscribers", SUBSCRIBERS)
     _finish(
         right, f"with control overhead, {COUNTED_SUBSCRIBERS} subscribers", "publications per second", RATES
@@ -255,11 +277,17 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
 def _draw_gains(axes: Axes, cells: list[Cell]) -> None:
     """Draw the percentage of flooding's messages that RingPS saves, by subscribers, for each density and fading."""
     gains = ringps_radio.lines(cells, ringps_radio.GAIN, "gain_percent")
-    weakest_db = min(db for _, db in gains)
-    for (r, db), line in gains.items():
-        x, dashes = [c.axes["subscribers"] for c in line], "--" if db == weakest_db else ":"
+    weakest_db = min(fading_db for _, fading_db in gains)
+    for (in_range, fading_db), line in gains.items():
+        x, dashes = [c.axes["subscribers"] for c in line], "--" if fading_db == weakest_db else ":"
         draw_means(
-            axes, x, line, COLOURS[r], linestyle=dashes, markersize=3.5, label=f"{r} in range, {db:g} dB"
+            axes,
+            x,
+            line,
+            COLOURS[in_range],
+            linestyle=dashes,
+            markersize=3.5,
+            label=f"{in_range} in range, {fading_db:g} dB",
         )
     axes.set(xscale="log", xlabel="subscribers")
     axes.set_xticks(x, [str(s) for s in x])

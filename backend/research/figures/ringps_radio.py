@@ -64,12 +64,14 @@ def document(plan: Plan, squared_range: float) -> dict[str, Any]:
 def measure(plan: Plan, in_range: int, squared_range: float) -> list[Cell]:
     """Simulate RingPS and flooding at one grid density, for each fading strength and number of subscribers.
 
+    An inner node has `in_range` neighbours, and `squared_range` is the square of the radio's range in grid steps.
     Returns data points for the delivery ratios, the messages per delivery, and the percentage that RingPS saves.
     """
     base, cells = document(plan, squared_range), []
     for fading_db, subscribers in product(plan.fadings_db, plan.subscribers):
         axes = {"in_range": in_range, "subscribers": subscribers, "fading_db": fading_db}
         setting = {"radio.fading_db": fading_db, "workload.subscribers": subscribers}
+        # This collects the messages per delivery for each seed, first of RingPS and then of flooding.
         costs = []
         for name, protocol in PROTOCOLS.items():
             runs = [setting | {"protocol": protocol, "seed": seed} for seed in range(plan.seeds)]
@@ -88,11 +90,11 @@ def measure(plan: Plan, in_range: int, squared_range: float) -> list[Cell]:
 
 def lines(cells: list[Cell], series: str, metric: str) -> dict[tuple[int, float], list[Cell]]:
     """By density and fading: the points of a series, from the fewest subscribers to the most."""
-    found: dict[tuple[int, float], list[Cell]] = {}
+    by_setting: dict[tuple[int, float], list[Cell]] = {}
     for c in cells:
         if (c.series, c.metric) == (series, metric):
-            found.setdefault((c.axes["in_range"], c.axes["fading_db"]), []).append(c)
-    return found
+            by_setting.setdefault((c.axes["in_range"], c.axes["fading_db"]), []).append(c)
+    return by_setting
 
 
 def _percentages(cells: list[Cell]) -> str:
@@ -102,10 +104,11 @@ def _percentages(cells: list[Cell]) -> str:
 
 def verdict(cells: list[Cell]) -> Verdict:
     """Judge the claim that RingPS saves messages over flooding, and that the saving shrinks as more nodes subscribe."""
+    # Each (nodes in range, fading in dB) has a row of data points, from the fewest subscribers to the most.
     gains = lines(cells, GAIN, "gain_percent")
     ratios = {name: lines(cells, f"{name}, lossy radio", "ratio") for name in PROTOCOLS}
     subscribers = ", ".join(str(c.axes["subscribers"]) for c in next(iter(gains.values())))
-    noisy = "".join(
+    overlap_notes = "".join(
         f" With {in_range} in range and {db:g} dB, the confidence intervals of the first and the last gain overlap, "
         "so this setting is no evidence for the claim."
         for (in_range, db), row in gains.items()
@@ -126,7 +129,7 @@ def verdict(cells: list[Cell]) -> Verdict:
         ),
         "The slides compare on a “grid network, multiple densities (up to 20 nodes in range)” with “collisions, "
         "fading”. The claim holds where RingPS saves messages with one subscriber, and saves less with each larger "
-        f"number; only the means are compared.{noisy} Control messages and the radio's retries are not counted. "
+        f"number; only the means are compared.{overlap_notes} Control messages and the radio's retries are not counted. "
         "RingPS has its default lease, and the slides claim nothing about its delivery ratio.",
         cause=OPEN,
     )

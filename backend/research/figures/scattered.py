@@ -28,8 +28,8 @@ SYSTEMS = {
 
 def several(draw: Stream, count: int, among: int) -> list[int]:
     """Draw `count` distinct random numbers below `among`."""
-    left = list(range(among))
-    return [left.pop(draw.below(len(left))) for _ in range(count)]
+    remaining = list(range(among))
+    return [remaining.pop(draw.below(len(remaining))) for _ in range(count)]
 
 
 def requests(
@@ -48,10 +48,12 @@ def requests(
     draw = Stream(seed, "strings")
     events: list[dict[str, Any]] = []
     for _ in range(publications):
+        # A character is one of `CHARACTERS` symbols, and is written as "seed.number".
         text = [f"{seed}.{k}" for k in several(draw, length, CHARACTERS)]
         publish = {"t": GAP_S, "do": "publish", "node": str(draw.below(NODES)), "content": {"text0": text}}
         events.append(publish)
     for node in several(draw, subscribers, NODES):
+        # The filters of one subscriber differ in the character of their first attribute.
         for first in several(draw, each, CHARACTERS):
             characters = [first, *(draw.below(CHARACTERS) for _ in range(attributes - 1))]
             content = {f"text{k}": f"{seed}.{x}" for k, x in enumerate(characters)}
@@ -66,12 +68,12 @@ def costs(
 
     The keys are (protocol, "overlay") for messages between peers, and (protocol, "underlay") for hops between routers.
     """
-    found = {}
+    counts = {}
     for name, system in systems.items():
         columns: Columns = play(system, cases)
         for part in ("overlay", "underlay"):
-            found[name, part] = messages(system, columns, shape, part)
-    return found
+            counts[name, part] = messages(system, columns, shape, part)
+    return counts
 
 
 # --- other networks with the same links
@@ -92,29 +94,34 @@ def written_down(x: Sequence[float], y: Sequence[float], links: Sequence[tuple[i
 
 def shortest_tree(seed: int) -> dict[str, Any]:
     """The network of a seed with the links of its minimum spanning tree only."""
-    given = network(seed)
-    lengths = {
-        (a, b): (given.x[a] - given.x[b]) ** 2 + (given.y[a] - given.y[b]) ** 2 for a, b in given.links
+    graph = network(seed)
+    squared_lengths = {
+        (a, b): (graph.x[a] - graph.x[b]) ** 2 + (graph.y[a] - graph.y[b]) ** 2 for a, b in graph.links
     }
+    # Prim's algorithm: repeatedly add the shortest link that has exactly one end in the tree.
     reached, tree = {0}, []
-    while len(reached) < given.n:
-        link = min((x for x in lengths if (x[0] in reached) != (x[1] in reached)), key=lengths.__getitem__)
+    while len(reached) < graph.n:
+        link = min(
+            (x for x in squared_lengths if (x[0] in reached) != (x[1] in reached)),
+            key=squared_lengths.__getitem__,
+        )
         reached.update(link)
         tree.append(link)
-    return written_down(given.x, given.y, tree)
+    return written_down(graph.x, graph.y, tree)
 
 
 def misplaced(seed: int, *, peers: float = 1.0, by: float | None = None) -> dict[str, Any]:
     """Return the network of a seed with wrong coordinates for the share `peers` of its nodes. They are random, or off by
     the share `by` of the area's side.
     """
-    given, draw = network(seed), Stream(seed, "places")
-    x, y = list(given.x), list(given.y)
-    for v in several(draw, round(peers * given.n), given.n):
+    original, draw = network(seed), Stream(seed, "places")
+    x, y = list(original.x), list(original.y)
+    for v in several(draw, round(peers * original.n), original.n):
         if by is None:
             x[v], y[v] = draw.uniform() * SIDE_M, draw.uniform() * SIDE_M
         else:
+            # Move the node in a random direction, but keep it inside the area.
             angle = 2 * pi * draw.uniform()
             x[v] = min(max(x[v] + by * SIDE_M * cos(angle), 0.0), SIDE_M)
             y[v] = min(max(y[v] + by * SIDE_M * sin(angle), 0.0), SIDE_M)
-    return written_down(x, y, given.links)
+    return written_down(x, y, original.links)

@@ -16,8 +16,11 @@ def play(each: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Judge the paper's claims about which protocol needs the most and the fewest messages."""
-    spine, rb, covered = (points.last(name, "overlay") for name in ("spine", "rb", "sf, covering"))
+    """Judge the claims that subscription forwarding (SF) needs the most messages, and the protocol RB the fewest.
+
+    The metric "overlay" counts the messages between peers, however many hops each message takes.
+    """
+    spine, rb, sf_with_covering = (points.last(name, "overlay") for name in ("spine", "rb", "sf, covering"))
     return [
         Verdict(
             "subscription forwarding performs at the largest overhead, SPINE and RB at a significantly lower one",
@@ -27,7 +30,7 @@ def verdicts(points: Points) -> list[Verdict]:
             agreement(all(min(points.ratios("sf", name, "overlay")) > 2 for name in ("spine", "rb"))),
             "The claim agrees if SF needs more than twice as many messages at every data point. SF sends every "
             "subscription to all nodes. If it sent equal subscriptions over a link only once, it would need "
-            f"{covered / spine:.1f} times as many messages as SPINE at the last data point.",
+            f"{sf_with_covering / spine:.1f} times as many messages as SPINE at the last data point.",
         ),
         Verdict(
             "RB is more efficient than SPINE in messages between peers",

@@ -15,23 +15,24 @@ def play(attributes: int, plan: Plan) -> Samples:
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge whether SPINE beats RB from two attributes on, and whether its cost depends on the attributes."""
-    fewer = points.where_less("spine", "rb", "underlay")
-    line = [c.mean for c in points.line("spine", "underlay")]
+    # The metric "underlay" counts hops between routers. The x values are numbers of attributes, beginning with 1.
+    spine_wins_at = points.where_less("spine", "rb", "underlay")
+    spine_means = [c.mean for c in points.line("spine", "underlay")]
     return [
         Verdict(
             "SPINE provides lower overhead than RB already for two attributes",
             "SPINE §4.1.2, Fig. 11",
             f"messages from router to router with {points.places} attributes: "
             + points.in_words("underlay", "sf", "spine", "rb"),
-            agreement(set(points.x[1:]) <= set(fewer)),
+            agreement(set(points.x[1:]) <= set(spine_wins_at)),
             "With one attribute, SPINE needs "
-            + ("fewer messages too." if points.x[0] in fewer else "more messages."),
+            + ("fewer messages too." if points.x[0] in spine_wins_at else "more messages."),
         ),
         Verdict(
             "SPINE's overhead does not increase with the expressiveness of subscriptions",
             "SPINE §4.1.2, Fig. 11",
-            f"SPINE needs between {min(line):,.0f} and {max(line):,.0f} messages",
-            agreement(max(line) < 1.05 * min(line)),
+            f"SPINE needs between {min(spine_means):,.0f} and {max(spine_means):,.0f} messages",
+            agreement(max(spine_means) < 1.05 * min(spine_means)),
             "The claim agrees if all counts are within 5 % of each other. A subscription takes the same route "
             "whatever its filter is.",
         ),

@@ -16,19 +16,23 @@ def publish(publications: int, length: int, runs: int) -> Samples:
     """Count the messages for publications of `length` characters, with 45 subscribers of ten subscriptions each."""
     cases = [requests(seed, 10, publications, length=length) for seed in range(runs)]
     on_tree = [Case(shortest_tree(seed), case.events) for seed, case in enumerate(cases)]
-    found = costs(SYSTEMS, cases, "publication")
-    return found | costs({"sf, shortest tree": SYSTEMS["sf"]}, on_tree, "publication")
+    counts = costs(SYSTEMS, cases, "publication")
+    return counts | costs({"sf, shortest tree": SYSTEMS["sf"]}, on_tree, "publication")
 
 
 def compare(points: Points, figure: str, what: str) -> list[Verdict]:
-    """Judge the paper's claims about Fig. 12 or 13."""
+    """Judge the claims that SPINE costs about as much as subscription forwarding (SF), and the protocol RB more.
+
+    `figure` is "Fig. 12" or "Fig. 13", and `what` names the quantity on its x axis. The metric "underlay" counts hops.
+    """
     trees = {"a breadth-first tree": "sf", "the shortest tree": "sf, shortest tree"}
-    shares = {tree: points.ratios("spine", name, "underlay") for tree, name in trees.items()}
+    spine_over_sf = {tree: points.ratios("spine", name, "underlay") for tree, name in trees.items()}
     by_tree = ", and ".join(
-        f"{min(x):.2f} to {max(x):.2f} times as many as SF with {tree}" for tree, x in shares.items()
+        f"{min(x):.2f} to {max(x):.2f} times as many as SF with {tree}" for tree, x in spine_over_sf.items()
     )
-    rb = points.ratios("rb", "spine", "underlay")
-    holds = ", ".join(f"{x:g}" for x, ratio in zip(points.x, rb, strict=True) if ratio > 1.5)
+    rb_over_spine = points.ratios("rb", "spine", "underlay")
+    holds_at = ", ".join(f"{x:g}" for x, ratio in zip(points.x, rb_over_spine, strict=True) if ratio > 1.5)
+    # RB's messages per unit of x, at the first and at the last data point.
     first, last = (points.line("rb", "underlay")[k].mean / points.x[k] for k in (0, -1))
     return [
         Verdict(
@@ -36,7 +40,7 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
             f"SPINE §4.1.2, {figure}",
             f"messages from router to router with {points.places} {what}: "
             + points.in_words("underlay", "sf", "sf, shortest tree", "spine", "rb"),
-            agreement_over(max(line) < 1.33 for line in shares.values()),
+            agreement_over(max(line) < 1.33 for line in spine_over_sf.values()),
             "The claim holds for a tree if SPINE needs less than 1.33 times as many messages as SF at every data "
             "point. There is no lower bound, because §6 explains “similar performance” as “a small overhead "
             f"regarding the number of underlay messages”. SPINE needs {by_tree}.",
@@ -46,13 +50,14 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
         Verdict(
             "the overhead of RB is significantly larger",
             f"SPINE §4.1.2, {figure}",
-            f"RB needs {', '.join(f'{x:.2f}' for x in rb)} times as many messages as SPINE with {points.places} {what}",
-            agreement(min(rb) > 1.5),
+            f"RB needs {', '.join(f'{x:.2f}' for x in rb_over_spine)} times as many messages as "
+            f"SPINE with {points.places} {what}",
+            agreement(min(rb_over_spine) > 1.5),
             "The claim agrees if RB needs more than 1.5 times as many messages at every data point. RB sends a "
             "publication to one peer per character, and from there separately to each subscriber.",
             cause=f"RB's cost is proportional to the {what}: {first:,.0f} messages for each at the first data point, "
             f"and {last:,.0f} at the last. SPINE pays for a whole column even if few subscriptions match. The claim "
-            f"holds at the data points with {holds or 'no'} {what}. In §2 the paper itself expects RB to degrade only "
+            f"holds at the data points with {holds_at or 'no'} {what}. In §2 the paper itself expects RB to degrade only "
             "“if events need to be matched over multiple attributes”.",
         ),
     ]

@@ -14,36 +14,41 @@ SERIES = ("some anywhere", "all displaced")
 
 
 def play(percent: int, plan: Plan, shape: str = "publication") -> Samples:
-    """Count SPINE's messages with position errors of `percent` %, when all nodes subscribe once."""
+    """Count SPINE's messages of the `shape` "publication" or "subscription" when nodes have wrong positions.
+
+    In the first series, `percent` % of the nodes have a random position. In the second, all positions are off by
+    `percent` % of the area's side. All nodes subscribe once.
+    """
     cases = [requests(seed, 1, 100, subscribers=NODES, length=9) for seed in range(plan.runs)]
-    found: dict[tuple[str, str], list[int]] = {}
+    counts: dict[tuple[str, str], list[int]] = {}
     for name in SERIES:
-        wrong = {"peers": percent / 100} if name == SERIES[0] else {"by": percent / 100}
-        moved = [Case(misplaced(seed, **wrong), case.events) for seed, case in enumerate(cases)]
-        found |= costs({name: SYSTEMS["spine"]}, moved, shape)
-    return found
+        position_error = {"peers": percent / 100} if name == SERIES[0] else {"by": percent / 100}
+        moved = [Case(misplaced(seed, **position_error), case.events) for seed, case in enumerate(cases)]
+        counts |= costs({name: SYSTEMS["spine"]}, moved, shape)
+    return counts
 
 
 def compare(points: Points, figure: str) -> list[Verdict]:
-    """Judge the paper's claims about Fig. 14 or 15."""
+    """Judge the SPINE paper's claims about the cost of wrong positions. `figure` is "Fig. 14" or "Fig. 15"."""
     lines = {name: [c.mean for c in points.line(name, "underlay")] for name in SERIES}
-    more = {name: [x / line[0] for x in line] for name, line in lines.items()}
+    # Divide each mean by the mean without errors. Index 1 of a line is an error of 10 %, and the last index is 100 %.
+    factors = {name: [x / line[0] for x in line] for name, line in lines.items()}
     return [
         Verdict(
             "accurate location information significantly reduces the message overhead",
             f"SPINE §4.1.2, {figure}",
             f"messages from router to router when {points.places} % of the peers have a random position: "
             + points.in_words("underlay", SERIES[0]),
-            agreement(more[SERIES[0]][-1] > 1.25),
+            agreement(factors[SERIES[0]][-1] > 1.25),
             "The claim agrees if SPINE needs more than 1.25 times as many messages when all positions are wrong.",
         ),
         Verdict(
             "SPINE tolerates location failures of up to 10 % with only small additional overhead",
             f"SPINE §4.1.2, {figure}",
-            f"SPINE needs {more[SERIES[0]][1]:.2f} times as many messages when 10 % of the peers have a random "
-            f"position, and {more[SERIES[1]][1]:.2f} times as many when all positions are off by 10 % of the "
+            f"SPINE needs {factors[SERIES[0]][1]:.2f} times as many messages when 10 % of the peers have a random "
+            f"position, and {factors[SERIES[1]][1]:.2f} times as many when all positions are off by 10 % of the "
             "area's width",
-            agreement(max(line[1] for line in more.values()) < 1.2),
+            agreement(max(line[1] for line in factors.values()) < 1.2),
             "The claim agrees if both factors are below 1.2. The paper measures the first kind of error, but "
             "draws its conclusion about the second kind.",
         ),

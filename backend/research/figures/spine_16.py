@@ -40,21 +40,29 @@ PERIODS_S = {PAPER: HELLOS_S, CRASHES: (1.0,), OURS: (1.0,)}
 
 
 def document(hello_s: float, seed: int, variant: str = OURS) -> dict[str, Any]:
-    """Return the scenario: node 0 publishes, and all other nodes subscribe once the zones have formed."""
+    """Return the churn scenario for a variant of SPINE with this hello period.
+
+    Node 0 publishes twice a second, and all other nodes subscribe once the zones have formed. At one moment, `CHANGES`
+    subscribers leave or crash, and as many nodes join at random positions.
+    """
     draw = Stream(seed, "burst")
+    # These timers of SPINE scale with the hello period.
     params = {"hello_s": hello_s, "look_s": hello_s, "clean_s": hello_s, "silent_s": 2.5 * hello_s}
     params |= {"search_s": 2 * hello_s, "lease_s": 2 * hello_s, "forget_s": 5 * hello_s}
-    burst = SETTLED_S + BURST_S
+    churn_s = SETTLED_S + BURST_S
     publish = [{"t": SETTLED_S + k / 2, "do": "publish", "node": "0", "channel": "c"} for k in range(80)]
     subscribe = [
         {"t": SETTLED_S - GAP_S, "do": "subscribe", "node": str(v + 1), "channel": "c"}
         for v in range(SUBSCRIBERS)
     ]
-    goes = "leave" if variant == PAPER else "fail-node"
-    depart = [{"t": burst, "do": goes, "node": str(v + 1)} for v in several(draw, CHANGES, SUBSCRIBERS)]
+    departure_command = "leave" if variant == PAPER else "fail-node"
+    depart = [
+        {"t": churn_s, "do": departure_command, "node": str(v + 1)}
+        for v in several(draw, CHANGES, SUBSCRIBERS)
+    ]
     join = [
         {
-            "t": burst,
+            "t": churn_s,
             "do": "add-node",
             "id": f"new{k}",
             "x": draw.uniform() * SIDE_M,
@@ -88,6 +96,7 @@ def series(variant: str, hello_s: float = 1.0) -> str:
 
 def play(t: int, plan: Plan) -> Samples:
     """Return the delivery ratios of the publications in the `STEP_S` seconds from time `t`."""
+    # There are two publications per second, so these are the indices of the interval's publications.
     first, end, seeds = 2 * t, 2 * (t + STEP_S), range(plan.runs)
     return {
         (series(variant, hello_s), "ratio"): [fmean(delivered(hello_s, k, variant)[first:end]) for k in seeds]
@@ -98,45 +107,54 @@ def play(t: int, plan: Plan) -> Samples:
 
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the claims of little loss and quick recovery under churn, both when peers leave and when they crash."""
-    words = " The paper's burst consists of “concurrent join and leave operations”, so no peer crashes."
+    no_crash_note = (
+        " The paper's burst consists of “concurrent join and leave operations”, so no peer crashes."
+    )
     cause = "The paper does not say how often peers send hellos."
-    found = [replace(v, why=v.why + words, cause=cause) for v in _judge(points, PAPER)]
+    results = [
+        replace(verdict, why=verdict.why + no_crash_note, cause=cause) for verdict in _judge(points, PAPER)
+    ]
     cause = (
         "Rows and columns end at a crashed peer until its silence has been noticed and its zones taken over."
     )
+    # The paper makes no claim about crashes, so the same tests are reported as Ringcast's own claims.
     for variant, setting in ((CRASHES, "CAN's takeover"), (OURS, "position-based zones and leases")):
-        for v in _judge(points, variant):
-            claim = f"when the peers crash, with {setting}: {v.claim}"
-            why = f"{v.why} {SCOPE}"
-            found.append(
-                replace(v, claim=claim, source="Ringcast's SPINE", why=why, whose="own", cause=cause)
+        for verdict in _judge(points, variant):
+            claim = f"when the peers crash, with {setting}: {verdict.claim}"
+            why = f"{verdict.why} {SCOPE}"
+            results.append(
+                replace(verdict, claim=claim, source="Ringcast's SPINE", why=why, whose="own", cause=cause)
             )
-    return found
+    return results
 
 
 def _judge(points: Points, variant: str) -> list[Verdict]:
     """Judge the claims about message loss and recovery time for one variant of SPINE."""
+    # Each hello period has a line of delivery ratios over time.
     lines = [[c.mean for c in points.line(series(variant, h), "ratio")] for h in PERIODS_S[variant]]
-    lost = [100 * (1 - fmean(line)) for line in lines]
+    lost_percent = [100 * (1 - fmean(line)) for line in lines]
     # The times with a delivery ratio below 99 %. Recovery lasts from the churn until the last of them ends.
-    late = [[t for t, x in zip(points.x, line, strict=True) if x < 0.99] for line in lines]
-    took = [max(times, default=BURST_S - STEP_S) + STEP_S - BURST_S for times in late]
-    after = [f"{'more than ' * (line[-1] < 0.99)}{s:g} s" for s, line in zip(took, lines, strict=True)]
+    degraded_times = [[t for t, x in zip(points.x, line, strict=True) if x < 0.99] for line in lines]
+    recovery_s = [max(times, default=BURST_S - STEP_S) + STEP_S - BURST_S for times in degraded_times]
+    # A line that ends below 99 % has not recovered, so its time is only a lower bound.
+    recovery_texts = [
+        f"{'more than ' * (line[-1] < 0.99)}{s:g} s" for s, line in zip(recovery_s, lines, strict=True)
+    ]
     periods = f"with hellos every {', '.join(f'{h:g}' for h in PERIODS_S[variant])} s"
     return [
         Verdict(
             "only a small message loss, even with a large number of reconfigurations",
             "SPINE §4.1.2, Fig. 16",
-            f"deliveries lost within 40 s, {periods}: {', '.join(f'{x:.1f} %' for x in lost)}",
-            agreement_over(x < 5 for x in lost),
+            f"deliveries lost within 40 s, {periods}: {', '.join(f'{x:.1f} %' for x in lost_percent)}",
+            agreement_over(x < 5 for x in lost_percent),
             "The claim agrees if the loss is below 5 %. The delivery ratio in the worst two seconds is "
             f"{', '.join(f'{100 * min(line):.0f} %' for line in lines)}.",
         ),
         Verdict(
             "the paths converge quickly to a stable configuration",
             "SPINE §4.1.2, Fig. 16",
-            f"the delivery ratio returns to 99 % after {', '.join(after)}, {periods}",
-            agreement_over(s <= 10 for s in took),
+            f"the delivery ratio returns to 99 % after {', '.join(recovery_texts)}, {periods}",
+            agreement_over(s <= 10 for s in recovery_s),
             "The claim agrees if this takes at most 10 s.",
         ),
     ]

@@ -28,21 +28,27 @@ QUICK_SEEDS = 2
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """Run all sweeps. The quick scale runs two seeds of the first sweep, with default parameters and no compiling."""
     runs, quick = Runs(), scale == "quick"
-    wanted = [(p, number) for file in SETTINGS for p, number in points(file).items() if p.system in SYSTEMS]
+    # A sweep point is a combination of protocol, parameter variant and rate, and has a number within its sweep.
+    sweep_points = [
+        (p, number) for file in SETTINGS for p, number in points(file).items() if p.system in SYSTEMS
+    ]
     if quick:
-        wanted = [(p, number) for p, number in wanted if (p.file, p.variant) == (FIRST, DEFAULT)]
-    for done, (point, number) in enumerate(wanted):
-        on_progress(done / len(wanted))
+        sweep_points = [(p, number) for p, number in sweep_points if (p.file, p.variant) == (FIRST, DEFAULT)]
+    for done, (point, number) in enumerate(sweep_points):
+        on_progress(done / len(sweep_points))
         grid = sweep(point.file)
-        numbers = [number * grid.repetitions + k for k in range(QUICK_SEEDS if quick else grid.repetitions)]
-        how = {
+        # The runs of a point are numbered consecutively, with one run for each seed.
+        run_numbers = [
+            number * grid.repetitions + k for k in range(QUICK_SEEDS if quick else grid.repetitions)
+        ]
+        options = {
             "base": grid.base,
             "engine": "interpreted" if quick else "compiled",
             "judged": need_judges(grid.metrics),
             "metrics": grid.metrics,
         }
-        played = map_calls(play_one, [{"parameters": grid.run(run), **how} for run in numbers])
-        runs.add(point.file, map(Rows(grid).of, numbers, played))
+        results = map_calls(play_one, [{"parameters": grid.run(run), **options} for run in run_numbers])
+        runs.add(point.file, map(Rows(grid).of, run_numbers, results))
     return result(runs)
 
 
@@ -73,6 +79,7 @@ def _break_even(runs: Runs) -> Iterator[Cell]:
     """Yield the publication rates from which each protocol is cheaper than flooding with the same tuning."""
     files = FIRST, LARGE, DENSE, WEAK, FILTERED
     for point in (p for p in runs.rows if p.file in files and p.system != "flooding"):
+        # "break_even_bare" compares with a flooding whose own control messages are not counted.
         for metric, hellos in (("break_even", True), ("break_even_bare", False)):
             if sample := runs.break_even(point, hellos=hellos):
                 yield _cell(point, metric, sample)

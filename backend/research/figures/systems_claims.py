@@ -128,10 +128,10 @@ CLAIMS = (
 
 def verdicts(runs: Runs) -> list[Verdict]:
     """Judge all claims, or only the first claim if some sweeps are missing."""
-    found = [_no_best(runs)]
+    results = [_no_best(runs)]
     if {point.file for point in runs.rows} == SETTINGS.keys():
-        found += [_line(runs), *(_better(runs, claim) for claim in CLAIMS)]
-    return found
+        results += [_line(runs), *(_better(runs, claim) for claim in CLAIMS)]
+    return results
 
 
 def _point(file: str, name: str) -> Point:
@@ -152,6 +152,7 @@ def _better(runs: Runs, claim: Better) -> Verdict:
         claim.claim,
         SOURCE,
         f"{column.title}: the value of {label(a.system, a.variant)} minus the value of {measured}",
+        # The whole confidence interval of each difference must lie on the better side of zero.
         agreement(all(sign * d.mean > d.half for d in differences)),
         PAIRED,
         whose="own",
@@ -161,12 +162,16 @@ def _better(runs: Runs, claim: Better) -> Verdict:
 
 def _no_best(runs: Runs) -> Verdict:
     """Judge the claim that no protocol is the best in every metric."""
+    # This maps the title of each metric to the protocols with the best mean.
     best = {}
     for metric in SETTINGS[FIRST].columns:
         samples = {p: runs.values(p, metric) for p in runs.rows if p.file == FIRST}
+        # A protocol competes only if all its runs have a value for the metric.
         means = {p: fmean(sample) for p, sample in samples.items() if len(sample) == len(runs.of(p))}
-        top = (max if COLUMNS[metric].more_is_better else min)(means.values())
-        best[COLUMNS[metric].title] = {label(p.system, p.variant) for p, mean in means.items() if mean == top}
+        best_mean = (max if COLUMNS[metric].more_is_better else min)(means.values())
+        best[COLUMNS[metric].title] = {
+            label(p.system, p.variant) for p, mean in means.items() if mean == best_mean
+        }
     return Verdict(
         "No protocol is the best in every metric",
         SOURCE,
@@ -183,12 +188,17 @@ def _line(runs: Runs) -> Verdict:
 
     The prediction is the control overhead plus the bytes per publication, both taken from the base sweep.
     """
+    # This holds each protocol's largest relative error over the publication rates.
     errors: dict[str, float] = {}
     for point in (p for p in runs.rows if p.file == RATES):
-        first, name = Point(FIRST, point.system, point.variant), label(point.system, point.variant)
-        upkeep, each = (fmean(runs.values(first, metric)) for metric in ("upkeep", "publication"))
-        line = upkeep + fmean(runs.publications_per_s(point)) * each / runs.of(point)[0]["nodes"]
-        errors[name] = max(errors.get(name, 0.0), abs(fmean(runs.values(point, "total")) / line - 1))
+        base_point, name = Point(FIRST, point.system, point.variant), label(point.system, point.variant)
+        overhead, publication_bytes = (
+            fmean(runs.values(base_point, metric)) for metric in ("upkeep", "publication")
+        )
+        predicted = (
+            overhead + fmean(runs.publications_per_s(point)) * publication_bytes / runs.of(point)[0]["nodes"]
+        )
+        errors[name] = max(errors.get(name, 0.0), abs(fmean(runs.values(point, "total")) / predicted - 1))
     left_out = {name: errors.pop(name) for name in (label(system, DEFAULT) for system in REACTIVE)}
     return Verdict(
         f"Except for {' and '.join(left_out)}, a protocol's total bytes equal its control overhead plus a fixed "

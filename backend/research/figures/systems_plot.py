@@ -111,33 +111,37 @@ def draw(figure: Figure, all_cells: list[Cell]) -> None:
     """Draw the figure. If the sweep of rates is missing, draw only the first table."""
     cells = _Cells(all_cells)
     complete = RATES in cells.files
-    parts: Any = figure.subfigures(5, height_ratios=(6.4, 6.4, 6.4, 6.4, 4.2)) if complete else [figure]
-    first = [(FIRST, metric) for metric in SETTINGS[FIRST].columns]
+    # The subfigures hold four tables of bars, and then the panels of bytes by publication rate.
+    subfigures: Any = figure.subfigures(5, height_ratios=(6.4, 6.4, 6.4, 6.4, 4.2)) if complete else [figure]
+    first_columns = [(FIRST, metric) for metric in SETTINGS[FIRST].columns]
     legend = "Orange: default parameters. Blue: tuned, where tuning changes them."
     _heading(
-        parts[0],
+        subfigures[0],
         f"36 nodes; a random node fails for 10 s. Means of {cells.seeds} seeds with 95 % intervals. {legend}",
     )
-    *panels, free = parts[0].subplots(1, len(first) + 1, sharey=True, width_ratios=[1] * len(first) + [1.5])
-    _table(panels, cells, first)
-    _bare(free, "given for free")
+    # The first table has a further column that lists what each protocol assumes.
+    *panels, assumptions_panel = subfigures[0].subplots(
+        1, len(first_columns) + 1, sharey=True, width_ratios=[1] * len(first_columns) + [1.5]
+    )
+    _table(panels, cells, first_columns)
+    _bare(assumptions_panel, "given for free")
     for y, system in enumerate(cells.systems):
-        free.text(0, y, given(system), va="center", fontsize=8)
+        assumptions_panel.text(0, y, given(system), va="center", fontsize=8)
     if complete:
-        _heading(parts[1], "The same comparison on a larger network and on a denser network.")
-        _table(parts[1].subplots(1, len(SIZES), sharey=True), cells, SIZES)
+        _heading(subfigures[1], "The same comparison on a larger network and on a denser network.")
+        _table(subfigures[1].subplots(1, len(SIZES), sharey=True), cells, SIZES)
         _heading(
-            parts[2],
+            subfigures[2],
             "Other settings. Protocols that support only channels cannot use the lattice's filters. †: the links "
             "to clients cost nothing.",
         )
-        _table(parts[2].subplots(1, len(ELSEWHERE), sharey=True), cells, ELSEWHERE)
+        _table(subfigures[2].subplots(1, len(ELSEWHERE), sharey=True), cells, ELSEWHERE)
         _heading(
-            parts[3],
+            subfigures[3],
             "Weak, asymmetric links with and without automatic link selection, and 30 % loss on every link.",
         )
-        _table(parts[3].subplots(1, len(WEAK_LINKS), sharey=True), cells, WEAK_LINKS)
-        _rates(parts[4], cells)
+        _table(subfigures[3].subplots(1, len(WEAK_LINKS), sharey=True), cells, WEAK_LINKS)
+        _rates(subfigures[4], cells)
 
 
 def _heading(part: Any, text: str) -> None:
@@ -158,13 +162,18 @@ def _table(panels: Sequence[Axes], cells: _Cells, shown: Sequence[tuple[str, str
     for axes, (file, metric) in zip(panels, shown, strict=True):
         _bare(axes, ("" if file == FIRST else f"{SETTINGS[file].heading}\n") + COLUMNS[metric].title)
         for y, system in enumerate(cells.systems):
+            # Shade every second row.
             if y % 2 == 0:
                 axes.axhspan(y - 0.5, y + 0.5, color="#f4f4f4", linewidth=0, zorder=0)
             variants = [variant for variant in VARIANTS if (system, file, variant) in cells.played]
             for k, variant in enumerate(variants):
-                at = y + 0.42 * (k - (len(variants) - 1) / 2)
+                # The bars of the default and the tuned variant share the protocol's row, and are centred in it.
+                bar_y = y + 0.42 * (k - (len(variants) - 1) / 2)
+                # A dagger marks a protocol that reaches its clients over lossless links instead of the radio.
                 mark = " †" if has_access_links(file, system) else ""
-                _bar(axes, at, cells.get(system, metric, file, variant), cells.seeds, COLOURS[variant], mark)
+                _bar(
+                    axes, bar_y, cells.get(system, metric, file, variant), cells.seeds, COLOURS[variant], mark
+                )
         axes.set_xlim(0, None)
     panels[0].set_yticks(range(len(cells.systems)), [PROTOCOLS[name].title for name in cells.systems], size=9)
     panels[0].set_ylim(len(cells.systems) - 0.5, -0.5)
@@ -182,21 +191,32 @@ def _bar(axes: Axes, y: float, c: Cell | None, seeds: int, colour: str, mark: st
 
 
 def _rates(part: Any, cells: _Cells) -> None:
-    """Draw a panel for each protocol with its total bytes by publication rate, beside flooding."""
+    """Draw into the subfigure `part` a panel for each protocol with its total bytes by publication rate, beside flooding.
+
+    Lines are predicted from the first sweep, and dots are simulated.
+    """
     _heading(
         part,
         "Total bytes by rate. Lines: predicted from the first table. Dots: simulated. Grey: flooding (dashed: no "
         "hellos). Titles: break-even rate.",
     )
     systems = [system for system in cells.systems if system != "flooding"]
+    # The number of rows is rounded up.
     panels = part.subplots(-(-len(systems) // ACROSS), ACROSS, sharex=True, sharey=True, squeeze=False)
     rates = [cells.mean("flooding", "publications_per_s", RATES, rate=rate) for rate in RATES_PER_S]
-    ends, nodes = (0, 1.6 * rates[-1]), SCENARIO["topology"]["n"]
+    x_limits, nodes = (0, 1.6 * rates[-1]), SCENARIO["topology"]["n"]
 
     def line(axes: Axes, system: str, variant: str, *, upkeep: bool = True, **style: Any) -> None:
         """Draw a protocol's predicted bytes by publication rate; `upkeep` includes its control overhead."""
-        idle, each = (cells.mean(system, metric, FIRST, variant) for metric in ("upkeep", "publication"))
-        axes.plot(ends, [upkeep * idle + x * each / nodes for x in ends], linewidth=1.2, **style)
+        overhead, publication_bytes = (
+            cells.mean(system, metric, FIRST, variant) for metric in ("upkeep", "publication")
+        )
+        axes.plot(
+            x_limits,
+            [upkeep * overhead + x * publication_bytes / nodes for x in x_limits],
+            linewidth=1.2,
+            **style,
+        )
 
     for axes, system in zip(panels.flat, systems, strict=False):
         line(axes, "flooding", DEFAULT, color="#999999")
@@ -213,13 +233,13 @@ def _rates(part: Any, cells: _Cells) -> None:
             axes.text(0.04, 0.9, "above the scale", transform=axes.transAxes, color=COLOURS[DEFAULT], size=8)
     for unused in panels.flat[len(systems) :]:
         unused.set_visible(False)
-    panels[0, 0].set(xlim=ends, ylim=(0, TOP))
+    panels[0, 0].set(xlim=x_limits, ylim=(0, TOP))
     part.supxlabel("publications per second in the whole network", color=GREY, fontsize=9)
     part.supylabel("B/s per node", color=GREY, fontsize=9)
 
 
 def _break_even(cells: _Cells, system: str) -> str:
     """Return a caption with the publication rates above which the protocol sends fewer bytes than flooding."""
-    found = (cells.get(system, "break_even", FIRST, variant) for variant in VARIANTS)
-    default, tuned = ("never" if c is None else f"{c.mean:.1f}" for c in found)
+    break_even_cells = (cells.get(system, "break_even", FIRST, variant) for variant in VARIANTS)
+    default, tuned = ("never" if c is None else f"{c.mean:.1f}" for c in break_even_cells)
     return f"default {default}" + (f", tuned {tuned}" if (system, FIRST, VARIANTS[1]) in cells.played else "")

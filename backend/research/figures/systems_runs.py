@@ -79,13 +79,14 @@ def has_access_links(file: str, system: str) -> bool:
 
 def points(file: str) -> dict[Point, int]:
     """Map each combination of protocol, variant and rate in the sweep `file` to its point number in that sweep."""
-    grid, found = sweep(file), {}
+    grid, number_by_point = sweep(file), {}
     for number in range(grid.points):
-        values, shown = grid.point(number), grid.shown(number)["protocol"]
+        values, protocol_label = grid.point(number), grid.shown(number)["protocol"]
         system = values["protocol"]["name"]
-        variant = next(variant for variant in VARIANTS if label(system, variant) == shown)
-        found[Point(file, system, variant, values.get("workload.rate_per_s"))] = number
-    return found
+        # The label on the sweep's axis tells whether the point has the default or the tuned parameters.
+        variant = next(variant for variant in VARIANTS if label(system, variant) == protocol_label)
+        number_by_point[Point(file, system, variant, values.get("workload.rate_per_s"))] = number
+    return number_by_point
 
 
 class Runs:
@@ -95,7 +96,10 @@ class Runs:
         self.rows: dict[Point, list[Row]] = {}
 
     def add(self, file: str, rows: Iterable[Mapping[str, object]]) -> None:
-        """Take the rows of a sweep, in the order of their runs. Raises RuntimeError for a run that failed."""
+        """Store the result rows of the sweep `file` by sweep point, each with the number of nodes added.
+
+        The rows must be in the order of their runs. Raises RuntimeError for a run that failed, except by a message storm.
+        """
         by_number: dict[object, Point] = {number: point for point, number in points(file).items()}
         nodes = load_scenario(sweep(file).base).network(drawn=False).n
         for row in rows:
@@ -112,9 +116,10 @@ class Runs:
             allowed = f"all results of examples/sweeps/{file}.json"
             raise ScenarioError("folder", str(folder.path), allowed, "not the results of this sweep")
         folder.check_engine()
-        plan, numbers = results.finished_chunks(folder)
+        plan, chunk_numbers = results.finished_chunks(folder)
         self.add(
-            file, (row for number in numbers for row in parquet.rows(parquet.chunk(folder, plan, number)))
+            file,
+            (row for number in chunk_numbers for row in parquet.rows(parquet.chunk(folder, plan, number))),
         )
 
     def of(self, point: Point) -> list[Row]:
@@ -147,10 +152,14 @@ class Runs:
         """
         flooding = point._replace(system="flooding")
         pairs = zip(self.of(point), self.of(flooding), strict=True)
-        extra = [(x["bytes_for.upkeep"] - hellos * y["bytes_for.upkeep"]) / x["end_s"] for x, y in pairs]
-        saved = self.differences(flooding, point, "publication")
-        if (saving := fmean(saved)) <= 0:
+        # For each seed: the protocol's control bytes per second beyond flooding's, and the bytes it saves per publication.
+        extra_overheads = [
+            (row["bytes_for.upkeep"] - hellos * flooding_row["bytes_for.upkeep"]) / row["end_s"]
+            for row, flooding_row in pairs
+        ]
+        savings = self.differences(flooding, point, "publication")
+        if (mean_saving := fmean(savings)) <= 0:
             return []
-        if (rate := fmean(extra) / saving) <= 0:
-            return [0.0] * len(saved)
-        return [rate + (e - rate * s) / saving for e, s in zip(extra, saved, strict=True)]
+        if (rate := fmean(extra_overheads) / mean_saving) <= 0:
+            return [0.0] * len(savings)
+        return [rate + (e - rate * s) / mean_saving for e, s in zip(extra_overheads, savings, strict=True)]

@@ -53,19 +53,21 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     plan, cells = PLANS[scale], list[Cell]()
     for done, system in enumerate(plan.systems):
         on_progress(done / len(plan.systems))
-        judged = [metric for metric in METRICS if PROTOCOLS[system].judged or metric not in HEALING]
+        # Recovery can be measured only if the protocol has a judge, which checks its variables.
+        metrics = [metric for metric in METRICS if PROTOCOLS[system].judged or metric not in HEALING]
         scores = {}
         for label in tuning.candidates(system):
-            samples = _samples(system, label, plan.tuning_seeds, [x for x in judged if x in Score._fields])
+            samples = _samples(system, label, plan.tuning_seeds, [x for x in metrics if x in Score._fields])
             scores[label] = _score(samples)
             cells += [cell(system, {"seeds": TUNING, "candidate": label}, *x) for x in samples.items()]
         tuned = tuning.choose(scores)
-        tried = [*_few(tuning.front(scores), tuned), *(tuning.quicker(system) if plan.quicker else ())]
+        # The curve is drawn from a few candidates of the Pareto front, and from the candidates with the shortest timers.
+        curve_labels = [*_few(tuning.front(scores), tuned), *(tuning.quicker(system) if plan.quicker else ())]
         reported = {
-            label: _samples(system, label, plan.reported_seeds, judged)
-            for label in dict.fromkeys([PUBLISHED, tuned, *tried])
+            label: _samples(system, label, plan.reported_seeds, metrics)
+            for label in dict.fromkeys([PUBLISHED, tuned, *curve_labels])
         }
-        front = tuning.pareto({label: _score(samples) for label, samples in reported.items()}, tried)
+        front = tuning.pareto({label: _score(samples) for label, samples in reported.items()}, curve_labels)
         for label, samples in reported.items():
             axes = {
                 "seeds": REPORTED,
@@ -106,38 +108,45 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
 
     The rivals are first Shen's protocol, and then all protocols with the same spanning tree.
     """
-    ours = by_system["psvr2"].front
+    psvr2_front = by_system["psvr2"].front
     others = [system for system in by_system if system != "psvr2"]
     with_tree = [system for system in others if tuning.quiet_tree(system)]
 
     def winners(rivals: Sequence[str], metric: str) -> str:
         """Describe which rivals beat PSVR 2, and at how many points of its curve."""
-        beaten = {x: sum(_is_beaten(point, by_system[x], metric) for point in ours) for x in rivals}
+        beaten = {x: sum(_is_beaten(point, by_system[x], metric) for point in psvr2_front) for x in rivals}
         return ", ".join(f"{PROTOCOLS[system].title} at {count}" for system, count in beaten.items() if count)
 
-    found = []
-    for rivals, who in (
+    results = []
+    for rivals, rivals_text in (
         (["shen"], "Shen's protocol"),
         (with_tree, "every protocol with the same spanning tree"),
     ):
         for metric, unit in UNITS.items():
-            counts = winners(rivals, metric)
-            beyond = winners([x for x in others if x not in with_tree], metric) if rivals is with_tree else ""
-            found.append(
+            winners_text = winners(rivals, metric)
+            # The second claim also reports the protocols without that tree that beat PSVR 2.
+            other_winners = (
+                winners([x for x in others if x not in with_tree], metric) if rivals is with_tree else ""
+            )
+            results.append(
                 Verdict(
-                    f"For the same recovery time, PSVR 2 has less control overhead than {who}, measured in {unit}",
+                    f"For the same recovery time, PSVR 2 has less control overhead than {rivals_text}, measured in {unit}",
                     "docs/psvr2.md",
-                    f"protocols that recover as fast with less overhead, at the {len(ours)} points of PSVR 2's "
-                    f"curve: {counts or 'none'}",
-                    agreement(not counts),
+                    f"protocols that recover as fast with less overhead, at the {len(psvr2_front)} points of PSVR 2's "
+                    f"curve: {winners_text or 'none'}",
+                    agreement(not winners_text),
                     "The means are over seeds that were not used for tuning. A setting of another protocol counts "
                     "only if all its runs recovered."
-                    + (f" The claim fails for protocols without that tree: {beyond}." if beyond else ""),
+                    + (
+                        f" The claim fails for protocols without that tree: {other_winners}."
+                        if other_winners
+                        else ""
+                    ),
                     whose="own",
                     cause=OPEN,
                 )
             )
-    return found
+    return results
 
 
 def _is_beaten(point: Point, rival: Curve, metric: str) -> bool:

@@ -32,22 +32,27 @@ class Curve(NamedTuple):
 
 
 def curves(cells: list[Cell]) -> dict[str, Curve]:
-    """Group the results on the reported seeds into a curve for each protocol."""
-    played: dict[str, dict[str, Point]] = {}
+    """Group the results on the evaluation seeds, which had no part in the tuning, into a curve for each protocol."""
+    # Index the data points by protocol, then by candidate (a set of parameters), and then by metric.
+    by_system: dict[str, dict[str, Point]] = {}
     for c in cells:
         if c.axes["seeds"] == REPORTED:
-            played.setdefault(c.series, {}).setdefault(c.axes["candidate"], {})[c.metric] = c
-    found = {}
-    for system, by_label in played.items():
+            by_system.setdefault(c.series, {}).setdefault(c.axes["candidate"], {})[c.metric] = c
+    curve_by_system = {}
+    for system, by_label in by_system.items():
         points = sorted(by_label.values(), key=lambda point: -point["upkeep"].mean)
+        # The coordinates "tuned" and "front" are flags for the chosen candidate and for members of the Pareto front.
         (tuned,) = (point for point in points if point["upkeep"].axes["tuned"])
         front = [point for point in points if point["upkeep"].axes["front"]]
-        found[system] = Curve(by_label[PUBLISHED], tuned, front, points)
-    return found
+        curve_by_system[system] = Curve(by_label[PUBLISHED], tuned, front, points)
+    return curve_by_system
 
 
 def draw(figure: Figure, cells: list[Cell]) -> None:
-    """Draw control overhead against recovery time, with both axes logarithmic."""
+    """Draw control overhead against recovery time on logarithmic axes, with a column for each protocol family.
+
+    The upper row shows the overhead in messages, and the lower row in bytes.
+    """
     by_system = curves(cells)
     families: dict[Family, list[str]] = {}
     for system in by_system:
@@ -57,6 +62,7 @@ def draw(figure: Figure, cells: list[Cell]) -> None:
     for row, (metric, label) in zip(panels, ROWS.items(), strict=True):
         row[0].set_ylabel(label, color=GREY)
         for axes, systems in zip(row, families.values(), strict=True):
+            # PSVR 2's curve appears in grey in the panels of all other families, for comparison.
             if REFERENCE not in systems:
                 axes.plot(*_places(by_system[REFERENCE].front, metric), color="#bbbbbb", linewidth=3)
             for system, colour in zip(systems, COLOURS, strict=False):
@@ -100,6 +106,7 @@ def _draw_curve(axes: Axes, system: str, curve: Curve, metric: str, colour: str)
     axes.plot(*_places([curve.published], metric), color=colour, marker="s", markersize=6)
     axes.plot(*_places([curve.tuned], metric), color=colour, marker="o", markersize=11, fillstyle="none")
     for point in (x for x in curve.points if x in (curve.published, curve.tuned, *curve.front)):
+        # The mean of "healed" is the percentage of runs that recovered.
         healed = point["healed"]
         if unhealed := round(healed.n * (1 - healed.mean / 100)):
             text, place = str(unhealed), (point["healing_s"].mean, point[metric].mean)

@@ -29,10 +29,10 @@ class Lines:
 
     def over_speeds(self, series: str, metric: str, size: str = SIZE) -> list[Cell]:
         """Return the data points of a series and metric for all node speeds in ascending order, at one network size."""
-        found = [
+        points = [
             c for c in self._cells if (c.series, c.metric, c.axes["configuration"]) == (series, metric, size)
         ]
-        return sorted(found, key=lambda c: float(c.axes["speed"]))
+        return sorted(points, key=lambda c: float(c.axes["speed"]))
 
     def compared(self, series: str, metric: str, *, by_speed: bool = False) -> str:
         """Format the means of a series over sizes or speeds, followed by the means that the paper's authors published."""
@@ -58,11 +58,11 @@ def parts_by_speed(metric: str, plan: Plan) -> list[Part]:
 
 def speed_cause(lines: Lines) -> str:
     """Return the explanation of why faster nodes do not improve MFT-PubSub's delivery in Ringcast, unlike in the paper."""
-    ours, theirs, fitted = (
+    ringcast, authors, fitted = (
         in_words(lines.over_sizes(s, "migrations")) for s in ("mft", "mft" + AUTHORS, FITTED)
     )
     return (
-        f"{OPEN} In {SIZE} at {SPEED:g} m/s, a subscriber migrates {ours} times in Ringcast and {theirs} times in the "
+        f"{OPEN} In {SIZE} at {SPEED:g} m/s, a subscriber migrates {ringcast} times in Ringcast and {authors} times in the "
         f"authors' data. That does not explain the difference: {SETTINGS[FITTED]} it migrates {fitted} times, and "
         "the claim still fails."
     )

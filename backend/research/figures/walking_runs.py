@@ -160,15 +160,20 @@ def published() -> dict[tuple[str, str, float], Row]:
 
 @cache
 def play(system: str, size: str, speed: float, count: int) -> list[Row]:
-    """Simulate the first `count` runs for one protocol, size and speed. Raises AssertionError if a run failed."""
+    """Simulate the first `count` runs of the sweep for one protocol, size and speed, and return a result row for each run.
+
+    `system` is a key of `SYSTEMS`, or names a variant of MFT-PubSub. Raises AssertionError if a run failed.
+    """
     sweep = table()
     protocol = SYSTEMS["mft" if system in VARIANTS else system]
     wanted = {"protocol": protocol, "topology.groups": size, "mobility.speed_m_per_s": speed}
+    # Find the only sweep point whose labels include the wanted values. Its runs are numbered consecutively.
     (point,) = (k for k in range(sweep.points) if wanted.items() <= sweep.shown(k).items())
     runs = [sweep.run(point * sweep.repetitions + k) | VARIANTS.get(system, {}) for k in range(count)]
     columns = play_runs(sweep.base, runs, THREADS, judged=False)
     if any(columns["error"]):
         raise AssertionError(f"{system}, {size}, {speed:g} m/s: {columns['error']}")
+    # Transpose the result columns into rows.
     return [with_ratios(dict(zip(columns, row, strict=True))) for row in zip(*columns.values(), strict=True)]
 
 
@@ -195,18 +200,19 @@ def cells_of(parts: Sequence[Part], runs: int, on_progress: Callable[[float], No
     work = [
         (series, point, part.metrics) for part in parts for point in part.points for series in part.series
     ]
-    found: list[Cell] = []
-    for k, (series, (size, speed), metrics) in enumerate(work):
-        on_progress(k / len(work))
+    data_points: list[Cell] = []
+    for done, (series, (size, speed), metrics) in enumerate(work):
+        on_progress(done / len(work))
         axes = {"configuration": size, "speed": speed}
+        # A variant of MFT-PubSub gets half as many runs, and the authors have no data for it.
         rows = play(series, size, speed, max(2, runs // 2) if series in VARIANTS else runs)
-        theirs = None if series in VARIANTS else published()[SYSTEMS[series], size, speed]
+        authors_row = None if series in VARIANTS else published()[SYSTEMS[series], size, speed]
         for name in metrics:
             metric = METRICS[name]
             sample = [x for row in rows if (x := metric.measured(row)) is not None]
             if sample:
-                found.append(cell(series, axes, name, sample))
-            if theirs is not None and (mean := metric.published(theirs)) is not None:
-                sd = float(theirs[metric.sd]) if metric.sd else nan
-                found.append(Cell(series + AUTHORS, axes, name, int(theirs["n_reps"]), mean, sd))
-    return found
+                data_points.append(cell(series, axes, name, sample))
+            if authors_row is not None and (mean := metric.published(authors_row)) is not None:
+                sd = float(authors_row[metric.sd]) if metric.sd else nan
+                data_points.append(Cell(series + AUTHORS, axes, name, int(authors_row["n_reps"]), mean, sd))
+    return data_points

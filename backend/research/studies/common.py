@@ -29,7 +29,10 @@ class Outcome:
 def select_protocols(
     names: Sequence[str], needs: Sequence[str], fits: Callable[[ProtocolSpec], bool]
 ) -> list[ProtocolSpec]:
-    """The protocols with these names, or without names all that fit. Raises ScenarioError if one lacks a needed service."""
+    """Return the protocols with these `names`, or without names all that offer the needed services and satisfy `fits`.
+
+    `needs` lists services such as "publish". Raises ScenarioError if a named protocol lacks one of them.
+    """
     capable = [spec for spec in protocols().values() if set(needs) <= spec.services.keys()]
     if not names:
         return [spec for spec in capable if fits(spec)]
@@ -44,6 +47,7 @@ def random_topology(stream: Stream) -> Document:
     """A random network of up to MOST_NODES nodes: line, ring, star, grid, G(n, p) or random geometric."""
     n = 2 + stream.below(MOST_NODES - 1)
     degree = min(float(n - 1), 4.0 + 6.0 * stream.uniform())
+    # The two random kinds are listed twice, so that they are drawn twice as often.
     kind = ("line", "ring", "star", "grid", "gnp", "gnp", "geometric", "geometric")[stream.below(8)]
     match kind:
         case "ring":
@@ -77,12 +81,15 @@ def summary(values: Sequence[float], unit: str) -> str:
 
 
 def histogram(values: Sequence[int], unit: str) -> list[str]:
-    """A histogram of whole numbers as lines of text."""
-    width = max(1, -(-(max(values) + 1) // BARS))
-    bars = Counter(x // width for x in values)
-    most = max(bars.values())
+    """Return lines of text with a summary of these whole numbers, and a histogram of at most `BARS` bars."""
+    # The expression -(-a // b) divides and rounds up.
+    bin_width = max(1, -(-(max(values) + 1) // BARS))
+    bin_counts = Counter(x // bin_width for x in values)
+    largest_count = max(bin_counts.values())
     lines = [summary(values, unit)]
-    for k in range(min(bars), max(bars) + 1):
-        share = f"{k * width}" if width == 1 else f"{k * width}…{(k + 1) * width - 1}"
-        lines.append(f"  {share:>9} {bars[k]:>6} {'█' * -(-bars[k] * BAR_WIDTH // most)}".rstrip())
+    for k in range(min(bin_counts), max(bin_counts) + 1):
+        bin_label = f"{k * bin_width}" if bin_width == 1 else f"{k * bin_width}…{(k + 1) * bin_width - 1}"
+        lines.append(
+            f"  {bin_label:>9} {bin_counts[k]:>6} {'█' * -(-bin_counts[k] * BAR_WIDTH // largest_count)}".rstrip()
+        )
     return lines

@@ -37,20 +37,24 @@ class Healed(NamedTuple):
 def study(
     cases: int, seed: int, threads: int, names: Sequence[str], on_progress: OnProgress
 ) -> Iterator[Outcome]:
-    """Count the rounds from `corrupt "*"` until all layers are legitimate. Raises ScenarioError."""
+    """Corrupt all variables in `cases` random networks, and yield for each protocol how long it took to correct them.
+
+    `names` selects the protocols; by default all self-stabilising protocols that can be judged. Raises ScenarioError.
+    """
     specs = select_protocols(names, (), lambda spec: spec.stabilises and spec.objects is None)
     for spec in specs:
+        # Such a protocol keeps its state in ordinary Python objects, which no judge can check.
         if spec.objects is not None:
             problem = "no judge tells when the attributes of its class are correct"
             raise ScenarioError("--protocol", spec.name, "a protocol with declared state and judges", problem)
-    for k, spec in enumerate(specs):
+    for protocols_done, spec in enumerate(specs):
         outcome = Outcome()
         runs = [_case(Stream(seed, "convergence", number), spec) for number in range(cases)]
         healed: list[Healed] = []
         for first in range(0, cases, CASES_PER_BATCH):
             batch = runs[first : first + CASES_PER_BATCH]
             healed += _play(spec, batch, threads, outcome)
-            on_progress((k + (first + len(batch)) / cases) / len(specs))
+            on_progress((protocols_done + (first + len(batch)) / cases) / len(specs))
         failed = cases - len(healed)
         outcome.lines.append(f"{spec.name}: {cases:,} cases, {failed or 'none'} failed")
         if healed:
@@ -81,16 +85,16 @@ def _play(spec: ProtocolSpec, runs: list[dict[str, Any]], threads: int, outcome:
     `outcome.failed` if they still do not recover.
     """
     healed, unfinished = [], []
-    for run, found in zip(runs, _healed(spec, runs, threads), strict=True):
-        if found is None:
+    for run, recovery in zip(runs, _healed(spec, runs, threads), strict=True):
+        if recovery is None:
             unfinished.append({**run, "duration_s": LONG_S})
         else:
-            healed.append(found)
-    for run, found in zip(unfinished, _healed(spec, unfinished, threads), strict=True):
-        if found is None:
+            healed.append(recovery)
+    for run, recovery in zip(unfinished, _healed(spec, unfinished, threads), strict=True):
+        if recovery is None:
             outcome.failed.append(varied(_base(spec), run))
         else:
-            healed.append(found)
+            healed.append(recovery)
     return healed
 
 
@@ -103,8 +107,9 @@ def _healed(spec: ProtocolSpec, runs: list[dict[str, Any]], threads: int) -> lis
     )
     if any(columns["error"]):
         raise AssertionError(next(filter(None, columns["error"])))
-    layers = [column for name, column in columns.items() if name.startswith("stabilised_rounds.")]
+    # Each layer has a column with the rounds that it needed, or None if it did not recover. The slowest layer counts.
+    rounds_by_layer = [column for name, column in columns.items() if name.startswith("stabilised_rounds.")]
     return [
         None if None in rounds else Healed(max(rounds), seconds)
-        for *rounds, seconds in zip(*layers, columns["healed_s"], strict=True)
+        for *rounds, seconds in zip(*rounds_by_layer, columns["healed_s"], strict=True)
     ]

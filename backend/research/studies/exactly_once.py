@@ -36,18 +36,22 @@ def study(
     Raises ScenarioError.
     """
     specs = select_protocols(names, ("subscribe", "publish"), lambda spec: spec.stabilises)
-    for k, spec in enumerate(specs):
+    for protocols_done, spec in enumerate(specs):
         outcome = Outcome()
-        received = wrong = never = 0
+        expected = violations = never_legitimate = 0
         for first in range(0, cases, CASES_PER_BATCH):
             numbers = range(first, min(cases, first + CASES_PER_BATCH))
             streams = [Stream(seed, "exactly once", number) for number in numbers]
-            found = _play(spec, streams, threads, outcome)
-            received, wrong, never = received + found[0], wrong + found[1], never + found[2]
-            on_progress((k + (numbers[-1] + 1) / cases) / len(specs))
+            batch_counts = _play(spec, streams, threads, outcome)
+            expected, violations, never_legitimate = (
+                expected + batch_counts[0],
+                violations + batch_counts[1],
+                never_legitimate + batch_counts[2],
+            )
+            on_progress((protocols_done + (numbers[-1] + 1) / cases) / len(specs))
         outcome.lines.append(
-            f"{spec.name}: {cases:,} cases, {received:,} receivers expected, {wrong or 'zero'} violations"
-            + (f"; {never} cases never became legitimate" if never else "")
+            f"{spec.name}: {cases:,} cases, {expected:,} receivers expected, {violations or 'zero'} violations"
+            + (f"; {never_legitimate} cases never became legitimate" if never_legitimate else "")
         )
         yield outcome
 
@@ -56,6 +60,7 @@ def _case(spec: ProtocolSpec, stream: Stream, start_s: float) -> dict[str, Any]:
     """Return the scenario fields of a random case: a network, subscriptions, and publications from `start_s` on."""
     topology = random_topology(stream)
     n = node_count(topology)
+    # Without self-stabilisation, nodes must know each other before they subscribe.
     subscribed_s = 0.0 if spec.stabilises else start_s / 2
     events: list[Document] = [
         {"t": subscribed_s, "do": "subscribe", "node": v, "channel": channel}
@@ -74,32 +79,36 @@ def _case(spec: ProtocolSpec, stream: Stream, start_s: float) -> dict[str, Any]:
 
 
 def _play(spec: ProtocolSpec, streams: list[Stream], threads: int, outcome: Outcome) -> tuple[int, int, int]:
-    """Simulate the cases. Return the numbers of expected deliveries, of missed or duplicate deliveries, and of cases
-    that never became legitimate.
+    """Simulate a random case for each of `streams`, and add the scenarios of failed cases to `outcome.failed`.
+
+    Returns the numbers of expected deliveries, of missed or duplicate deliveries, and of cases that never became
+    legitimate, which means that the protocol's variables were not all correct before the publications began.
     """
     base: Document = {"version": 1, "protocol": {"name": spec.name}, "duration_s": 1.0}
-    received = wrong = 0
+    expected = violations = 0
     # A case whose network was not legitimate before its publications is repeated with a later start.
     for start_s in (EARLY_S, LATE_S):
-        runs, late = [_case(spec, Stream(s.key, "case"), start_s) for s in streams], []
+        # A fresh stream with the same key yields the same case in both attempts.
+        runs, retry_streams = [_case(spec, Stream(s.key, "case"), start_s) for s in streams], []
         if not runs:
             break
         columns = run_batch(
             base, runs, threads=threads, engine="compiled" if spec.compiled else "interpreted"
         )
-        since = [column for name, column in columns.items() if name.startswith("legitimate_s.")]
+        # Each layer has a column with the time since which it is legitimate, or None.
+        legitimate_since = [column for name, column in columns.items() if name.startswith("legitimate_s.")]
         for k, run in enumerate(runs):
             if columns["error"][k] is not None:
                 raise AssertionError(columns["error"][k])
-            if any(column[k] is None or column[k] >= start_s for column in since):
-                late.append(streams[k])
+            if any(column[k] is None or column[k] >= start_s for column in legitimate_since):
+                retry_streams.append(streams[k])
                 continue
             # What has not arrived by the end is an error here. An unfinished publication lacks at least one receiver.
             missed = max(columns["expected"][k] - columns["delivered"][k], columns["unfinished"][k])
-            received += columns["expected"][k]
+            expected += columns["expected"][k]
             if missed or columns["duplicates"][k]:
-                wrong += missed + columns["duplicates"][k]
+                violations += missed + columns["duplicates"][k]
                 outcome.failed.append(varied(base, run))
-        streams = late
+        streams = retry_streams
     outcome.failed += [varied(base, _case(spec, Stream(s.key, "case"), LATE_S)) for s in streams]
-    return received, wrong, len(streams)
+    return expected, violations, len(streams)

@@ -26,30 +26,38 @@ DEGREE = 5.0
 def study(
     cases: int, seed: int, threads: int, names: Sequence[str], on_progress: OnProgress
 ) -> Iterator[Outcome]:
-    """Count the rounds from a join until all later publications are delivered exactly once. Raises ScenarioError."""
+    """Yield for each protocol a table, by network size, of the timer rounds that it needs to recover after a node joins.
+
+    The table gives the rounds until all later publications are delivered exactly once, and until all layers are
+    legitimate. The `cases` are divided evenly among the sizes. Raises ScenarioError.
+    """
     specs = select_protocols(names or ["psvr"], ("subscribe", "publish"), lambda spec: spec.stabilises)
     cases_per_size = max(1, cases // len(SIZES))
-    for k, spec in enumerate(specs):
+    for protocols_done, spec in enumerate(specs):
         outcome = Outcome()
         outcome.lines.append(f"{spec.name}: {cases_per_size} cases of each size")
         outcome.lines.append(
             "  nodes   rounds to deliveries: mean, most (most/n)   rounds to legitimacy: mean, most"
         )
-        for place, n in enumerate(SIZES):
+        for size_index, n in enumerate(SIZES):
             documents = [
                 _case(Stream(seed, "joining", 1000 * n + number), spec, n) for number in range(cases_per_size)
             ]
             with ThreadPoolExecutor(threads) as pool:
                 rounds = list(pool.map(_play, documents, [spec] * cases_per_size))
+            # Each case gives (rounds until correct deliveries, rounds until legitimacy), with None for "never".
             outcome.failed += [x for x, pair in zip(documents, rounds, strict=True) if None in pair]
-            delivered = [a for a, b in rounds if a is not None and b is not None]
-            legitimate = [b for a, b in rounds if a is not None and b is not None]
-            on_progress((k + (place + 1) / len(SIZES)) / len(specs))
-            if delivered:
-                mean, most = sum(delivered) / len(delivered), max(delivered)
-                slow, slowest = sum(legitimate) / len(legitimate), max(legitimate)
+            delivery_rounds = [a for a, b in rounds if a is not None and b is not None]
+            legitimacy_rounds = [b for a, b in rounds if a is not None and b is not None]
+            on_progress((protocols_done + (size_index + 1) / len(SIZES)) / len(specs))
+            if delivery_rounds:
+                mean, most = sum(delivery_rounds) / len(delivery_rounds), max(delivery_rounds)
+                legitimacy_mean, legitimacy_most = (
+                    sum(legitimacy_rounds) / len(legitimacy_rounds),
+                    max(legitimacy_rounds),
+                )
                 outcome.lines.append(
-                    f"  {n:>5}   {mean:>22.1f}, {most:>4} ({most / n:.2f})   {slow:>26.1f}, {slowest:>4}"
+                    f"  {n:>5}   {mean:>22.1f}, {most:>4} ({most / n:.2f})   {legitimacy_mean:>26.1f}, {legitimacy_most:>4}"
                 )
         failed = len(outcome.failed)
         outcome.lines.append(f"  {failed or 'none'} took more than {MAX_ROUNDS}·n rounds")
@@ -65,6 +73,7 @@ def _case(stream: Stream, spec: ProtocolSpec, n: int) -> Document:
         {"t": JOIN_S, "do": "add-node", "id": "new", "x": 0.0, "y": 0.0, "links": neighbours},
         {"t": JOIN_S, "do": "subscribe", "node": "new", "channel": "c"},
     ]
+    # From the join on, a random node publishes about twice per timer round, for `MAX_ROUNDS` * n rounds.
     for number in range(int(2 * MAX_ROUNDS * n)):
         v = stream.below(n + 1)
         node = "new" if v == n else str(v)
@@ -88,6 +97,7 @@ def _play(document: Document, spec: ProtocolSpec) -> tuple[int | None, int | Non
     engine = "compiled" if spec.compiled else "interpreted"
     run = Run(load_scenario(document), trace="none", engine=engine, drawn=False)
     run.advance(document["duration_s"])
+    # Deliveries are correct from the publication after the last publication with a duplicate or the wrong receivers.
     correct_s: float | None = JOIN_S
     for k, p in enumerate(run.publications):
         if p.duplicates or p.delivered.keys() != p.expected:

@@ -48,16 +48,18 @@ def study(
         names or ["psvr2", "shen", "flooding"], ("subscribe", "publish"), lambda spec: True
     )
     seeds = [Stream(seed, "upkeep", number).below(2**31) for number in range(cases)]
-    for k, spec in enumerate(specs):
+    for protocols_done, spec in enumerate(specs):
         outcome = Outcome()
         outcome.lines.append(f"{spec.name}: {cases} cases".ljust(28) + "   ".join(COLUMNS))
         for done, (situation, changes) in enumerate(SITUATIONS.items(), 1):
+            # Each situation has a line for the default parameters, and further lines for any variants of the protocol.
             for variant, params in {"": {}, **VARIANTS.get((spec.name, situation), {})}.items():
                 base = varied(BASE, {"protocol": {"name": spec.name, "params": params}, **changes})
+                # Transpose the results of the seeds into a sample for each column. A mean is as wide as its column's title.
                 samples = zip(*(measure(base | {"seed": x}) for x in seeds), strict=True)
                 means = (f"{fmean(x):{len(title)}.1f}" for title, x in zip(COLUMNS, samples, strict=True))
                 outcome.lines.append(f"  {situation + variant:26}" + "   ".join(means))
-            on_progress((k + done / len(SITUATIONS)) / len(specs))
+            on_progress((protocols_done + done / len(SITUATIONS)) / len(specs))
         yield outcome
 
 

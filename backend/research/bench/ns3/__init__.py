@@ -26,11 +26,13 @@ REPETITIONS = 3
 
 def agreement(ns3: Ns3, cases: tuple[Case, ...]) -> tuple[str, bool]:
     """Run the cases in both simulators, and return a Markdown table of the results and whether all cases agree."""
-    found = []
+    comparisons = []
     for k, case in enumerate(cases, 1):
         show_progress(f"case {k} of {len(cases)}: {case.title}")
-        theirs = [ns3.play(case, seed) for seed in SEEDS]
-        found.append(Comparison(case, theirs, [traffic.play(case, seed, "compiled") for seed in SEEDS]))
+        ns3_runs = [ns3.play(case, seed) for seed in SEEDS]
+        comparisons.append(
+            Comparison(case, ns3_runs, [traffic.play(case, seed, "compiled") for seed in SEEDS])
+        )
     rows = [
         (
             c.case.title,
@@ -38,18 +40,19 @@ def agreement(ns3: Ns3, cases: tuple[Case, ...]) -> tuple[str, bool]:
             *(three_digits(c.delay_ms(runs)) if c.has_delay else "–" for runs in (c.ns3, c.ringcast)),
             "no" if c.disagreements() else "yes",
         )
-        for c in found
+        for c in comparisons
     ]
     head = ("case", "ns-3 %", "Ringcast %", "ns-3 ms", "Ringcast ms", "agrees")
-    agreeing = sum(not c.disagreements() for c in found)
-    points = max(abs(c.delivery_difference) for c in found)
-    percent = max(abs(c.delay_difference) for c in found if c.has_delay)
+    agreeing = sum(not c.disagreements() for c in comparisons)
+    most_delivery_points = max(abs(c.delivery_difference) for c in comparisons)
+    most_delay_percent = max(abs(c.delay_difference) for c in comparisons if c.has_delay)
     text = (
-        f"{table(head, rows)}\n\n{agreeing} of {len(found)} cases agree: delivery within {DELIVERY_POINTS:g} points "
+        f"{table(head, rows)}\n\n{agreeing} of {len(comparisons)} cases agree: delivery within {DELIVERY_POINTS:g} points "
         f"and delay within {100 * DELAY_SHARE:g} % of the range of ns-3's {len(SEEDS)} seeds.\n"
-        f"The means differ by at most {points:.1f} points in delivery and {percent:.1f} % in delay.\n"
+        f"The means differ by at most {most_delivery_points:.1f} points in delivery and "
+        f"{most_delay_percent:.1f} % in delay.\n"
     )
-    return text, agreeing == len(found)
+    return text, agreeing == len(comparisons)
 
 
 def typical(case: Case, radio: Radio | None = None) -> Outcome:
@@ -64,11 +67,23 @@ def speed(ns3: Ns3, sizes: tuple[int, ...]) -> str:
     for nodes in sizes:
         show_progress(f"{FLOODS} floods on {nodes:,} nodes")
         case = floods(nodes, FLOODS)
-        theirs, own = ns3.play(case, SEEDS[0]), typical(case)
-        whole = (theirs.setup_cpu_s + theirs.play_cpu_s) / (own.setup_cpu_s + own.play_cpu_s)
-        numbers = (theirs.play_cpu_s, own.play_cpu_s, theirs.play_cpu_s / own.play_cpu_s, whole)
+        ns3_run, ringcast_run = ns3.play(case, SEEDS[0]), typical(case)
+        ratio_with_setup = (ns3_run.setup_cpu_s + ns3_run.play_cpu_s) / (
+            ringcast_run.setup_cpu_s + ringcast_run.play_cpu_s
+        )
+        numbers = (
+            ns3_run.play_cpu_s,
+            ringcast_run.play_cpu_s,
+            ns3_run.play_cpu_s / ringcast_run.play_cpu_s,
+            ratio_with_setup,
+        )
         rows.append(
-            (f"{nodes:,}", f"{theirs.delivered:,}", f"{own.delivered:,}", *map(three_digits, numbers))
+            (
+                f"{nodes:,}",
+                f"{ns3_run.delivered:,}",
+                f"{ringcast_run.delivered:,}",
+                *map(three_digits, numbers),
+            )
         )
     head = ("nodes", "ns-3 delivers", "Ringcast delivers", "ns-3 s", "Ringcast s", "ratio", "with set-up")
     return f"{table(head, rows)}\n"
@@ -79,18 +94,26 @@ def growth(sizes: tuple[int, ...]) -> str:
 
     The density is that of the floods, and each node broadcasts twice a second.
     """
-    simple = LogDistance(kind="log-distance", shadowing_db=0.0, field_bytes=0, payload_bytes=26)
-    costs = []
+    simple_csma = LogDistance(kind="log-distance", shadowing_db=0.0, field_bytes=0, payload_bytes=26)
+    costs_us = []
     for nodes in sizes:
         show_progress(f"broadcasts on {nodes:,} nodes")
         case = floods(nodes, 5)._replace(pattern="broadcast", rate_per_s=2)
-        costs.append([1e6 * run.play_cpu_s / run.offered for run in (typical(case), typical(case, simple))])
+        # The CPU microseconds per frame, with the IEEE 802.15.4 model and with the simple CSMA model.
+        costs_us.append(
+            [1e6 * run.play_cpu_s / run.offered for run in (typical(case), typical(case, simple_csma))]
+        )
+    # Each cost is followed by its ratio to the cost on the first network.
     rows = [
         (
             f"{nodes:,}",
-            *(three_digits(x) for us, first in zip(row, costs[0], strict=True) for x in (us, us / first)),
+            *(
+                three_digits(x)
+                for cost_us, first_cost_us in zip(row, costs_us[0], strict=True)
+                for x in (cost_us, cost_us / first_cost_us)
+            ),
         )
-        for nodes, row in zip(sizes, costs, strict=True)
+        for nodes, row in zip(sizes, costs_us, strict=True)
     ]
     return f"{table(('nodes', 'IEEE 802.15.4 µs', 'ratio', 'simple CSMA µs', 'ratio'), rows)}\n"
 
@@ -114,10 +137,13 @@ def measure(args: argparse.Namespace) -> int:
 
 
 def _print_tables(args: argparse.Namespace, folder: Path) -> bool:
-    """Measure and print the requested tables, and return whether all cases agree."""
+    """Measure and print the requested tables, and return whether Ringcast agrees with ns-3 in all compared cases.
+
+    The ns-3 program is compiled into `folder`.
+    """
 
     def show(part: str, text: str, beside: str = "") -> None:
-        """Print one table, and write it into performance.md if --write was given."""
+        """Print the table `text`, and write it into performance.md if --write was given. `beside` follows the machine."""
         clear_progress()
         mark = f"ringcast bench ns3 --only {part} --write docs"
         publish(f"Machine: {machine()}.{beside}\n\n{text}", mark, args.write)
@@ -126,14 +152,15 @@ def _print_tables(args: argparse.Namespace, folder: Path) -> bool:
     parts, agrees = [args.only] if args.only else PARTS, True
     show_progress("compiling")
     ns3 = None if args.only == "growth" else Ns3(folder)
+    # A small run compiles Ringcast's protocol before anything is timed.
     traffic.play(floods(50, 1), SEEDS[0], "compiled")
     if ns3 is not None:
-        build = f"\nPeer: {ns3.build()}."
+        ns3_description = f"\nPeer: {ns3.build()}."
         if "agreement" in parts:
             text, agrees = agreement(ns3, HIDDEN if args.quick else CASES)
-            show("agreement", text, build)
+            show("agreement", text, ns3_description)
         if "speed" in parts:
-            show("speed", speed(ns3, FLOODED_NODES[:1] if args.quick else FLOODED_NODES), build)
+            show("speed", speed(ns3, FLOODED_NODES[:1] if args.quick else FLOODED_NODES), ns3_description)
     if "growth" in parts:
         show("growth", growth(GROWING_NODES[:2] if args.quick else GROWING_NODES))
     return agrees

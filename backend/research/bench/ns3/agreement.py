@@ -44,11 +44,23 @@ class Comparison(NamedTuple):
 
     def disagreements(self) -> list[str]:
         """Return a description for delivery and for delay, if Ringcast's mean lies too far outside ns-3's range."""
-        found = []
-        own, theirs = self.delivery(self.ringcast), sorted(self.delivery([run]) for run in self.ns3)
-        if not theirs[0] - DELIVERY_POINTS <= own <= theirs[-1] + DELIVERY_POINTS:
-            found.append(f"delivers {own:.1f} %, ns-3 {theirs[0]:.1f} to {theirs[-1]:.1f} %")
-        own, theirs = self.delay_ms(self.ringcast), sorted(self.delay_ms([run]) for run in self.ns3)
-        if self.has_delay and not theirs[0] * (1 - DELAY_SHARE) <= own <= theirs[-1] * (1 + DELAY_SHARE):
-            found.append(f"takes {own:.2f} ms, ns-3 {theirs[0]:.2f} to {theirs[-1]:.2f} ms")
-        return found
+        descriptions = []
+        ringcast_mean, ns3_values = (
+            self.delivery(self.ringcast),
+            sorted(self.delivery([run]) for run in self.ns3),
+        )
+        if not ns3_values[0] - DELIVERY_POINTS <= ringcast_mean <= ns3_values[-1] + DELIVERY_POINTS:
+            descriptions.append(
+                f"delivers {ringcast_mean:.1f} %, ns-3 {ns3_values[0]:.1f} to {ns3_values[-1]:.1f} %"
+            )
+        ringcast_mean, ns3_values = (
+            self.delay_ms(self.ringcast),
+            sorted(self.delay_ms([run]) for run in self.ns3),
+        )
+        if self.has_delay and not ns3_values[0] * (1 - DELAY_SHARE) <= ringcast_mean <= ns3_values[-1] * (
+            1 + DELAY_SHARE
+        ):
+            descriptions.append(
+                f"takes {ringcast_mean:.2f} ms, ns-3 {ns3_values[0]:.2f} to {ns3_values[-1]:.2f} ms"
+            )
+        return descriptions

@@ -58,6 +58,7 @@ class Case(NamedTuple):
     def origins(self) -> list[int]:
         """The node at which each flood starts."""
         floods = int(self.duration_s * self.rate_per_s) if self.pattern == "flood" else 0
+        # Steps of 37, a prime, spread the origins over the nodes without random numbers.
         return [37 * k % self.nodes for k in range(1, floods + 1)]
 
     def positions(self, seed: int) -> list[tuple[float, float]]:
@@ -66,8 +67,8 @@ class Case(NamedTuple):
         if self.layout == "line":
             return [(v * size, 0.0) for v in range(self.nodes)]
         if self.layout == "circle":
-            turns = [math.tau * v / others for v in range(others)]
-            return [(0.0, 0.0)] + [(size * math.cos(turn), size * math.sin(turn)) for turn in turns]
+            angles = [math.tau * v / others for v in range(others)]
+            return [(0.0, 0.0)] + [(size * math.cos(angle), size * math.sin(angle)) for angle in angles]
         stream = random.Random(seed)
         return [(size * stream.random(), size * stream.random()) for _ in range(self.nodes)]
 

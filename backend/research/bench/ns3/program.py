@@ -37,12 +37,15 @@ class Ns3:
                 *libraries,
                 "-ldl",
             ]
-            done = subprocess.run(
+            compilation = subprocess.run(
                 command, capture_output=True, encoding="utf-8", errors="replace", check=False
             )
-        if done.returncode:
-            said = next((line for line in done.stderr.splitlines() if "error" in line), done.stderr.strip())
-            raise Ns3Error(f"This benchmark cannot be built against ns-3: {said}\n{REMEDY}")
+        if compilation.returncode:
+            first_error = next(
+                (line for line in compilation.stderr.splitlines() if "error" in line),
+                compilation.stderr.strip(),
+            )
+            raise Ns3Error(f"This benchmark cannot be built against ns-3: {first_error}\n{REMEDY}")
 
     def build(self) -> str:
         """Describe the version and build of ns-3. Logging and assertions show only in the library, not in its headers."""
@@ -54,23 +57,32 @@ class Ns3:
 
     def play(self, case: Case, seed: int) -> Outcome:
         """Simulate a traffic case in ns-3, and return its results. It ignores the same weak signals as Ringcast."""
-        head = (case.pattern, case.rate_per_s, case.duration_s, case.duration_s + DRAIN_S, case.payload_bytes)
+        traffic = (
+            case.pattern,
+            case.rate_per_s,
+            case.duration_s,
+            case.duration_s + DRAIN_S,
+            case.payload_bytes,
+        )
         radio = (case.noise_dbm, case.radio.weakest_dbm)
-        lines = [(*head, *radio, seed, case.nodes), *case.positions(seed), case.origins]
+        # `traffic.cpp` reads a line of settings, a line with each node's coordinates, and a line with the floods' origins.
+        lines = [(*traffic, *radio, seed, case.nodes), *case.positions(seed), case.origins]
+        # The three times are the sum of all delays, and the CPU time for setting up and for simulating.
         offered, delivered, *seconds = self._ask("\n".join(" ".join(map(str, x)) for x in lines)).split()
         return Outcome(int(offered), int(delivered), *map(float, seconds))
 
     def _ask(self, given: str, *arguments: str) -> str:
         """Run the program with `given` as its standard input, and return its output. Raises Ns3Error."""
-        quiet = {name: value for name, value in os.environ.items() if not name.startswith("NS_")}
-        done = subprocess.run(
+        # Variables such as NS_LOG would switch on logging or change the defaults of ns-3.
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("NS_")}
+        process = subprocess.run(
             [self._program, *arguments],
             input=given,
             capture_output=True,
             encoding="utf-8",
-            env=quiet,
+            env=environment,
             check=False,
         )
-        if done.returncode:
-            raise Ns3Error(f"ns-3 ended with status {done.returncode}: {done.stderr.strip()}")
-        return done.stdout
+        if process.returncode:
+            raise Ns3Error(f"ns-3 ended with status {process.returncode}: {process.stderr.strip()}")
+        return process.stdout

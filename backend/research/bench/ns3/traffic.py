@@ -64,10 +64,12 @@ def on_due(st: Any, net: Net, v: int, j: int, m: Due) -> None:
 def on_data(st: Any, net: Net, v: int, j: int, m: Data) -> None:
     """Count a received message, forward it, or both, as the traffic pattern requires."""
     if st.par.pattern == FLOOD:
+        # Floods are numbered in order. Node v ignores a flood if it has already seen this flood or a later flood.
         if m.publication >= st.tally.flooded[v]:
             st.tally.flooded[v] = m.publication + 1
             count(st, net, v, m)
             send(st, net, v, m)
+    # In all other patterns, node 0 is the only destination.
     elif v == 0:
         count(st, net, v, m)
     elif st.par.pattern == CHAIN:
@@ -142,11 +144,12 @@ TRAFFIC = ProtocolSpec(
 
 def document(case: Case, seed: int, radio: Radio) -> dict[str, Any]:
     """Return the scenario document of a case."""
+    # Each start is (command, node, time). In this protocol, "subscribe" makes a node begin to send.
     if case.pattern == "flood":
         starts = [("publish", v, k / case.rate_per_s) for k, v in enumerate(case.origins, 1)]
     else:
-        first = case.nodes - 1 if case.pattern == "chain" else 1
-        starts = [("subscribe", v, 0.0) for v in range(first, case.nodes)]
+        first_sender = case.nodes - 1 if case.pattern == "chain" else 1
+        starts = [("subscribe", v, 0.0) for v in range(first_sender, case.nodes)]
     nodes = [{"id": v, "x": x, "y": y} for v, (x, y) in enumerate(case.positions(seed))]
     params = {"rate_per_s": case.rate_per_s, "duration_s": case.duration_s}
     return {
@@ -162,6 +165,7 @@ def document(case: Case, seed: int, radio: Radio) -> dict[str, Any]:
 
 def play(case: Case, seed: int, engine: str, radio: Radio | None = None) -> Outcome:
     """Simulate a case in Ringcast, with the digest and without judges. `radio`, if given, replaces the case's radio."""
+    # A scenario can name only a registered protocol, so the traffic protocol is registered for this run.
     registry.PROTOCOLS[TRAFFIC.name] = TRAFFIC
     try:
         start = time.process_time()
