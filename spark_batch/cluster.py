@@ -109,9 +109,9 @@ class Cluster:
         return self._read_state().get("master")
 
     def processes(self) -> dict[str, int]:
-        """Process ids by name: master, worker1, worker2, …"""
+        """Process ids by name: master, worker1, worker2, … An id that now belongs to another program is left out."""
         processes: dict[str, int] = self._read_state().get("processes", {})
-        return processes
+        return {name: pid for name, pid in processes.items() if not _is_other_program(pid)}
 
     def start(self, workers: int, cores: int = 1, memory: str = "1g", port: int = 0) -> str:
         """Start the cluster, wait until all workers have registered, and return the address of the master.
@@ -229,6 +229,16 @@ def _is_alive(pid: int) -> bool:
         return psutil.Process(pid).status() != psutil.STATUS_ZOMBIE
     except psutil.Error:
         return False
+
+
+def _is_other_program(pid: int) -> bool:
+    """Whether the process is neither a Spark master nor a worker. The system reuses process ids, as after a reboot."""
+    try:
+        arguments = psutil.Process(pid).cmdline()
+    except psutil.Error as error:
+        return isinstance(error, psutil.AccessDenied)
+    # A process has no arguments while it ends, or while Spark's shell script turns into Java.
+    return bool(arguments) and MASTER not in arguments and WORKER not in arguments
 
 
 def _free_port() -> int:

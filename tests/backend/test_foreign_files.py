@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+import subprocess
 
 import pytest
 
@@ -108,6 +109,19 @@ def test_starting_or_stopping_a_cluster_refuses_a_state_file_that_ringcast_did_n
     foreign("cluster.json")
     with pytest.raises(ScenarioError, match="not the state of a Ringcast cluster"):
         action(Cluster(tmp_path))
+
+
+def test_stopping_a_cluster_spares_another_program_that_has_a_stored_process_id(tmp_path):
+    with subprocess.Popen(
+        ["cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True
+    ) as other:
+        other.stdin.write(b"started\n")
+        other.stdin.flush()
+        assert other.stdout.readline() == b"started\n"
+        state = {"master": "spark://127.0.0.1:7077", "processes": {"master": other.pid}}
+        (tmp_path / "cluster.json").write_text(json.dumps(state))
+        assert Cluster(tmp_path).stop() == 0
+    assert other.returncode == 0
 
 
 def test_writing_an_output_file_keeps_a_users_file_with_the_suffix_part(tmp_path, foreign):
