@@ -134,8 +134,6 @@ def _call(node: ast.Call, name: str, f: FunctionType) -> Iterator[tuple[int, str
         yield node.lineno, "`round` to digits differs between implementations; round to whole numbers"
     elif hasattr(builtins, name) and name not in BUILTINS:
         yield node.lineno, f"`{name}(…)` does not compile; allowed are {', '.join(sorted(BUILTINS))}"
-    if any(isinstance(arg, ast.Starred) for arg in node.args):
-        return  # `_violations` reports the unpacking
 
 
 def _call_in_module(node: ast.Call, func: ast.Attribute, f: FunctionType) -> Iterator[tuple[int, str]]:
