@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from math import fsum
-from typing import Annotated, Any, Protocol, TypeAlias
+from typing import Annotated, Any, Protocol, TypeAlias, cast
 
 from pydantic import Field
 
@@ -33,9 +33,11 @@ class _Values(FieldType):
             return _COUNT.check(value)
         if all(isinstance(x, str) for x in value) and 1 <= len(value) <= MOST_VALUES:
             return tuple(map(_TEXT.check, value))
-        if len(value) != 2 or any(isinstance(x, str) for x in value) or value[0] > value[1]:
-            raise invalid("neither texts nor a range", self.allowed())
-        return tuple(map(_END.check, value))
+        if len(value) == 2 and not any(isinstance(x, str) for x in value):
+            lowest, highest = (cast(int, _END.check(end)) for end in value)
+            if lowest <= highest:
+                return lowest, highest
+        raise invalid("neither texts nor a range", self.allowed())
 
 
 Attributes: TypeAlias = Annotated[

@@ -191,3 +191,11 @@ def test_impossible_workloads_are_refused(asked: dict[str, Any], path: str, word
 def test_a_share_of_publishers_must_be_above_0_and_at_most_1(share: object) -> None:
     with pytest.raises(ScenarioError, match="share"):
         written({"publishers": {"share": share}})
+
+
+@pytest.mark.parametrize("end", [None, [], {}, 1.5, True, "a"])
+def test_an_attribute_range_with_an_end_that_is_not_a_whole_number_is_rejected(end: Any) -> None:
+    for ends in ([end, 3], [0, end]):
+        with pytest.raises(ScenarioError) as caught:
+            load_scenario(document({"content": {"temp": ends}}))
+        assert caught.value.path == "workload.content.temp"
