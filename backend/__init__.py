@@ -10,6 +10,7 @@ from engine.core.deprecation import Moved, MovedModules
 
 _FIGURES = "backend.research.figures"
 _PROGRESS = {"told": "on_progress"}
+_MODELS = ("run_figures",)
 _COMMON = ("files", "input_options", "inputs", "switching", "unwatched")
 _SERVER = ("certificate", "connections", "data_folder", "windows_loop")
 MODULES = {
@@ -30,6 +31,7 @@ MODULES = {
     ),
     **{f"backend.cli.{name}": Moved(f"backend._common.{name}") for name in _COMMON},
     **{f"backend.cli.{name}": Moved(f"backend._server.{name}") for name in _SERVER},
+    **{f"backend.http.{name}": Moved("backend.http._released_models") for name in _MODELS},
     "backend.wire": Moved("backend.live.messages", Repair="backend.live.messages:Recovery"),
     "backend.http.players.player": Moved("backend.http.player"),
     "backend.live.comparison": Moved("backend.live.follow"),

@@ -12,12 +12,12 @@ import json
 from pathlib import Path
 from typing import Any, get_args
 
-from pydantic import BaseModel
-from pydantic.json_schema import models_json_schema
+from pydantic import BaseModel, TypeAdapter
+from typing_extensions import is_typeddict
 
 from backend import demos, errors, examples, file_formats, gallery, networks, protocols
 from backend.choices import answers as choices
-from backend.http import bodies, check_bodies, code_answer, run_figures, why_answer
+from backend.http import bodies, check_bodies, code_answer, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
 from backend.lessons import exercise_task
@@ -26,6 +26,7 @@ from backend.workbench import answers as workbench
 from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
 from engine.networks.builtin import CatalogueEntry
+from engine.run import _figure_types
 from engine.run.metrics import METRICS
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
@@ -38,7 +39,7 @@ HEAD = """\
 """
 
 
-def models() -> list[type[BaseModel]]:
+def models() -> list[type]:
     """Everything that crosses the wire, in a stable order."""
     client = get_args(get_args(messages.ClientMessage)[0])
     server = get_args(get_args(messages.ServerMessage)[0])
@@ -49,7 +50,7 @@ def models() -> list[type[BaseModel]]:
             check_bodies,
             why_answer,
             code_answer,
-            run_figures,
+            _figure_types,
             schemas,
             networks,
             file_formats,
@@ -64,7 +65,7 @@ def models() -> list[type[BaseModel]]:
         )
         for m in vars(module).values()
         if isinstance(m, type)
-        and issubclass(m, BaseModel)
+        and (issubclass(m, BaseModel) or is_typeddict(m))
         and m.__module__ == module.__name__
         and m is not bodies.Asked
     ]
@@ -122,8 +123,8 @@ def definitions() -> tuple[dict[str, Any], set[str]]:
     """The JSON schema of each model, and the names of those that a browser sends."""
     asked = {m.__name__ for m in get_args(get_args(messages.ClientMessage)[0])}
     asked |= {m.__name__ for m in bodies.Asked.__subclasses__()}
-    _, schema = models_json_schema(
-        [(m, "validation" if m.__name__ in asked else "serialization") for m in models()]
+    _, schema = TypeAdapter.json_schemas(
+        [(m, "validation" if m.__name__ in asked else "serialization", TypeAdapter(m)) for m in models()]
     )
     return dict(sorted(schema["$defs"].items())), asked
 

@@ -5,12 +5,13 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from math import fsum
 from statistics import fmean
-from typing import Any
+from typing import Any, TypedDict
 
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core._own_metrics import own_columns
 from engine.documents.field_types import Part
+from engine.run._figure_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run._percentiles import percentile
 from engine.run._untraced import why_untraced
 from engine.run._window import made_between
@@ -24,12 +25,17 @@ LATEST = 10
 """How many of the latest recoveries are reported."""
 
 
-def figures(run: Run) -> dict[str, Any]:
+class _Receivers(TypedDict):
+    expected: int
+    delivered: int
+
+
+def figures(run: Run) -> Figures:
     """Return the comparison metrics of a run so far. Messages count at every hop, so multi-hop protocols are comparable."""
     return compared_figures([run])[0]
 
 
-def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
+def compared_figures(runs: Sequence[Run]) -> list[Figures]:
     """Return the comparison metrics of each run.
 
     The counts of deliveries cover all publications after the warm-up. Costs, delays and duplicates cover only the
@@ -41,7 +47,7 @@ def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
     return [_figures(run, pending[run.now]) for run in runs]
 
 
-def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
+def _figures(run: Run, pending: set[tuple[float, int]]) -> Figures:
     """Return the comparison metrics of one run.
 
     `pending` identifies the publications that are not final by (time, publisher), because their numbers may differ
@@ -57,9 +63,9 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
     is_traced = not why_untraced(run.protocol, logged)
     subscribed_s, control_messages = subscription_seconds(run), sent["subscription"] + sent["structure"]
     # A metric is None if it has no data, or if Ringcast cannot tell the purposes of the protocol's messages apart.
-    return {
+    metrics: Figures = {
         "t": run.now,
-        **({"warmup_s": window.begin_s} if window.begin_s else {}),
+        "warmup_s": window.begin_s,
         "protocol": _plain(run.scenario.protocol),
         "radio": _plain(run.scenario.radio),
         "publications": len(published),
@@ -83,12 +89,17 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         "most_bytes": max(results.radio_use.bytes),
         "air_time_s": fsum(results.radio_use.air_time_s),
         "energy_j": fsum(results.radio_use.energy_j),
-        **({"own_metrics": _own_metrics(results)} if run.protocol.own_metrics else {}),
+        "own_metrics": _own_metrics(results),
         "healings": list(_healings(run, logged, [p for p in logged if (p.t, p.node) in pending])),
     }
+    if not window.begin_s:
+        del metrics["warmup_s"]
+    if not run.protocol.own_metrics:
+        del metrics["own_metrics"]
+    return metrics
 
 
-def _own_metrics(results: Results) -> dict[str, dict[str, Any]]:
+def _own_metrics(results: Results) -> dict[str, OwnMetricFigure]:
     """Return the title, unit and value of each metric that the protocol defines, by column name."""
     spec = results.run.protocol
     values = own_columns(spec, results.window.counters)
@@ -128,7 +139,7 @@ def _plain(part: Part) -> dict[str, Any]:
     return part.model_dump(mode="json", by_alias=True, exclude_none=True)
 
 
-def _receivers(publications: list[Publication]) -> dict[str, int]:
+def _receivers(publications: list[Publication]) -> _Receivers:
     """Count the expected and the completed deliveries of these publications."""
     return {
         "expected": sum(len(p.expected) for p in publications),
@@ -136,7 +147,7 @@ def _receivers(publications: list[Publication]) -> dict[str, int]:
     }
 
 
-def _healings(run: Run, published: list[Publication], waiting: list[Publication]) -> Iterator[dict[str, Any]]:
+def _healings(run: Run, published: list[Publication], waiting: list[Publication]) -> Iterator[HealingFigures]:
     """Yield the duration and the deliveries of each of the latest recoveries, from power-on or from a fault.
 
     A recovery lasts until all layers are legitimate, or until the next fault. `published` has all publications, and

@@ -10,7 +10,6 @@ from backend.http import share_links
 from backend.http.bodies import Created, Document, NewSession, SessionInfo, SharedLink
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
-from backend.http.run_figures import ComparisonFigures, Figures
 from backend.http.run_report import Report
 from backend.http.services import Server
 from backend.http.why_answer import LayerMessages, Origin, Why
@@ -18,6 +17,7 @@ from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
+from engine.run._figure_types import ComparisonFigures, Figures
 from engine.run.figures import compared_figures
 from engine.run.figures import figures as run_figures
 from engine.run.report import run_report
@@ -114,19 +114,19 @@ async def report(server: Server, id: Id) -> Report:
 @router.get("/{id}/figures", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def figures(server: Server, id: Id) -> Figures:
     """The metrics of the run up to the moment shown, for comparison with another run."""
-    return Figures.model_validate(await server.sessions.on(id, lambda session: run_figures(session.run)))
+    return await server.sessions.on(id, lambda session: run_figures(session.run))
 
 
 @router.get("/{id}/comparison", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def comparison(server: Server, id: Id) -> ComparisonFigures:
     """The metrics of all compared runs (tracks), once they show the same moment."""
 
-    def count(tracks: list[Track]) -> dict[str, object]:
+    def count(tracks: list[Track]) -> dict[str, Figures]:
         """Return the metrics of each track by its id."""
         metrics_by_run = compared_figures([track.run for track in tracks])
         return {track.id: metrics for track, metrics in zip(tracks, metrics_by_run, strict=True)}
 
-    return ComparisonFigures.model_validate({"runs": await server.sessions.on_all(id, count)})
+    return {"runs": await server.sessions.on_all(id, count)}
 
 
 @router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

@@ -3,9 +3,10 @@
 from typing import Any
 
 import pytest
+from pydantic import TypeAdapter
 
-from backend.http.run_figures import Figures
 from engine.core.trace import DELIVER, SEND
+from engine.run._figure_types import Figures
 from engine.run.figures import figures
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -46,7 +47,7 @@ def test_the_comparison_metrics_match_a_recount_from_the_trace(protocol: str) ->
     run = played(protocol)
     records = run.drain()
     found = figures(run)
-    Figures.model_validate(found, extra="forbid")  # the server would drop an undeclared field
+    TypeAdapter(Figures).validate_python(found, extra="forbid")  # the server would drop an undeclared field
     sent = dict.fromkeys(("publication", "subscription", "structure"), 0)
     for record in records:
         if record[0] == SEND:

@@ -1,0 +1,51 @@
+"""Derives pydantic models from the engine's typed dictionaries, for programs that import the models of version 2.2.0.
+
+`backend.MODULES` forwards the modules that declared these models to this module.
+"""
+
+from functools import cache, reduce
+from keyword import iskeyword
+from operator import or_
+from types import UnionType
+from typing import Annotated, Any, NotRequired, get_args, get_origin
+
+from pydantic import BaseModel, Field, create_model
+from typing_extensions import is_typeddict
+
+from engine.run import _figure_types
+
+
+@cache
+def as_model(declared: Any) -> type[BaseModel]:
+    """Return a pydantic model with the name, description, fields and first base class of a typed dictionary."""
+    fields: dict[str, Any] = {}
+    for key, annotation in declared.__annotations__.items():
+        if iskeyword(key):  # the key `from` becomes the attribute `from_`
+            fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
+        else:
+            fields[key] = _with_models(annotation)
+    base = declared.__orig_bases__[0]
+    return create_model(
+        declared.__name__,
+        __doc__=declared.__doc__,
+        __base__=as_model(base) if is_typeddict(base) else BaseModel,
+        __module__=__name__,
+        __cls_kwargs__={"populate_by_name": True, **getattr(declared, "__pydantic_config__", {})},
+        **fields,
+    )
+
+
+def _with_models(annotation: Any) -> Any:
+    """Return the annotation with a model in place of each typed dictionary, and without `NotRequired`."""
+    if is_typeddict(annotation):
+        return as_model(annotation)
+    origin, arguments = get_origin(annotation), tuple(map(_with_models, get_args(annotation)))
+    if origin is NotRequired:
+        return arguments[0]
+    if origin is UnionType:
+        return reduce(or_, arguments)
+    return annotation if origin is None else origin[arguments]
+
+
+for _module in (_figure_types,):
+    globals().update({name: as_model(x) for name, x in vars(_module).items() if is_typeddict(x)})
