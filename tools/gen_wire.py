@@ -17,7 +17,7 @@ from typing_extensions import is_typeddict
 
 from backend import demos, errors, examples, file_formats, gallery, networks, protocols
 from backend.choices import answers as choices
-from backend.http import bodies, check_bodies, code_answer, why_answer
+from backend.http import bodies, check_bodies, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
 from backend.lessons import exercise_task
@@ -27,6 +27,7 @@ from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
 from engine.networks.builtin import CatalogueEntry
 from engine.run import _figure_types
+from engine.run.code import _types as code_types
 from engine.run.metrics import METRICS
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
@@ -49,7 +50,7 @@ def models() -> list[type]:
             bodies,
             check_bodies,
             why_answer,
-            code_answer,
+            code_types,
             _figure_types,
             schemas,
             networks,

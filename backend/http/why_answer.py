@@ -4,7 +4,7 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend.http.code_answer import CodePlace
+from engine.run.code._types import CodePlace
 
 
 class WhyEntry(BaseModel):

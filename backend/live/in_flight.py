@@ -2,13 +2,13 @@
 
 from collections import Counter
 from collections.abc import Collection
-from typing import Any
 from weakref import WeakKeyDictionary
 
 from backend.errors import Refusal
 from backend.live.state_machine import State
 from backend.live.track import Track
 from engine.run.code import words
+from engine.run.code._types import InFlight, MessageInFlight
 from engine.run.in_flight import Flight, flights
 from engine.run.run import Progress, Run
 
@@ -19,8 +19,8 @@ MOST_COPIES = 20_000
 _latest: WeakKeyDictionary[Run, tuple[tuple[float, Progress], list[Flight]]] = WeakKeyDictionary()
 
 
-def page(track: Track, names: Collection[str], node: str | None, held: bool, offset: int) -> dict[str, Any]:
-    """Return one page of the messages in flight, as the fields of `InFlight`. Call this in the session's task.
+def page(track: Track, names: Collection[str], node: str | None, held: bool, offset: int) -> InFlight:
+    """Return one page of the messages in flight. Call this in the session's task.
 
     The filters are the message `names` (empty means all), the sending or receiving `node`, and `held` for only those
     that a command has delayed. The page is empty while the run advances. Raises Refusal if there are too many messages.
@@ -65,7 +65,7 @@ def _flights(run: Run) -> list[Flight]:
     return in_flight
 
 
-def _row(run: Run, flight: Flight) -> dict[str, Any]:
+def _row(run: Run, flight: Flight) -> MessageInFlight:
     """Describe one message in flight as plain data for the list."""
     copy, ids = flight.copy, run.network.ids
     return {

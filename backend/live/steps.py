@@ -8,6 +8,7 @@ from backend.live.state_machine import State
 from backend.live.track import Track
 from backend.live.why import Past, shown_files
 from engine.core.errors import ScenarioError
+from engine.run.code._types import StepTrace
 from engine.run.code.files import Files
 from engine.run.code.step import Step, trace_failure, trace_step
 from engine.run.plugin_mistakes import mistake_of
@@ -24,11 +25,11 @@ class StepQuestion:
     step: Step
     past: Past
     files: Files
-    answer: dict[str, Any] | tuple[Any, ...] | None = None
+    answer: StepTrace | tuple[Any, ...] | None = None
     mistake: tuple[Any, ...] | None = None
     """The arguments of the error with which a rule has stopped the run."""
 
-    def find(self) -> dict[str, Any]:
+    def find(self) -> StepTrace:
         """Return which protocol code ran in the step. The first call replays the step, and caches the trace or the error.
 
         Call this in one worker thread at a time. Raises ScenarioError.

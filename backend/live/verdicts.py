@@ -2,8 +2,7 @@
 
 import sys
 from collections import Counter
-from dataclasses import asdict, dataclass
-from typing import Any
+from dataclasses import dataclass
 from weakref import WeakKeyDictionary
 
 from backend.live.clock import cpu_time
@@ -11,6 +10,7 @@ from backend.live.track import Track
 from engine.check.play import GivenUp
 from engine.check.verdict import MOST_NODES, verdict
 from engine.core.errors import ScenarioError
+from engine.run.code._types import Verdict, VerdictAnswer
 from engine.scenario.scenario import Scenario
 
 MOST_COMMANDS = 2_000
@@ -29,9 +29,9 @@ class VerdictQuestion:
     """
 
     scenario: Scenario | None
-    answer: dict[str, Any] | None = None
+    answer: VerdictAnswer | None = None
 
-    def find(self) -> dict[str, Any]:
+    def find(self) -> VerdictAnswer:
         """Return the checker's verdict on whether the protocol meets the scenario's expectation, cached after one call.
 
         The verdict is None if the scenario is too large, invalid or takes too long. For one worker thread at a time.
@@ -47,7 +47,17 @@ class VerdictQuestion:
                 result = None if self.scenario is None else verdict(self.scenario, check_time)
             except (GivenUp, ScenarioError):
                 result = None
-            self.answer = {"verdict": None if result is None else asdict(result)}
+            self.answer = {
+                "verdict": None
+                if result is None
+                else Verdict(
+                    fails=result.fails,
+                    t=result.t,
+                    node=result.node,
+                    should=result.should,
+                    happened=result.happened,
+                )
+            }
         return self.answer
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from math import nextafter
-from typing import Any
+from typing import Any, TypeVar
 from weakref import ref
 
 from backend.live.clock import Load
@@ -27,6 +27,7 @@ from engine.run.why.origin import entries, facts, origin
 from engine.run.why.plain import as_plain, origin_as_plain
 from engine.scenario.scenario import Scenario
 
+T = TypeVar("T")
 KEPT = 100
 SAID_S = 1.0
 """The length of the period of virtual time for which a layer's messages are listed."""
@@ -192,12 +193,12 @@ class Answers:
                 self._kept.append(Kept(ref(question.publication), question.copy, question.waiting, answer))
             return answer
 
-    async def find(self, search: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+    async def find(self, search: Callable[[], T]) -> T:
         """Run `search` in a worker thread once no other replay is running, and return its result. Raises ScenarioError."""
         async with self._working:
             return await self._replay(search)
 
-    async def _replay(self, search: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+    async def _replay(self, search: Callable[[], T]) -> T:
         """Run `search` in a worker thread, with ANSWERING set."""
         token = ANSWERING.set(True)
         try:

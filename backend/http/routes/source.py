@@ -4,7 +4,6 @@ from typing import Annotated
 
 from fastapi import Query
 
-from backend.http.code_answer import CodePlace, InFlight, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.routes.catalogue import Name, known_protocol
@@ -14,7 +13,8 @@ from backend.live import in_flight
 from backend.live.steps import step_question
 from backend.live.verdicts import verdict_question
 from engine.core.declare import Layer, ProtocolSpec
-from engine.run.code.files import Files
+from engine.run.code._types import CodePlace, InFlight, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
+from engine.run.code.files import Files, _code_place
 
 router = Router(prefix="/api", tags=["source"])
 
@@ -43,7 +43,7 @@ def _start(spec: ProtocolSpec, files: Files) -> CodePlace | None:
     handler_places = [place for k in publication_kinds if (place := files.place_of_rule(spec.handler(k)))]
     # `files.texts` lists the protocol's own file first, and then the files of its layers.
     first = min(handler_places, key=lambda place: list(files.texts).index(place.file), default=None)
-    return None if first is None else CodePlace(**first._asdict())
+    return _code_place(first)
 
 
 def _files_of(layer: Layer, files: Files) -> set[str]:
@@ -74,8 +74,8 @@ async def step(server: Server, id: Id) -> StepTrace:
     question = await server.sessions.on(id, step_question)
     # If the trace is known already, it is returned at once. Otherwise `question.find` replays the step to record it.
     if isinstance(question.answer, dict):
-        return StepTrace.model_validate(question.answer)
-    return StepTrace.model_validate(await server.sessions.answers.find(question.find))
+        return question.answer
+    return await server.sessions.answers.find(question.find)
 
 
 # Free, because each paused moment is listed only once, and the length of the list is limited.
@@ -90,8 +90,7 @@ async def messages_in_flight(
 ) -> InFlight:
     """The messages in flight in a paused run, in order of arrival, 50 at a time."""
     names = set(message or ())
-    page = await server.sessions.on(id, lambda track: in_flight.page(track, names, node, held, offset))
-    return InFlight.model_validate(page)
+    return await server.sessions.on(id, lambda track: in_flight.page(track, names, node, held, offset))
 
 
 # Free, because each session is tested only once.
@@ -99,4 +98,4 @@ async def messages_in_flight(
 async def verdict(server: Server, id: Id) -> VerdictAnswer:
     """Whether the protocol does what the scenario's `expect` says. The owner's commands are left out."""
     question = await server.sessions.on(id, verdict_question)
-    return VerdictAnswer.model_validate(question.answer or await server.sessions.answers.find(question.find))
+    return question.answer or await server.sessions.answers.find(question.find)

@@ -7,6 +7,7 @@ from typing import Any
 from engine.core.contents import Call
 from engine.core.value_text import attributes_of, text_of
 from engine.run import views
+from engine.run.code._types import StateCell, StateTable, VariableChange
 from engine.run.code.tables import MOST_ROWS
 from engine.run.simulation import Simulation
 
@@ -37,7 +38,7 @@ class ObjectState:
             attributes["neighbours"] = neighbours
         return {f"self.{name}": value for name, value in attributes.items()}, objects.timers(st, v)
 
-    def effects(self, handled: Any) -> tuple[list[dict[str, str]], list[dict[str, Any]]]:
+    def effects(self, handled: Any) -> tuple[list[VariableChange], list[StateTable]]:
         """Return the changes since the snapshot, and the tables of attributes and timers, as JSON data.
 
         `handled` is the message that the rule handled. If it belongs to a one-shot timer, that timer has fired, and is
@@ -67,7 +68,7 @@ class ObjectState:
         tables = [_table(self._simulation.spec.title, "attribute", ["value"], rows, len(names))]
         if pending := views.pending_timers(self._simulation, self._v):
             rows = (
-                (str(call.number), [{"value": str(x), "old": None} for x in (when, call)])
+                (str(call.number), [StateCell(value=str(x), old=None) for x in (when, call)])
                 for call, when in pending
             )
             tables.append(_table("Timers", "timer", ["due", "call"], rows, len(pending)))
@@ -75,12 +76,13 @@ class ObjectState:
 
 
 def _table(
-    title: str, index: str, columns: list[str], rows: Iterable[tuple[str, Any]], count: int
-) -> dict[str, Any]:
+    title: str, index: str, columns: list[str], rows: Iterable[tuple[str, list[StateCell]]], count: int
+) -> StateTable:
     """Return a table as JSON data, with at most MOST_ROWS of its `count` rows."""
     shown = zip(range(MOST_ROWS), rows, strict=False)
     return {
         "title": title,
+        "files": [],
         "index": index,
         "columns": [{"name": column, "label": ""} for column in columns],
         "rows": [{"label": label, "cells": cells} for _, (label, cells) in shown],
@@ -89,7 +91,7 @@ def _table(
     }
 
 
-def _cell(old: Any, new: Any, *, is_changed: bool) -> dict[str, str | None]:
+def _cell(old: Any, new: Any, *, is_changed: bool) -> StateCell:
     """Return a table cell with the new value as text, and also the old value if it has changed."""
     return {"value": _text(new, CELL_LETTERS), "old": _text(old, CELL_LETTERS) if is_changed else None}
 
@@ -99,7 +101,7 @@ def _text(value: Any, room: int) -> str:
     return "not set" if value is _MISSING else text_of(value, room)
 
 
-def _differences(name: str, old: Any, new: Any, depth: int, node: type) -> Iterator[dict[str, str]]:
+def _differences(name: str, old: Any, new: Any, depth: int, node: type) -> Iterator[VariableChange]:
     """Yield one change for each dictionary entry, list entry or attribute that differs between `old` and `new`.
 
     A helper object may refer back to its node, whose class is `node`. That reference is not followed.

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from engine.core.declare import Layer, ProtocolSpec
 from engine.core.source import names
+from engine.run.code._types import CodePlace
 
 PACKAGES = ("engine.protocols.", "engine.layers.")
 
@@ -22,6 +23,11 @@ class Place(NamedTuple):
     file: str
     function: str
     line: int
+
+
+def _code_place(place: Place | None) -> CodePlace | None:
+    """Convert a source line to JSON data."""
+    return None if place is None else {"file": place.file, "function": place.function, "line": place.line}
 
 
 class Files:

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from engine.core.declare import NONE
 from engine.core.simulator import Simulator
 from engine.core.underlay import access_slot
+from engine.run.code._types import How
 from engine.run.code.files import Files, Place
 
 NEAREST_CALLERS = 4
@@ -29,7 +30,7 @@ class Output(NamedTuple):
     `place` is the source line of the call.
     """
 
-    how: str
+    how: How
     to: int
     message: Any
     seq: int
@@ -46,7 +47,7 @@ class WatchedNet:
     def __getattr__(self, name: str) -> Any:
         return getattr(self._net, name)
 
-    def _note(self, v: int, how: str, to: int, m: Any, seq: int) -> None:
+    def _note(self, v: int, how: How, to: int, m: Any, seq: int) -> None:
         """Report to `on_output` that node v has called the method `how` of `net` with message m for the node `to`.
 
         `seq` is the engine's next sequence number before the call. If it has not advanced, no message was scheduled.

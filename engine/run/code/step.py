@@ -11,14 +11,15 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from math import inf, nextafter
 from types import FrameType
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.core.contents import Call
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.code import words
+from engine.run.code._types import Cause, MessageValue, RuleCall, StepTrace
 from engine.run.code.attributes import ObjectState
-from engine.run.code.files import Files, Place
+from engine.run.code.files import Files, Place, _code_place
 from engine.run.code.lines import recorded, unfused, whole_statements
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.code.tables import changed_first, tables
@@ -45,12 +46,12 @@ class Step:
         """Return the run's latest single step or command. If the run advanced otherwise, return all events at its time."""
         return cls(run.now, run.before_step, run.progress)
 
-    def untraced(self) -> dict[str, Any]:
+    def untraced(self) -> StepTrace:
         """Return the report for this step with empty lists of commands and calls."""
         return {"t": self.t, "events": self.end.events, "commands": [], "calls": [], "more_calls": 0}
 
 
-def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any]:
+def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> StepTrace:
     """Replay a step, and return its commands and rule calls as JSON data. Raises ScenarioError.
 
     `start` returns a copy of the run at or before a time.
@@ -65,11 +66,15 @@ def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[
         if run.progress != step.end:
             run.advance(step.t)  # commands run after all other events of the same time
     commands = (run.event(index)[1].do for index in run.applied[begin.commands : step.end.commands])
-    traced = {"commands": list(dict.fromkeys(commands)), "calls": calls.found, "more_calls": calls.more}
-    return step.untraced() | traced
+    return {
+        **step.untraced(),
+        "commands": list(dict.fromkeys(commands)),
+        "calls": calls.found,
+        "more_calls": calls.more,
+    }
 
 
-def trace_failure(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any] | None:
+def trace_failure(start: Callable[[float], Run], step: Step, files: Files) -> StepTrace | None:
     """Trace the rule call whose error stopped the run. Return None if the replay does not fail. Raises ScenarioError."""
     run = _before(start, step)
     # A first replay finds the event that raises, so that a second replay needs to trace only that event.
@@ -80,7 +85,7 @@ def trace_failure(start: Callable[[float], Run], step: Step, files: Files) -> di
     calls = _Calls(run, files, events_before_error)
     with unfused(calls.sim):
         _events_before_error(run, step.t)
-    return step.untraced() | {"calls": calls.found[-1:]} if calls.has_failed else None
+    return {**step.untraced(), "calls": calls.found[-1:]} if calls.has_failed else None
 
 
 def _before(start: Callable[[float], Run], step: Step) -> Run:
@@ -116,12 +121,22 @@ def _step_to(run: Run, t: float, events: int) -> None:
         run.step_event()
 
 
+class _Trigger(NamedTuple):
+    """What made a node call a rule, and the node's neighbours at that moment. `RuleCall` describes the fields."""
+
+    cause: Cause
+    neighbours: list[str]
+    sender: str | None = None
+    slot: int | None = None
+    message: MessageValue | None = None
+
+
 class _Calls:
     """Wraps the rules of a run, and records each call in `found` once the run has simulated `since` events."""
 
     def __init__(self, run: Run, files: Files, since: int) -> None:
         """Wrap each timer rule and message handler of the run, with the cause under which its calls are reported."""
-        self.found: list[dict[str, Any]] = []
+        self.found: list[RuleCall] = []
         self.more = 0
         self.has_failed = False
         self.simulation = run.simulation.interpreted()
@@ -135,14 +150,14 @@ class _Calls:
         sim.timers[:] = [self._watched(rule, rule, "timer") for rule in sim.timers]
         spec = run.protocol
         # A message type may also stand for a command, a node's start or a timer, and not for a received message.
-        causes = {m.type: "command" for m in spec.requests}
+        causes: dict[type, Cause] = {m.type: "command" for m in spec.requests}
         self._for_object = {m for layer in spec.layers if layer.objects is not None for m in layer.on}
         if (objects := spec.objects) is not None:
             causes |= {type(objects.at_start): "start", type(objects.at_corruption): "command"}
             causes[objects.timer_type] = "timer"
         for kind, message in enumerate(spec.message_types):
             # The kinds after the declared messages are those of messages that are returned to their sender.
-            cause = "returned" if kind >= len(spec.messages) else causes.get(message, "message")
+            cause: Cause = "returned" if kind >= len(spec.messages) else causes.get(message, "message")
             sim.handlers[kind] = self._watched(sim.handlers[kind], spec.handler(kind), cause)
             sim.fused[sim.handlers[kind]] = None
 
@@ -158,7 +173,7 @@ class _Calls:
             output = output._replace(how="timer", message=call)
         self._outputs.append(output)
 
-    def _watched(self, handler: Callable[..., None], rule: object, cause: str) -> Callable[..., None]:
+    def _watched(self, handler: Callable[..., None], rule: object, cause: Cause) -> Callable[..., None]:
         """Wrap a handler so that each call is traced and appended to `found`. `cause` says what triggers the handler."""
 
         def handle(st: Any, net: Any, v: int, *received: Any) -> None:
@@ -176,17 +191,13 @@ class _Calls:
                 self.more += is_reportable
                 handler(st, net, v, *received)
                 return
-            call: dict[str, Any] = {
-                "node": self._id(v),
-                "cause": cause,
-                "sender": None,
-                "message": None,
-                "slot": None,
-            }
-            call["neighbours"] = [self._id(w) for w in self.sim.peers[v]]
-            call |= self._received(v, cause, received[0], timer or m) if received else {}
-            # A protocol that is written as a class does not see neighbour slots.
-            call |= {"slot": None, "neighbours": []} if type(m) in self._for_object else {}
+            trigger = _Trigger(cause, [self.simulation.network.ids[w] for w in self.sim.peers[v]])
+            if received:
+                trigger = self._received(v, trigger, received[0], timer or m)
+            if (
+                type(m) in self._for_object
+            ):  # a protocol that is written as a class does not see neighbour slots
+                trigger = trigger._replace(slot=None, neighbours=[])
             snapshots = NodeState(self.sim, v), ObjectState(self.simulation, v)
             entered: list[Place | None] = []
             values = LineValues(self.simulation, self._files, v, rule)
@@ -205,27 +216,33 @@ class _Calls:
                 place = self._files.place_of_rule(rule) if lines else None
                 if lines and self._for_object:  # Ringcast's own rules call the hooks and timers of an object
                     place = place or entered[0]
-                call |= {"rule": _plain(place), **values.as_plain()}
-                self.found.append(call | self._effects(v, m, lines, *snapshots))
+                self.found.append(self._finished(v, m, trigger, place, lines, values, *snapshots))
 
         return handle
 
-    def _received(self, v: int, cause: str, j: int, m: Any) -> dict[str, Any]:
-        """Return the cause, sender, neighbour slot and fields of the message m that node v handles, as JSON data.
+    def _received(self, v: int, trigger: _Trigger, j: int, m: Any) -> _Trigger:
+        """Return the trigger with the cause, sender, neighbour slot and fields of the message m that node v handles.
 
         `j` is the sender's neighbour slot, and is negative if the message did not come through a slot.
         """
         sim = self.sim
         sender = sim.peers[v][j] if j >= 0 else self._access_senders.get(sim.cause, NONE)
-        if sender == NONE and cause == "message":
-            cause = "own-message"
+        cause = "own-message" if sender == NONE and trigger.cause == "message" else trigger.cause
         message = words.message(self.simulation, v, m)
-        return {"cause": cause, "sender": self._id(sender), "slot": j if j >= 0 else None, "message": message}
+        return _Trigger(cause, trigger.neighbours, self._id(sender), j if j >= 0 else None, message)
 
-    def _effects(
-        self, v: int, m: Any, lines: dict[str, set[int]], state: NodeState, own: ObjectState
-    ) -> dict[str, Any]:
-        """Return the executed lines, outputs, changed variables and tables of the finished call at node v, as JSON data.
+    def _finished(
+        self,
+        v: int,
+        m: Any,
+        trigger: _Trigger,
+        rule: Place | None,
+        lines: dict[str, set[int]],
+        values: LineValues,
+        state: NodeState,
+        own: ObjectState,
+    ) -> RuleCall:
+        """Return the finished call at node v as JSON data, with its executed lines, outputs, changed variables and tables.
 
         `m` is the handled message, and `lines` has the executed lines by file. `state` and `own` are snapshots from before
         the call: of the node's declared variables, and of the attributes of its object.
@@ -237,7 +254,17 @@ class _Calls:
         all_changes = [
             words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]
         ] + object_changes
+        line_values, lines_without_values = values.as_plain()
         return {
+            "node": self.simulation.network.ids[v],
+            "cause": trigger.cause,
+            "sender": trigger.sender,
+            "message": trigger.message,
+            "slot": trigger.slot,
+            "neighbours": trigger.neighbours,
+            "rule": _code_place(rule),
+            "values": line_values,
+            "lines_without_values": lines_without_values,
             "lines": [
                 {"file": file, "lines": whole_statements(texts[file], line_numbers)}
                 for file, line_numbers in lines.items()
@@ -247,7 +274,7 @@ class _Calls:
                     "how": output.how,
                     "to": self._id(output.to),
                     "message": words.message(self.simulation, v, output.message),
-                    "place": _plain(output.place),
+                    "place": _code_place(output.place),
                 }
                 for output in outputs[:MOST_LISTED]
             ],
@@ -261,8 +288,3 @@ class _Calls:
         """Return the id of the node with index v, or None if there is no such node."""
         ids = self.simulation.network.ids
         return ids[v] if 0 <= v < len(ids) else None
-
-
-def _plain(place: Place | None) -> dict[str, Any] | None:
-    """Convert a source line to JSON data."""
-    return None if place is None else place._asdict()

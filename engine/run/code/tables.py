@@ -9,10 +9,11 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Any
 
-from engine.core.declare import Field, fields
+from engine.core.declare import Field, Layer, fields
 from engine.layers.virtual_ring import Ring
 from engine.plugins.parts import is_foreign
 from engine.run.code import words
+from engine.run.code._types import StateCell, StateTable
 from engine.run.code.files import Files
 from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
@@ -26,7 +27,7 @@ MEANINGFUL = {"slot", "channel", "pos", "near"}
 
 def tables(
     simulation: Simulation, v: int, changes: Sequence[Change], files: Files | None = None
-) -> list[dict[str, Any]]:
+) -> list[StateTable]:
     """Return node v's declared tables as JSON data: the changed tables first, then the layers from the top down."""
     all_tables = []
     for layer in reversed(simulation.spec.layers):
@@ -37,29 +38,33 @@ def tables(
                 groups[tuple(axis for axis in field.axes if axis != "1")].append(field)
         layer_changes = [change for change in changes if change.key == layer.key]
         for axes, group in groups.items():
-            table = _table(simulation, v, layer.key, axes, group, layer_changes)
+            table = _table(simulation, v, layer, axes, group, layer_changes)
             # A table whose rows are all unused is shown only for the top layer or a plug-in's layer.
             is_studied = layer is simulation.spec.layers[-1] or is_foreign(layer.state)
             if table["rows"] or (table["has_unused"] and is_studied):
-                all_tables.append(
-                    {"title": layer.title, "files": files.of_layer(layer) if files else [], **table}
-                )
+                table["files"] = files.of_layer(layer) if files else []
+                all_tables.append(table)
     return changed_first(all_tables)
 
 
-def changed_first(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def changed_first(found: list[StateTable]) -> list[StateTable]:
     """Sort the tables so that those with a changed entry come first."""
     return sorted(found, key=lambda t: all(cell["old"] is None for row in t["rows"] for cell in row["cells"]))
 
 
 def _table(
-    simulation: Simulation, v: int, key: str, axes: tuple[str, ...], group: list[Field], changes: list[Change]
-) -> dict[str, Any]:
-    """Return one table as JSON data, for node v's variables in `group`, which belong to the layer `key` and share `axes`.
+    simulation: Simulation,
+    v: int,
+    layer: Layer,
+    axes: tuple[str, ...],
+    group: list[Field],
+    changes: list[Change],
+) -> StateTable:
+    """Return one table as JSON data, for node v's variables in `group`, which belong to `layer` and share `axes`.
 
     Each variable is a column, and each tuple of indices is a row. A cell that is among `changes` also has its old value.
     """
-    state = getattr(simulation.sim.st, key)
+    state = getattr(simulation.sim.st, layer.key)
     values = {field.name: getattr(state, field.name)[v] for field in group}
     group = [field for field in group if not field.axes or values[field.name] != []]
     old_values = {
@@ -86,7 +91,7 @@ def _table(
     changed_rows = (at for _, at in old_values if len(at) == len(axes))
     rows = list(dict.fromkeys([*islice(changed_rows, MOST_ROWS), *rows_in_use]))
 
-    def cell(field: Field, at: Indices) -> dict[str, str | None]:
+    def cell(field: Field, at: Indices) -> StateCell:
         """Return the text of a variable's entry in the row `at`, and its old text if the rule has changed the entry."""
         old_text = (
             words.entry(simulation, v, field, old_values[field.name, at])
@@ -99,6 +104,8 @@ def _table(
         }
 
     return {
+        "title": layer.title,
+        "files": [],
         "index": ", ".join(
             HEADINGS.get(axis, axis if axis in ("slot", "channel", "node") else "entry") for axis in axes
         ),

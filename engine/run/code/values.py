@@ -14,6 +14,7 @@ from typing import Any
 
 from engine.core.contents import Packed, is_node_object
 from engine.run.code import words
+from engine.run.code._types import LineValue, RepeatedValue
 from engine.run.code.files import Files
 from engine.run.code.meanings import Meaning, Meanings, declared_meanings
 from engine.run.code.outputs import WatchedNet
@@ -32,7 +33,7 @@ _ITERATING = ("FOR_ITER", "END_FOR", "SEND", "END_SEND")  # here, StopIteration 
 class _Series:
     """The values that a name had on one line. Consecutive equal values are stored once, with a count."""
 
-    values: list[dict[str, Any]] = field(default_factory=list)
+    values: list[RepeatedValue] = field(default_factory=list)
     omitted: int = 0
 
     def add(self, text: str) -> None:
@@ -75,13 +76,13 @@ class LineValues:
         self._found: dict[tuple[str, int, str], _Series] = {}
         self._left, self._skipped = MOST_STATEMENTS, 0
 
-    def as_plain(self) -> dict[str, Any]:
+    def as_plain(self) -> tuple[list[LineValue], int]:
         """Return the recorded values by file, line and name as JSON data, and the number of lines beyond the limit."""
-        values = [
+        values: list[LineValue] = [
             {"file": file, "line": line, "name": name, "values": series.values, "omitted": series.omitted}
             for (file, line, name), series in self._found.items()
         ]
-        return {"values": values, "lines_without_values": self._skipped}
+        return values, self._skipped
 
     def trace(self, frame: FrameType, event: str, arg: Any) -> None:
         """Handle one trace event, with the arguments of a trace function of `sys.settrace`."""

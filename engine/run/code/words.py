@@ -9,6 +9,7 @@ from engine.core.contents import Call, Packed
 from engine.core.declare import NONE, Field, Kind, fields
 from engine.core.value_text import text_of
 from engine.run import views
+from engine.run.code._types import MessageValue, VariableChange
 from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
 
@@ -18,7 +19,7 @@ BRIEF_LETTERS = 40
 _TOPICS = ("channel", "filter", "event")
 
 
-def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
+def message(simulation: Simulation, v: int, m: Any) -> MessageValue:
     """Return the name and formatted fields of a message at node v, a `Delivery`, or the `Call` of a timer."""
     name = next((x.name for x in simulation.spec.messages if x.type is type(m)), type(m).__name__)
     if isinstance(m, Call):
@@ -52,7 +53,7 @@ def brief(simulation: Simulation, v: int, m: Any, shown: Sequence[str]) -> dict[
     return values
 
 
-def change(simulation: Simulation, v: int, found: Change) -> dict[str, str]:
+def change(simulation: Simulation, v: int, found: Change) -> VariableChange:
     """Return the name, label, old value and new value of a changed entry at node v, as text."""
     field = found.field
     index_names = (

@@ -7,15 +7,16 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
+from pydantic import TypeAdapter
 
 from backend import examples
-from backend.http.code_answer import StepTrace
 from engine.core import storage
 from engine.core.errors import ScenarioError
 from engine.core.long_row import LongRows
 from engine.core.trace import SEND
 from engine.registry import BUILT_IN, register
 from engine.run.code import step as steps
+from engine.run.code._types import StepTrace
 from engine.run.code.files import Files
 from engine.run.code.lines import whole_statements
 from engine.run.code.step import Step, trace_step
@@ -58,7 +59,7 @@ def traced(run, saved=None):
     trace = trace_step(
         lambda _: Run(run.scenario, judged=False, saved=saved), Step.latest(run), Files(run.protocol)
     )
-    StepTrace.model_validate(trace, extra="forbid")  # the server would drop an undeclared field
+    TypeAdapter(StepTrace).validate_python(trace, extra="forbid")  # the server would drop an undeclared field
     return trace
 
 

@@ -5,10 +5,11 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from pydantic import TypeAdapter
 
 from backend import examples
-from backend.http.code_answer import RuleCall
 from engine.run.code import values
+from engine.run.code._types import RuleCall
 from engine.run.code.peek import describe
 from tests.engine.plain.test_tools import BATCHER, LINE, loaded
 from tests.engine.run.test_code import FLOODING, PSVR, line_at, next_call, played, traced
@@ -21,11 +22,11 @@ CASES = Path(__file__).with_name("line_value_cases.txt").read_text("utf-8")
 def by_line(call, file):
     """Return the values that a rule call shows for `file`, as one text for each line number."""
     found = defaultdict(list)
-    for x in RuleCall.model_validate(call).values:
-        texts = [one.value + f" ×{one.times}" * (one.times > 1) for one in x.values]
-        texts[-1:-1] = [f"({x.omitted} omitted)"] * (x.omitted > 0)
-        if x.file == file:
-            found[x.line].append(f"{x.name} {', '.join(texts)}".strip())
+    for x in TypeAdapter(RuleCall).validate_python(call)["values"]:
+        texts = [one["value"] + f" ×{one['times']}" * (one["times"] > 1) for one in x["values"]]
+        texts[-1:-1] = [f"({x['omitted']} omitted)"] * (x["omitted"] > 0)
+        if x["file"] == file:
+            found[x["line"]].append(f"{x['name']} {', '.join(texts)}".strip())
     return {line: " | ".join(texts) for line, texts in found.items()}
 
 
