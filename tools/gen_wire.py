@@ -17,7 +17,7 @@ from typing_extensions import is_typeddict
 
 from backend import demos, errors, examples, file_formats, gallery, networks, protocols
 from backend.choices import answers as choices
-from backend.http import bodies, check_bodies, why_answer
+from backend.http import bodies, check_bodies
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
 from backend.lessons import exercise_task
@@ -29,6 +29,7 @@ from engine.networks.builtin import CatalogueEntry
 from engine.run import _figure_types
 from engine.run.code import _types as code_types
 from engine.run.metrics import METRICS
+from engine.run.why import _types as why_types
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
@@ -49,7 +50,7 @@ def models() -> list[type]:
         for module in (
             bodies,
             check_bodies,
-            why_answer,
+            why_types,
             code_types,
             _figure_types,
             schemas,

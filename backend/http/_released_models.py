@@ -14,6 +14,7 @@ from typing_extensions import is_typeddict
 
 from engine.run import _figure_types
 from engine.run.code import _types as _code_types
+from engine.run.why import _types as _why_types
 
 
 @cache
@@ -48,5 +49,5 @@ def _with_models(annotation: Any) -> Any:
     return annotation if origin is None else origin[arguments]
 
 
-for _module in (_code_types, _figure_types):
+for _module in (_code_types, _figure_types, _why_types):
     globals().update({name: as_model(x) for name, x in vars(_module).items() if is_typeddict(x)})

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from math import nextafter
-from typing import Any, TypeVar
+from typing import TypeVar
 from weakref import ref
 
 from backend.live.clock import Load
@@ -21,6 +21,7 @@ from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, pending
 from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
+from engine.run.why._types import LayerMessages, Origin, Why
 from engine.run.why.answer import why
 from engine.run.why.layer_messages import layer_messages
 from engine.run.why.origin import entries, facts, origin
@@ -84,7 +85,7 @@ class Question:
         past = Past(run.scenario, track.snapshots)
         return cls(publication, copy, past, run.now, pending(run, publication), shown_files(track))
 
-    def answer(self) -> dict[str, Any]:
+    def answer(self) -> Why:
         """Replay the publication, and return its explanation as plain data. For a worker thread. Raises ScenarioError."""
         return as_plain(why(self.past.start, self.copy, self.now, self.waiting, self.files))
 
@@ -96,7 +97,7 @@ def shown_files(track: Track) -> Files:
 
 def who_set(
     track: Track, node: str, shown: tuple[str, str] | int, channel: str, t: float | None
-) -> Callable[[], dict[str, Any]]:
+) -> Callable[[], Origin]:
     """Return a function for a worker thread that finds when and why a node's variable or routing entry got its value.
 
     `shown` is the layer and label of a variable, or the key of a routing entry. `t` is the time at which the node had the
@@ -123,7 +124,7 @@ def who_set(
     return lambda: origin_as_plain(origin(past.start, read, ids.index(node), key, value_t), ids, names)
 
 
-def what_was_said(track: Track, layer: str, t: float) -> Callable[[], dict[str, Any]]:
+def what_was_said(track: Track, layer: str, t: float) -> Callable[[], LayerMessages]:
     """Return a function for a worker thread that lists the messages of a layer in the second after time t.
 
     Call this in the session's task. Raises ScenarioError for an unknown layer.
@@ -154,7 +155,7 @@ class Kept:
     publication: ref[Publication]
     copy: Publication
     waiting: dict[int, DeliveryState]
-    answer: dict[str, Any]
+    answer: Why
 
     def fits(self, question: Question) -> bool:
         """Whether the question is about the same publication in the same state, so that the answer still holds."""
@@ -181,7 +182,7 @@ class Answers:
     def __len__(self) -> int:
         return len(self._kept)
 
-    async def to(self, question: Question) -> dict[str, Any]:
+    async def to(self, question: Question) -> Why:
         """Return the explanation of a publication as plain data, from the cache if possible. Raises ScenarioError."""
         async with self._working:
             for kept in self._kept:

@@ -12,7 +12,6 @@ from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.run_report import Report
 from backend.http.services import Server
-from backend.http.why_answer import LayerMessages, Origin, Why
 from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
@@ -21,6 +20,7 @@ from engine.run._figure_types import ComparisonFigures, Figures
 from engine.run.figures import compared_figures
 from engine.run.figures import figures as run_figures
 from engine.run.report import run_report
+from engine.run.why._types import LayerMessages, Origin, Why
 from engine.scenario.scenario import load_scenario
 
 _REPORT_EVENTS = 50_000
@@ -164,7 +164,7 @@ async def why(
     """How a publication reached its subscribers, and why some missed it."""
     try:
         question = await server.sessions.on(id, lambda session: Question.about(session, number))
-        return Why.model_validate(await server.sessions.answers.to(question))
+        return await server.sessions.answers.to(question)
     except ScenarioError:
         if not background:
             raise
@@ -195,11 +195,11 @@ async def origin(
     search = await server.sessions.on(
         id, lambda session: who_set(session, node_id or node, shown, channel, t)
     )
-    return Origin.model_validate(await server.sessions.answers.find(search))
+    return await server.sessions.answers.find(search)
 
 
 @router.get("/{id}/layers/{layer}/messages", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
 async def layer_messages(server: Server, id: Id, layer: str, t: float) -> LayerMessages:
     """The messages that nodes sent in one layer during the second after time t."""
     search = await server.sessions.on(id, lambda session: what_was_said(session, layer, t))
-    return LayerMessages.model_validate(await server.sessions.answers.find(search))
+    return await server.sessions.answers.find(search)

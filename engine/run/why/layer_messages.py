@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from engine.core.declare import NONE, Layer
+from engine.run.why._types import LayerMessages
 from engine.run.why.origin import Start
 from engine.run.why.plain import hop_as_plain
 from engine.run.why.story import read
@@ -13,7 +12,7 @@ MOST = 1_500
 """The largest number of hops that are listed. More hops could not be told apart in a diagram."""
 
 
-def layer_messages(start: Start, layer: Layer, t: float, until: float) -> dict[str, Any]:
+def layer_messages(start: Start, layer: Layer, t: float, until: float) -> LayerMessages:
     """Replay from time t to `until`, and return the layer's messages as JSON data, in order of arrival or loss."""
     run = start(t)
     run.advance(t)

@@ -5,8 +5,11 @@ from typing import Any
 
 from engine.core.declare import NONE
 from engine.run import views
+from engine.run.code.files import _code_place
 from engine.run.delivery_states import DeliveryState
 from engine.run.simulation import Simulation
+from engine.run.why._types import MessageHop, Why, WhyEntry, WhyHop, WhyNetwork, WhyRow
+from engine.run.why._types import Origin as PlainOrigin
 from engine.run.why.answer import Answer
 from engine.run.why.origin import Origin, in_words
 from engine.run.why.story import Hop
@@ -16,13 +19,13 @@ MOST_HOPS = 3_000
 """If a publication has more hops, as in a flood, only the hops on the routes to its subscribers are listed."""
 
 
-def as_plain(answer: Answer) -> dict[str, Any]:
+def as_plain(answer: Answer) -> Why:
     """Return the explanation as JSON data, with node ids, and with times in seconds after the publication.
 
     There is one row for each subscriber: missed deliveries first, then pending deliveries, then the rest, slowest first.
     """
     publication, ids, hops = answer.publication, answer.simulation.network.ids, answer.story.hops
-    rows: list[dict[str, Any]] = [
+    rows: list[WhyRow] = [
         {
             "node": ids[v],
             "state": answer.case.waiting.get(v, DeliveryState.MISSED).value,
@@ -68,7 +71,7 @@ def as_plain(answer: Answer) -> dict[str, Any]:
     }
 
 
-def _network(answer: Answer) -> dict[str, Any]:
+def _network(answer: Answer) -> WhyNetwork:
     """Return the network at the publication as JSON data. Nodes that joined later are added, as the route may use them."""
     then, later = answer.case.network, answer.simulation.network
     assert then is not None
@@ -82,7 +85,7 @@ def _network(answer: Answer) -> dict[str, Any]:
     }
 
 
-def hop_as_plain(hop: Hop, simulation: Simulation, since: float, parent: int | None) -> dict[str, Any]:
+def hop_as_plain(hop: Hop, simulation: Simulation, since: float, parent: int | None) -> MessageHop:
     """Return a hop as JSON data, with times in seconds after `since`. `parent` is the index of the hop that caused it."""
     ids, kinds = simulation.network.ids, simulation.sim.kinds
     return {
@@ -96,20 +99,19 @@ def hop_as_plain(hop: Hop, simulation: Simulation, since: float, parent: int | N
     }
 
 
-def _hop(answer: Answer, k: int, place: dict[int, int]) -> dict[str, Any]:
+def _hop(answer: Answer, k: int, place: dict[int, int]) -> WhyHop:
     """Return hop k as JSON data, with its table entry and source line. `place` maps hops to their indices in the output."""
     hop, entry = answer.story.hops[k], answer.decided_by(k)
-    rule = answer.sent_at.get(hop.seq)
-    positions = [getattr(hop.message, name, None) for name in ("from_pos", "goal")]
+    positions: list[Any] = [getattr(hop.message, name, None) for name in ("from_pos", "goal")]
     return {
         **hop_as_plain(hop, answer.simulation, answer.publication.t, place.get(hop.parent)),
         "positions": None if None in positions else positions,
         "entry": None if entry is None else _entry(answer, *entry),
-        "rule": None if rule is None else rule._asdict(),
+        "rule": _code_place(answer.sent_at.get(hop.seq)),
     }
 
 
-def _entry(answer: Answer, look: Look, key: int) -> dict[str, Any]:
+def _entry(answer: Answer, look: Look, key: int) -> WhyEntry:
     """Return one entry of a routing table's snapshot as JSON data."""
     return {
         "node": answer.simulation.network.ids[look.node],
@@ -124,7 +126,7 @@ def _entry(answer: Answer, look: Look, key: int) -> dict[str, Any]:
     }
 
 
-def origin_as_plain(origin: Origin, ids: Sequence[str], names: Sequence[str]) -> dict[str, Any]:
+def origin_as_plain(origin: Origin, ids: Sequence[str], names: Sequence[str]) -> PlainOrigin:
     """Return the origin of a value as JSON data, with the latest message first and with the run's absolute times."""
     return {
         "t": origin.t,

@@ -7,16 +7,19 @@ import json
 import os
 import sys
 
-from backend.http.why_answer import Why
+from pydantic import TypeAdapter
+
 from backend.live import event_log, history, run_messages
 from engine.run.delivery_states import pending
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.why._types import Why
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
 from engine.scenario.scenario import load_scenario
 from tests.engine.deliveries_under_faults import FIRST_S, PUBLISHING, document, moments
 
+WHY = TypeAdapter(Why)
 SEEDS = int(os.environ.get("DELIVERY_SEEDS", "2"))
 
 
@@ -41,7 +44,7 @@ def case(protocol, seed):
     for k, t in enumerate(moments(made)):
         run.advance(t)
         asked = run.publications[-1:] if k % 4 == seed % 4 else []
-        answers = [Why(**as_plain(why(start, p, t, pending(run, p)))) for p in asked]
+        answers = [WHY.validate_python(as_plain(why(start, p, t, pending(run, p)))) for p in asked]
         lines = [line for line in event_log.of_past(run, [], 0.0) if line.kind == "completion"]
         told.append(
             {
@@ -49,7 +52,7 @@ def case(protocol, seed):
                 "publications": [run_messages.publication(run, p).model_dump() for p in run.publications],
                 "reached": history.reached(run).model_dump(),
                 "completions": [line.model_dump() for line in lines],
-                "answers": [answer.model_dump(exclude={"hops"}) for answer in answers],
+                "answers": [WHY.dump_python(answer, exclude={"hops"}) for answer in answers],
                 "counts": counts_so_far(run),
             }
         )

@@ -1,8 +1,9 @@
 """Tests that the map beside a Why? answer has the positions and links from the time of the publication."""
 
 import pytest
+from pydantic import TypeAdapter
 
-from backend.http.why_answer import Why
+from engine.run.why._types import Why
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
 from tests.engine.run.test_why import again
@@ -18,7 +19,7 @@ def answers(document, *events):
     run = play(document | {"events": sorted(events, key=lambda event: event["t"]), "duration_s": 50})
     found = [as_plain(why(again(run), p, run.now)) for p in run.publications]
     for answer in found:
-        Why.model_validate(answer, extra="forbid")  # the server would drop an undeclared field
+        TypeAdapter(Why).validate_python(answer, extra="forbid")  # the server would drop an undeclared field
     return found
 
 

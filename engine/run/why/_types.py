@@ -1,0 +1,148 @@
+"""Declares the JSON data that explains a publication's deliveries, and the origin of a value at a node."""
+
+from typing import Annotated, Literal, NotRequired
+
+from pydantic import Field
+from typing_extensions import TypedDict
+
+from engine.run.code._types import CodePlace
+
+
+class WhyEntry(TypedDict):
+    """An entry of a node's routing table, as it was when the node handled the publication."""
+
+    node: str
+    t: Annotated[float, Field(description="when that was")]
+    key: Annotated[int, Field(description="the key with which to ask for the entry's origin")]
+    columns: list[str]
+    cells: list[str]
+    wrong: Annotated[
+        bool, Field(description="compared with what it should have been in the network of that moment")
+    ]
+
+
+class MessageHop(TypedDict):
+    """A message to one receiver. Times are seconds after the answer's `t`."""
+
+    message: Annotated[str, Field(description="its name")]
+    sender: str
+    receiver: Annotated[str | None, Field(description="null: a broadcast that is still in flight")]
+    start: float
+    end: float | None
+    outcome: Annotated[
+        str,
+        Field(
+            description="`delivered`, `duplicate`, `passed-on`, `ignored`, `on-its-way`, or the drop reason"
+        ),
+    ]
+    parent: Annotated[int | None, Field(description="the hop that caused it; null: none of those listed")]
+
+
+class WhyHop(MessageHop):
+    """A hop of the publication."""
+
+    positions: Annotated[
+        list[int] | None, Field(description="on the ring: where it left from, and where it went")
+    ]
+    entry: Annotated[WhyEntry | None, Field(description="what decided this hop; null: that is not known")]
+    rule: Annotated[
+        CodePlace | None,
+        Field(
+            default=None,
+            description="the line that sent it; null: routing forwarded it, or the file is not shown",
+        ),
+    ]
+
+
+class WhyRow(TypedDict):
+    """A subscriber. If it has not received the publication, `title` and `text` give the reason."""
+
+    node: str
+    state: Literal["on-its-way", "arrived", "kept", "missed"]
+    t: Annotated[
+        float | None, Field(description="when it arrived, in seconds after publishing; null: it has not")
+    ]
+    way: Annotated[
+        list[int],
+        Field(
+            description="the hops of its route, by index; for a missed subscriber, as far as the publication came"
+        ),
+    ]
+    kind: NotRequired[Annotated[str, Field(default="", description="the kind of reason")]]
+    title: NotRequired[Annotated[str, Field(default="")]]
+    text: NotRequired[Annotated[str, Field(default="")]]
+    about: NotRequired[
+        Annotated[list[str], Field(default=[], description="the other nodes that the reason is about")]
+    ]
+    entry: NotRequired[
+        Annotated[WhyEntry | None, Field(default=None, description="the entry that decided it")]
+    ]
+
+
+class WhyNetwork(TypedDict):
+    """The positions of the nodes and their links at the time of a publication."""
+
+    ids: list[str]
+    x: list[float]
+    y: list[float]
+    links: Annotated[
+        list[int], Field(description="two node indices for each link, including the failed links")
+    ]
+    absent: Annotated[
+        list[int], Field(description="the indices of nodes that had been removed, or were added later")
+    ]
+
+
+class Why(TypedDict):
+    """What became of a publication."""
+
+    id: str
+    channel: Annotated[str, Field(description="the channel, or the content in words")]
+    t: float
+    node: str
+    until: Annotated[float, Field(description="the virtual time up to which this is known")]
+    expected: int
+    out_of_reach: Annotated[int, Field(description="how many other subscribers there were")]
+    ring: Annotated[int | None, Field(description="how many positions the ring had; null: there was none")]
+    failed_nodes: Annotated[list[str], Field(description="the nodes that were switched off at time `t`")]
+    failed_links: Annotated[
+        list[list[str]],
+        Field(description="the two ends of each link that was cut at time `t`, in at least one direction"),
+    ]
+    network: WhyNetwork
+    rows: Annotated[
+        list[WhyRow],
+        Field(
+            description="first the subscribers that missed it, then those still waiting, then the "
+            "rest from slowest to fastest"
+        ),
+    ]
+    hops: Annotated[list[WhyHop], Field(description="in the order in which they ended")]
+
+
+class OriginMessage(TypedDict):
+    """A message that led to a value that a node shows. A multi-hop message has one entry per hop."""
+
+    name: str
+    sender: str
+    receiver: str
+    sent: float
+    received: float
+
+
+class Origin(TypedDict):
+    """Which node or command set a value that a node shows, and what caused that."""
+
+    t: Annotated[float, Field(description="since when the node shows it")]
+    text: Annotated[str, Field(description='the answer in words; goes on from "At 58.2 s" unless t is 0')]
+    messages: Annotated[
+        list[OriginMessage], Field(description="the messages that led to the value, the latest first")
+    ]
+
+
+class LayerMessages(TypedDict):
+    """The messages that nodes sent in one layer during a period."""
+
+    t: float
+    until: Annotated[float, Field(description="up to here all messages are listed")]
+    hops: Annotated[list[MessageHop], Field(description="in the order in which they ended")]
