@@ -10,7 +10,7 @@ from engine.core.deprecation import Moved, MovedModules
 
 _FIGURES = "backend.research.figures"
 _PROGRESS = {"told": "on_progress"}
-_MODELS = ("code_answer", "run_figures", "why_answer")
+_MODELS = ("code_answer", "run_figures", "run_report", "why_answer")
 _COMMON = ("files", "input_options", "inputs", "switching", "unwatched")
 _SERVER = ("certificate", "connections", "data_folder", "windows_loop")
 MODULES = {

@@ -4,10 +4,11 @@ from inspect import cleandoc
 from types import NoneType
 from typing import get_args, get_origin
 
-from backend.http.run_report import Report
+from backend.http._released_models import as_model
 from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
 from engine.commands.node_command import NodesByRole
+from engine.run._report_types import Report
 from engine.scenario.scenario import Scenario
 
 TAGS = ("kind", "do")
@@ -39,7 +40,7 @@ def role() -> str:
 
 def report() -> str:
     """A table for the report, and a section for each kind of object in it."""
-    return _report_tables(Report, "")
+    return _report_tables(as_model(Report), "")
 
 
 def _tag(kind: Model) -> str:

@@ -12,9 +12,11 @@ from typing import Annotated, Any, NotRequired, get_args, get_origin
 from pydantic import BaseModel, Field, create_model
 from typing_extensions import is_typeddict
 
-from engine.run import _figure_types
+from engine.run import _figure_types, _report_types
 from engine.run.code import _types as _code_types
 from engine.run.why import _types as _why_types
+
+Digest = _report_types.Digest
 
 
 @cache
@@ -49,5 +51,5 @@ def _with_models(annotation: Any) -> Any:
     return annotation if origin is None else origin[arguments]
 
 
-for _module in (_code_types, _figure_types, _why_types):
+for _module in (_code_types, _figure_types, _report_types, _why_types):
     globals().update({name: as_model(x) for name, x in vars(_module).items() if is_typeddict(x)})

@@ -7,9 +7,9 @@ from typing import Any
 from pydantic import TypeAdapter
 
 from backend.errors import Refusal
-from backend.http.run_report import Report
 from backend.protocols import Protocol
 from engine.documents.wording import one_of
+from engine.run._report_types import Report
 from engine.scenario import schemas as world
 from engine.sweeps import schema as sweep
 
@@ -18,7 +18,7 @@ DIALECT = "https://json-schema.org/draft/2020-12/schema"
 SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
     **{name: partial(world.schema, name) for name in world.NAMES},
     "sweep": sweep,
-    "run-report": lambda: Report.model_json_schema(by_alias=True),
+    "run-report": lambda: TypeAdapter(Report).json_schema(),
     "protocols": lambda: TypeAdapter(list[Protocol]).json_schema(),
 }
 

@@ -99,7 +99,7 @@ class Played:
 
     def report(self) -> dict[str, Any]:
         """The run report."""
-        return run_report(self.run)
+        return dict(run_report(self.run))
 
     def fragment(self) -> str:
         """The part of the share link after `#`."""
@@ -132,7 +132,7 @@ class Played:
     def radio_use(self) -> dict[str, list[Any]]:
         """The report's columns of bytes, air time and energy, without the ids."""
         use, split = after_warmup(self.run).radio_use, not self.books.untraced
-        columns: dict[str, list[Any]] = radios(self.run.simulation, split=split, use=use)["nodes"]
+        columns: dict[str, Any] = dict(radios(self.run.simulation, split=split, use=use)["nodes"])
         del columns["node"]
         return columns
 

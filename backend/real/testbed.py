@@ -1,7 +1,7 @@
 """Runs a scenario with a real process for each node, and compares its report with the simulator's report."""
 
 import os
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from statistics import median
 from typing import Any
@@ -94,10 +94,10 @@ def real_report(run: Run) -> dict[str, Any]:
     """Return the run's report with the nodes' counters. It has no digest, because a real run cannot be replayed."""
     mirror = mirror_of(run)
     testbed = {"lag_s": round(mirror.lag_s, 3), "counters": dict(sorted(mirror.counters.items()))}
-    return run_report(run) | {"digest": None, "testbed": testbed}
+    return {**run_report(run), "digest": None, "testbed": testbed}
 
 
-def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
+def comparison(simulated: Mapping[str, Any], real: Mapping[str, Any]) -> list[str]:
     """Return the lines of a table that compares two reports of one scenario."""
     rows = [("", "simulated", "real")]
     rows += [
@@ -113,7 +113,7 @@ def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
     ]
 
 
-def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
+def _results(report: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield the label and the formatted value of each row of a comparison, for one report."""
     delivery, all_publications = report["delivery"], report["publications"]
     published = all_publications[len(all_publications) - delivery["publications"] :]  # without the warm-up

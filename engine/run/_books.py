@@ -18,6 +18,7 @@ from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
 from engine.registry import is_built_in
 from engine.run._held import HeldPublications
+from engine.run._report_types import ReportedCounts, ReportedStates
 from engine.run._untraced import why_untraced
 from engine.run._window import after_warmup, made_between
 from engine.run.copies import buffers_are_idle
@@ -101,7 +102,7 @@ class Books:
         ]
         self.untraced = why_untraced(run.protocol, self.publications)
 
-    def counts(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
+    def counts(self, publications: Sequence[Publication] | None = None) -> ReportedCounts:
         """Count the publication-subscriber pairs by delivery state, for these publications or by default for `measured`.
 
         The top-level counts cover the subscribers that were reachable at the time of publication, and `out_of_reach`
@@ -135,7 +136,7 @@ class Books:
         counts = self.counts(publications)
         unknown = dict.fromkeys(("hops", "transmissions") if self.untraced else ())
         pairs = counts["out_of_reach"]["pairs"]
-        return tally(self._chosen(publications)) | counts | {"out_of_reach": pairs} | unknown
+        return {**tally(self._chosen(publications)), **counts, "out_of_reach": pairs, **unknown}
 
     def warnings(self) -> list[str]:
         """Return warnings about circumstances that could make the delivery counts misleading."""
@@ -202,7 +203,7 @@ class Books:
         return [self.publications[p.number - 1] for p in publications]
 
 
-def _by_name(states: Counter[DeliveryState]) -> dict[str, int]:
+def _by_name(states: Counter[DeliveryState]) -> ReportedStates:
     """Return the counts of delivery states under their field names in the report."""
     return {
         "delivered": states[DeliveryState.ARRIVED],

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
+from engine.run._report_types import ReportedDelay
 
 USUAL = ("p50", "p90", "p95", "p99")
 """The percentiles that reports list and that the web UI offers. A sweep can ask for any other percentile by name."""
@@ -45,14 +46,19 @@ def delay_percentiles(delays_s: Iterable[float], metrics: Iterable[str]) -> dict
     return {name: percentile(ordered, percent) if ordered else None for name, percent in percents.items()}
 
 
-def delay_summary(delays_s: Iterable[float]) -> dict[str, float | None]:
+def delay_summary(delays_s: Iterable[float]) -> ReportedDelay:
     """Return the report's `delay_s`: the number of deliveries, and the mean, percentiles and maximum of their delays."""
     ordered = sorted(delays_s)
-    if not ordered:
-        return {"deliveries": 0, **dict.fromkeys(("mean", *USUAL, "max"))}
-    values = {
-        "mean": fmean(ordered),
-        **{p: percentile(ordered, float(p[1:])) for p in USUAL},
-        "max": ordered[-1],
+
+    def delay_at(percent: float) -> float | None:
+        return round(percentile(ordered, percent), 9) if ordered else None
+
+    return {
+        "deliveries": len(ordered),
+        "mean": round(fmean(ordered), 9) if ordered else None,
+        "p50": delay_at(50),
+        "p90": delay_at(90),
+        "p95": delay_at(95),
+        "p99": delay_at(99),
+        "max": delay_at(100),
     }
-    return {"deliveries": len(ordered), **{name: round(value, 9) for name, value in values.items()}}

@@ -4,6 +4,7 @@ from typing import Any
 
 from engine.core.deprecation import deprecated
 from engine.run import views
+from engine.run._report_types import Report
 from engine.run.report import run_report
 from engine.run.state import RunState
 
@@ -13,7 +14,7 @@ class DeprecatedMembers(RunState):
 
     _round_end = 0.0
 
-    def report(self: Any) -> dict[str, Any]:
+    def report(self: Any) -> Report:
         deprecated("Run.report()", "engine.run.report.run_report(run)")
         return run_report(self)
 

@@ -1,14 +1,27 @@
 """Builds the run report: messages sent, deliveries, the legitimacy of each layer, and the recovery from each fault."""
 
 from bisect import bisect_left
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, Literal, get_args
 
 from engine import ENGINE_VERSION
 from engine.core._own_metrics import own_values
-from engine.core.declare import NONE, Count, Mean, ProtocolSpec
+from engine.core.declare import NONE, Count, Mean
 from engine.run._books import Books, books_of
 from engine.run._percentiles import delay_summary
+from engine.run._report_types import (
+    FaultRecovery,
+    LoggedPublication,
+    Report,
+    ReportedCounts,
+    ReportedPart,
+    ReportedPublication,
+    ReportedRadioUse,
+    ReportedRing,
+    ReportedTotal,
+    ReportedTravel,
+    ReportedWarmup,
+)
 from engine.run._window import Window, after_warmup, made_between
 from engine.run.deliveries import Publication, _delays_s, tally
 from engine.run.delivery_states import DeliveryState, pending
@@ -19,44 +32,52 @@ from engine.run.state import RunState
 from engine.run.views import positions, wrong_bits
 from engine.scenario.scenario import as_document
 
+_OptionalKey = Literal["link_selection", "warmup", "travel", "counters", "means"]
+_OPTIONAL_KEYS: tuple[_OptionalKey, ...] = get_args(_OptionalKey)
+"""The keys that a report leaves out if their value is None."""
 
-def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, Any]:
+
+def run_report(run: RunState, *, most_events: int | None = None) -> Report:
     """Return the report of a run as JSON data: the messages sent, the deliveries, and the legitimacy of each layer.
 
     `most_events`: a limit on the events that are simulated to find the outcome of travelling publications.
     """
     simulation, books = run.simulation, books_of(run, most_events)
     window = after_warmup(run)
-    # If Ringcast cannot trace the publications, the number of messages of each publication is reported as None.
-    unknown_fields = {"messages": None} if books.untraced else {}
     published, trees = run.publications, simulation.trees()
     simulation.list_sends(published)
     latest_wrong = run.samples[-1][1] if run.samples else (0,) * len(run.layers)
-    return {
+    report: Report = {
         "engine": ENGINE_VERSION,
         "scenario": as_document(run.scenario),
-        **({"link_selection": {"params": run.selected, "note": run.selection_note}} if run.selected else {}),
+        "link_selection": {"params": run.selected, "note": run.selection_note} if run.selected else None,
         "end_s": round(run.now, 9),
-        **({"warmup": _warmup(run, books, window)} if window.begin_s else {}),
+        "warmup": _warmup(run, books, window) if window.begin_s else None,
         "digest": run.digest,
         "events": run.events,
         "messages": window.counts,
-        **({"travel": window.travel} if run.protocol.by_content else {}),
-        **_own_metrics(run.protocol, window),
+        "travel": _travel(window) if run.protocol.by_content else None,
+        "counters": own_values(run.protocol, window.counters, Count) or None,
+        "means": own_values(run.protocol, window.counters, Mean) or None,
         "dropped": window.dropped,
         "overflows": run.overflows(),
         "radio_use": radios(simulation, split=not books.untraced, use=window.radio_use),
         "delivery": books.counts(),
         "delay_s": delay_summary(_delays_s(books.measured)),
         "ignored_requests": window.ignored_requests,
-        "publications": [publication(simulation, p) | _pending(run, p) | unknown_fields for p in published],
+        "publications": [_with_pending(run, p, is_traced=not books.untraced) for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}
             for name, wrong, since in zip(run.layers, latest_wrong, run.since, strict=True)
         },
         "stabilisation": {
             "round_s": run.round_s,
-            "faults": faults(simulation, published, run.recoveries, run.round_s, books.counts),
+            "faults": [
+                {**recovery, **books.counts(published_during)}
+                for recovery, published_during in _recoveries(
+                    simulation, published, run.recoveries, run.round_s
+                )
+            ],
         },
         "written_out": [
             {"of": x.of, "event": x.event.model_dump(mode="json", by_alias=True, exclude_none=True)}
@@ -66,54 +87,77 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "warnings": run.warnings() + books.warnings(),
         "ring": ring(simulation, trees),
     }
+    for optional in _OPTIONAL_KEYS:
+        if report[optional] is None:
+            del report[optional]
+    return report
 
 
-def _own_metrics(spec: ProtocolSpec, window: Window) -> dict[str, Any]:
-    """Return the report's `counters` and `means`, each only if the protocol defines such metrics."""
-    parts = {"counters": Count, "means": Mean}
+def _travel(window: Window) -> dict[str, ReportedTravel]:
+    """Return the report's counts of overlay, underlay and access messages, by message name."""
     return {
-        part: values for part, kind in parts.items() if (values := own_values(spec, window.counters, kind))
+        name: {"overlay": sent["overlay"], "underlay": sent["underlay"], "access": sent["access"]}
+        for name, sent in window.travel.items()
     }
 
 
-def _warmup(run: RunState, books: Books, window: Window) -> dict[str, Any]:
+def _warmup(run: RunState, books: Books, window: Window) -> ReportedWarmup:
     """Return the report's account of what the warm-up has left out of the counts."""
     sums = books.sums(made_between(books.publications, 0.0, window.begin_s))
     return {
         "until_s": window.begin_s,
         "messages": sum(run.counts.values()) - sum(window.counts.values()),
         "bytes": sum(radio_use(run.simulation).bytes) - sum(window.radio_use.bytes),
-        **{name: sums[name] for name in ("publications", "expected", "delivered", "duplicates")},
+        "publications": sums["publications"],
+        "expected": sums["expected"],
+        "delivered": sums["delivered"],
+        "duplicates": sums["duplicates"],
     }
 
 
-def radios(simulation: Simulation, *, split: bool = True, use: RadioUse | None = None) -> dict[str, Any]:
+def radios(simulation: Simulation, *, split: bool = True, use: RadioUse | None = None) -> ReportedRadioUse:
     """Return the report's bytes, air time and energy: in total, for the busiest node, and per node in compact columns.
 
     `split`: whether it is known which bytes were sent for publications. `use`: the values, by default of the whole run.
     """
     use, ids = use or radio_use(simulation), simulation.network.ids
     busiest = use.busiest()
-
-    def shown(name: str, x: float) -> float | None:
-        """Return the value rounded, or None for publication and overhead bytes if the two cannot be told apart."""
-        return round(x, 9) if split or name not in ("publication_bytes", "upkeep_bytes") else None
-
     return {
-        "total": {name: shown(name, x) for name, x in use.total().items()},
-        "busiest": {"node": ids[busiest], **{name: shown(name, x) for name, x in use.of(busiest).items()}},
+        "total": _radio_values(use.total(), split),
+        "busiest": {"node": ids[busiest], **_radio_values(use.of(busiest), split)},
         "nodes": {
             "node": list(ids),
-            **{name: [shown(name, x) for x in column] for name, column in use._asdict().items()},
+            "bytes": list(use.bytes),
+            "publication_bytes": [x if split else None for x in use.publication_bytes],
+            "upkeep_bytes": [x if split else None for x in use.upkeep_bytes],
+            "air_time_s": [round(x, 9) for x in use.air_time_s],
+            "receiving_s": [round(x, 9) for x in use.receiving_s],
+            "listening_s": [round(x, 9) for x in use.listening_s],
+            "energy_j": [round(x, 9) for x in use.energy_j],
+            "listening_j": [round(x, 9) for x in use.listening_j],
         },
     }
 
 
-def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
+def _radio_values(use: dict[str, Any], split: bool) -> ReportedTotal:
+    """Return the rounded values of one radio, or of all radios. Without `split`, the bytes by purpose are None."""
+    return {
+        "bytes": use["bytes"],
+        "publication_bytes": use["publication_bytes"] if split else None,
+        "upkeep_bytes": use["upkeep_bytes"] if split else None,
+        "air_time_s": round(use["air_time_s"], 9),
+        "receiving_s": round(use["receiving_s"], 9),
+        "listening_s": round(use["listening_s"], 9),
+        "energy_j": round(use["energy_j"], 9),
+        "listening_j": round(use["listening_j"], 9),
+    }
+
+
+def publication(simulation: Simulation, p: Publication) -> LoggedPublication:
     """Return the report's entry for one publication."""
     ids = simulation.network.ids
     shown = {m.type: m.shown for m in simulation.spec.messages}
-    return {
+    entry: LoggedPublication = {
         "id": p.id,
         "t": round(p.t, 9),
         "node": ids[p.node],
@@ -121,7 +165,7 @@ def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
         "data": p.data or None,
         "expected": [ids[v] for v in sorted(p.expected)],
         "out_of_reach": [ids[v] for v in sorted(p.out_of_reach)],
-        **({"routed": [ids[v] for v in sorted(p.routed)]} if simulation.spec.counts_routed else {}),
+        "routed": [ids[v] for v in sorted(p.routed)],
         "delivered": {ids[v]: {"t": round(t, 9), "hops": hops} for v, (t, hops) in p.delivered.items()},
         "duplicates": p.duplicates,
         "messages": p.messages,
@@ -135,18 +179,26 @@ def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
             for t, sender, receiver, m in p.sends
         ],
     }
+    if not simulation.spec.counts_routed:
+        del entry["routed"]
+    return entry
 
 
-def _pending(run: RunState, p: Publication) -> dict[str, list[str]]:
-    """Return the ids of the subscribers for which the publication is still in transit, and for which it is stored."""
+def _with_pending(run: RunState, p: Publication, *, is_traced: bool) -> ReportedPublication:
+    """Return a publication's entry with the subscribers for which it is still in transit, and for which it is stored.
+
+    If Ringcast cannot trace the publications, the number of messages is reported as None.
+    """
     found, ids = pending(run, p), run.network.ids
     return {
+        **publication(run.simulation, p),
+        "messages": p.messages if is_traced else None,
         "on_its_way": [ids[v] for v, state in found.items() if state is DeliveryState.ON_ITS_WAY],
         "kept": [ids[v] for v, state in found.items() if state is DeliveryState.KEPT],
     }
 
 
-def delivery(run: RunState, published: list[Publication]) -> dict[str, Any]:
+def delivery(run: RunState, published: list[Publication]) -> ReportedCounts:
     """Count the deliveries of these publications by their final state, as the delivery ratio needs them."""
     return books_of(run).counts(published)
 
@@ -162,16 +214,23 @@ def faults(
     published: list[Publication],
     recoveries: Recoveries,
     round_s: float,
-    count: Callable[[list[Publication]], dict[str, int]] = _totals,
+    count: Callable[[list[Publication]], Mapping[str, object]] = _totals,
 ) -> list[dict[str, Any]]:
     """Return the report's entry for each fault: each layer's recovery time, and the messages and deliveries meanwhile.
 
     `round_s` is the length of a round. `count` returns the delivery counts of the publications made during a recovery.
     """
+    found = _recoveries(simulation, published, recoveries, round_s)
+    return [{**recovery, **count(published_during)} for recovery, published_during in found]
+
+
+def _recoveries(
+    simulation: Simulation, published: list[Publication], recoveries: Recoveries, round_s: float
+) -> Iterator[tuple[FaultRecovery, list[Publication]]]:
+    """Yield the recovery from each fault, and the publications that were made during that recovery."""
     names = simulation.legitimacy.layers if recoveries.layers else []
     times = [p.t for p in published]
     all_recoveries = list(recoveries.all)
-    entries = []
     for k, recovery in enumerate(all_recoveries):
         following = all_recoveries[k + 1] if k + 1 < len(all_recoveries) else None
         # The period ends when all layers are legitimate, or else at the next fault, or else at the end of the run.
@@ -184,22 +243,19 @@ def faults(
             **dict(zip(names, recovery.seconds(), strict=True)),
             "all": recovery.healed_s(simulation.spec),
         }
-        entries.append(
-            {
-                "t": round(recovery.t, 9),
-                "caused_by": recovery.caused_by,
-                "layers": {
-                    name: {"seconds": None if s is None else round(s, 9), "rounds": rounds(s, round_s)}
-                    for name, s in seconds_by_layer.items()
-                },
-                "messages": {m.name: after - before for m, before, after in sent if m.shape != "local"},
-                **count(published_during),
-            }
-        )
-    return entries
+        entry: FaultRecovery = {
+            "t": round(recovery.t, 9),
+            "caused_by": recovery.caused_by,
+            "layers": {
+                name: {"seconds": None if s is None else round(s, 9), "rounds": rounds(s, round_s)}
+                for name, s in seconds_by_layer.items()
+            },
+            "messages": {m.name: after - before for m, before, after in sent if m.shape != "local"},
+        }
+        yield entry, published_during
 
 
-def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[dict[str, Any]]:
+def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[ReportedPart]:
     """Return the report's partitions, largest first, each with its size, true root, and incorrect nodes per layer."""
     # Bit k of `bits[v]` is set if node v has a wrong variable in layer k.
     bits, layers = wrong_bits(simulation), simulation.legitimacy.layers if judged else []
@@ -217,7 +273,7 @@ def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[
     ]
 
 
-def ring(simulation: Simulation, trees: Trees) -> dict[str, Any]:
+def ring(simulation: Simulation, trees: Trees) -> ReportedRing:
     """Return the ring positions that the nodes hold, and the ring length that the root of the largest partition holds."""
     ids = simulation.network.ids
     # The largest partition has the number 0.

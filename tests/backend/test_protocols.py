@@ -3,9 +3,10 @@
 from itertools import pairwise
 
 import pytest
+from pydantic import TypeAdapter
 
-from backend.http.run_report import Report
 from engine import registry
+from engine.run._report_types import Report
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, kind, scenario
 from tests.minimal import MINIMAL
@@ -38,7 +39,7 @@ def test_a_session_runs_a_protocol_with_one_layer_and_no_judge(
         viewer.send(type="step", what="round")
         viewer.until(lambda m: kind(m) == "run" and not m["playing"])
     report = server.http.get(f"/api/sessions/{session['id']}/report").json()
-    assert Report.model_validate(report).legitimacy == {}
+    assert TypeAdapter(Report).validate_python(report)["legitimacy"] == {}
 
 
 def test_viewers_of_the_token_ring_protocol_receive_its_token_messages_by_default(server: Serving) -> None:

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 from typing import get_args
 
 import pytest
+from pydantic import TypeAdapter
 
-from backend.http.run_report import Report
 from docs_site import hooks
 from engine.commands.command import Command
 from engine.core.trace import REASONS
@@ -16,6 +16,7 @@ from engine.documents import content
 from engine.documents.field_types import Time
 from engine.radios.ideal import ORDERS
 from engine.registry import PROTOCOLS, register
+from engine.run._report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -133,7 +134,7 @@ def reported(value, path=""):
 
 @pytest.mark.slow
 def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_registry, tmp_path):
-    found = set()
+    found, report_type = set(), TypeAdapter(Report)
     register(Path(__file__).parents[2] / "examples" / "plumtree.py")
     (tmp_path / "measuring.py").write_text(measuring.CLASS, "utf-8")  # for `means`
     register(tmp_path / "measuring.py")
@@ -150,7 +151,7 @@ def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_regi
                 "warmup_s": 10 if name == "flooding" else 0,
             }
         )
-        assert Report.model_validate(report).model_dump(by_alias=True) == report
+        assert report_type.dump_python(report_type.validate_python(report)) == report
         assert ("travel" in report) == PROTOCOLS[name].by_content
         found |= set(reported(report))
     listed = {

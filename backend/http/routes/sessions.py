@@ -10,13 +10,13 @@ from backend.http import share_links
 from backend.http.bodies import Created, Document, NewSession, SessionInfo, SharedLink
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
-from backend.http.run_report import Report
 from backend.http.services import Server
 from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
 from engine.run._figure_types import ComparisonFigures, Figures
+from engine.run._report_types import Report
 from engine.run.figures import compared_figures
 from engine.run.figures import figures as run_figures
 from engine.run.report import run_report
@@ -105,10 +105,9 @@ async def scenario(server: Server, id: Id) -> Document:
 @router.get("/{id}/report", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def report(server: Server, id: Id) -> Report:
     """The run report so far; GET /api/schemas/run-report describes it."""
-    document = await server.sessions.on(
+    return await server.sessions.on(
         id, lambda session: run_report(session.finish_moment(), most_events=_REPORT_EVENTS)
     )
-    return Report.model_validate(document)
 
 
 @router.get("/{id}/figures", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

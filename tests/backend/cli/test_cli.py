@@ -14,13 +14,14 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from pydantic import TypeAdapter
 
 from backend import extras, terminal
 from backend.cli import main, parser, play
 from backend.cli.commands import COMMANDS
-from backend.http.run_report import Report
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
+from engine.run._report_types import Report
 from engine.scenario import share_link
 from tests.backend.support import scenario
 
@@ -130,7 +131,8 @@ def test_run_writes_the_report(call: Call, document: str) -> None:
     code, out, err = call("run", document)
     assert (code, err) == (0, "")
     report = json.loads(out)
-    assert Report.model_validate(report).model_dump(mode="json", by_alias=True) == report
+    schema = TypeAdapter(Report)
+    assert schema.dump_python(schema.validate_python(report), mode="json") == report
     assert report["end_s"] == 60.0
     assert report["legitimacy"]["pubsub"]["wrong"] == 0
     assert call("run", document)[1] == out, "the same scenario, the same report"

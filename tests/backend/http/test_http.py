@@ -7,12 +7,13 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
+from pydantic import TypeAdapter
 
 from backend.errors import ErrorBody
-from backend.http.run_report import Report
 from backend.live.limits import build
 from backend.settings import ROOT, Settings
 from engine.registry import protocols
+from engine.run._report_types import Report
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from tests.backend.decode import Frame
@@ -228,7 +229,8 @@ def test_a_run_report_conforms_to_its_schema(server: Serving) -> None:
         viewer.send(type="pause")
         viewer.until(lambda m: m["type"] == "run" and not m["playing"] if isinstance(m, dict) else False)
         report = server.http.get(f"/api/sessions/{session['id']}/report").json()
-    assert Report.model_validate(report).model_dump(mode="json", by_alias=True) == report
+    schema = TypeAdapter(Report)
+    assert schema.dump_python(schema.validate_python(report), mode="json") == report
     first = report["publications"][0]
     assert (first["id"], first["messages"], sorted(first["delivered"])) == ("p1", 3, ["a", "b"])
     assert report["publications"][0]["sends"][0]["fields"] == {"from_pos": 6, "goal": 7, "ep": 8}

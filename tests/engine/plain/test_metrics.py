@@ -4,11 +4,12 @@ import json
 from dataclasses import dataclass
 
 import pytest
+from pydantic import TypeAdapter
 
-from backend.http.run_report import Report
 from engine.core.errors import ScenarioError
 from engine.plain.held import count_values
 from engine.registry import register
+from engine.run._report_types import Report
 from engine.run.batch import play_one
 from engine.run.copies import find_copies
 from engine.run.figures import figures
@@ -51,7 +52,7 @@ def test_reports_and_comparisons_list_counters_only_for_protocols_that_have_them
     # On a line of three, each of three publications is received four times, and is new twice.
     assert report["counters"] == {"redundant": 3 * 2}
     assert figures(run)["own_metrics"] == {"count.redundant": {"title": "", "unit": "", "value": 6}}
-    assert Report.model_validate_json(json.dumps(report)).counters == {"redundant": 6}
+    assert TypeAdapter(Report).validate_json(json.dumps(report))["counters"] == {"redundant": 6}
     other = finished(on_a_line(protocol={"name": "flooding"}))
     assert {"counters", "means", "own_metrics"}.isdisjoint(run_report(other) | figures(other))
 

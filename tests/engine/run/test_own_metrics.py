@@ -4,14 +4,15 @@ import re
 from statistics import fmean
 
 import pytest
+from pydantic import TypeAdapter
 
 import ringcast
-from backend.http.run_report import Report
 from backend.real.program import obstacle
 from engine.core._own_metrics import totals_between, unknown_metrics
 from engine.core.errors import PluginError
 from engine.core.trace import RECV
 from engine.registry import describe, register
+from engine.run._report_types import Report
 from engine.run.figures import figures
 from engine.run.inputs import knows_places
 from engine.run.report import run_report
@@ -76,11 +77,8 @@ def test_custom_metrics_in_reports_comparisons_and_sweeps_match_the_trace_despit
     given = document(source, warmup_s=warmup_s)
     run = finished(given)
     expected, report = from_trace(run), run_report(run)
-    assert (
-        from_report(report)
-        == from_report(Report.model_validate(report, strict=False).model_dump())
-        == expected
-    )
+    schema = TypeAdapter(Report)
+    assert from_report(report) == from_report(schema.dump_python(schema.validate_python(report))) == expected
     assert {name: x["value"] for name, x in figures(run)["own_metrics"].items()} == expected
     row = Player(load_sweep({"version": 1, "base": given, "method": "interpreted"})).row(0)
     assert {name: row[name] for name in expected} == expected

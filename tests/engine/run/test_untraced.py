@@ -3,9 +3,10 @@
 from dataclasses import replace
 
 import pytest
+from pydantic import TypeAdapter
 
 import ringcast
-from backend.http.run_report import Report
+from engine.run._report_types import Report
 from engine.run.batch import results
 from engine.run.figures import figures
 from engine.sweeps.metrics import with_ratios
@@ -130,10 +131,11 @@ def simulate(layer, engine="interpreted", **fields):
 def test_hops_and_transmissions_are_none_if_publications_cannot_be_traced(layer, reason, engine):
     with pytest.warns(UserWarning, match=reason):
         run = simulate(layer, engine)
-    report = Report.model_validate(run.report)
-    assert (report.delivery.delivered, report.delivery.expected) == (1, 1)
-    assert (report.publications[0].delivered["2"].hops, report.publications[0].messages) == (None, None)
-    assert report.radio_use.total.publication_bytes is None
+    report = TypeAdapter(Report).validate_python(run.report)
+    assert (report["delivery"]["delivered"], report["delivery"]["expected"]) == (1, 1)
+    first = report["publications"][0]
+    assert (first["delivered"]["2"]["hops"], first["messages"]) == (None, None)
+    assert report["radio_use"]["total"]["publication_bytes"] is None
     assert run.deliveries["hops"].isna().all()
     assert run.radio_use["upkeep_bytes"].isna().all()
     row = with_ratios(results(run._played.run))

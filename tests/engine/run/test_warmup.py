@@ -7,12 +7,13 @@ from functools import cache
 from statistics import fmean
 
 import pytest
+from pydantic import TypeAdapter
 
-from backend.http.run_report import Report
 from backend.real.testbed import comparison
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.core.trace import DELIVER, DROP, REASONS, SEND
+from engine.run._report_types import Report
 from engine.run._window import COVERS
 from engine.run.batch import play_one, results, run_batch
 from engine.run.figures import figures
@@ -98,7 +99,7 @@ def test_a_warmup_changes_neither_the_digest_nor_node_state_metrics_nor_recovery
 
 def test_the_report_accounts_for_everything_that_the_warmup_leaves_out():
     plain, warm = run_report(play(PLAIN)), run_report(play(WARM))
-    Report.model_validate(warm)
+    TypeAdapter(Report).validate_python(warm)
     changed = {name for name in warm if warm[name] != plain.get(name)}
     assert changed == {"scenario", "warmup", "messages", "dropped", "radio_use", "delivery", "delay_s"}
     early = [p for p in plain["publications"] if p["t"] < WARMUP_S]

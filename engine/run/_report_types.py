@@ -1,0 +1,407 @@
+"""Declares the run report, which `ringcast run` writes and GET /api/sessions/{id}/report returns."""
+
+from typing import Annotated, Any, NotRequired
+
+from pydantic import Field, with_config
+from typing_extensions import TypedDict
+
+Digest = Field(
+    pattern="^[0-9a-f]{16}$",
+    description="hash of every send, receipt, drop and delivery; runs with equal digests are equal",
+)
+_OMIT_NONE = Field(default=None, exclude_if=lambda value: value is None)
+
+
+@with_config(extra="forbid")
+class Part(TypedDict):
+    """A part of a report, which has no other keys than those declared here."""
+
+
+class ReportedDelivery(Part):
+    """The first time a subscriber got a publication."""
+
+    t: Annotated[float, Field(description="when it arrived, in virtual seconds")]
+    hops: Annotated[
+        int | None,
+        Field(description="the hops that this copy made from the publisher; null: its route is unknown"),
+    ]
+
+
+# A class cannot declare the key `from`, which is a keyword.
+_Hop = TypedDict(
+    "_Hop",
+    {
+        "t": Annotated[float, Field(description="when it was sent, in virtual seconds")],
+        "from": Annotated[str, Field(description="the id of the sender")],
+    },
+)
+
+
+class ReportedSend(Part, _Hop):
+    """One hop of a publication."""
+
+    to: Annotated[str | None, Field(description="the id of the receiver; null for a broadcast")]
+    fields: Annotated[
+        dict[str, int], Field(description="the message's routing fields, as its protocol declares them")
+    ]
+
+
+class LoggedPublication(Part):
+    """A publication with its sends and deliveries so far."""
+
+    id: Annotated[str, Field(description="p1, p2, … in order of publishing")]
+    t: Annotated[float, Field(description="when it was published, in virtual seconds")]
+    node: Annotated[str, Field(description="the id of the publisher")]
+    channel: Annotated[str, Field(description="the channel, or the content in words")]
+    data: Annotated[str | None, Field(description="the `data` of the command; null: it had none")]
+    expected: Annotated[
+        list[str],
+        Field(
+            description="subscribers alive and reachable when published, in node order; never the publisher"
+        ),
+    ]
+    out_of_reach: Annotated[
+        list[str], Field(description="the other subscribers, which had failed or were in another partition")
+    ]
+    routed: NotRequired[
+        Annotated[
+            list[str] | None,
+            _OMIT_NONE,
+            Field(
+                description="subscribers that a broker on the route knew; only for protocols that count them"
+            ),
+        ]
+    ]
+    delivered: Annotated[dict[str, ReportedDelivery], Field(description="by node id, in order of delivery")]
+    duplicates: Annotated[int, Field(description="deliveries beyond the first of a node")]
+    messages: Annotated[
+        int | None,
+        Field(description="how often it was sent, at every hop; a broadcast counts once; null: unknown"),
+    ]
+    sends: Annotated[list[ReportedSend], Field(description="the first 10,000 of these sends")]
+
+
+class ReportedPublication(LoggedPublication):
+    """A publication and what became of it until `end_s`. The totals in `delivery` also include later deliveries."""
+
+    on_its_way: Annotated[list[str], Field(description="subscribers that a copy in transit may still reach")]
+    kept: Annotated[list[str], Field(description="subscribers for which a node stores a copy")]
+
+
+class ReportedStates(Part):
+    """Pairs of a publication and a subscriber by their state. Each pair has exactly one state."""
+
+    delivered: Annotated[int, Field(description="the subscriber received the publication")]
+    kept: Annotated[int, Field(description="a node still stores the publication for the subscriber")]
+    on_its_way: Annotated[
+        int, Field(description="a copy is still in transit, although the simulation was continued")
+    ]
+    missed: Annotated[int, Field(description="no copy is left that could reach the subscriber")]
+
+
+class ReportedOutOfReach(ReportedStates):
+    """The pairs whose subscriber had failed or was in another partition at the time of the publication."""
+
+    pairs: Annotated[int, Field(description="the sum of the four states")]
+
+
+class ReportedCounts(ReportedStates):
+    """The counts for the delivery ratio, which is `delivered` ÷ `expected`."""
+
+    publications: Annotated[int, Field(description="all publications after the warm-up")]
+    unfinished: Annotated[
+        int,
+        Field(
+            description="publications on their way to a subscriber at `end_s`; "
+            "the simulation continued to find their outcome"
+        ),
+    ]
+    expected: Annotated[
+        int, Field(description="the pairs whose subscriber was reachable: the sum of the four states")
+    ]
+    after_end: Annotated[int, Field(description="the part of `delivered` that arrived after `end_s`")]
+    out_of_reach: Annotated[
+        ReportedOutOfReach, Field(description="the other pairs, which the delivery ratio does not cover")
+    ]
+
+
+class ReportedLayer(Part):
+    """Whether a layer is in a legitimate (correct) state at the end."""
+
+    wrong: Annotated[int, Field(description="wrong variables of all nodes")]
+    since_s: Annotated[
+        float | None,
+        Field(description="legitimate without interruption since this virtual time; null: not legitimate"),
+    ]
+
+
+class ReportedPart(Part):
+    """A connected component of the network at the end."""
+
+    nodes: Annotated[int, Field(description="how many working nodes it has")]
+    root: Annotated[str, Field(description="the correct root of the component's tree")]
+    wrong_nodes: Annotated[dict[str, int], Field(description="by layer: nodes with a wrong variable")]
+
+
+class ReportedTime(Part):
+    """From a fault to legitimacy; null: not before the next fault, or the end."""
+
+    seconds: Annotated[
+        float | None,
+        Field(
+            description="seconds until the layer was legitimate and stayed so, with the resolution of the samples"
+        ),
+    ]
+    rounds: Annotated[
+        int | None, Field(description="asynchronous rounds, including the last round that began")
+    ]
+
+
+class FaultRecovery(Part):
+    """A fault and the recovery from it, without the counts of deliveries."""
+
+    t: Annotated[float, Field(description="when it happened, in virtual seconds")]
+    caused_by: Annotated[
+        dict[str, int], Field(description="how many commands, by their `do`; empty: power-on")
+    ]
+    layers: Annotated[
+        dict[str, ReportedTime],
+        Field(
+            description="by judged layer, bottom up; `all`: every layer at once, with nulls if no layer is judged"
+        ),
+    ]
+    messages: Annotated[dict[str, int], Field(description="messages sent meanwhile, by name")]
+
+
+class ReportedFault(ReportedCounts, FaultRecovery):
+    """A fault, or several at one moment, and what followed until all layers were legitimate, or until the next fault."""
+
+    publications: Annotated[int, Field(description="publications made meanwhile")]
+
+
+class ReportedStabilisation(Part):
+    """What followed the faults."""
+
+    round_s: Annotated[
+        float,
+        Field(
+            description="the seconds of a round, in which every periodic timer fires; timers of layers that serve "
+            "applications, such as leases, count only if there are no others"
+        ),
+    ]
+    faults: Annotated[list[ReportedFault], Field(description="the latest 1,000, in order")]
+
+
+class ReportedCommand(Part):
+    """A command that was generated by the workload, a fault storm or a loss burst, and has taken effect."""
+
+    of: Annotated[
+        int | None,
+        Field(
+            description="the index in `events` of the command that it belongs to, from 0; null: the workload"
+        ),
+    ]
+    event: Annotated[dict[str, Any], Field(description="the command, as a document would write it")]
+
+
+class ReportedRing(Part):
+    """The virtual ring as the nodes believe it is."""
+
+    length: Annotated[
+        int,
+        Field(
+            description="the number of positions, as counted by the root of the largest component; 0 without a ring"
+        ),
+    ]
+    positions: Annotated[
+        dict[str, list[int]],
+        Field(description="the ring positions of each working node that has some, by node id"),
+    ]
+
+
+class ReportedSelection(Part):
+    """The result of automatic link selection."""
+
+    params: Annotated[
+        dict[str, float | str], Field(description="the values that replace the defaults, by parameter")
+    ]
+    note: Annotated[str, Field(description="the same in words, with the way to turn the selection off")]
+
+
+class ReportedTravel(Part):
+    """How often messages of one kind were sent."""
+
+    overlay: Annotated[int, Field(description="messages, however far they went")]
+    underlay: Annotated[int, Field(description="from router to router")]
+    access: Annotated[int, Field(description="between clients and their routers")]
+
+
+class ReportedTotal(Part):
+    """What the radios have done since the end of the warm-up, or else since the run began."""
+
+    bytes: Annotated[int, Field(description="sent, with headers, retries and ACKs")]
+    publication_bytes: Annotated[
+        int | None, Field(description="the bytes sent for publications; null: unknown")
+    ]
+    upkeep_bytes: Annotated[
+        int | None,
+        Field(description="control overhead: the bytes sent for all other messages; null: unknown"),
+    ]
+    air_time_s: Annotated[float, Field(description="the time spent sending")]
+    receiving_s: Annotated[float, Field(description="the time spent receiving, also frames for others")]
+    listening_s: Annotated[
+        float, Field(description="the time spent switched on, neither sending nor receiving")
+    ]
+    energy_j: Annotated[float, Field(description="the energy for sending and receiving")]
+    listening_j: Annotated[float, Field(description="the energy for listening")]
+
+
+class ReportedBusiest(ReportedTotal):
+    """The node with the highest `energy_j`; in a tie, the first node."""
+
+    node: Annotated[str, Field(description="its id")]
+
+
+class ReportedRadios(Part):
+    """A table by columns. Each list has an entry for each node, in node order, also for removed nodes."""
+
+    node: Annotated[list[str], Field(description="the ids")]
+    bytes: Annotated[list[int], Field(description="as in `total`")]
+    publication_bytes: Annotated[list[int | None], Field(description="as in `total`")]
+    upkeep_bytes: Annotated[list[int | None], Field(description="as in `total`")]
+    air_time_s: Annotated[list[float], Field(description="as in `total`")]
+    receiving_s: Annotated[list[float], Field(description="as in `total`")]
+    listening_s: Annotated[list[float], Field(description="as in `total`")]
+    energy_j: Annotated[list[float], Field(description="as in `total`")]
+    listening_j: Annotated[list[float], Field(description="as in `total`")]
+
+
+class ReportedRadioUse(Part):
+    """Bytes, air time and energy."""
+
+    total: Annotated[ReportedTotal, Field(description="the sums over all nodes")]
+    busiest: Annotated[ReportedBusiest, Field(description="the node that has used the most energy")]
+    nodes: Annotated[ReportedRadios, Field(description="each node")]
+
+
+class ReportedDelay(Part):
+    """Seconds from publication to each subscriber's first delivery; null without deliveries.
+
+    Percentiles interpolate linearly between ranks, as `numpy.percentile` does.
+    """
+
+    deliveries: Annotated[
+        int, Field(description="the number of these deliveries, including subscribers that were out of reach")
+    ]
+    mean: Annotated[float | None, Field(description="the mean")]
+    p50: Annotated[float | None, Field(description="the median")]
+    p90: Annotated[float | None, Field(description="the 90th percentile")]
+    p95: Annotated[float | None, Field(description="the 95th percentile")]
+    p99: Annotated[float | None, Field(description="the 99th percentile")]
+    max: Annotated[float | None, Field(description="the longest delay")]
+
+
+class ReportedWarmup(Part):
+    """What happened during the warm-up, and is therefore missing from the other counts."""
+
+    until_s: Annotated[float, Field(description="the scenario's `warmup_s`")]
+    messages: Annotated[int, Field(description="messages sent, of every kind")]
+    bytes: Annotated[int, Field(description="bytes sent by all nodes")]
+    publications: Annotated[int, Field(description="publications made")]
+    expected: Annotated[int, Field(description="the expected deliveries of these publications")]
+    delivered: Annotated[
+        int, Field(description="how many of these deliveries took place, also after the warm-up")
+    ]
+    duplicates: Annotated[int, Field(description="the duplicate deliveries of these publications")]
+
+
+class Report(Part):
+    """A run report."""
+
+    engine: Annotated[str, Field(description="the version of the engine")]
+    scenario: Annotated[
+        dict[str, Any],
+        Field(description="the document with its defaults, and with every command given during the run"),
+    ]
+    link_selection: NotRequired[
+        Annotated[
+            ReportedSelection | None,
+            _OMIT_NONE,
+            Field(description="what automatic link selection has chosen; only if it has set a parameter"),
+        ]
+    ]
+    end_s: Annotated[float, Field(description="the virtual seconds simulated")]
+    warmup: NotRequired[
+        Annotated[
+            ReportedWarmup | None,
+            _OMIT_NONE,
+            Field(
+                description="only with a warm-up, which `messages`, `travel`, `counters`, `means`, `dropped`, `radio_use`, "
+                "`delivery`, `delay_s` and `ignored_requests` then leave out"
+            ),
+        ]
+    ]
+    digest: Annotated[str, Digest]
+    events: Annotated[int, Field(description="the number of engine events processed")]
+    messages: Annotated[dict[str, int], Field(description="messages sent, by name; a broadcast counts once")]
+    travel: NotRequired[
+        Annotated[
+            dict[str, ReportedTravel] | None,
+            _OMIT_NONE,
+            Field(
+                description="the same messages in three categories; only for protocols with content-based subscriptions"
+            ),
+        ]
+    ]
+    counters: NotRequired[
+        Annotated[
+            dict[str, int | float | None] | None,
+            _OMIT_NONE,
+            Field(description="the protocol's own counts by name, summed over all nodes; only if it has any"),
+        ]
+    ]
+    means: NotRequired[
+        Annotated[
+            dict[str, float | None] | None,
+            _OMIT_NONE,
+            Field(
+                description="the means of the values that the protocol observes, by name; "
+                "only if it has any; null: no values"
+            ),
+        ]
+    ]
+    dropped: Annotated[dict[str, int], Field(description="receivers that a message did not reach, by reason")]
+    overflows: Annotated[
+        dict[str, int],
+        Field(
+            description="live entries and messages that tables and limits have lost, by the parameter to raise"
+        ),
+    ]
+    radio_use: Annotated[ReportedRadioUse, Field(description="bytes, air time and energy")]
+    delivery: Annotated[ReportedCounts, Field(description="how many deliveries took place")]
+    delay_s: Annotated[ReportedDelay, Field(description="the time from publication to delivery")]
+    ignored_requests: Annotated[
+        int,
+        Field(description="the commands `publish`, `subscribe`, `unsubscribe` and `leave` to failed nodes"),
+    ]
+    publications: Annotated[
+        list[ReportedPublication], Field(description="in order of publishing, including the warm-up")
+    ]
+    legitimacy: Annotated[
+        dict[str, ReportedLayer], Field(description="by judged layer, bottom up; empty if no layer is judged")
+    ]
+    stabilisation: Annotated[
+        ReportedStabilisation, Field(description="how long the layers took after each fault")
+    ]
+    written_out: Annotated[
+        list[ReportedCommand],
+        Field(
+            description="the commands generated by the workload, fault storms and loss bursts, as they took effect"
+        ),
+    ]
+    parts: Annotated[list[ReportedPart], Field(description="connected components, largest first")]
+    warnings: Annotated[
+        list[str],
+        Field(description="warnings about unexpected effects of the parameters, the radio and the commands"),
+    ]
+    ring: Annotated[ReportedRing, Field(description="the virtual ring at the end")]
