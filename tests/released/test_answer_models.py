@@ -1,0 +1,54 @@
+"""Tests that the pydantic models of version 2.2.0, which are now derived from typed dictionaries, still work."""
+
+import pickle
+from importlib import import_module
+
+import pytest
+from pydantic import BaseModel, ValidationError
+
+from engine.run.report import run_report
+from tests.engine.support import document_of, play, publish, subscribe
+
+pytestmark = pytest.mark.filterwarnings("ignore:backend.http.* is deprecated:DeprecationWarning")
+
+RELEASED = {
+    "code_answer": "SourceFile CodePlace ProtocolSource FileLines FieldValue MessageValue RuleOutput VariableChange "
+    "StateCell StateRow StateColumn StateTable RuleCall StepTrace MessageInFlight InFlight Verdict "
+    "VerdictAnswer",
+    "run_figures": "HealingFigures Figures ComparisonFigures",
+    "run_report": "Part ReportedDelivery ReportedSend ReportedPublication ReportedCounts ReportedLayer ReportedPart "
+    "ReportedTime ReportedFault ReportedStabilisation ReportedCommand ReportedRing ReportedTravel "
+    "ReportedTotal ReportedBusiest ReportedRadios ReportedRadioUse Report",
+    "why_answer": "WhyEntry MessageHop WhyHop WhyRow WhyNetwork Why OriginMessage Origin LayerMessages",
+}
+
+
+@pytest.mark.parametrize("module", RELEASED)
+def test_each_released_class_is_a_pydantic_model(module):
+    old = import_module(f"backend.http.{module}")
+    assert [name for name in RELEASED[module].split() if not issubclass(getattr(old, name), BaseModel)] == []
+
+
+@pytest.mark.slow
+def test_the_report_model_has_nested_attributes_and_rejects_unknown_keys():
+    from backend.http.run_report import Report, ReportedSend
+
+    events = [subscribe("1"), publish("0", 20)]
+    document = run_report(play(document_of("flooding", {"kind": "line", "n": 2}, events, 21)))
+    report = Report.model_validate(document)
+    assert report.publications[0].delivered["1"].hops == 1
+    assert report.publications[0].sends[0].from_ == "0"
+    assert report.travel is None
+    assert report.model_dump(by_alias=True) == document
+    assert pickle.dumps(report)
+    assert ReportedSend(t=1, from_="a", to=None, fields={}).model_dump(by_alias=True)["from"] == "a"
+    with pytest.raises(ValidationError, match="Extra inputs"):
+        Report.model_validate(document | {"unknown": 1})
+
+
+def test_the_models_keep_their_defaults_and_base_classes():
+    from backend.http.why_answer import MessageHop, WhyHop, WhyRow
+
+    row = WhyRow(node="a", state="arrived", t=0.5, way=[0])
+    assert (row.kind, row.about, row.entry) == ("", [], None)
+    assert issubclass(WhyHop, MessageHop)
