@@ -20,9 +20,11 @@ def layer_messages(start: Start, layer: Layer, t: float, until: float) -> LayerM
     run.advance(until)
     kinds = [k for k, message in enumerate(run.protocol.messages) if message in layer.messages]
     hops = read(run.drain(), kinds, None).hops[:MOST]  # what caused a message came before it
+    # A full list is complete only up to its last hop. Hops in flight come last, and have no end.
+    cut_at = hops[-1].end if len(hops) == MOST else None
     return {
         "t": t,
-        "until": hops[-1].end if len(hops) == MOST else until,
+        "until": until if cut_at is None else cut_at,
         "hops": [
             hop_as_plain(hop, run.simulation, t, None if hop.parent == NONE else hop.parent) for hop in hops
         ],
