@@ -5,13 +5,13 @@ Out: {"is": "ready"}, then for each line {"results": […]} in the order of the 
 """
 
 import json
-import os
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache, partial
 from typing import Any
 
 from spark_batch import shipping, tasks
+from spark_batch._json_lines import reserve_stdout, write_line
 from spark_batch.broadcast import broadcast
 from spark_batch.errors import reason
 from spark_batch.session import Session, connect
@@ -48,12 +48,7 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
     A request names a function and a list of arguments to call it with. Return 0 at the end of the input, or 2 if Spark
     does not start.
     """
-    out = os.fdopen(os.dup(1), "w", encoding="utf-8")
-    os.dup2(2, 1)  # what Spark prints goes to standard error, not between the answers
-
-    def answer(**line: Any) -> None:
-        out.write(json.dumps(line) + "\n")
-        out.flush()
+    answer = partial(write_line, reserve_stdout())
 
     @cache  # each state is reported only once
     def report(state: str) -> None:

@@ -31,6 +31,7 @@ from typing import IO, Any
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
+from spark_batch._json_lines import reserve_stdout, write_line
 from spark_batch.errors import Cancelled, reason, without_tokens
 from spark_batch.job import Job
 from spark_batch.progress import Progress
@@ -53,8 +54,7 @@ class Worker:
     def send(self, **message: Any) -> None:
         """Write a message as a line of JSON. A closed pipe is ignored, because standard input then ends too."""
         with self._out_lock, suppress(BrokenPipeError, ValueError):
-            self._out.write(json.dumps(message) + "\n")
-            self._out.flush()
+            write_line(self._out, **message)
 
     def serve(self, lines: IO[str]) -> None:
         """Execute the JSON commands in `lines` until "stop" or the end of the input. Then cancel the running jobs."""
@@ -180,20 +180,14 @@ class _ProgressReporter:
 
 def main(master: str | None, conf: Mapping[str, str]) -> int:
     """Start Spark and execute the commands on standard input. Return 1 if Spark does not start."""
-    out = os.fdopen(os.dup(1), "w", encoding="utf-8")
-    os.dup2(2, 1)  # what Spark prints goes to standard error, not between the messages
-
-    def say(kind: str, why: str) -> None:
-        out.write(json.dumps({"is": kind, "reason": why}) + "\n")
-        out.flush()
-
+    out = reserve_stdout()
     try:
-        session = connect(master, conf, lambda state: say("waiting", state))
+        session = connect(master, conf, lambda state: write_line(out, **{"is": "waiting", "reason": state}))
     except ScenarioError as error:
         if "JAVA_GATEWAY_EXITED" in error.problem:  # it may have been killed; the server tries again
             sys.stderr.write(f"{error.problem}\n")
             return 1
-        say("trouble", str(error))
+        write_line(out, **{"is": "trouble", "reason": str(error)})
         return 1
     worker = Worker(session, out)
     worker.send(**{"is": "ready"})
