@@ -397,7 +397,9 @@ test('nothing is covered in four runs with mobile nodes, their brokers and their
       .getByTestId('why')
       .locator(`[data-node=${id}]`)
       .evaluate((dot) => dot.getBoundingClientRect().x)
-  expect(await xOf('s1')).toBeGreaterThan(await xOf('b7'))
+  // The publisher is at 4 m and s2 at 110 m. The passenger has passed the last broker, which is at 154 m.
+  const pixelsPerMetre = ((await xOf('s2')) - (await xOf('p'))) / (110 - 4)
+  expect(4 + ((await xOf('s1')) - (await xOf('p'))) / pixelsPerMetre).toBeGreaterThan(154)
 })
 
 test('the ring of one of four runs is legible beside the code @slow', async ({ page }) => {

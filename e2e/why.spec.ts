@@ -1,4 +1,5 @@
 /** Tests the explanations of why a subscriber missed a publication, and of which message set a variable. */
+import type { Locator } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { clickNode, expect, openSession, rested, showDetails, speed, until } from './page.ts'
 import { whyLink } from './story.ts'
@@ -18,6 +19,13 @@ const LINE = {
   duration_s: 60,
 }
 
+/** Counts the opaque pixels in one column of the map. `share` is the column's position, 0 … 1. */
+const lineWidthAt = (answer: Locator, share: number): Promise<number> =>
+  answer.locator('.map canvas').evaluate((canvas: HTMLCanvasElement, at) => {
+    const { data } = canvas.getContext('2d')!.getImageData(at * canvas.width, 0, 1, canvas.height)
+    return data.filter((value, k) => k % 4 === 3 && value === 255).length
+  }, share)
+
 test('Why? explains a missed delivery, and shows the route to another subscriber', async ({ page }) => {
   await openSession(page, LINE)
   // A run that goes on would heal, and the story line would then tell the healing instead of the miss.
@@ -31,7 +39,9 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
   await expect(answer.getByLabel('Subscribers that missed it')).toContainText(
     'Node 2 sent it to node 3. The link had failed.',
   )
-  await expect(page.getByTestId('lit-hop')).toHaveCount(1)
+  // The lost hop from 2 to 3 is highlighted, so it is wider than the route before it.
+  await expect.poll(() => lineWidthAt(answer, 0.56)).toBeGreaterThanOrEqual(5)
+  expect(await lineWidthAt(answer, 0.44)).toBeLessThanOrEqual(3)
 
   const rows = page.getByTestId('waterfall').getByRole('listitem')
   await expect(rows).toHaveCount(2)

@@ -62,10 +62,12 @@ export function paintStaticNetwork(
   canvas.height = Math.round(height * ratio)
   const ctx = canvas.getContext('2d')
   if (!ctx) return
-  ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
+  ctx.scale(ratio, ratio) // setting the size has reset the transform
   const { world, state } = columnsOf(still)
-  const [camera, layout] = [new Camera(), new Layout()]
-  ;[camera.width, camera.height] = [width, height]
+  const camera = new Camera()
+  camera.width = width
+  camera.height = height
+  const layout = new Layout()
   layout.setWorld(world, 0, false)
   // The camera stretches a network to fill its frame. A ring stays round if its box already has the frame's shape.
   const { box } = layout
