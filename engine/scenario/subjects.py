@@ -29,15 +29,18 @@ class _Values(FieldType):
 
     def check(self, value: object) -> object:
         """Return the validated count, texts or [lowest, highest] range of an attribute; raise if it is none of these."""
-        if not isinstance(value, list | tuple):
+        if isinstance(value, int | float):
             return _COUNT.check(value)
+        if not isinstance(value, list | tuple):
+            raise invalid("neither a number nor a list", self.allowed())
         if all(isinstance(x, str) for x in value) and 1 <= len(value) <= MOST_VALUES:
             return tuple(map(_TEXT.check, value))
-        if len(value) == 2 and not any(isinstance(x, str) for x in value):
-            lowest, highest = (cast(int, _END.check(end)) for end in value)
-            if lowest <= highest:
-                return lowest, highest
-        raise invalid("neither texts nor a range", self.allowed())
+        if len(value) != 2 or any(isinstance(x, str) for x in value):
+            raise invalid("neither texts nor a range", self.allowed())
+        lowest, highest = (cast(int, _END.check(end)) for end in value)
+        if lowest > highest:
+            raise invalid("the range begins above its end", self.allowed())
+        return lowest, highest
 
 
 Attributes: TypeAlias = Annotated[

@@ -199,3 +199,9 @@ def test_an_attribute_range_with_an_end_that_is_not_a_whole_number_is_rejected(e
         with pytest.raises(ScenarioError) as caught:
             load_scenario(document({"content": {"temp": ends}}))
         assert caught.value.path == "workload.content.temp"
+
+
+@pytest.mark.parametrize("values", [[40, -5], "20-30", {"min": 1, "max": 3}, None])
+def test_the_error_for_invalid_attribute_values_shows_how_to_write_a_range(values: Any) -> None:
+    with pytest.raises(ScenarioError, match=r"a range \[lowest, highest\]"):
+        load_scenario(document({"content": {"temp": values}}))
