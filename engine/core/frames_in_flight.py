@@ -386,8 +386,9 @@ class FramesInFlight:
     def saved(self) -> tuple[dict[str, Any], dict[int, int]]:
         """Return the medium as plain data for a snapshot, and a map from each frame's index to its index in that data."""
         messages = [None if m is None else storage.listed(m) for m in self.messages]
-        stamp = None if self.mac[ORDER] == FIFO else self.link_period  # else a cache, filled anew
-        return plain(self.frames, self.start_s, messages, self.queue, plain_air(self), stamp)
+        # An unfair scheduler keeps state in `link_period`. With FIFO order, it only caches the fading and is not saved.
+        link_period = None if self.mac[ORDER] == FIFO else self.link_period
+        return plain(self.frames, self.start_s, messages, self.queue, plain_air(self), link_period)
 
     def load(self, saved: dict[str, Any]) -> None:
         """Restore the medium from the data that `saved` returned for the same network."""

@@ -312,7 +312,7 @@ WALK = {"kind": "trace", "paths": {2: [[0, 40, 0], [5, 5000, 0]]}}
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["ideal", "unit-disk", "log-distance"])
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_the_positions_of_a_graph_work_with_every_radio_also_if_nodes_move(kind, engine):
+def test_the_radio_range_is_inferred_from_the_positions_of_a_graph_for_static_and_mobile_nodes(kind, engine):
     graph, fields = placed(nx.path_graph(3), 0, 20, 40), {"radio": {"kind": kind}, "engine": engine}
     for mobility, reached in ((None, {1, 2}), (WALK, {1})):
         with warnings.catch_warnings(record=True, action="always") as caught:
