@@ -274,7 +274,7 @@ class Link:
     def receive(self, frame: bytes, address: Address) -> None:
         """Handle a datagram. Whatever is not a fresh frame of a neighbour is counted and dropped."""
         # Pretend that a flush is scheduled, so that the answers to this frame queue up and leave together below.
-        was_due, self._flush_is_due = self._flush_is_due, True  # answers leave at once, and together
+        was_due, self._flush_is_due = self._flush_is_due, True
         if refusal := self._take(frame, address):
             self._counters[refusal] += 1
         self._flush_is_due = was_due

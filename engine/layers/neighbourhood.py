@@ -123,7 +123,7 @@ def weigh(st: HoodState, v: int, now: float) -> None:
     hood, since = st.hood, now - LATE * st.par.hello_s
     last, quality, trusted = hood.last[v], hood.quality[v], hood.trusted[v]
     for j in slots(st, v):
-        # The quality moves 1/STEP of the way towards WHOLE if a hello came in this period, or else towards 0, rounded up.
+        # The quality moves 1/STEP of the way (rounded up) towards WHOLE if a hello came in this period, or else towards 0.
         if last[j] >= since:
             quality[j] += (WHOLE - quality[j] + STEP - 1) // STEP
         else:

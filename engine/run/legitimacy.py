@@ -84,7 +84,7 @@ class Legitimacy:
         """
         truth = self.look(st, peers, works, alive)
         self._update(st)
-        # The ground truth has been recomputed, so every node must be judged again.
+        # `look` empties `_counts` when it recomputes the ground truth. Every node must then be judged again.
         if not self._counts:
             self.bits = [0] * st.env.n
             self._counts = [[0] * st.env.n for _ in self.layers]

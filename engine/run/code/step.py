@@ -194,9 +194,8 @@ class _Calls:
             trigger = _Trigger(cause, [self.simulation.network.ids[w] for w in self.sim.peers[v]])
             if received:
                 trigger = self._received(v, trigger, received[0], timer or m)
-            if (
-                type(m) in self._for_object
-            ):  # a protocol that is written as a class does not see neighbour slots
+            # A protocol that is written as a class does not see neighbour slots.
+            if type(m) in self._for_object:
                 trigger = trigger._replace(slot=None, neighbours=[])
             snapshots = NodeState(self.sim, v), ObjectState(self.simulation, v)
             entered: list[Place | None] = []
