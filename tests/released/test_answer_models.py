@@ -40,7 +40,7 @@ def test_the_report_model_has_nested_attributes_and_rejects_unknown_keys():
     assert report.publications[0].sends[0].from_ == "0"
     assert report.travel is None
     assert report.model_dump(by_alias=True) == document
-    assert pickle.dumps(report)
+    assert pickle.loads(pickle.dumps(report)) == report  # noqa: S301
     assert ReportedSend(t=1, from_="a", to=None, fields={}).model_dump(by_alias=True)["from"] == "a"
     with pytest.raises(ValidationError, match="Extra inputs"):
         Report.model_validate(document | {"unknown": 1})
