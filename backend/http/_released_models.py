@@ -18,6 +18,16 @@ from engine.run.why import _types as _why_types
 
 Digest = _report_types.Digest
 
+_NEW_COUNTS = ("on_its_way", "missed", "after_end", "out_of_reach")
+_NEW_FIELDS = {
+    "StateTable": ("files",),
+    "RuleCall": ("values", "lines_without_values"),
+    "ReportedCounts": _NEW_COUNTS,
+    "ReportedFault": _NEW_COUNTS,
+    "Report": ("overflows", "delay_s", "ignored_requests"),
+}
+"""Required fields that version 2.2.0 lacked. They default to None, so that the models accept that version's data."""
+
 
 @cache
 def as_model(declared: Any) -> type[BaseModel]:
@@ -26,6 +36,8 @@ def as_model(declared: Any) -> type[BaseModel]:
     for key, annotation in declared.__annotations__.items():
         if iskeyword(key):  # the key `from` becomes the attribute `from_`
             fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
+        elif key in _NEW_FIELDS.get(declared.__name__, ()):
+            fields[key] = _with_models(annotation), None
         else:
             fields[key] = _with_models(annotation)
     base = declared.__orig_bases__[0]

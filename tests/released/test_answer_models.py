@@ -2,6 +2,7 @@
 
 import pickle
 from importlib import import_module
+from pathlib import Path
 
 import pytest
 from pydantic import BaseModel, ValidationError
@@ -44,6 +45,13 @@ def test_the_report_model_has_nested_attributes_and_rejects_unknown_keys():
     assert ReportedSend(t=1, from_="a", to=None, fields={}).model_dump(by_alias=True)["from"] == "a"
     with pytest.raises(ValidationError, match="Extra inputs"):
         Report.model_validate(document | {"unknown": 1})
+
+
+def test_the_report_model_accepts_a_report_that_version_2_2_0_wrote():
+    from backend.http.run_report import Report
+
+    report = Report.model_validate_json((Path(__file__).parent / "2.2.0" / "report.json").read_text("utf-8"))
+    assert (report.engine, report.delay_s, report.delivery.missed) == ("2.2.0", None, None)
 
 
 def test_the_models_keep_their_defaults_and_base_classes():
