@@ -144,5 +144,7 @@ class LayerMessages(TypedDict):
     """The messages that nodes sent in one layer during a period."""
 
     t: float
-    until: Annotated[float, Field(description="up to here all messages are listed")]
+    until: Annotated[
+        float, Field(description="all messages that have arrived or were lost by this time are listed")
+    ]
     hops: Annotated[list[MessageHop], Field(description="in the order in which they ended")]
