@@ -52,6 +52,7 @@ def test_the_report_model_accepts_a_report_that_version_2_2_0_wrote():
 
     report = Report.model_validate_json((Path(__file__).parent / "2.2.0" / "report.json").read_text("utf-8"))
     assert (report.engine, report.delay_s, report.delivery.missed) == ("2.2.0", None, None)
+    assert Report.model_validate_json(report.model_dump_json(by_alias=True)) == report
 
 
 def test_the_models_keep_their_defaults_and_base_classes():
