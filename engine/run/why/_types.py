@@ -145,6 +145,6 @@ class LayerMessages(TypedDict):
 
     t: float
     until: Annotated[
-        float, Field(description="all messages that have arrived or were lost by this time are listed")
+        float, Field(description="all messages that arrived or were lost before this time are listed")
     ]
     hops: Annotated[list[MessageHop], Field(description="in the order in which they ended")]

@@ -878,7 +878,7 @@ export interface LayerLine {
 /** The messages that nodes sent in one layer during a period. */
 export interface LayerMessages {
   t: number;
-  /** all messages that have arrived or were lost by this time are listed */
+  /** all messages that arrived or were lost before this time are listed */
   until: number;
   /** in the order in which they ended */
   hops: MessageHop[];
