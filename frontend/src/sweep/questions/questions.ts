@@ -35,6 +35,8 @@ export interface Question {
 
 const MOST_QUESTIONS = 3
 const LOSSES = [0, 0.05, 0.1, 0.25, 0.5]
+/** MPL retransmits publications, and still delivers all of them on a dense network with 50 % loss. */
+const MPL_LOSSES = [0, 0.25, 0.5, 0.75, 0.9]
 const SPEED_FACTORS = [0.25, 1, 2, 4]
 const FASTEST_M_PER_S = 100
 const SIZES = [10, 20, 40, 80]
@@ -55,9 +57,9 @@ const copesWithChange = (protocol: Protocol): boolean => publishes(protocol) && 
 
 function deliveryByLoss(situation: Situation): Question | null {
   if (!copesWithChange(situation.protocol)) return null
-  const varies = `The radio loses from 0 to ${100 * Math.max(...LOSSES)} % of the messages`
-  const axis = { path: 'radio.loss', values: LOSSES }
-  return delivery(situation, 'How does loss affect delivery?', varies, axis)
+  const values = situation.protocol.name === 'mpl' ? MPL_LOSSES : LOSSES
+  const varies = `The radio loses from 0 to ${100 * Math.max(...values)} % of the messages`
+  return delivery(situation, 'How does loss affect delivery?', varies, { path: 'radio.loss', values })
 }
 
 function deliveryBySpeed(situation: Situation): Question | null {
