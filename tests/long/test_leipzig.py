@@ -1,4 +1,4 @@
-"""Tests the first-visit example on the Leipzig mesh with each protocol and its defaults."""
+"""Tests the first-visit example on the Leipzig mesh with each protocol, and the parameters that its promises need."""
 
 import networkx as nx
 import pytest
@@ -12,6 +12,17 @@ from engine.scenario.scenario import load_scenario
 PUBLISHER, SETTLE_S, TRAVEL_S = "114", 150.0, 30.0
 
 
+def settled_run(name, params):
+    """Return the example's run after the protocol has settled, and its subscribers."""
+    example = examples.scenario("first-visit")
+    subscriptions = [event for event in example["events"] if event["do"] == "subscribe"]
+    protocol = {"name": name, "params": dict(params)}
+    document = {**example, "protocol": protocol, "events": subscriptions, "duration_s": 400}
+    run = Run(load_scenario(document), trace="none", judged=False)
+    run.advance(SETTLE_S)
+    return run, {event["node"] for event in subscriptions}
+
+
 def publish(run):
     """The nodes that get a publication, and those that send it."""
     run.command({"do": "publish", "node": PUBLISHER, "channel": "weather"})
@@ -23,12 +34,8 @@ def publish(run):
 
 @pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.services])
 def test_each_protocol_reaches_all_14_subscribers_and_survives_a_router_failure_if_it_promises_to(name):
-    example = examples.scenario("first-visit")
-    subscriptions = [event for event in example["events"] if event["do"] == "subscribe"]
-    document = {**example, "protocol": {"name": name}, "events": subscriptions, "duration_s": 400}
-    run = Run(load_scenario(document), trace="none", judged=False)
-    subscribers, ids = {event["node"] for event in subscriptions}, run.network.ids
-    run.advance(SETTLE_S)
+    run, subscribers = settled_run(name, PROTOCOLS[name].promised_with)
+    ids = run.network.ids
     reached, route = publish(run)
     assert (len(reached), reached) == (14, subscribers)
     if Promise.NODE_FAILS not in run.protocol.promised.made:
@@ -45,3 +52,12 @@ def test_each_protocol_reaches_all_14_subscribers_and_survives_a_router_failure_
     run.command({"do": "fail-node", "node": router})
     run.advance(run.now + SETTLE_S)
     assert publish(run)[0] == connected_without(router)
+
+
+def test_mpl_with_its_defaults_starves_a_subscriber_whose_only_neighbour_is_suppressed():
+    run, subscribers = settled_run("mpl", {})
+    reached, senders = publish(run)
+    graph = nx.Graph((run.network.ids[a], run.network.ids[b]) for a, b in run.network.links)
+    assert subscribers - reached == {"110"}
+    assert list(graph["110"]) == ["112"]
+    assert "112" not in senders
