@@ -44,16 +44,20 @@ test('a shared link replays up to its moment, shows its question, and is identic
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(url)
 
   const friend = await context.newPage()
-  const played = new Promise((done) => {
-    friend.on('websocket', (socket) =>
-      socket.on('framereceived', ({ payload }) => {
-        const state = typeof payload === 'string' && (JSON.parse(payload) as { t: number; playing?: boolean })
-        if (state && state.playing && state.t < moment) done(state)
-      }),
-    )
-  })
+  // The page listens to its own WebSocket, because Playwright reports no WebSocket events in Firefox.
+  await friend.addInitScript((end) => {
+    window.WebSocket = class extends WebSocket {
+      constructor(...options: ConstructorParameters<typeof WebSocket>) {
+        super(...options)
+        this.addEventListener('message', ({ data }) => {
+          const state = typeof data === 'string' && (JSON.parse(data) as { t: number; playing?: boolean })
+          if (state && state.playing && state.t < end) Object.assign(window, { ranBeforeTheMoment: true })
+        })
+      }
+    }
+  }, moment)
   await friend.goto(url)
-  await played
+  await until(friend, () => 'ranBeforeTheMoment' in window)
   await live(friend)
   await expect(friend.getByTestId('shared-moment')).toContainText('Who notices first?')
   await until(friend, () => window.ringcast.verified !== null && !window.ringcast.playing)
