@@ -236,7 +236,7 @@ SUITES["quick"] = Suite(
 # These tests depend on package registries and on chance, so their result is never reused.
 SUITES["long"] = Suite(
     "long",
-    [replace(_pytest("long", "-m", "long", ignores=None), limit_s=4 * LIMIT_S)],
+    [replace(_pytest("long", "-m", "long", ignores=None), limit_s=10 * LIMIT_S)],
     "pytest: tests that take hours, need system packages, or repeat other tests with more data",
     needs_page=True,
     needs_all_parts=True,
