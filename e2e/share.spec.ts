@@ -57,8 +57,8 @@ test('a shared link replays up to its moment, shows its question, and is identic
     }
   }, moment)
   await friend.goto(url)
-  await until(friend, () => 'ranBeforeTheMoment' in window)
   await live(friend)
+  await until(friend, () => 'ranBeforeTheMoment' in window)
   await expect(friend.getByTestId('shared-moment')).toContainText('Who notices first?')
   await until(friend, () => window.ringcast.verified !== null && !window.ringcast.playing)
   expect(await friend.evaluate(() => window.ringcast.t)).toBeCloseTo(moment, 2)

@@ -1,4 +1,4 @@
-"""Tests the first-visit example on the Leipzig mesh with each protocol, and the parameters that its promises need."""
+"""Tests the first-visit example on the Leipzig mesh with each protocol, using the parameters that its promises need."""
 
 import networkx as nx
 import pytest
@@ -56,8 +56,9 @@ def test_each_protocol_reaches_all_14_subscribers_and_survives_a_router_failure_
 
 def test_mpl_with_its_defaults_starves_a_subscriber_whose_only_neighbour_is_suppressed():
     run, subscribers = settled_run("mpl", {})
+    run.command({"do": "subscribe", "node": "112", "channel": "weather"})  # shows whether 112 receives it
     reached, senders = publish(run)
     graph = nx.Graph((run.network.ids[a], run.network.ids[b]) for a, b in run.network.links)
     assert subscribers - reached == {"110"}
     assert list(graph["110"]) == ["112"]
-    assert "112" not in senders
+    assert "112" in reached - senders
