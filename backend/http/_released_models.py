@@ -26,7 +26,7 @@ _NEW_FIELDS = {
     "ReportedFault": _NEW_COUNTS,
     "Report": ("overflows", "delay_s", "ignored_requests"),
 }
-"""Required fields that version 2.2.0 lacked. They default to None, so that the models accept that version's data."""
+"""Required fields that version 2.2.0 lacked. In that version's data they are None, and a dump leaves them out."""
 
 
 @cache
@@ -37,7 +37,7 @@ def as_model(declared: Any) -> type[BaseModel]:
         if iskeyword(key):  # the key `from` becomes the attribute `from_`
             fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
         elif key in _NEW_FIELDS.get(declared.__name__, ()):
-            fields[key] = _with_models(annotation) | None, None
+            fields[key] = _with_models(annotation), Field(None, exclude_if=lambda value: value is None)
         else:
             fields[key] = _with_models(annotation)
     base = declared.__orig_bases__[0]

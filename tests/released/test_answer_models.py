@@ -1,13 +1,19 @@
 """Tests that the pydantic models of version 2.2.0, which are now derived from typed dictionaries, still work."""
 
+import json
 import pickle
 from importlib import import_module
 from pathlib import Path
 
 import pytest
-from pydantic import BaseModel, ValidationError
+from pydantic import BaseModel, TypeAdapter, ValidationError
+from typing_extensions import is_typeddict
 
+from backend.http._released_models import as_model
+from engine.run import _figure_types, _report_types
+from engine.run.code import _types as _code_types
 from engine.run.report import run_report
+from engine.run.why import _types as _why_types
 from tests.engine.support import document_of, play, publish, subscribe
 
 pytestmark = pytest.mark.filterwarnings("ignore:backend.http.* is deprecated:DeprecationWarning")
@@ -47,12 +53,23 @@ def test_the_report_model_has_nested_attributes_and_rejects_unknown_keys():
         Report.model_validate(document | {"unknown": 1})
 
 
-def test_the_report_model_accepts_a_report_that_version_2_2_0_wrote():
+def test_the_report_model_reads_a_report_of_version_2_2_0_and_dumps_it_unchanged():
     from backend.http.run_report import Report
 
-    report = Report.model_validate_json((Path(__file__).parent / "2.2.0" / "report.json").read_text("utf-8"))
+    stored = (Path(__file__).parent / "2.2.0" / "report.json").read_text("utf-8")
+    report = Report.model_validate_json(stored)
     assert (report.engine, report.delay_s, report.delivery.missed) == ("2.2.0", None, None)
-    assert Report.model_validate_json(report.model_dump_json(by_alias=True)) == report
+    assert json.loads(report.model_dump_json(by_alias=True)) == json.loads(stored)
+
+
+@pytest.mark.parametrize("module", [_code_types, _figure_types, _report_types, _why_types])
+def test_each_field_of_a_model_keeps_its_declared_description(module):
+    def descriptions(schema):
+        return {key: field.get("description") for key, field in schema["properties"].items()}
+
+    for declared in filter(is_typeddict, vars(module).values()):
+        expected = descriptions(TypeAdapter(declared).json_schema())
+        assert descriptions(as_model(declared).model_json_schema()) == expected
 
 
 def test_the_models_keep_their_defaults_and_base_classes():
