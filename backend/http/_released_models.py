@@ -37,7 +37,7 @@ def as_model(declared: Any) -> type[BaseModel]:
         if iskeyword(key):  # the key `from` becomes the attribute `from_`
             fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
         elif key in _NEW_FIELDS.get(declared.__name__, ()):
-            fields[key] = _with_models(annotation), Field(None, exclude_if=lambda value: value is None)
+            fields[key] = _with_models(annotation), _report_types.OMIT_NONE
         else:
             fields[key] = _with_models(annotation)
     base = declared.__orig_bases__[0]

@@ -9,7 +9,7 @@ Digest = Field(
     pattern="^[0-9a-f]{16}$",
     description="hash of every send, receipt, drop and delivery; runs with equal digests are equal",
 )
-_OMIT_NONE = Field(default=None, exclude_if=lambda value: value is None)
+OMIT_NONE = Field(default=None, exclude_if=lambda value: value is None)
 
 
 @with_config(extra="forbid")
@@ -66,7 +66,7 @@ class LoggedPublication(Part):
     routed: NotRequired[
         Annotated[
             list[str] | None,
-            _OMIT_NONE,
+            OMIT_NONE,
             Field(
                 description="subscribers that a broker on the route knew; only for protocols that count them"
             ),
@@ -326,7 +326,7 @@ class Report(Part):
     link_selection: NotRequired[
         Annotated[
             ReportedSelection | None,
-            _OMIT_NONE,
+            OMIT_NONE,
             Field(description="what automatic link selection has chosen; only if it has set a parameter"),
         ]
     ]
@@ -334,7 +334,7 @@ class Report(Part):
     warmup: NotRequired[
         Annotated[
             ReportedWarmup | None,
-            _OMIT_NONE,
+            OMIT_NONE,
             Field(
                 description="only with a warm-up, which `messages`, `travel`, `counters`, `means`, `dropped`, `radio_use`, "
                 "`delivery`, `delay_s` and `ignored_requests` then leave out"
@@ -347,7 +347,7 @@ class Report(Part):
     travel: NotRequired[
         Annotated[
             dict[str, ReportedTravel] | None,
-            _OMIT_NONE,
+            OMIT_NONE,
             Field(
                 description="the same messages in three categories; only for protocols with content-based subscriptions"
             ),
@@ -356,14 +356,14 @@ class Report(Part):
     counters: NotRequired[
         Annotated[
             dict[str, int | float | None] | None,
-            _OMIT_NONE,
+            OMIT_NONE,
             Field(description="the protocol's own counts by name, summed over all nodes; only if it has any"),
         ]
     ]
     means: NotRequired[
         Annotated[
             dict[str, float | None] | None,
-            _OMIT_NONE,
+            OMIT_NONE,
             Field(
                 description="the means of the values that the protocol observes, by name; "
                 "only if it has any; null: no values"

@@ -54,7 +54,7 @@ def test_each_protocol_reaches_all_14_subscribers_and_survives_a_router_failure_
     assert publish(run)[0] == connected_without(router)
 
 
-def test_mpl_with_its_defaults_starves_a_subscriber_whose_only_neighbour_is_suppressed():
+def test_mpl_with_its_defaults_misses_a_subscriber_whose_only_neighbour_is_suppressed():
     run, subscribers = settled_run("mpl", {})
     run.command({"do": "subscribe", "node": "112", "channel": "weather"})  # shows whether 112 receives it
     reached, senders = publish(run)

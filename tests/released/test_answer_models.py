@@ -62,6 +62,16 @@ def test_the_report_model_reads_a_report_of_version_2_2_0_and_dumps_it_unchanged
     assert json.loads(report.model_dump_json(by_alias=True)) == json.loads(stored)
 
 
+@pytest.mark.parametrize("module", RELEASED)
+def test_no_model_requires_a_key_that_version_2_2_0_lacked(module):
+    old = import_module(f"backend.http.{module}")
+    keys = json.loads((Path(__file__).parent / "2.2.0" / "http.json").read_text("utf-8"))
+    for name in keys.keys() & RELEASED[module].split():
+        fields = getattr(old, name).model_fields
+        required = {field.alias or key for key, field in fields.items() if field.is_required()}
+        assert required <= set(keys[name]), name
+
+
 @pytest.mark.parametrize("module", [_code_types, _figure_types, _report_types, _why_types])
 def test_each_field_of_a_model_keeps_its_declared_description(module):
     def descriptions(schema):
