@@ -65,12 +65,17 @@ def allowed(annotation: Any, markers: Sequence[Any], links: Links) -> str:
     if origin in (Union, UnionType):
         return " or ".join(dict.fromkeys(allowed(x, markers, links) for x in inner if x is not NoneType))
     if origin is dict:
-        values = "" if inner[1] in (Any, JsonValue) else f"; each value: {allowed(inner[1], (), links)}"
+        values = "" if inner[1] in (Any, JsonValue) else f"; each value: {_entry(inner[1], links)}"
         return f"an object{_size(markers)}{values}"
     if origin in (list, tuple):
         size = _size(markers) if origin is list or inner[-1] is ... else f" of {len(inner)} entries"
-        return f"a list{size}; each entry: {allowed(inner[0], (), links)}"
+        return f"a list{size}; each entry: {_entry(inner[0], links)}"
     return SIMPLE.get(annotation) or links.get(annotation, "an object")
+
+
+def _entry(annotation: Any, links: Links) -> str:
+    """Return the allowed values of an entry of a list or an object, including `null` if the type has it."""
+    return allowed(annotation, (), links) + (" or `null`" if NoneType in get_args(annotation) else "")
 
 
 def _own_words(markers: Sequence[Any]) -> str:

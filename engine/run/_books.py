@@ -151,7 +151,7 @@ class Books:
             messages.append(
                 f"The delivery ratio covers only {expected:,} of {expected + left_out['pairs']:,} pairs of a publication "
                 "and a subscriber, because the other subscribers had failed or were in another partition at the time. "
-                f"Of those {left_out['pairs']:,} pairs, {left_out['delivered']:,} were delivered."
+                f"The protocol delivered {left_out['delivered']:,} of the {plural(left_out['pairs'], 'other pair')}."
             )
         if self._ignored > counts["publications"] > 0:
             messages.append(

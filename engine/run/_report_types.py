@@ -84,19 +84,24 @@ class LoggedPublication(Part):
 class ReportedPublication(LoggedPublication):
     """A publication and what became of it until `end_s`. The totals in `delivery` also include later deliveries."""
 
-    on_its_way: Annotated[list[str], Field(description="subscribers that a copy in transit may still reach")]
+    on_its_way: Annotated[
+        list[str],
+        Field(
+            description="subscribers that are waiting for a copy in transit, also if they are out of reach"
+        ),
+    ]
     kept: Annotated[list[str], Field(description="subscribers for which a node stores a copy")]
 
 
 class ReportedStates(Part):
     """Pairs of a publication and a subscriber by their state. Each pair has exactly one state."""
 
-    delivered: Annotated[int, Field(description="the subscriber received the publication")]
-    kept: Annotated[int, Field(description="a node still stores the publication for the subscriber")]
+    delivered: Annotated[int, Field(description="the pairs whose subscriber received the publication")]
+    kept: Annotated[int, Field(description="the pairs for which a node still stores the publication")]
     on_its_way: Annotated[
-        int, Field(description="a copy is still in transit, although the simulation was continued")
+        int, Field(description="the pairs with a copy that is still in transit after the continuation")
     ]
-    missed: Annotated[int, Field(description="no copy is left that could reach the subscriber")]
+    missed: Annotated[int, Field(description="the pairs with no copy left that could reach the subscriber")]
 
 
 class ReportedOutOfReach(ReportedStates):
@@ -106,7 +111,7 @@ class ReportedOutOfReach(ReportedStates):
 
 
 class ReportedCounts(ReportedStates):
-    """The counts for the delivery ratio, which is `delivered` ÷ `expected`."""
+    """The counts for the delivery ratio, which is `delivered` ÷ `expected`. The four states count expected pairs."""
 
     publications: Annotated[int, Field(description="all publications after the warm-up")]
     unfinished: Annotated[
@@ -160,9 +165,9 @@ class ReportedTime(Part):
 class FaultRecovery(Part):
     """A fault and the recovery from it, without the counts of deliveries."""
 
-    t: Annotated[float, Field(description="when it happened, in virtual seconds")]
+    t: Annotated[float, Field(description="the time of the fault, in virtual seconds")]
     caused_by: Annotated[
-        dict[str, int], Field(description="how many commands, by their `do`; empty: power-on")
+        dict[str, int], Field(description="the number of commands of each kind (`do`); empty for power-on")
     ]
     layers: Annotated[
         dict[str, ReportedTime],
@@ -170,13 +175,17 @@ class FaultRecovery(Part):
             description="by judged layer, bottom up; `all`: every layer at once, with nulls if no layer is judged"
         ),
     ]
-    messages: Annotated[dict[str, int], Field(description="messages sent meanwhile, by name")]
+    messages: Annotated[dict[str, int], Field(description="messages sent during the recovery, by name")]
 
 
 class ReportedFault(ReportedCounts, FaultRecovery):
-    """A fault, or several at one moment, and what followed until all layers were legitimate, or until the next fault."""
+    """A fault, or several at one moment, and its recovery, which lasts until all layers are legitimate or the next fault.
 
-    publications: Annotated[int, Field(description="publications made meanwhile")]
+    Power-on and changes of subscriptions have entries too. The counts of pairs give the final outcome of the publications
+    made during the recovery, so they include later deliveries.
+    """
+
+    publications: Annotated[int, Field(description="publications made during the recovery")]
 
 
 class ReportedStabilisation(Part):
@@ -285,14 +294,12 @@ class ReportedRadioUse(Part):
 
 
 class ReportedDelay(Part):
-    """Seconds from publication to each subscriber's first delivery; null without deliveries.
+    """Seconds from publication to each subscriber's first delivery, including subscribers that were out of reach.
 
-    Percentiles interpolate linearly between ranks, as `numpy.percentile` does.
+    The statistics are null without deliveries. Percentiles interpolate linearly between ranks, as `numpy.percentile` does.
     """
 
-    deliveries: Annotated[
-        int, Field(description="the number of these deliveries, including subscribers that were out of reach")
-    ]
+    deliveries: Annotated[int, Field(description="the number of these deliveries")]
     mean: Annotated[float | None, Field(description="the mean")]
     p50: Annotated[float | None, Field(description="the median")]
     p90: Annotated[float | None, Field(description="the 90th percentile")]
@@ -374,7 +381,8 @@ class Report(Part):
     overflows: Annotated[
         dict[str, int],
         Field(
-            description="live entries and messages that tables and limits have lost, by the parameter to raise"
+            description="how often a full table overwrote an entry that was still needed, or a limit dropped a message, "
+            "by the parameter to raise; empty if neither happened"
         ),
     ]
     radio_use: Annotated[ReportedRadioUse, Field(description="bytes, air time and energy")]
@@ -382,7 +390,9 @@ class Report(Part):
     delay_s: Annotated[ReportedDelay, Field(description="the time from publication to delivery")]
     ignored_requests: Annotated[
         int,
-        Field(description="the commands `publish`, `subscribe`, `unsubscribe` and `leave` to failed nodes"),
+        Field(
+            description="the number of commands `publish`, `subscribe`, `unsubscribe` and `leave` to failed nodes"
+        ),
     ]
     publications: Annotated[
         list[ReportedPublication], Field(description="in order of publishing, including the warm-up")

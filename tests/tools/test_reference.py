@@ -103,6 +103,8 @@ def test_the_reference_lists_every_object_of_the_scenario_schema_with_its_fields
             "an object of 1 to 100 entries; each value: a whole number from 1 to 20,000",
         ),
         ("`legitimacy.*`", "since_s", "a number, or `null`"),
+        ("`radio_use.nodes`", "upkeep_bytes", "a list; each entry: a whole number or `null`"),
+        ("The run report", "means", "an object; each value: a number or `null`"),
     ],
 )
 def test_the_reference_gives_the_type_range_and_unit_of_a_field(heading, field, values):
