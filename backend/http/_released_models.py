@@ -37,7 +37,7 @@ def as_model(declared: Any) -> type[BaseModel]:
         if iskeyword(key):  # the key `from` becomes the attribute `from_`
             fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
         elif key in _NEW_FIELDS.get(declared.__name__, ()):
-            fields[key] = _with_models(annotation), _report_types.OMIT_NONE
+            fields[key] = _or_none(_with_models(annotation)), _report_types.OMIT_NONE
         else:
             fields[key] = _with_models(annotation)
     base = declared.__orig_bases__[0]
@@ -49,6 +49,14 @@ def as_model(declared: Any) -> type[BaseModel]:
         __cls_kwargs__={"populate_by_name": True, **getattr(declared, "__pydantic_config__", {})},
         **fields,
     )
+
+
+def _or_none(annotation: Any) -> Any:
+    """Return the annotation with None allowed. The union goes inside `Annotated`, or the field loses its description."""
+    if get_origin(annotation) is Annotated:
+        inner, *metadata = get_args(annotation)
+        return Annotated[(inner | None, *metadata)]
+    return annotation | None
 
 
 def _with_models(annotation: Any) -> Any:

@@ -60,6 +60,7 @@ def test_the_report_model_reads_a_report_of_version_2_2_0_and_dumps_it_unchanged
     report = Report.model_validate_json(stored)
     assert (report.engine, report.delay_s, report.delivery.missed) == ("2.2.0", None, None)
     assert json.loads(report.model_dump_json(by_alias=True)) == json.loads(stored)
+    assert Report(**dict(report)) == report
 
 
 @pytest.mark.parametrize("module", RELEASED)
