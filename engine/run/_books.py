@@ -151,11 +151,11 @@ class Books:
             messages.append(
                 f"The delivery ratio covers only {expected:,} of {expected + left_out['pairs']:,} pairs of a publication "
                 "and a subscriber, because the other subscribers had failed or were in another partition at the time. "
-                f"The protocol delivered {left_out['delivered']:,} of the {plural(left_out['pairs'], 'other pair')}."
+                f"The protocol delivered {left_out['delivered']:,} of their {plural(left_out['pairs'], 'pair')}."
             )
         if self._ignored > counts["publications"] > 0:
             messages.append(
-                f"Failed nodes ignored {self._ignored:,} commands to publish, subscribe, unsubscribe or leave. "
+                f"Failed nodes ignored {self._ignored:,} requests to publish, subscribe, unsubscribe or leave. "
                 f"The delivery ratio covers only the {plural(counts['publications'], 'publication')} of working nodes."
             )
         if self._stopped:
@@ -167,13 +167,16 @@ class Books:
         messages += [self._held] if self._held else []
         if stored := counts["kept"] + left_out["kept"]:
             outlook = (
-                "All timers have expired, so a longer run alone does not deliver them. A new publication restarts "
+                "All timers have expired, so a longer run alone delivers nothing more. A new publication restarts "
                 "the timers, but nodes that receive it first delete the messages that are older than keep_s. "
-                "To repair losses this late, raise keep_s."
+                "If the subscribers become reachable only after the messages have expired, raise keep_s."
                 if self._is_idle
                 else "The delivery ratios, delays and hops may be higher in a longer run."
             )
-            messages.append(f"The results count {plural(stored, 'stored event')} as not delivered. {outlook}")
+            messages.append(
+                f"The results count {plural(stored, 'pair')} of a stored publication and a subscriber as not delivered. "
+                f"{outlook}"
+            )
         if self._load_ends and counts["after_end"] > LARGE_SHARE * counts["delivered"]:
             messages.append(
                 f"{counts['after_end']:,} of {counts['delivered']:,} deliveries to reachable subscribers took place after "

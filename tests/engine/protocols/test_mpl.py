@@ -228,7 +228,7 @@ def test_a_lost_publication_is_reported_as_stored_only_if_control_messages_are_e
     events, params = [subscribe("2"), publish("0", 1), *cut], {"control_expirations": expirations}
     report = run_report(play(document_of("mpl", LINE, events, 10, params=params)))
     assert (report["delivery"]["kept"], report["delivery"]["missed"]) == (kept, 1 - kept)
-    assert [advice in text for text in report["warnings"] if "stored event" in text] == [True] * kept
+    assert [advice in text for text in report["warnings"] if "stored publication" in text] == [True] * kept
 
 
 @pytest.mark.parametrize(

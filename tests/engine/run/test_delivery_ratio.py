@@ -165,7 +165,7 @@ def test_a_stored_publication_counts_as_expected_but_not_delivered():
     row = row_of(document)
     assert (row["delivery_ratio"], row["expected"], row["kept"], row["unfinished"]) == (0.5, 2, 1, 0)
     assert row["delivery_of_published"] == 0.5
-    with pytest.warns(UserWarning, match="count 1 stored event as not delivered"):
+    with pytest.warns(UserWarning, match="count 1 pair of a stored publication and a subscriber as not"):
         run = ringcast.run(document)
     assert run.report["publications"][0]["kept"] == ["11"]
     assert "Deliveries: 1 of 2 (1 kept)." in repr(run)
@@ -211,7 +211,7 @@ def test_a_run_warns_if_simulating_beyond_its_end_reaches_the_event_limit(monkey
 def test_a_run_warns_if_most_subscribers_were_unreachable():
     cut = {"t": 19, "do": "fail-link", "link": ["2", "3"]}
     document = line("flooding", (1, 10, 11), [cut, *publish(20)], 30)
-    with pytest.warns(UserWarning, match="covers only 1 of 3 pairs"):
+    with pytest.warns(UserWarning, match="covers only 1 of 3 pairs.* delivered 0 of their 2 pairs"):
         run = ringcast.run(document)
     assert run.report["delivery"]["out_of_reach"] == NO_PAIRS | {"pairs": 2, "missed": 2}
     assert "Deliveries: 1 of 1, and 0 of 2 to subscribers out of reach." in repr(run)
@@ -235,7 +235,7 @@ def test_publish_and_subscribe_requests_to_a_failed_node_are_counted_as_ignored(
 
 def test_a_run_warns_if_its_publisher_was_down_for_most_publications():
     failed = {"t": 12, "do": "fail-node", "node": "0"}
-    with pytest.warns(UserWarning, match="ignored 2 commands .* only the 1 publication "):
+    with pytest.warns(UserWarning, match="ignored 2 requests .* only the 1 publication "):
         ringcast.run(line("flooding", (1,), [failed, *publish(11, 13, 14)], 15))
 
 
@@ -263,7 +263,13 @@ def test_a_result_row_warns_of_publications_still_stored_for_an_unreachable_subs
         line("mft", (1, 11), [cut, *publish(40)], 50, delay_s=0.01), {}, "interpreted", judged=False
     )
     assert (row["kept"], row["out_of_reach"]) == (0, 1)
-    assert "count 1 stored event" in row["warnings"]
+    assert "count 1 pair of a stored publication" in row["warnings"]
+
+
+def test_the_warning_about_a_stored_publication_counts_each_of_its_subscribers():
+    cut = {"t": 39, "do": "fail-link", "link": ["9", "10"]}
+    row = play_one(line("mft", (1, 10, 11), [cut, *publish(40)], 50, delay_s=0.01), {}, "interpreted")
+    assert "count 2 pairs of a stored publication" in row["warnings"]
 
 
 @pytest.mark.parametrize(("end_s", "warns"), [(None, True), (9, False)])
