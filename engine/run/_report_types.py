@@ -87,17 +87,19 @@ class ReportedPublication(LoggedPublication):
     on_its_way: Annotated[
         list[str],
         Field(
-            description="subscribers that are waiting for a copy in transit, also if they are out of reach"
+            description="subscribers that are waiting for a copy in transit, even if they are out of reach"
         ),
     ]
-    kept: Annotated[list[str], Field(description="subscribers for which a node stores a copy")]
+    kept: Annotated[
+        list[str], Field(description="subscribers that are waiting for a copy that a node stores")
+    ]
 
 
 class ReportedStates(Part):
     """Pairs of a publication and a subscriber by their state. Each pair has exactly one state."""
 
     delivered: Annotated[int, Field(description="the pairs whose subscriber received the publication")]
-    kept: Annotated[int, Field(description="the pairs for which a node still stores the publication")]
+    kept: Annotated[int, Field(description="the undelivered pairs whose publication a node still stores")]
     on_its_way: Annotated[
         int, Field(description="the pairs with a copy that is still in transit after the continuation")
     ]
@@ -167,7 +169,10 @@ class FaultRecovery(Part):
 
     t: Annotated[float, Field(description="the time of the fault, in virtual seconds")]
     caused_by: Annotated[
-        dict[str, int], Field(description="the number of commands of each kind (`do`); empty for power-on")
+        dict[str, int],
+        Field(
+            description="the number of commands of each kind (`do`), including the steps of `leave`; empty for power-on"
+        ),
     ]
     layers: Annotated[
         dict[str, ReportedTime],
@@ -179,10 +184,14 @@ class FaultRecovery(Part):
 
 
 class ReportedFault(ReportedCounts, FaultRecovery):
-    """A fault, or several at one moment, and its recovery, which lasts until all layers are legitimate or the next fault.
+    """A fault, or several at one moment, and the recovery from it.
 
-    Power-on and changes of subscriptions have entries too. The counts of pairs give the final outcome of the publications
-    made during the recovery, so they include later deliveries.
+    A recovery lasts until all layers are legitimate. If that does not happen, or if no layer is judged, it lasts until
+    the next entry or the end of the run. The four states give the final outcome of the expected pairs of its publications.
+
+    Power-on has its own entry. A command that subscribes or unsubscribes also begins an entry, even if a failed node
+    ignores it. The time of an unfinished recovery is then null, and the new entry has the remaining time. With
+    subscriptions at 0 s, the second entry therefore has the time of the start-up.
     """
 
     publications: Annotated[int, Field(description="publications made during the recovery")]
@@ -240,8 +249,10 @@ class ReportedSelection(Part):
 class ReportedTravel(Part):
     """How often messages of one kind were sent."""
 
-    overlay: Annotated[int, Field(description="messages, however far they went")]
-    underlay: Annotated[int, Field(description="from router to router")]
+    overlay: Annotated[
+        int, Field(description="messages, however far they went; the same count as in `messages`")
+    ]
+    underlay: Annotated[int, Field(description="their hops from router to router")]
     access: Annotated[int, Field(description="between clients and their routers")]
 
 
@@ -294,7 +305,7 @@ class ReportedRadioUse(Part):
 
 
 class ReportedDelay(Part):
-    """Seconds from publication to each subscriber's first delivery, including subscribers that were out of reach.
+    """Seconds from publication to the first delivery of each pair, including pairs out of reach and the continuation.
 
     The statistics are null without deliveries. Percentiles interpolate linearly between ranks, as `numpy.percentile` does.
     """
@@ -356,7 +367,7 @@ class Report(Part):
             dict[str, ReportedTravel] | None,
             OMIT_NONE,
             Field(
-                description="the same messages in three categories; only for protocols with content-based subscriptions"
+                description="the same messages, counted in three ways; only for protocols with content-based subscriptions"
             ),
         ]
     ]
@@ -381,8 +392,8 @@ class Report(Part):
     overflows: Annotated[
         dict[str, int],
         Field(
-            description="how often a full table overwrote an entry that was still needed, or a limit dropped a message, "
-            "by the parameter to raise; empty if neither happened"
+            description="how often a table was too small or a limit dropped a message, by the parameter to raise; "
+            "tables that a memory fault has filled are left out"
         ),
     ]
     radio_use: Annotated[ReportedRadioUse, Field(description="bytes, air time and energy")]
@@ -390,9 +401,7 @@ class Report(Part):
     delay_s: Annotated[ReportedDelay, Field(description="the time from publication to delivery")]
     ignored_requests: Annotated[
         int,
-        Field(
-            description="the number of commands `publish`, `subscribe`, `unsubscribe` and `leave` to failed nodes"
-        ),
+        Field(description="how often a failed node was asked to publish, subscribe, unsubscribe or leave"),
     ]
     publications: Annotated[
         list[ReportedPublication], Field(description="in order of publishing, including the warm-up")
