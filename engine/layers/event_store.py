@@ -27,7 +27,8 @@ STORE = Param(
     "store",
     1024,
     "Room for events",
-    "How many events a node stores for unreachable subscribers. When the store is full, the oldest event is dropped.",
+    "How many events a node stores for unreachable subscribers. When the store is full, the oldest event is dropped. "
+    "An event that is stored again after a failed attempt counts as new.",
     1,
     65536,
 )

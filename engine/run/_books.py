@@ -167,9 +167,9 @@ class Books:
         messages += [self._held] if self._held else []
         if stored := counts["kept"] + left_out["kept"]:
             outlook = (
-                "All timers have expired, so a longer run alone delivers nothing more. A new publication restarts "
-                "the timers, but nodes that receive it first delete the messages that are older than keep_s. "
-                "If the subscribers become reachable only after the messages have expired, raise keep_s."
+                "All timers have expired, so nothing more is delivered until a new publication restarts them. "
+                "Nodes that receive it first delete the messages that are older than keep_s. For a later repair, "
+                "keep_s and seed_lifetime_s must exceed the age of the messages at that time."
                 if self._is_idle
                 else "The delivery ratios, delays and hops may be higher in a longer run."
             )

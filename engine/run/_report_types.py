@@ -99,7 +99,7 @@ class ReportedStates(Part):
     """Pairs of a publication and a subscriber by their state. Each pair has exactly one state."""
 
     delivered: Annotated[int, Field(description="the pairs whose subscriber received the publication")]
-    kept: Annotated[int, Field(description="the undelivered pairs whose publication a node still stores")]
+    kept: Annotated[int, Field(description="the undelivered pairs for which a node still stores a copy")]
     on_its_way: Annotated[
         int, Field(description="the pairs with a copy that is still in transit after the continuation")
     ]
@@ -187,11 +187,12 @@ class ReportedFault(ReportedCounts, FaultRecovery):
     """A fault, or several at one moment, and the recovery from it.
 
     A recovery lasts until all layers are legitimate. If that does not happen, or if no layer is judged, it lasts until
-    the next entry or the end of the run. The four states give the final outcome of the expected pairs of its publications.
+    the next entry or the end of the run. The four states give the final outcome of the expected pairs of the
+    publications that were made during the recovery.
 
     Power-on has its own entry. A command that subscribes or unsubscribes also begins an entry, even if a failed node
     ignores it. The time of an unfinished recovery is then null, and the new entry has the remaining time. With
-    subscriptions at 0 s, the second entry therefore has the time of the start-up.
+    subscriptions at 0 s, for example, the power-on entry has no times.
     """
 
     publications: Annotated[int, Field(description="publications made during the recovery")]
@@ -252,8 +253,13 @@ class ReportedTravel(Part):
     overlay: Annotated[
         int, Field(description="messages, however far they went; the same count as in `messages`")
     ]
-    underlay: Annotated[int, Field(description="their hops from router to router")]
-    access: Annotated[int, Field(description="between clients and their routers")]
+    underlay: Annotated[int, Field(description="their hops over links of the network")]
+    access: Annotated[
+        int,
+        Field(
+            description="their hops over the free links between clients and routers, which Hash, SPINE and RB have"
+        ),
+    ]
 
 
 class ReportedTotal(Part):
@@ -305,7 +311,7 @@ class ReportedRadioUse(Part):
 
 
 class ReportedDelay(Part):
-    """Seconds from publication to the first delivery of each pair, including pairs out of reach and the continuation.
+    """Seconds from publication to the first delivery of each pair, even if it was out of reach or came after `end_s`.
 
     The statistics are null without deliveries. Percentiles interpolate linearly between ranks, as `numpy.percentile` does.
     """
