@@ -165,7 +165,9 @@ def test_a_stored_publication_counts_as_expected_but_not_delivered():
     row = row_of(document)
     assert (row["delivery_ratio"], row["expected"], row["kept"], row["unfinished"]) == (0.5, 2, 1, 0)
     assert row["delivery_of_published"] == 0.5
-    with pytest.warns(UserWarning, match="count 1 pair of a stored publication and a subscriber as not"):
+    with pytest.warns(
+        UserWarning, match="count 1 pair of a stored publication and a subscriber as not delivered"
+    ):
         run = ringcast.run(document)
     assert run.report["publications"][0]["kept"] == ["11"]
     assert "Deliveries: 1 of 2 (1 kept)." in repr(run)
