@@ -9,6 +9,6 @@ import sys
 from engine.compat import MODULES
 from engine.core.deprecation import MovedModules
 
-ENGINE_VERSION = "2.3.0"
+ENGINE_VERSION = "2.4.0"
 
 sys.meta_path.append(MovedModules(MODULES))
