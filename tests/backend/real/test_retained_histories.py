@@ -48,7 +48,7 @@ class Site:
 
 
 @pytest.mark.parametrize(
-    "seed", [seed if seed == 2 else pytest.param(seed, marks=pytest.mark.long) for seed in range(20)]
+    "seed", [seed if seed < 3 else pytest.param(seed, marks=pytest.mark.long) for seed in range(40)]
 )
 def test_all_mqtt_brokers_end_with_the_latest_retained_value_that_a_running_node_knows(seed):
     random, site, latest, snapshots = Random(seed), Site(seed), None, [b""]
