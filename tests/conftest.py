@@ -1,4 +1,4 @@
-"""Configures Hypothesis and garbage collection for all tests, and resets the protocol registry after each test."""
+"""Configures Hypothesis, garbage collection and CI's selection, and resets the protocol registry after each test."""
 
 import gc
 import os
@@ -7,6 +7,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from engine.registry import PROTOCOLS, protocols
+from tools.selection import left_out
 
 # A busy machine is slow, not broken. The examples are the same in every run; `./test long` draws random examples.
 settings.register_profile(
@@ -18,6 +19,15 @@ settings.load_profile("seeded")
 os.environ.setdefault("RINGCAST_CHECK_PROCESSES", "1")  # the suites already run side by side
 
 gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command: frequent collections only cost time
+
+
+@pytest.hookimpl(tryfirst=True)  # before the tests are selected by their marks
+def pytest_collection_modifyitems(items):
+    """Mark the slow tests that CI leaves out."""
+    names = left_out()
+    for item in items:
+        if item.nodeid in names:
+            item.add_marker(pytest.mark.left_out)
 
 
 @pytest.fixture(autouse=True)

@@ -37,6 +37,21 @@ class Check:
     ignores: Sequence[str] | None = None
     """Patterns of the files that cannot affect the result. With None, the check is always repeated."""
 
+    @property
+    def log_name(self) -> str:
+        """The name of the file that holds the command's output."""
+        return f"{self.name.replace(' ', '-')}.log"
+
+
+@dataclass(frozen=True)
+class Split:
+    """The tests of a suite in three groups, which together are `./test all`."""
+
+    fast: Sequence[Check]
+    ci: Sequence[Check]
+    """The slow tests that `./test ci` adds."""
+    rest: Sequence[Check] = ()
+
 
 @dataclass(frozen=True)
 class Suite:
@@ -50,8 +65,14 @@ class Suite:
     needs_spark: bool = False
     alone: bool = False
     background: bool = False  # none of its tests waits for anything with a short timeout
-    split: tuple[Sequence[Check], Sequence[Check]] | None = None
-    """The same tests in two groups: for `./test`, and the rest for `./test all`. With None, `./test` runs all."""
+    split: Split | None = None
+    """With None, all checks are fast."""
+
+
+def environment_of(check: Check) -> dict[str, str]:
+    """Return the environment variables of a check's command."""
+    inherited = {name: value for name, value in environment().items() if not name.startswith(_NOT_INHERITED)}
+    return inherited | _SETTINGS | check.env
 
 
 def run_check(check: Check, extra: Sequence[str], log: Path | None, *, background: bool) -> Counts:
@@ -59,9 +80,7 @@ def run_check(check: Check, extra: Sequence[str], log: Path | None, *, backgroun
     if check.report:
         check.report.parent.mkdir(parents=True, exist_ok=True)
         check.report.unlink(missing_ok=True)
-    inherited = {name: value for name, value in environment().items() if not name.startswith(_NOT_INHERITED)}
-    env = inherited | _SETTINGS | check.env
-    command = [*check.command, *extra]
+    command, env = [*check.command, *extra], environment_of(check)
     code = run_logged(check.name, command, log, env, limit_s=check.limit_s, background=background)
     counts = Counts()
     if check.reader and check.report:

@@ -22,7 +22,8 @@ Install what is missing, run the test suites, and print how many tests passed.
 suites:
 {suites}
 
-Without a name, the fast tests run, which should take at most 5 minutes. `./test all` adds the slow tests.
+Without a name, the fast tests run, which should take at most 5 minutes.
+`./test ci` adds the slow tests that CI selects, and `./test all` adds all slow tests.
 The suite long runs only if you name it.
 A failure does not stop the other checks. A check that has passed is not repeated until its inputs change.
 A named suite runs with its slow tests, and arguments after `--` are passed to its tool: ./test python -- -k tree"""
@@ -173,7 +174,7 @@ def _test(rest: Sequence[str]) -> int:
         description=TEST.format(suites=listing),
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
-    parser.add_argument("suite", nargs="*", help="suites to run, or `all`")
+    parser.add_argument("suite", nargs="*", help="suites to run, `ci` or `all`")
     repeat = parser.add_mutually_exclusive_group()
     repeat.add_argument("--failed", action="store_true", help="repeat only the tests that failed last time")
     repeat.add_argument("--again", action="store_true", help="also repeat checks whose inputs are unchanged")

@@ -57,7 +57,7 @@ def run(  # noqa: C901
         say("Checks marked as unchanged have passed with the same inputs; --again repeats them")
 
     def run_and_report(check: Check, background: bool) -> None:
-        log = None if aloud else LOGS / f"{check.name.replace(' ', '-')}.log"
+        log = None if aloud else LOGS / check.log_name
         arguments = [*extra, *(results.last(check).only_failed if only_failed else ())]
         started = time.monotonic()
         counts = run_check(check, arguments, log, background=background and not aloud)

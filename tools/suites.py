@@ -1,4 +1,4 @@
-"""Defines the test suites: their commands, and which of their tests belong to `./test`, `./test all` and `./test long`."""
+"""Defines the test suites: their commands, and which tests belong to `./test`, `ci`, `all` and `long`."""
 
 from __future__ import annotations
 
@@ -7,9 +7,10 @@ from dataclasses import replace
 from pathlib import Path
 
 from tools import parts
-from tools.checks import LIMIT_S, Check, Suite
+from tools.checks import LIMIT_S, Check, Split, Suite
 from tools.console import CACHE, Stop
 from tools.reports import read_junit, read_playwright, read_vitest
+from tools.selection import LEFT_OUT, left_out
 from tools.steps import MODULES, VENV
 
 REPORTS = CACHE / "report"
@@ -105,12 +106,18 @@ def _playwright(name: str, *arguments: str) -> Check:
 def _pytest_suite(
     name: str, about: str, *tests: str, without: Sequence[str] = (), ignores: Sequence[str], **flags: bool
 ) -> Suite:
-    """A suite whose tests with the mark `slow` belong to `./test all`. The mark `long` takes a test out of it."""
+    """A suite that is split by the marks `slow` and `left_out`. The mark `long` takes a test out of the suite."""
 
     def check(suffix: str, marks: str) -> list[Check]:
         return [_pytest(name + suffix, *tests, "-m", marks, without=without, ignores=ignores)]
 
-    split = check(" fast", "not long and not slow"), check(" slow", "not long and slow")
+    # A check without tests would fail, so the last check exists only if CI leaves out a test of this suite.
+    has_rest = any(x.startswith(tests or "tests/") and not x.startswith(tuple(without)) for x in left_out())
+    split = Split(
+        check(" fast", "not long and not slow"),
+        check(" ci", "not long and slow and not left_out"),
+        check(" rest", "not long and slow and left_out") if has_rest else [],
+    )
     return Suite(name, check("", "not long"), f"pytest: {about}", split=split, **flags)
 
 
@@ -128,7 +135,7 @@ _SUITES = [
         [_RUFF_FORMAT, _PRETTIER],
         "ruff format and prettier, without changing files",
         background=True,
-        split=([_RUFF_FORMAT], [_PRETTIER]),
+        split=Split([_RUFF_FORMAT], [_PRETTIER]),
     ),
     Suite(
         "lint",
@@ -143,7 +150,7 @@ _SUITES = [
         [_MYPY, *_OTHER_PLATFORMS, *_TYPESCRIPT],
         "mypy (also for Windows and macOS), svelte-check and tsc, in strict mode",
         background=True,
-        split=([_MYPY, *_TYPESCRIPT], _OTHER_PLATFORMS),
+        split=Split([_MYPY, *_TYPESCRIPT], _OTHER_PLATFORMS),
     ),
     Suite(
         "layers",
@@ -151,12 +158,18 @@ _SUITES = [
         "import-linter: which packages may import which",
     ),
     Suite(
+        "budget",
+        [_python("ci budget", "python", "-m", "tools.ci_budget", ignores=())],
+        "whether the recorded times of CI's slow tests fit the budget",
+        background=True,
+    ),
+    Suite(
         "unit",
         [_vitest("vitest")],
         "vitest: the web UI without a browser",
-        split=(
+        split=Split(
             [_vitest("vitest fast", "--exclude=**/*.slow.test.ts")],
-            [_vitest("vitest slow", ".slow.test.ts")],
+            [_vitest("vitest ci", ".slow.test.ts")],
         ),
     ),
     _pytest_suite(
@@ -207,9 +220,10 @@ _SUITES = [
         needs_all_parts=True,
         needs_spark=True,
         alone=True,
-        split=(
+        split=Split(
             [_playwright("playwright fast", "--grep-invert=@slow")],
-            [_playwright("playwright slow", "--grep=@slow")],
+            [_playwright("playwright ci", "--grep=@slow", f"--test-list-invert={LEFT_OUT}")],
+            [_playwright("playwright rest", "--grep=@slow", f"--test-list={LEFT_OUT}")],
         ),
     ),
 ]
@@ -218,12 +232,13 @@ SUITES = {suite.name: suite for suite in _SUITES}
 
 def _fast(suite: Suite) -> Suite:
     """Reduce a suite to its fast tests. They need only the web UI, and start Spark too seldom to repay preparing it."""
-    checks = suite.split[0] if suite.split else suite.checks
+    checks = suite.split.fast if suite.split else suite.checks
     return replace(suite, checks=checks, needs_all_parts=False, needs_spark=False)
 
 
 _FAST = [_fast(suite) for suite in SUITES.values()]
-_SLOW = [replace(suite, checks=suite.split[1]) for suite in SUITES.values() if suite.split]
+_CI = [*_FAST, *(replace(suite, checks=suite.split.ci) for suite in SUITES.values() if suite.split)]
+_ALL = [*_CI, *(replace(suite, checks=suite.split.rest) for suite in SUITES.values() if suite.split)]
 
 SUITES["quick"] = Suite(
     "quick",
@@ -245,7 +260,7 @@ SUITES["long"] = Suite(
 
 def select(names: Sequence[str]) -> list[Suite]:
     """The suites for the names on the command line, with each check once. Raises Stop."""
-    groups = {name: [suite] for name, suite in SUITES.items()} | {"all": [*_FAST, *_SLOW]}
+    groups = {name: [suite] for name, suite in SUITES.items()} | {"ci": _CI, "all": _ALL}
     for name in names:
         if name not in groups:
             raise Stop(f"there is no suite {name!r}; allowed are {', '.join(groups)}")

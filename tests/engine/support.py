@@ -201,7 +201,7 @@ class Guarded(list[Any]):
 
 
 def slow_unless(fast, value):
-    """Return a test parameter that is marked `slow` unless `fast` is true, so that only `./test all` runs it."""
+    """Return a test parameter that is marked `slow` unless `fast` is true, so that `./test` does not run it."""
     return pytest.param(value, marks=() if fast else pytest.mark.slow)
 
 

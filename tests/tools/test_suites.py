@@ -14,6 +14,7 @@ import pytest
 from tools import console, results, runner, suites, summary
 from tools.checks import Check, Suite
 from tools.reports import Counts, read_junit, read_playwright, read_vitest
+from tools.selection import LEFT_OUT
 
 Run = Callable[..., tuple[int, list[str]]]
 
@@ -209,21 +210,28 @@ def test_the_suite_named_all_runs_the_default_tests_plus_the_slow_tests_of_each_
     def checks(*names: str) -> list[Check]:
         return [check for suite in suites.select(names) for check in suite.checks]
 
-    default, everything = checks(), checks("all")
-    assert all(check in everything for check in default)
+    default, in_ci, everything = checks(), checks("ci"), checks("all")
+    assert all(check in in_ci for check in default)
+    assert all(check in everything for check in in_ci)
+    marks = ["not long and not slow", "not long and slow and not left_out", "not long and slow and left_out"]
     for name in suites.SUITES.keys() - {"quick", "long"}:
         for whole in checks(name):
             if whole not in everything:
                 (fast,) = (c for c in default if c.name == f"{whole.name} fast")
-                (slow,) = (c for c in everything if c.name == f"{whole.name} slow" and c not in default)
-                assert (selection(fast, whole), selection(slow, whole)) in [
-                    (["not long", "not long and not slow"], ["not long", "not long and slow"]),
-                    (["--exclude=**/*.slow.test.ts"], [".slow.test.ts"]),
-                    (["--grep-invert=@slow"], ["--grep=@slow"]),
+                (ci,) = (c for c in in_ci if c.name == f"{whole.name} ci" and c not in default)
+                rest = [c for c in everything if c.name == f"{whole.name} rest" and c not in in_ci]
+                assert [selection(part, whole) for part in (fast, ci, *rest)] in [
+                    [["not long", mark] for mark in (marks[:2] if name == "released" else marks)],
+                    [["--exclude=**/*.slow.test.ts"], [".slow.test.ts"]],
+                    [
+                        ["--grep-invert=@slow"],
+                        ["--grep=@slow", f"--test-list-invert={LEFT_OUT}"],
+                        ["--grep=@slow", f"--test-list={LEFT_OUT}"],
+                    ],
                 ]
 
 
-def selection(half: Check, whole: Check) -> list[str]:
+def selection(part: Check, whole: Check) -> list[str]:
     """The arguments in which two commands differ, apart from the names of their output files."""
-    words = [str(word).replace(half.name.replace(" ", "-"), whole.name) for word in half.command]
+    words = [str(word).replace(part.name.replace(" ", "-"), whole.name) for word in part.command]
     return sorted(set(words) ^ set(map(str, whole.command)))

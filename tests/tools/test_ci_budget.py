@@ -1,0 +1,117 @@
+"""Tests CI's budget: how tests are named and measured, and which selections the check refuses."""
+
+import sys
+from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context
+
+import pytest
+
+from tools import measure_tests, selection
+from tools.checks import Check
+from tools.ci_budget import BUDGET_S, RESERVED_S, cost, problems
+
+DEAR, CHEAP, BROWSER = (
+    "tests/a.py::test_a[dear]",
+    "tests/a.py::test_a[cheap]",
+    "[server] › a.spec.ts › b [c] @slow",
+)
+TIMES = {
+    "python": {
+        DEAR: 50.0,
+        "tests/a.py::test_a": 0.5,
+        "tests/a.py::test_gone": 7.0,
+        "python ci": 3.0,
+        "python rest": 9.0,
+    },
+    "e2e": {BROWSER: 20.0},
+}
+
+
+@pytest.mark.parametrize(
+    ("line", "test"),
+    [
+        ("tests/a.py::test_a[x y-1]\n", "tests/a.py::test_a[x y-1]"),
+        ("tests/a.py::test_a[x y-1] PASSED\n", "tests/a.py::test_a[x y-1]"),
+        ("tests/a.py::test_a[it FAILED] PASSED\n", "tests/a.py::test_a[it FAILED]"),
+        ("tests/a.py::test_a[it FAILED here]\n", "tests/a.py::test_a[it FAILED here]"),
+        ("tests/a.py::test_a SKIPPED (needs [Mosquitto])\n", "tests/a.py::test_a"),
+        ("  [server] › a.spec.ts:13:1 › b › c @slow\n", "[server] › a.spec.ts › b › c @slow"),
+        ("  ✓  12 [a @slow] › e2e/a.spec.ts:1:3 › b (c) (950ms)\n", "[a @slow] › a.spec.ts › b (c)"),
+        ("  ✘   2 [server] › e2e/a.spec.ts:1:3 › b (1.2m)\n", "[server] › a.spec.ts › b"),
+        ("5269/12903 tests collected (7634 deselected) in 19.20s\n", None),
+        ("Total: 224 tests in 60 files\n", None),
+    ],
+)
+def test_a_test_has_the_same_name_in_a_listing_and_in_a_run(line, test):
+    assert selection.named_test(line) == test
+
+
+def test_the_cost_counts_the_selected_entries_once_and_no_deleted_test():
+    tests = {DEAR, CHEAP, "tests/a.py::test_a[cheap too]", BROWSER}
+    assert cost(tests, TIMES) == (RESERVED_S + 50 + 0.5 + 20 + 3, set())
+    assert cost(tests - {DEAR}, TIMES) == (RESERVED_S + 0.5 + 20 + 3, set())
+
+
+def test_an_expensive_new_test_must_displace_another_test():
+    new = "tests/b.py::test_new"
+    tests, fits = {DEAR, new}, BUDGET_S - RESERVED_S - 53.0
+    assert not list(problems(tests, set(), TIMES | {"server": {new: fits}}))
+    (problem,) = problems(tests, set(), TIMES | {"server": {new: fits + 1}})
+    assert problem.startswith("CI needs 4,001 s of CPU time, and its budget is 4,000 s.")
+    assert not list(problems(tests, {DEAR}, TIMES | {"server": {new: fits + 1}}))
+
+
+def test_more_than_20_unmeasured_functions_need_a_measurement():
+    twenty = {f"tests/b.py::test_{k}[{case}]" for k in range(20) for case in "abc"}
+    assert not list(problems(twenty, set(), TIMES))
+    (problem,) = problems(twenty | {"[server] › b.spec.ts › new @slow"}, set(), TIMES)
+    assert problem.startswith("21 slow test functions have no recorded time")
+    assert "python -m tools.measure_tests" in problem
+
+
+@pytest.mark.parametrize(
+    ("name", "reason"),
+    [("tests/a.py::test_a", "does not exist"), ("tests/released/a.py::test_a", "released")],
+)
+def test_only_an_existing_test_outside_the_released_suite_can_be_left_out(name, reason):
+    (problem,) = problems({DEAR, "tests/released/a.py::test_a"}, {name}, TIMES)
+    assert reason in problem
+    assert problem.endswith(name)
+
+
+def test_cheap_cases_share_an_entry_unless_they_are_left_out(tmp_path, monkeypatch):
+    cases = {f"tests/a.py::test_a[{k}]": seconds for k, seconds in enumerate([0.2, 0.3, 0.4, 2.0])}
+    monkeypatch.setattr(selection, "TIMES", tmp_path / "times.tsv")
+    selection.write_times(
+        {"python": measure_tests.entries(cases | {BROWSER: 0.1}, ["tests/a.py::test_a[2]"])}
+    )
+    assert selection.read_times() == {
+        "python": {
+            "tests/a.py::test_a": 0.5,
+            "tests/a.py::test_a[2]": 0.4,
+            "tests/a.py::test_a[3]": 2.0,
+            BROWSER: 0.1,
+        }
+    }
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="the measurement needs Linux")
+def test_the_cpu_time_of_a_process_counts_after_its_parent_has_ended(tmp_path):
+    program = """if True:
+        import os, time
+        ended, held = os.pipe()
+        if not os.fork():
+            if not os.fork():
+                while time.process_time() < 0.5: pass
+            os._exit(0)
+        os.close(held)
+        os.read(ended, 1)
+        print("tests/a.py::test_a PASSED", flush=True)
+        raise SystemExit(3)
+    """
+    check = Check("orphan", [sys.executable, "-c", program])
+    with ProcessPoolExecutor(1, get_context("spawn")) as pool:
+        seconds, code = pool.submit(measure_tests.measure, check, tmp_path / "log", str(tmp_path)).result()
+    assert (seconds.keys(), code) == ({"tests/a.py::test_a", "orphan"}, 3)
+    assert sum(seconds.values()) >= 0.45  # the kernel counts in steps of 0.01 s

@@ -1,0 +1,87 @@
+"""Checks that the recorded CPU times of CI's tests fit the budget. It lists the tests, but reads no clock."""
+
+import subprocess
+import sys
+from collections.abc import Iterator, Set
+
+from tools import selection
+from tools.console import ROOT
+from tools.steps import MODULES, environment
+
+BUDGET_S = 4000
+RESERVED_S = 1000
+"""The share of the installation, the builds, `./test`, and the checks of formatting and types."""
+MOST_UNMEASURED = 20
+"""How many slow test functions may run in CI without a recorded time."""
+
+_LISTS = (
+    [sys.executable, "-m", "pytest", "--collect-only", "-q", "-m", "slow and not long"],
+    [
+        str(MODULES / ".bin" / "playwright"),
+        "test",
+        "-c",
+        "e2e/playwright.config.ts",
+        "--list",
+        "--grep=@slow",
+    ],
+)
+
+
+def slow_tests() -> set[str]:
+    """Return the names of all slow tests of pytest and Playwright."""
+    lines = []
+    for command in _LISTS:
+        done = subprocess.run(
+            command, cwd=ROOT, env=environment(), capture_output=True, encoding="utf-8", check=False
+        )
+        if done.returncode:
+            sys.exit(f"{done.stdout[-4000:]}{done.stderr[-4000:]}\nThe slow tests could not be listed.")
+        lines += done.stdout.splitlines()
+    return {test for line in lines if (test := selection.named_test(line))}
+
+
+def cost(tests: Set[str], times: selection.Times) -> tuple[float, set[str]]:
+    """Return the CPU seconds of `.ci/run` with these slow tests, and the test functions that have no recorded time."""
+    seconds = {entry: entry_s for suite in times.values() for entry, entry_s in suite.items()}
+    entries = {test if test in seconds else selection.function_of(test) for test in tests}
+    entries |= {entry for entry in seconds if entry.endswith(" ci")}  # a check's time outside its tests
+    return RESERVED_S + sum(seconds.get(entry, 0.0) for entry in entries), entries - seconds.keys()
+
+
+def problems(tests: Set[str], left_out: Set[str], times: selection.Times) -> Iterator[str]:
+    """Yield a message for each rule that the selection breaks. `tests` are all slow tests."""
+    list_file, times_file = (path.relative_to(ROOT) for path in (selection.LEFT_OUT, selection.TIMES))
+    for name in sorted(left_out - tests):
+        yield f"{list_file} names a slow test that does not exist. Correct or remove the line: {name}"
+    for name in sorted(name for name in left_out if name.startswith("tests/released/")):
+        yield f"CI runs all tests of released versions. Remove this line from {list_file}: {name}"
+    total_s, unmeasured = cost(tests - left_out, times)
+    if total_s > BUDGET_S:
+        yield (
+            f"CI needs {total_s:,.0f} s of CPU time, and its budget is {BUDGET_S:,} s. "
+            f"Make a test cheaper, or copy names from {times_file} to {list_file}."
+        )
+    if len(unmeasured) > MOST_UNMEASURED:
+        yield (
+            f"{len(unmeasured)} slow test functions have no recorded time, and at most {MOST_UNMEASURED} may lack it. "
+            "Run `python -m tools.measure_tests SUITE ...` for their suites:\n  "
+            + "\n  ".join(sorted(unmeasured))
+        )
+
+
+def main() -> int:
+    """Print the cost of the selection and its problems, and return the exit code."""
+    tests, left_out, times = slow_tests(), selection.left_out(), selection.read_times()
+    total_s, unmeasured = cost(tests - left_out, times)
+    print(
+        f"CI runs {len(tests - left_out):,} of {len(tests):,} slow tests in {total_s:,.0f} of {BUDGET_S:,} CPU seconds."
+    )
+    print(f"Slow test functions without a recorded time: {len(unmeasured)}")
+    found = list(problems(tests, left_out, times))
+    for problem in found:
+        print(f"error: {problem}")
+    return 1 if found else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
