@@ -10,7 +10,6 @@ since when the session's messages may have waited, also if the broker has loaded
 """
 
 import time
-from contextlib import suppress
 
 from msgspec import DecodeError, Struct, field, json
 
@@ -31,6 +30,9 @@ class Claim(Struct):
 
     Only a node that stops cleanly sets `next_packet_id`. It is the first id that the node has not acknowledged, or 0
     if the node has seen no id. `retained_s` is `Exporter.retained_times`.
+
+    This is a stored format without a version, which nodes of other releases read. A new field needs a default, and
+    existing fields keep their names and types, also in `Memory`.
     """
 
     name: str
@@ -49,10 +51,15 @@ class Claimant:
         self._own, self._broker = Claim(name, time.monotonic_ns()), broker
         self.found: Claim | None = None
 
-    def read(self, payload: bytes) -> None:
-        """Take note of the broker's retained claim, unless it is unreadable."""
-        with suppress(DecodeError, UnicodeError):
-            self.found = json.decode(payload, type=Claim)
+    def read(self, payload: bytes) -> str | None:
+        """Take note of the broker's retained claim. If it is unreadable, ignore it and return the reason."""
+        if not payload:  # a client has deleted the retained message
+            return None
+        try:
+            self.found = json.decode(payload.decode(), type=Claim)
+        except (DecodeError, UnicodeError, RecursionError) as error:
+            return printable(str(error))
+        return None
 
     def contest(self) -> None:
         """Settle which of two nodes on one broker has to stop, by comparing their start times; the earlier node wins.

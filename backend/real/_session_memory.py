@@ -6,6 +6,7 @@ Without it, a restarted node would not know that an absent bridge lacks its mess
 from msgspec import Struct
 
 from backend.real._publisher import Publisher, Session
+from backend.real._records import Number
 from backend.real._store import NEVER
 from backend.real.context import Context
 
@@ -19,7 +20,7 @@ class Memory(Struct):
     `owed` is the number of parts that only this node still has, and that the sessions in `waiting` have not confirmed.
     """
 
-    sessions: dict[str, tuple[list[int], int, int]] = {}
+    sessions: dict[str, tuple[list[int], Number, int]] = {}
     owed: int = 0
     waiting: list[str] = []
 

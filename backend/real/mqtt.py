@@ -217,7 +217,11 @@ class Bridge:
         """
         message, receipt = delivery.message, self._exporter.register(delivery)
         if message.topic == _mqtt_claim.TOPIC:
-            self._claimant.read(message.payload)
+            if problem := self._claimant.read(message.payload):
+                effect = "the node replaces it, and cannot count what the previous node has lost"
+                self._warn(
+                    f"has an unreadable claim in {message.topic} ({problem}); {effect}", "unreadable claims"
+                )
             self._has_claim = True
             if self._claimant.found and not self._has_been_ready:
                 self._succeed(self._claimant.found)

@@ -1,6 +1,7 @@
 """Tests the bridge's packets, export queue and retained copies without a broker. paho encodes the expected bytes."""
 
 import asyncio
+import json
 from types import SimpleNamespace
 
 import pytest
@@ -11,6 +12,7 @@ from backend.real import _inbox, _mqtt_claim, _mqtt_export, _mqtt_import, _mqtt_
 from backend.real._mqtt_client import Limits
 from backend.real._mqtt_packets import Delivery, Publication, packed_properties, read_publish
 from backend.real._session_memory import Memory
+from backend.real.mqtt import Bridge
 from tests.backend.real.brokers import properties
 
 
@@ -73,6 +75,51 @@ def test_a_bridges_downtime_counts_from_its_last_heartbeat_only_after_a_clean_st
         old.resign(1)
     new.read(old.publication(Memory()).payload)
     assert new.absence_s() == absence_s
+
+
+def reaction_to_claim(payload):
+    """Return the claim that a bridge has found in this payload, and the number of claims that it could not read."""
+
+    async def run():
+        async with ringcast.Node(listen=0) as node:
+            bridge = Bridge(node, "127.0.0.1", 1)  # it never connects
+            bridge.on_message(Delivery(Publication(_mqtt_claim.TOPIC, payload, 0, True), 0, False, 0))
+            return bridge._claimant.found, node.counters.get("unreadable claims", 0)
+
+    return asyncio.run(run())
+
+
+def claim(**changes):
+    return json.dumps({"name": "a", "started_ns": 1} | changes).encode()
+
+
+UNREADABLE_CLAIMS = {
+    "not JSON": b"mine",
+    "truncated": claim()[:-1],
+    "not UTF-8": b"\xff\xfe",
+    "a name that is not UTF-8": b'{"name": "\xff", "started_ns": 1}',
+    "an unknown key that is not UTF-8": b'{"name": "a", "started_ns": 1, "later": "\xff"}',
+    "a list": b"[]",
+    "null": b"null",
+    "no name": b'{"started_ns": 1}',
+    "no start": b'{"name": "a"}',
+    **{f"mistyped {key}": claim(**{key: [0]}) for key in _mqtt_claim.Claim.__struct_fields__},
+    **{f"mistyped memory.{key}": claim(memory={key: "x"}) for key in Memory.__struct_fields__},
+    "a silence that is no time": claim(memory={"sessions": {"b": [[0], 10**400, 1]}}),
+    "too deep": claim()[:-1] + b', "later": ' + b"[" * 100_000,
+}
+
+
+@pytest.mark.parametrize("kind", UNREADABLE_CLAIMS)
+def test_a_bridge_counts_an_unreadable_claim_and_warns(caplog, kind):
+    assert reaction_to_claim(UNREADABLE_CLAIMS[kind]) == (None, 1)
+    assert "the MQTT broker at 127.0.0.1:1 has an unreadable claim in $ringcast/node (" in caplog.text
+
+
+@pytest.mark.parametrize(("payload", "found"), [(b"", None), (claim(later=1), _mqtt_claim.Claim("a", 1))])
+def test_a_bridge_accepts_a_deleted_claim_and_a_claim_with_an_unknown_key(caplog, payload, found):
+    assert reaction_to_claim(payload) == (found, 0)
+    assert "claim" not in caplog.text
 
 
 def test_a_bridge_warns_only_when_restoring_a_retained_value_that_may_have_been_deleted(caplog):
