@@ -3,11 +3,26 @@
 from collections.abc import Callable
 from typing import Any, cast
 
-from backend.real import _incoming, _publisher, _records, _store, _streams, _subscriber
+from msgspec import defstruct, structs
+
+from backend.real import _publisher, _records, _released, _store, _streams, _subscriber
 from backend.real._inbox import Position
 from backend.real.context import Context
 from backend.real.link import Link
 from engine.core.deprecation import keep_constants
+
+_Part = defstruct(
+    "Part",
+    [
+        ("is_closing" if x.name == "wants_answer" else x.name, x.type, x.default)
+        for x in structs.fields(_records.Part)
+    ],
+    module=__name__,
+    namespace={"wants_answer": property(lambda part: part.is_closing)},
+    tag=1,
+    array_like=True,
+)
+"""`_records.Part` with the released name of its field `wants_answer`. Both have the same encoding."""
 
 
 class _BusyLink:
@@ -41,8 +56,17 @@ class _Streams(_streams.Streams):
             take(position[0], position[1], data)
             return True
 
+        def send_released(channel: int, record: Any) -> None:
+            send(channel, _Part(*structs.astuple(record)) if isinstance(record, _records.Part) else record)
+
         link = cast(Link, _BusyLink(name, is_busy))
-        super().__init__(context, origin, link, send=send, take=take_part, has_room=has_room)
+        super().__init__(context, origin, link, send=send_released, take=take_part, has_room=has_room)
+
+    def receive(self, channel: int, record: Any) -> None:
+        """Handle a record that another node has sent."""
+        super().receive(
+            channel, _records.Part(*structs.astuple(record)) if isinstance(record, _Part) else record
+        )
 
     def subscribe(self, channel: int, on: bool) -> None:
         """Start or stop receiving the streams of a channel."""
@@ -63,17 +87,15 @@ keep_constants(
     __name__,
     "ringcast.Node",
     Streams=_Streams,
-    Kept=_store.Kept,
-    Outgoing=_store.Outgoing,
-    Incoming=_incoming.Incoming,
+    Part=_Part,
+    Kept=_released.Kept,
+    Outgoing=_released.Outgoing,
+    Incoming=_released.Incoming,
     KEEP_S=_store.KEEP_S,
     MOST_KEPT=_publisher.OLD_WINDOW,
     PERIOD_S=_streams.PERIOD_S,
     IDLE_PERIOD_S=_publisher.IDLE_PERIOD_S,
     ASKED_AT_ONCE=_subscriber.ASKED_AT_ONCE,
     MOST_STREAMS=_subscriber.MOST_STREAMS,
-    **{
-        name: getattr(_records, name)
-        for name in ("EVERYBODY", "Number", "Origin", "Seconds", "Part", "Ask", "Skip")
-    },
+    **{name: getattr(_records, name) for name in ("EVERYBODY", "Number", "Origin", "Seconds", "Ask", "Skip")},
 )

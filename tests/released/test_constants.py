@@ -1,4 +1,4 @@
-"""Tests that undocumented names of 2.0.1 and 2.1.0 still work."""
+"""Tests that undocumented names of 2.0.1, 2.1.0 and 2.2.0 still work."""
 
 import json
 import shutil
@@ -24,6 +24,10 @@ from engine.scenario.scenario import load_scenario
         ("backend.cli.serve:BACKLOG", 1_000),
         ("backend.live.sessions:STOP_S", 4.0),
         ("engine.layers.broker_routes:WANTS", Input("subscribed channels", 0, "channels")),
+        ("backend.jobs.old_summaries:UNJUDGED", ("aodv",)),
+        ("backend.research.figures.psvr2:SHENS", ("Shen, same tree", "Shen, same tree, tables every 4 s")),
+        ("backend.research.figures.psvr2:NO_FLOODS", {"beacon_s": 0.25, "memory": 0, "restless_s": 0}),
+        ("backend.research.figures.psvr_9:NOMINAL", {30: 24}),
     ],
 )
 def test_a_removed_constant_keeps_its_value_with_a_deprecation_warning(name, value):

@@ -1,4 +1,4 @@
-"""Keeps the deprecated names that `psvr_8` and `spine_16` had up to version 2.2.0. The figures no longer use them."""
+"""Keeps the deprecated names that the modules of figures had up to version 2.2.0. The figures no longer use them."""
 
 from typing import NamedTuple
 
@@ -12,6 +12,9 @@ from backend.research.figures.radio_runs import SETTLED
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
+SHENS = ("Shen, same tree", "Shen, same tree, tables every 4 s")
+NO_FLOODS = {"beacon_s": 0.25, "memory": 0, "restless_s": 0}
+NOMINAL = {30: 24}
 SHEN = {"protocol.name": "shen"}
 PSVR_2 = {"protocol.name": "psvr2", "protocol.params.beacon_s": 0.25}
 FADING = {"radio.fading_db": 3.0}
