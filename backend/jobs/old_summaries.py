@@ -15,7 +15,8 @@ from typing import Any
 
 from backend.jobs.row_statistics import StoredRows
 from engine import ENGINE_VERSION
-from engine.sweeps import Folder
+from engine.core.deprecation import keep_constants
+from engine.sweeps import Folder, _extension
 from engine.sweeps.metrics import declaration
 from engine.sweeps.problems import Problems
 
@@ -62,7 +63,9 @@ def is_abandoned(folder: Folder) -> bool:
 
 
 def _stored_rows(folder: Folder) -> StoredRows:
-    return StoredRows(folder, folder.plan(folder.sweep().runs))
+    # An interrupted extension may have left the plan of the shorter sweep.
+    plan = None if _extension.earlier_files(folder) else folder.plan(folder.sweep().runs)
+    return StoredRows(folder, plan)
 
 
 @lru_cache(maxsize=16)
@@ -91,3 +94,6 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
                 statistics.update(corrections(folder.path).of(point["point"], metric))
     # The defaults supply the fields about failed and warned runs that an older summary lacks.
     return asdict(Problems()) | summary
+
+
+keep_constants(__name__, "Corrections.of", UNJUDGED=("aodv",))

@@ -1,10 +1,10 @@
 """Computes the statistics of `spark_batch.statistics` without Spark, for sweeps that no batch process will summarise."""
 
 from array import array
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict
 from functools import cached_property
-from itertools import groupby
+from itertools import chain, groupby
 from math import fsum, inf, isnan, nan, sqrt
 from operator import itemgetter
 from typing import Any, TypeAlias
@@ -12,7 +12,7 @@ from typing import Any, TypeAlias
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.run._percentiles import percentile
-from engine.sweeps import Folder, Plan
+from engine.sweeps import Folder, Plan, _extension
 from engine.sweeps.folder import MAX_POINTS, MIN_FOR_QUANTILES
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.problems import Problems
@@ -36,10 +36,27 @@ class StoredRows:
 
         names = ["point", "run", "error", "warnings", *metrics]
         chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
-        rows = (row for chunk in chunks for row in zip(*parquet.read(chunk, names).values(), strict=True))
+        rows: Iterable[tuple[Any, ...]] = (
+            row for chunk in chunks for row in zip(*parquet.read(chunk, names).values(), strict=True)
+        )
+        # After an interrupted extension, a run may be in a chunk, among the earlier rows, or in both places.
+        if _extension.earlier_files(self._folder):
+            by_run = {row[1]: row for row in chain(self._earlier_rows(names[2:]), rows)}
+            rows = (by_run[run] for run in sorted(by_run))
         # The rows are stored in order of their point, which is their first field. Each group is transposed into columns.
         for point, point_rows in groupby(rows, itemgetter(0)):
             yield point, dict(zip(names, zip(*point_rows, strict=True), strict=True))
+
+    def _earlier_rows(self, names: Sequence[str]) -> Iterator[tuple[Any, ...]]:
+        """Yield the point, the current run number and these columns of each row from before an extension."""
+        from backend.jobs import parquet
+
+        sweep = self._sweep
+        for name, data in _extension.read_earlier(self._folder, sweep):
+            with parquet.opened(self._folder, name, data) as source:
+                columns = parquet.read(source, ["point", "seed", *names])
+            for point, seed, *values in zip(*columns.values(), strict=True):
+                yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
 
     @cached_property
     def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:
