@@ -121,6 +121,8 @@ def renamed_argument(old: str, new: str) -> Callable[[T], T]:
                 given[new] = given.pop(old)
             return function(*args, **given)
 
+        # The signature shows only the new name, so the comparison with released arguments reads this attribute.
+        vars(either)["renamed_arguments"] = {**getattr(function, "renamed_arguments", {}), old: new}
         return cast(T, either)
 
     return decorate

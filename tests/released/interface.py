@@ -1,0 +1,242 @@
+"""Lists the public Python names of a release with their arguments, and compares such a listing with the current code.
+
+`python -m tests.released.interface CHECKOUT` writes `VERSION/interface.txt` for the release in that folder.
+A listing leaves out the lines that an earlier listing has. Each module's name is followed by its indented entries:
+
+    engine.run.run
+     LIMIT
+     Run(scenario, *, engine=)
+     Run.advance(self, until)
+
+A name is public if neither it nor its module's path has a part that begins with an underscore. A module offers the names
+that it defines or explicitly exports. A class offers its methods, properties, fields and constants.
+This module imports no code of Ringcast at its top, so that the command can import the code of another checkout.
+"""
+
+import ast
+import inspect
+import sys
+from enum import Enum
+from importlib import import_module
+from inspect import Parameter
+from pathlib import Path
+
+from packaging.version import Version
+from pydantic import BaseModel
+from typing_extensions import is_protocol, is_typeddict
+
+HERE = Path(__file__).parent
+PACKAGES = ("ringcast", "engine", "backend", "spark_batch")
+_DERIVE_CONSTRUCTORS = ("pydantic", "pydantic_settings", "msgspec")
+_STARS = {Parameter.VAR_POSITIONAL: "*", Parameter.VAR_KEYWORD: "**"}
+_POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
+
+
+def parameters_of(thing):
+    """Return the name and the kind of each parameter, and whether it is required."""
+    if inspect.isclass(thing) and issubclass(thing, BaseModel):
+        thing.model_rebuild()  # a model with forward references has an incomplete signature until its first use
+    parameters = inspect.signature(thing).parameters.values()
+    return [(p.name, p.kind, p.default is p.empty and p.kind not in _STARS) for p in parameters]
+
+
+def written(parameters):
+    """Return parameters as in a `def` statement, without annotations and without the values of defaults."""
+    words = [
+        _STARS.get(kind, "") + name + ("" if is_required or kind in _STARS else "=")
+        for name, kind, is_required in parameters
+    ]
+    kinds = [kind for _, kind, _ in parameters]
+    if Parameter.KEYWORD_ONLY in kinds and Parameter.VAR_POSITIONAL not in kinds:
+        words.insert(kinds.index(Parameter.KEYWORD_ONLY), "*")
+    if Parameter.POSITIONAL_ONLY in kinds:
+        words.insert(kinds.count(Parameter.POSITIONAL_ONLY), "/")
+    return f"({', '.join(words)})"
+
+
+def _parsed(text):
+    """Return the parameters that `written` has turned into this text, without its parentheses."""
+    words, found = text.split(", ") if text else [], []
+    kind = Parameter.POSITIONAL_ONLY if "/" in words else Parameter.POSITIONAL_OR_KEYWORD
+    for word in words:
+        if word == "/":
+            kind = Parameter.POSITIONAL_OR_KEYWORD
+        elif word.startswith("**"):
+            found.append((word[2:], Parameter.VAR_KEYWORD, False))
+        elif word.startswith("*"):
+            found += [(word[1:], Parameter.VAR_POSITIONAL, False)] * (word != "*")
+            kind = Parameter.KEYWORD_ONLY
+        else:
+            found.append((word.removesuffix("="), kind, not word.endswith("=")))
+    return found
+
+
+# --- listing a release
+
+
+def _package_of(thing):
+    return (getattr(thing, "__module__", None) or "").partition(".")[0]
+
+
+def _declared(statements):
+    """Yield the names that these statements of a module define or explicitly export."""
+    for node in statements:
+        match node:
+            case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.ClassDef():
+                yield node.name
+            case ast.Assign() | ast.AnnAssign():
+                names = (
+                    x for target in getattr(node, "targets", None) or [node.target] for x in ast.walk(target)
+                )
+                yield from (x.id for x in names if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store))
+            case ast.ImportFrom():
+                yield from (x.name for x in node.names if x.asname == x.name)
+            case ast.If() | ast.Try():
+                yield from _declared([*node.body, *node.orelse])
+
+
+def _members(cls, packages):
+    """Return the names that a class or its base classes in these packages define or annotate."""
+    bases = [base for base in cls.__mro__ if _package_of(base) in packages]
+    names = {name for base in bases for name in (*vars(base), *inspect.get_annotations(base))}
+    return names | set(getattr(cls, "__members__", ()))
+
+
+def _has_own_signature(thing, packages):
+    """Return whether Ringcast defines the arguments. Those of a library's function change with that library."""
+    if not inspect.isclass(thing):
+        return inspect.isroutine(inspect.unwrap(thing)) and callable(thing) and _package_of(thing) in packages
+    if (
+        _package_of(thing) not in packages
+        or issubclass(thing, Enum)
+        or is_typeddict(thing)
+        or is_protocol(thing)
+    ):
+        return False
+    maker = next(base for base in thing.__mro__ if {"__init__", "__new__"} & vars(base).keys())
+    return maker is object or _package_of(maker) in (*packages, *_DERIVE_CONSTRUCTORS)
+
+
+def entries_of(module, packages=PACKAGES):
+    """Return the lines of a module's listing."""
+
+    def entry(name, thing):
+        return name + (written(parameters_of(thing)) if _has_own_signature(thing, packages) else "")
+
+    tree = ast.parse(Path(module.__file__).read_text("utf-8"))
+    names = set(_declared(tree.body)) & vars(module).keys()
+    entries = []
+    for name in sorted(x for x in names.union(getattr(module, "__all__", ())) if not x.startswith("_")):
+        entries.append(entry(name, thing := getattr(module, name)))
+        if inspect.isclass(thing):
+            members = sorted(
+                x for x in _members(thing, packages) if not x.startswith("_") and x != "model_config"
+            )
+            entries += [entry(f"{name}.{x}", getattr(thing, x, None)) for x in members]
+    return entries
+
+
+def _public_modules(checkout):
+    for file in sorted(file for package in PACKAGES for file in (checkout / package).rglob("*.py")):
+        parts = file.relative_to(checkout).with_suffix("").parts
+        parts = parts[:-1] if parts[-1] == "__init__" else parts
+        if not any(part.startswith("_") for part in parts):
+            yield ".".join(parts)
+
+
+def read(file):
+    """Return the entries of a listing, by module."""
+    listing = {}
+    for line in file.read_text("utf-8").splitlines():
+        if not line.startswith(" "):
+            entries = listing[line] = []
+        else:
+            entries.append(line.strip())
+    return listing
+
+
+def write_listing(checkout):
+    """Write the listing of the release in this folder, and return the path of the file."""
+    if not (checkout / "engine/__init__.py").is_file():
+        raise SystemExit(f"{checkout} is not a checkout of Ringcast.")
+    sys.path.insert(0, str(checkout))
+    version, lines = import_module("engine").ENGINE_VERSION, []
+    earlier = [read(x) for x in HERE.glob("*/interface.txt") if Version(x.parent.name) < Version(version)]
+    for name in _public_modules(checkout):
+        try:
+            entries = entries_of(import_module(name))
+        except AssertionError:  # the module asserts another operating system
+            sys.stderr.write(f"Left out {name}, which cannot be imported on this system.\n")
+            continue
+        known = [listing[name] for listing in earlier if name in listing]
+        new = [f" {entry}" for entry in entries if not any(entry in each for each in known)]
+        lines += [name, *new] if new or not known else []
+    (file := HERE / version / "interface.txt").parent.mkdir(exist_ok=True)
+    file.write_text("\n".join([*lines, ""]), "utf-8")
+    return file
+
+
+# --- comparing a listing with the current code
+
+
+def _argument_problems(then, thing):
+    """Yield the reasons why a call with the released parameters `then` could fail."""
+    now, renamed = parameters_of(thing), getattr(thing, "renamed_arguments", {})
+    kinds = {name: kind for name, kind, _ in now}
+    positional, required = [name for name in kinds if kinds[name] in _POSITIONAL], set()
+    for position, (old_name, kind, is_required) in enumerate(then):
+        name = renamed.get(old_name, old_name)
+        if kind == Parameter.POSITIONAL_ONLY and position < len(positional):
+            name = positional[position]  # callers cannot use its name
+        if kind in _STARS:
+            if kind not in kinds.values():
+                yield f"{_STARS[kind]}{name} is gone"
+            elif kind == Parameter.VAR_POSITIONAL and len(positional) > position:
+                yield f"*{name} has moved"
+        elif kinds.get(name, Parameter.VAR_KEYWORD) in _STARS:
+            yield f"{name} is gone"
+        elif kind in _POSITIONAL and positional[position : position + 1] != [name]:
+            yield f"{name} has moved"
+        elif kind != Parameter.POSITIONAL_ONLY and kinds[name] == Parameter.POSITIONAL_ONLY:
+            yield f"{name} is no longer a keyword"
+        if is_required:
+            required.add(name)
+    yield from (f"{name} is now required" for name, _, needs in now if needs and name not in required)
+
+
+def _problems(module, entry):
+    """Yield the reasons why a module no longer offers this entry."""
+    path, is_called, parameters = entry.removesuffix(")").partition("(")
+    thing, packages = module, {module.__name__.partition(".")[0], *PACKAGES}
+    for name in path.split("."):
+        owner, thing = thing, getattr(thing, name, Parameter.empty)
+        if thing is Parameter.empty:
+            # A field without a default exists only as an annotation.
+            if is_called or not inspect.isclass(owner) or name not in _members(owner, packages):
+                yield f"{name} is gone"
+            return
+    if is_called and callable(thing):
+        yield from _argument_problems(_parsed(parameters), thing)
+    elif is_called:
+        yield "it can no longer be called"
+    elif inspect.isclass(owner) and inspect.isfunction(thing) and _package_of(thing) in packages:
+        yield "it has become a method"
+
+
+def breaks(listing):
+    """Return a line for each way in which the current code breaks a program that uses the entries of a listing."""
+    found = []
+    for name, entries in listing.items():
+        try:
+            module = import_module(name)
+        except ImportError as error:
+            found.append(f"{name}: {error}")
+        else:
+            found += [f"{name}.{entry}: {text}" for entry in entries for text in _problems(module, entry)]
+    return found
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 2:
+        raise SystemExit("usage: python -m tests.released.interface CHECKOUT")
+    sys.stdout.write(f"Wrote {write_listing(Path(sys.argv[1]).resolve())}\n")
