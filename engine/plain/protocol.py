@@ -100,6 +100,7 @@ class _Given:
         raise ProtocolBug(f"self.{self._name} comes from Ringcast, and cannot be assigned", remedy=remedy)
 
 
+# Stored sweeps hold pickles that refer to this class by its module and name, so both must stay.
 class Protocol:
     """A node of a publish/subscribe protocol. Subclass it, and keep the node's state in any attributes.
 

@@ -60,6 +60,7 @@ def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
     return (f"class {type(value).__name__}", ranks)
 
 
+# Stored sweeps hold pickles that refer to this class by its module and name, so both must stay.
 class SortedSet(set[Any]):
     """A set that iterates in sorted order. It replaces `set` in a protocol's code."""
 

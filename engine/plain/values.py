@@ -47,6 +47,7 @@ def node_id(number: int, name: str) -> NodeId:
     return node
 
 
+# Stored sweeps hold pickles that refer to this class by its module and name, so both must stay.
 @dataclass(frozen=True, order=True)
 class Publication:
     """What an application has published. `id` is unique in a run, and channels are numbered from 0."""

@@ -116,6 +116,7 @@ def _calls_itself(function: ast.FunctionDef) -> bool:
     return any(ast.unparse(name) in (function.name, f"self.{function.name}") for name in called)
 
 
+# Stored sweeps hold pickles that refer to this function by its module and name, so both must stay.
 def counter() -> Callable[[], bool]:
     """Create one module's iteration counter for `COUNTER` and `FOR_CALLER`. It returns True, or raises ProtocolBug."""
     left, watch = STRIDE, _Watch()

@@ -12,7 +12,7 @@ import pytest
 
 from backend.cli import SPARK_COMMANDS, main
 from tests.backend.support import Serving, serving, settings_for
-from tests.released.support import COMMAND, HERE, SELECTS_LINKS, get, plugin_flags
+from tests.released.support import COMMAND, HERE, SELECTS_LINKS, get, plugin_flags, protocol_of
 
 FOREVER = {"keep_sessions_days": 100_000, "keep_links_days": 100_000}  # else the fixtures expire
 _PRINTED = {}
@@ -107,7 +107,8 @@ def report_of(printed, files_of):
     """The report of `ringcast run` for a released scenario, without automatic link selection."""
 
     def report(version, name):
-        file, flags = HERE / version / "scenarios" / f"{name}.json", plugin_flags(files_of(version), name)
+        file = HERE / version / "scenarios" / f"{name}.json"
+        flags = plugin_flags(files_of(version), protocol_of(version, name))
         if name in SELECTS_LINKS:
             document = json.loads(file.read_text("utf-8")) | {"link_selection": "off"}
             (file := files_of(version) / f"{name}-off.json").write_text(json.dumps(document), "utf-8")

@@ -1,10 +1,11 @@
 """Reads the files that released versions wrote, which have one folder per version and never change.
 
 `data` is the data folder of a server of that version. The other files list what is in it, and the version's interfaces.
+`interface.txt` lists its public Python names; see `interface.py`, which also writes it.
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
 
 A case is marked as slow if it needs more than about 0.2 s of CPU time, but every stored format keeps a fast case.
-A server with plug-ins takes seconds to start, so the fast cases use that of 2.2.0 but not that of 2.1.0.
+A server with plug-ins takes seconds to start, so the fast cases use that of 2.2.0 but not those of 2.1.0 and 2.3.0.
 Most released runs are marked as slow too, because there are so many of them.
 """
 
@@ -29,6 +30,10 @@ SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
 RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
 """Patterns for the modules that take seconds to import."""
+SLOW_SERVERS = "2.1.0* 2.3.0*"
+"""Patterns for the cases whose server no fast test starts."""
+WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
+"""The versions whose sweeps define the delivery ratio differently, with the effect."""
 
 
 def frozen(version: str, file: str) -> Any:
@@ -38,7 +43,7 @@ def frozen(version: str, file: str) -> Any:
 
 def versions(file: str) -> list[str]:
     """The versions that have this file."""
-    found = sorted(path.parent.name for path in HERE.glob(f"*/{file}"))
+    found = sorted(path.relative_to(HERE).parts[0] for path in HERE.glob(f"*/{file}"))
     assert found, file
     return found
 
@@ -90,6 +95,13 @@ def paths(tree: Any, at: str = "") -> set[str]:
     return {at}.union(*(paths(value, at) for value in tree)) if isinstance(tree, list) else {at}
 
 
+def within(now: Any, then: Any) -> Any:
+    """Return a JSON value without the keys that `then` lacks, because additions are no break."""
+    if isinstance(now, dict) and isinstance(then, dict):
+        return {key: within(now[key], then[key]) for key in then if key in now}
+    return now
+
+
 def table(text: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text)))
 
@@ -97,6 +109,17 @@ def table(text: str) -> list[dict[str, str]]:
 def plugin_flags(folder: Path, name: str = "*") -> list[str]:
     """The flags that load a version's plug-ins of this name."""
     return [f"--plugin={file}" for file in sorted(folder.glob(f"plugins/{name}.py"))]
+
+
+def protocol_of(version: str, name: str) -> str:
+    """The name of a released scenario's protocol, which is also the name of its plug-in's file if it has a plug-in."""
+    return frozen(version, f"scenarios/{name}.json").get("protocol", {}).get("name", "psvr")
+
+
+def results_of(version: str, name: str) -> dict[str, Any]:
+    """The parts of a released run's report that were recorded. They always include the digest."""
+    then = frozen(version, "runs.json")[name]
+    return then.get("results") or {key: then[key] for key in ("digest", "delivery") if key in then}
 
 
 def end_of(version: str, name: str) -> float:

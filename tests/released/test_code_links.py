@@ -13,12 +13,12 @@ import pytest
 from engine.scenario import share_link
 from ringcast import register
 from tests.backend.workbench.conftest import sandbox, workbench  # noqa: F401
-from tests.released.support import each, frozen, get, keeps_digest
+from tests.released.support import SLOW_SERVERS, each, frozen, get, keeps_digest, results_of, versions
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 
 
-@each("originals.json", slow="2.1.0-*")
+@each("originals.json", slow=SLOW_SERVERS)
 def test_a_server_serves_the_original_code_of_every_release(server_of, version, name, then):
     text = get(server_of(version), f"originals/{name}/{then['checksum']}").json()
     assert hashlib.sha256(text.encode()).hexdigest() == then["sha256"]
@@ -30,8 +30,9 @@ def test_a_server_serves_the_original_code_of_every_release(server_of, version, 
 def test_released_protocol_code_runs_on_the_current_layers(sandbox, version, name, then):  # noqa: F811
     loaded = sandbox.load(sandbox.ask("GET", f"originals/{name}/{then['checksum']}"))
     assert loaded["mistake"] is None
-    runs = frozen(version, "runs.json")
-    run = name if name in runs else "my-flood"
+    # A version's folder has only its new scenarios, so a protocol's latest run may be in an earlier folder.
+    with_run = [x for x in versions("runs.json") if x <= version and name in frozen(x, "runs.json")]
+    version, run = (with_run[-1], name) if with_run else (version, "my-flood")
     scenario = frozen(version, f"scenarios/{run}.json")
     scenario["protocol"]["name"] = loaded["protocol"]["name"]
     if name.startswith("exercise:"):  # its code is incomplete, so there is no released result
@@ -41,7 +42,7 @@ def test_released_protocol_code_runs_on_the_current_layers(sandbox, version, nam
     assert report["end_s"] == scenario["duration_s"]
     assert sandbox.ask("GET", "workbench/output")["mistake"] is None
     if not name.startswith("exercise:") and keeps_digest(version, run):
-        assert report["digest"] == runs[run]["digest"]
+        assert report["digest"] == results_of(version, run)["digest"]
 
 
 @each("code-links.json", having="text", slow="*-patch")

@@ -1,19 +1,16 @@
-"""Every released flag, route, field, setting, parameter and Python name is still there. Additions are no break."""
+"""Every released flag, route, field, setting and parameter is still there. Additions are no break."""
 
-import inspect
 import json
-import pkgutil
 import re
 from typing import get_args
 
 import pytest
 
 from backend.live import messages
-from backend.real.watched import Briefing, Report
 from backend.settings import ROOT, Settings
 from engine.registry import BUILT_IN, protocol
 from tests.backend.support import kind
-from tests.released.support import HERE, RESEARCH_MODULES, each, each_version, frozen, get, paths
+from tests.released.support import HERE, SLOW_SERVERS, each, each_version, frozen, get, paths, versions
 
 
 @each("flags.json", slow="*-bench* *-sweep *-cluster")
@@ -23,7 +20,7 @@ def test_released_flags_and_choices_are_still_in_the_help(printed, version, name
     assert set(then) <= {*re.findall(r"--[a-z][\w-]*", listed), *choices}
 
 
-@each("parameters.json", slow="2.1.0-*")
+@each("parameters.json", slow=SLOW_SERVERS)
 def test_protocol_parameters_keep_their_released_defaults(answer_of, version, name, then):
     """Links leave defaults out."""
     (served,) = (p for p in answer_of(version, "protocols") if p["name"] == name)
@@ -69,7 +66,7 @@ def test_the_run_report_keeps_its_released_keys(report_of, version):
     assert paths(frozen(version, "report.json")) <= paths(report_of(version, name))
 
 
-@each("answers.json", slow="2.1.0-* */counterexample */verdict")
+@each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
 def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
     assert set(then) <= paths(get(server_of(version), name).json())
 
@@ -116,7 +113,7 @@ def test_the_released_debugging_requests_give_the_same_results(server_of, versio
     assert set(then["in-flight"]) <= paths(flights)
 
 
-@each_version("names.json")
+@each_version("names.json", having="settings")
 def test_released_settings_environment_variables_and_lesson_measures_still_exist(printed, version):
     then = frozen(version, "names.json")
     assert set(then["settings"]) <= set(Settings.model_fields)
@@ -126,49 +123,20 @@ def test_released_settings_environment_variables_and_lesson_measures_still_exist
 
 
 @each_version("names.json", having="formats")
-def test_released_network_formats_and_scenario_fields_still_exist(printed, version):
-    then, schema = frozen(version, "names.json"), json.loads(printed("schema", "scenario"))
+def test_released_network_formats_still_exist(printed, version):
     formats = printed("topology", "--format", "list")
-    assert set(then["formats"]) <= set(re.findall(r"^\s*(\S+)", formats, re.MULTILINE))
-    now = set()
+    assert set(frozen(version, "names.json")["formats"]) <= set(
+        re.findall(r"^\s*(\S+)", formats, re.MULTILINE)
+    )
+
+
+@pytest.mark.parametrize("document", ["scenario", "sweep", "run-report"])
+def test_released_fields_of_the_json_schemas_still_exist(printed, document):
+    schema, now = json.loads(printed("schema", document)), set()
     for model in (schema, *schema["$defs"].values()):
         fields = model.get("properties", {})
         tag = next((field["const"] for field in fields.values() if "const" in field), "")
         now |= {f"{tag}.{name}" for name in fields}
-    assert set(then["scenario"]) <= now
-
-
-@pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
-@each("python.json", slow=RESEARCH_MODULES)
-def test_released_python_functions_and_classes_accept_their_released_arguments(version, name, then):
-    """`then`: name, kind and whether it is required, for each parameter; None for what is not called."""
-    thing = pkgutil.resolve_name(name)
-    if then is None:
-        return
-    now = inspect.signature(thing).parameters.values()
-    assert {key for key, _, _ in then} <= {p.name for p in now}
-    positional = [key for key, kind, _ in then if "POSITIONAL" in kind]
-    assert [p.name for p in now if "POSITIONAL" in p.kind.name][: len(positional)] == positional
-    required = {p.name for p in now if p.default is p.empty and "VAR" not in p.kind.name}
-    assert required <= {key for key, _, was_required in then if was_required}
-
-
-def test_the_records_of_a_testbed_begin_with_their_released_fields():
-    briefing = "protocol is_plugin env par v name inputs peers addresses key marks"
-    for record, fields in ((Briefing, briefing), (Report, "rows records sent entries counters")):
-        required = [name for name in record._fields if name not in record._field_defaults]
-        assert required == fields.split()
-
-
-@pytest.mark.parametrize(
-    ("name", "arguments"),
-    [
-        ("backend.live.hall:Hall.look", "self presenter box"),
-        ("engine.check.budget:messages", "case protocol deliver_s"),
-        ("engine.plugins.blame:while_loading", "error path"),
-        ("engine.run.code.tables:tables", "simulation v changes"),
-    ],
-)
-def test_internal_helper_functions_keep_the_positional_parameters_of_earlier_releases(name, arguments):
-    bound = inspect.signature(pkgutil.resolve_name(name)).bind(*arguments.split())
-    assert list(bound.arguments) == arguments.split()
+    then = {name for x in versions("names.json") for name in frozen(x, "names.json").get(document, ())}
+    assert then
+    assert then <= now

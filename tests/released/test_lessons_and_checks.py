@@ -6,14 +6,19 @@ import pytest
 
 from backend.lessons.exercise_file import ExerciseFile
 from engine.registry import BUILT_IN, PROTOCOLS
-from tests.released.support import HERE, each, frozen, get, paths
+from tests.released.support import HERE, each, frozen, get, paths, within
 
 
 @pytest.mark.slow
 @each("lessons.json")
 def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, name, then):
     lesson = get(server_of(version), f"lessons/{name}").json()
-    assert [lesson["title"], len(lesson["steps"])] == then
+    title, steps = then
+    steps = (
+        [{}] * steps if isinstance(steps, int) else steps
+    )  # versions before 2.3.0 recorded only their number
+    assert lesson["title"] == title
+    assert [within(*pair) for pair in zip(lesson["steps"], steps, strict=True)] == steps
 
 
 @pytest.mark.parametrize(
@@ -22,6 +27,8 @@ def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, n
         "2.1.0/lessons/01-from-the-guide.md",
         pytest.param("2.1.0/lessons/04-my-duplicates.md", marks=pytest.mark.slow),
         pytest.param("2.2.0/lessons/02-my-relay.md", marks=pytest.mark.slow),
+        pytest.param("2.3.0/lessons/01-my-view.md", marks=pytest.mark.slow),
+        pytest.param("2.3.0/lessons/02-my-class.md", marks=pytest.mark.slow),
     ],
 )
 def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_releases(ringcast, file):
@@ -35,6 +42,7 @@ def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_release
         ("2.1.0/lessons/05-my-leases.md", "f082ad1c"),
         ("2.2.0/lessons/02-my-relay.md", "0f543988"),
         ("2.2.0/lessons/03-my-leases.md", "4865116e"),
+        ("2.3.0/lessons/02-my-class.md", "24265c2a"),
     ],
 )
 def test_a_released_exercise_keeps_the_hash_under_which_students_results_are_stored(file, rules):
@@ -66,7 +74,7 @@ def test_an_exercise_answer_of_an_earlier_release_loads(ringcast, files_of, file
     assert f"\n{name}: " in listed
 
 
-@each("checks.json", fast="2.1.0-failed")
+@each("checks.json", having="words", fast="2.1.0-failed")
 def test_the_check_command_reproduces_the_reports_of_earlier_releases(
     ringcast, files_of, tmp_path, version, name, then
 ):
@@ -84,3 +92,16 @@ def test_the_check_command_reproduces_the_reports_of_earlier_releases(
     if was["failure"]:
         assert set(was["failure"]) <= set(now["failure"])
         assert json.loads(ringcast("unlink", was["failure"]["link"]))["protocol"]["name"] == was["protocol"]
+
+
+@pytest.mark.slow
+@each("checks.json", having="outcome")
+def test_an_answer_to_a_released_exercise_with_a_class_keeps_its_verdict(
+    ringcast, files_of, tmp_path, version, name, then
+):
+    folder, file = files_of(version), tmp_path / "report.json"
+    words = ["--plugin", folder / name, "--exercise", folder / "lessons/02-my-class.md", "--processes", 1]
+    ringcast("check", *words, "--out", tmp_path, "--report", file, expected=then["code"])
+    now = json.loads(file.read_text("utf-8"))
+    assert (now["outcome"], now["sha256"]) == (then["outcome"], then["sha256"])
+    assert set(then["keys"]) <= paths(now)

@@ -14,10 +14,9 @@ from backend.jobs import folders, results, row_statistics
 from engine.sweeps import Folder
 from engine.sweeps.problems import format_warning
 from ringcast import read_sweep, register
-from tests.released.support import HERE, each_version, frozen, get
+from tests.released.support import HERE, SLOW_SERVERS, WRONG_RATIOS, each_version, frozen, get
 
 FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
-FAULTS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
 
 
 def name_of(path):
@@ -25,11 +24,13 @@ def name_of(path):
 
 
 def fault_of(path):
-    return FAULTS[path.relative_to(HERE).parts[0]]
+    return WRONG_RATIOS.get(path.relative_to(HERE).parts[0])
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", [*FOLDERS, *sorted(HERE.glob("*/exported.parquet"))], ids=name_of)
+@pytest.mark.parametrize(
+    "path", list(filter(fault_of, [*FOLDERS, *sorted(HERE.glob("*/exported.parquet"))])), ids=name_of
+)
 def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_path):
     paths = [path]
     if path.is_dir():  # a new export of old rows has all the new columns
@@ -46,14 +47,19 @@ def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_pat
         assert {warning.filename for warning in caught} == {__file__}
 
 
-@each_version("sweep.json", slow="2.1.0")
+@each_version("sweep.json", slow=SLOW_SERVERS)
 def test_the_server_warns_about_the_delivery_ratio_of_an_old_sweep(server_of, version):
     job = get(server_of(version), f"sweeps/{frozen(version, 'sweep-results.json')['id']}").json()
-    assert FAULTS[version] in job["format_warning"]
+    if version in WRONG_RATIOS:
+        assert WRONG_RATIOS[version] in job["format_warning"]
+    else:
+        assert job["format_warning"] is None
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", [path for path in FOLDERS if (path / "_done").exists()], ids=name_of)
+@pytest.mark.parametrize(
+    "path", [path for path in FOLDERS if fault_of(path) and (path / "_done").exists()], ids=name_of
+)
 def test_csv_exports_warn_about_the_delivery_ratio_of_an_old_sweep(path):
     where = path.parent, path.name
     for parts in (results.export_rows(*where, "csv"), results.export_summary(*where)):

@@ -60,7 +60,11 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
     )
     assert done.returncode == 0, done.stderr
     now, then = json.loads(done.stdout.splitlines()[-1]), frozen(version, "program.json")
-    then["engine"]["version"] = ENGINE_VERSION
+    if "version" in then["engine"]:
+        then["engine"]["version"] = ENGINE_VERSION
+    if sys.version_info[:2] != (3, 11):  # the program then skips the pickle that Python 3.11 wrote
+        then["always"].pop("script-sweep, the stored plug-in runs", None)
+        then["engine"].pop("script-sweep", None)
     if not spark:
         for part in then.values():
             part.pop("sweep", None)

@@ -3,6 +3,7 @@
 import json
 import shutil
 import sys
+from contextlib import nullcontext
 
 import pytest
 
@@ -20,28 +21,37 @@ from tests.released.support import (
     CORRECTED,
     HERE,
     SELECTS_LINKS,
+    SLOW_SERVERS,
+    WRONG_RATIOS,
     each,
     each_version,
     end_of,
     frozen,
     get,
     keeps_digest,
+    plugin_flags,
+    protocol_of,
+    results_of,
     table,
+    versions,
+    within,
 )
 
 
 @each(
     "runs.json",
-    fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace *-weak-links",
+    fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace 2.2.0-weak-links 2.3.0-everything",
 )
 def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_changed_it(
     report_of, version, name, then
 ):
     report = report_of(version, name)
     assert report["end_s"] == end_of(version, name)
-    assert (report["digest"] == then["digest"]) == keeps_digest(version, name), "see corrected/README.md"
+    assert set(then.get("keys", ())) <= set(report)
+    results = results_of(version, name)
+    assert (report["digest"] == results["digest"]) == keeps_digest(version, name), "see corrected/README.md"
     if keeps_digest(version, name):
-        assert then.get("delivery", {}).items() <= report["delivery"].items()
+        assert within(report, results) == results
 
 
 @pytest.mark.parametrize(("name", "version"), SELECTS_LINKS.items())
@@ -75,14 +85,14 @@ def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_m
         report = run_report(run)
     assert report["end_s"] == end_of(version, name)
     if keeps_digest(version, name):
-        assert report["digest"] == then["digest"]
+        assert report["digest"] == results_of(version, name)["digest"]
     else:
         assert version in session["note"]
 
 
 @each("runs.json", fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace")
 def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of, version, name, then):
-    for file in files_of(version).glob(f"plugins/{name}.py"):
+    for file in files_of(version).glob(f"plugins/{protocol_of(version, name)}.py"):
         register(file)
     document = json.loads(ringcast("unlink", then["link"]))
     assert document.get("name") == frozen(version, f"scenarios/{name}.json").get("name")
@@ -95,7 +105,8 @@ def test_a_stored_session_is_restored_with_its_branches(server_of, version, name
     with server.viewer({**then, "ws": f"/ws/{then['id']}"}, max_queue=None) as viewer:
         welcome = viewer.all("welcome")[0]
         assert (welcome["role"], welcome["run"]["t"]) == ("owner", then["t"])
-        assert welcome["scenario"].get("events", []) == then["events"]
+        scenario = then.get("scenario") or {"events": then["events"]}
+        assert within({"events": []} | welcome["scenario"], scenario) == scenario
         if keeps_digest(version, name):
             assert welcome["run"]["digest"] == then["digest"]
         else:
@@ -106,7 +117,7 @@ def test_a_stored_session_is_restored_with_its_branches(server_of, version, name
             for track, digest in then["tracks"].items():
                 assert get(server, f"sessions/{track}/report").json()["digest"] == digest
         others = [{key: b[key] for key in ("id", "name", "t")} for b in welcome["branches"]["others"]]
-        assert others == then["branches"]
+        assert others == then.get("branches", [])
         for branch in others:
             viewer.send(type="switch", ref=1, branch=branch["id"])
             run = viewer.until(
@@ -124,7 +135,7 @@ def test_a_released_counterexample_session_still_reports_the_same_failure(server
     assert frozen(version, "debug.json")["verdict"].items() <= verdict.items()
 
 
-@each_version("sweep.json", slow="2.1.0")
+@each_version("sweep.json", slow=SLOW_SERVERS)
 def test_a_stored_sweep_keeps_its_results(server_of, version):
     server, results = server_of(version), frozen(version, "sweep-results.json")
     sweep = f"sweeps/{results['id']}"
@@ -133,7 +144,15 @@ def test_a_stored_sweep_keeps_its_results(server_of, version):
         for now, then in zip(table(get(server, f"{sweep}/{name}").text), table(results[name]), strict=True):
             assert then.items() <= now.items()
     last = f"runs/{len(table(results['rows.csv'])) - 1}"
-    for part in ("document", "summary", "runs/0", last, "runs/0/network", "dots?metric=delivery_ratio"):
+    metrics = {"delivery_ratio", "delay_s.p95"} & table(results["rows.csv"])[0].keys()
+    for part in (
+        "document",
+        "summary",
+        "runs/0",
+        last,
+        "runs/0/network",
+        *(f"dots?metric={x}" for x in metrics),
+    ):
         assert get(server, f"{sweep}/{part}").json()
 
 
@@ -143,7 +162,7 @@ def test_a_sweep_of_an_earlier_release_is_recovered_from_its_folder_without_the_
     assert (entry.id, entry.state) == (frozen(version, "sweep-results.json")["id"], "done")
 
 
-@each_version("sweep.json", slow="2.1.0 2.2.0")
+@each_version("sweep.json", slow=f"{SLOW_SERVERS} 2.2.0")
 def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_registry, version):
     for file in files_of(version).glob("plugins/*.py"):
         register(file)
@@ -155,18 +174,20 @@ def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_
     assert (run.digest == row["digest"]) == keeps_digest(version, scenario.protocol.name)
 
 
-@each_version("half-sweep")
+@pytest.mark.parametrize(
+    ("version", "name"), [(x, name) for name in ("half-sweep", "extending-sweep") for x in versions(name)]
+)
 def test_an_unfinished_sweep_of_an_older_engine_is_not_resumed_and_keeps_its_rows(
-    tmp_path, monkeypatch, capsys, version
+    tmp_path, monkeypatch, capsys, own_registry, files_of, version, name
 ):
     """A folder holds the results of one engine version. The command refuses before it starts Spark."""
-    folder = shutil.copytree(HERE / version / "half-sweep", tmp_path / "half")
-    before = {file: file.read_bytes() for file in folder.glob("rows/*/part.parquet")}
+    folder = shutil.copytree(HERE / version / name, tmp_path / "half")
+    before = {file: file.read_bytes() for file in folder.rglob("*.parquet")}
     words = ["sweep", str(folder / "sweep.json"), "--out", str(folder), "--resume", "--master", "local[1]"]
-    monkeypatch.setattr(sys, "argv", ["ringcast", *words])
+    monkeypatch.setattr(sys, "argv", ["ringcast", *words, *plugin_flags(files_of(version), "everything")])
     assert spark_main() == 2
     assert version in capsys.readouterr().err
-    assert {file: file.read_bytes() for file in folder.glob("rows/*/part.parquet")} == before != {}
+    assert {file: file.read_bytes() for file in folder.rglob("*.parquet")} == before != {}
 
 
 @each_version("half-sweep")
@@ -180,7 +201,7 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
 @each_version("exported.parquet")
 def test_an_exported_sweep_opens(version):
     rows = table(frozen(version, "sweep-results.json")["rows.csv"])
-    with pytest.warns(UserWarning, match="old definition"):
+    with pytest.warns(UserWarning, match="old definition") if version in WRONG_RATIOS else nullcontext():
         exported = read_sweep(HERE / version / "exported.parquet")
     assert exported.rows["digest"].tolist() == [r["digest"] for r in rows]
 

@@ -1,9 +1,14 @@
 /** Tests the view parameters of an address. */
 
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { readAddress } from './url'
 import { readView, withView, type View } from './view'
 
 const PLAIN: View = { pane: null, selected: [], drawer: null, timeline: false, afterwards: null }
+const RELEASED = JSON.parse(
+  readFileSync(new URL('../../../tests/released/2.3.0/addresses.json', import.meta.url), 'utf8'),
+) as { addresses: Record<string, object> }
 
 describe('the view in an address', () => {
   it('is written as docs/share.md describes it', () => {
@@ -32,6 +37,14 @@ describe('the view in an address', () => {
       expect(hash.lastIndexOf('#')).toBe(0)
     }
   })
+
+  it.each(Object.entries(RELEASED.addresses))(
+    'keeps the meaning of address %# of version 2.3.0',
+    (address, then) => {
+      const { pathname, hash } = new URL(address, 'http://host')
+      expect({ address: readAddress(pathname, hash), view: readView(hash) }).toMatchObject(then)
+    },
+  )
 
   it('ignores unknown parameters and values', () => {
     expect(readView('#s1.x&view=constructor&drawer=%zz&link=a&then=stop&timeline=0&later=1')).toEqual(PLAIN)

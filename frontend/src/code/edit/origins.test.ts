@@ -10,13 +10,13 @@ import { patchBase, restore } from './origins'
 vi.mock('../../wire/connection', () => ({ request: vi.fn(), inPage: false }))
 
 const file = (path: string): Buffer => readFileSync(new URL(`../../../../${path}`, import.meta.url))
-/** Returns the entries of a JSON file from each release, as [key, version, entry]. */
-const released = <T>(name: string): [string, string, T][] =>
-  ['2.1.0', '2.2.0'].flatMap((version) =>
-    Object.entries(JSON.parse(file(`tests/released/${version}/${name}`).toString()) as Record<string, T>).map(
-      ([key, then]): [string, string, T] => [key, version, then],
-    ),
-  )
+/** Returns the entries of a JSON file from each release, or of the file's key `part`, as [key, version, entry]. */
+const released = <T>(versions: string[], name: string, part?: string): [string, string, T][] =>
+  versions.flatMap((version) => {
+    const whole = JSON.parse(file(`tests/released/${version}/${name}`).toString()) as Record<string, unknown>
+    const entries = Object.entries((part ? whole[part] : whole) as Record<string, T>)
+    return entries.map(([key, then]): [string, string, T] => [key, version, then])
+  })
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 /** Returns the archived version of an original that has this checksum. */
 const kept = (origin: string, crc: number): string =>
@@ -24,10 +24,17 @@ const kept = (origin: string, crc: number): string =>
     file(`backend/originals/${origin.replace(':', '.')}.${crc.toString(16).padStart(8, '0')}.gz`),
   ).toString()
 
-/** 2.1.0 recorded the code of a link, and 2.2.0 recorded its hash. */
+/** 2.1.0 recorded the code of a link, and later releases recorded its hash. */
 type Code = { text: string } | { sha256: string }
-const LINKS = released<{ link: string; origin: string; file: string; run: string } & Code>('code-links.json')
-const ORIGINALS = released<{ checksum: number; sha256: string }>('originals.json')
+type Link = { link: string; origin: string; file: string; run: string } & Code
+const LINKS = [
+  ...released<Link>(['2.1.0', '2.2.0'], 'code-links.json'),
+  ...released<Link>(['2.3.0'], 'addresses.json', 'code'),
+]
+const ORIGINALS = released<{ checksum: number; sha256: string }>(
+  ['2.1.0', '2.2.0', '2.3.0'],
+  'originals.json',
+)
 const PSVR = file('tests/released/2.1.0/plugins/my-psvr.py.txt').toString()
 
 /** Mocks a server with the real archived originals, where each current original is `present` (null: removed). */

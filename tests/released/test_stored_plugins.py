@@ -1,0 +1,68 @@
+"""Sweep folders of format 4 keep their rows, and reproduce them with the plug-ins that they store."""
+
+import base64
+import json
+import pickletools
+import shutil
+import sys
+from pkgutil import resolve_name
+
+import pyarrow.parquet as pq
+import pytest
+
+from backend.jobs import folders
+from ringcast import read_sweep
+from tests.released.support import HERE, each_version, frozen
+
+pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
+
+PICKLED_NAMES = [
+    ("engine.plain.protocol", "Protocol"),
+    ("engine.plain.values", "Publication"),
+    ("engine.plain.sets", "SortedSet"),
+    ("engine.plugins.loops", "counter"),
+]
+
+
+@each_version("script-sweep")
+def test_the_names_in_the_pickle_of_a_notebooks_class_stay_in_their_modules(version):
+    (plugin,) = frozen(version, "script-sweep/plugins.json")
+    texts = [x for _, x, _ in pickletools.genops(base64.b64decode(plugin["pickle"])) if isinstance(x, str)]
+    assert {text for text in texts if text.startswith("engine.")} == dict(PICKLED_NAMES).keys()
+    for module, name in PICKLED_NAMES:
+        assert name in texts
+        assert resolve_name(f"{module}:{name}").__module__ == module, "stored sweeps need this name"
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11")
+@each_version("script-sweep")
+def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
+    results = read_sweep(HERE / version / "script-sweep")
+    again = [results.reproduce(run, trust_plugins=True) for run in (0, 1)]
+    assert [run.digest for run in again] == results.rows["digest"].tolist()
+
+
+@pytest.mark.parametrize("has_chunk", [False, True])
+@each_version("extending-sweep")
+def test_a_sweep_whose_extension_was_interrupted_keeps_its_earlier_rows(tmp_path, version, has_chunk):
+    """`python-sweep` is the same sweep with three repetitions, and `has_chunk` adds a run that is stored twice."""
+    folder = shutil.copytree(HERE / version / "extending-sweep", tmp_path / "id")
+    finished = read_sweep(HERE / version / "python-sweep").rows
+    with pytest.warns(UserWarning, match="unfinished"):
+        rows = read_sweep(folder).rows
+    assert rows["digest"].tolist() == finished["digest"].tolist()
+    assert rows["run"].tolist() == [0, 1, 2, 5, 6, 7]
+    if has_chunk:
+        (chunk := folder / "rows/chunk=000000").mkdir(parents=True)
+        first = pq.ParquetFile(HERE / version / "python-sweep/rows/chunk=000000/part.parquet").read()
+        pq.write_table(first.replace_schema_metadata(), chunk / "part.parquet")
+    summary, then = (
+        json.loads(folders.read_summary(tmp_path, "id")),
+        frozen(version, "python-sweep/summary.json"),
+    )
+    assert summary["runs_done"] == 6
+    for now, was in zip(summary["points"], then["points"], strict=True):
+        for name, statistics in was["metrics"].items():
+            assert now["metrics"][name]["n"] == statistics["n"]
+            assert now["metrics"][name]["mean"] == pytest.approx(statistics["mean"])
