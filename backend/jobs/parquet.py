@@ -17,7 +17,7 @@ import pyarrow.parquet as pq
 from backend.jobs.csv_cells import FORMULA
 from engine.sweeps import Folder, Plan
 from engine.sweeps.axes import RowType
-from engine.sweeps.damage import matches_checksum
+from engine.sweeps.damage import DamagedFile, matches_checksum
 from engine.sweeps.folder import UNRECORDED_ENGINE, chunk_name
 
 TYPES = {"int64": pa.int64(), "double": pa.float64(), "bool": pa.bool_(), "string": pa.string()}
@@ -48,6 +48,13 @@ def chunk(folder: Folder, plan: Plan | None, number: int) -> pa.BufferReader:
     if plan is not None:
         folder.check_runs(plan, number, runs)
     return source
+
+
+def _earlier(folder: Folder, name: str, data: bytes) -> pa.BufferReader:
+    """Return a reader for a file of earlier rows, which `opened` would reject as foreign. Raises DamagedFile."""
+    if not matches_checksum(data):
+        raise DamagedFile(str(folder), name, "its checksum does not match")
+    return pa.BufferReader(data)
 
 
 def _table(path: Source, columns: Sequence[str]) -> pa.Table:

@@ -53,8 +53,7 @@ class StoredRows:
 
         sweep = self._sweep
         for name, data in _extension.read_earlier(self._folder, sweep):
-            with parquet.opened(self._folder, name, data) as source:
-                columns = parquet.read(source, ["point", "seed", *names])
+            columns = parquet.read(parquet._earlier(self._folder, name, data), ["point", "seed", *names])
             for point, seed, *values in zip(*columns.values(), strict=True):
                 yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
 
