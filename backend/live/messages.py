@@ -395,14 +395,23 @@ class World(Outgoing):
 
 
 class Recovery(Outgoing):
-    """How long each judged layer took to recover from the latest fault or from power-on; null: not legitimate now."""
+    """How long each judged layer took to recover in the latest episode of the report; null: not legitimate now."""
 
-    t: float = Field(description="the virtual time of the fault")
-    caused_by: dict[str, int] = Field(description="commands by what they do; empty: power-on")
+    t: float = Field(description="the virtual time of power-on, the fault or the change of subscriptions")
+    caused_by: dict[str, int] = Field(
+        description="the commands of that time by what they do; empty: power-on"
+    )
     seconds: list[float | None] = Field(
         description="from the fault until the layer was legitimate, to stay so"
     )
     rounds: list[int | None] = Field(description="the same durations in asynchronous rounds")
+    joined: dict[str, int] = Field(
+        default={}, description="as in the report: further changes of subscriptions"
+    )
+    relapsed_s: float | None = Field(default=None, description="as in the report: when errors last returned")
+    unsettled_s: float | None = Field(
+        default=None, description="when the unfinished episodes that directly precede this episode began"
+    )
 
 
 class Outlook(Outgoing):

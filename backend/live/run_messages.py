@@ -1,6 +1,7 @@
 """Builds the messages that describe a run: its network, its publications, a node's state, and its branches."""
 
 from dataclasses import replace
+from itertools import islice, takewhile
 
 from backend.live import messages
 from backend.live.branches import Branch, Branches
@@ -47,11 +48,19 @@ def _short(x: float) -> float:
 
 
 def recovery(run: Run) -> Recovery:
-    """Return the latest fault, and how long each layer took to recover from it."""
+    """Return the latest episode, and how long each layer took to recover in it."""
     last = run.recoveries.last
     seconds = last.seconds()
-    in_rounds = [rounds(s, run.round_s) for s in seconds]
-    return Recovery(t=last.t, caused_by=last.caused_by, seconds=seconds, rounds=in_rounds)
+    unfinished = takewhile(lambda r: r.t and r.end is None, islice(reversed(run.recoveries.all), 1, None))
+    return Recovery(
+        t=last.t,
+        caused_by=last.caused_by,
+        seconds=seconds,
+        rounds=[rounds(s, run.round_s) for s in seconds],
+        joined=last.joined,
+        relapsed_s=last.relapsed_s,
+        unsettled_s=min((r.t for r in unfinished), default=None),
+    )
 
 
 def hunt(run: Run) -> messages.Hunt | None:

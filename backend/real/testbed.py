@@ -136,11 +136,7 @@ def _results(report: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         for name, x in report.get(part, {}).items():
             yield f"{prefix}.{name}", "none" if x is None else f"{round(x, 3):,}"
     faults = report["stabilisation"]["faults"] if report["legitimacy"] else []
-    # Power-on is left out if commands of the same moment replace it.
-    faults = [f for f in faults if f["caused_by"] or all(other is f or other["t"] > 0 for other in faults)]
-    # List the recovery time after the start and after each fault that is more than a change of subscriptions.
-    requests = {"subscribe", "unsubscribe"}
-    for fault in [f for f in faults if f["t"] == 0 or f["caused_by"].keys() - requests][:MOST_FAULTS]:
+    for fault in [f for f in faults if f.get("kind") != "subscription"][:MOST_FAULTS]:
         cause = (
             f"{', '.join(fault['caused_by'])} at {round(fault['t'], 2):g} s" if fault["t"] else "the start"
         )

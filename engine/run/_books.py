@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from engine.commands.publish import Publish
 from engine.core._own_metrics import unknown_metrics, unknown_warning
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
@@ -87,6 +88,9 @@ class Books:
         # Publications that were first made during the continuation are left out.
         self.publications = continued.publications[: len(run.publications)]
         self.measured = made_between(self.publications, self._warmup_s)
+        # If requests to publish have led to no publication, failed nodes have ignored them all.
+        commands = (run.event(index)[1] for index in run.applied if self._ignored and not self.measured)
+        self._ignored_all = any(isinstance(c, Publish) and c.t >= self._warmup_s for c in commands)
         self._unknown = unknown_metrics(after_warmup(run).counters) if run.protocol.own_metrics else []
         if run.protocol.objects is not None:  # a copy in an attribute shows only when it is delivered
             late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
@@ -153,7 +157,12 @@ class Books:
                 "and a subscriber, because the other subscribers had failed or were in another partition at the time. "
                 f"The protocol delivered {left_out['delivered']:,} of their {plural(left_out['pairs'], 'pair')}."
             )
-        if self._ignored > counts["publications"] > 0:
+        if self._ignored_all:
+            messages.append(
+                f"Failed nodes ignored all requests to publish{' after the warm-up' if self._warmup_s else ''}, "
+                "so there is no delivery ratio. Publish at a working node."
+            )
+        elif self._ignored > counts["publications"] > 0:
             messages.append(
                 f"Failed nodes ignored {self._ignored:,} requests to publish, subscribe, unsubscribe or leave. "
                 f"The delivery ratio covers only the {plural(counts['publications'], 'publication')} of working nodes."
@@ -192,7 +201,7 @@ class Books:
                 f"The run has reached only {self._end_s:g} s, and its warm-up lasts until {self._warmup_s:g} s, "
                 "so the metrics cover no time. Simulate for longer, or lower warmup_s."
             ]
-        if self.publications and not self.measured:
+        if self.publications and not self.measured and not self._ignored_all:
             return [
                 f"All publications were made during the warm-up, before {self._warmup_s:g} s, "
                 "so the metrics count no delivery. Publish later, or lower warmup_s."

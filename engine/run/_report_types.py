@@ -1,6 +1,6 @@
 """Declares the run report, which `ringcast run` writes and GET /api/sessions/{id}/report returns."""
 
-from typing import Annotated, Any, NotRequired
+from typing import Annotated, Any, Literal, NotRequired
 
 from pydantic import Field, with_config
 from typing_extensions import TypedDict
@@ -167,12 +167,28 @@ class ReportedTime(Part):
 class FaultRecovery(Part):
     """A fault and the recovery from it, without the counts of deliveries."""
 
-    t: Annotated[float, Field(description="the time of the fault, in virtual seconds")]
+    t: Annotated[float, Field(description="when the episode began, in virtual seconds")]
+    kind: NotRequired[
+        Annotated[Literal["start", "fault", "subscription"], Field(description="what opened the episode")]
+    ]
     caused_by: Annotated[
         dict[str, int],
         Field(
-            description="the number of commands of each kind (`do`), including the steps of `leave`; empty for power-on"
+            description="the number of commands of each kind (`do`) at that time, including the steps of `leave`; "
+            "for the start, only the faults at 0 s"
         ),
+    ]
+    joined: NotRequired[
+        Annotated[
+            dict[str, int],
+            Field(description="the number of further `subscribe` and `unsubscribe` commands in the episode"),
+        ]
+    ]
+    relapsed_s: NotRequired[
+        Annotated[
+            float | None,
+            Field(description="when errors last returned after all layers had been legitimate for 10 s"),
+        ]
     ]
     layers: Annotated[
         dict[str, ReportedTime],
@@ -184,15 +200,14 @@ class FaultRecovery(Part):
 
 
 class ReportedFault(ReportedCounts, FaultRecovery):
-    """A fault, or several at one moment, and the recovery from it.
+    """An episode: the recovery from power-on, from the faults of one moment, or from a change of subscriptions.
 
     A recovery lasts until all layers are legitimate. If that does not happen, or if no layer is judged, it lasts until
     the next entry or the end of the run. The four states give the final outcome of the expected pairs of the
     publications that were made during the recovery.
 
-    Power-on has its own entry. A command that subscribes or unsubscribes also begins an entry, even if a failed node
-    ignores it. The time of an unfinished recovery is then null, and the new entry has the remaining time. With
-    subscriptions at 0 s, for example, the power-on entry has no times.
+    A change of subscriptions joins an episode that is still open, and otherwise has its own entry. A command without
+    effect, such as a request to a failed node, has no entry.
     """
 
     publications: Annotated[int, Field(description="publications made during the recovery")]
@@ -208,7 +223,13 @@ class ReportedStabilisation(Part):
             "applications, such as leases, count only if there are no others"
         ),
     ]
-    faults: Annotated[list[ReportedFault], Field(description="the latest 1,000, in order")]
+    faults: Annotated[
+        list[ReportedFault],
+        Field(description="the latest 1,000 episodes in order, always with the last fault"),
+    ]
+    left_out: NotRequired[
+        Annotated[int, Field(description="the number of earlier episodes that are not listed")]
+    ]
 
 
 class ReportedCommand(Part):

@@ -65,7 +65,7 @@ def run_batch(
       `most_bytes`, `most_air_time_s`, `most_energy_j`: the most of one node;
     - `delay_s`, `last_delivery_s` and `most_hops`: from publication to a subscriber and to the last one, on average, and
       the longest route; percentiles such as `delay_s.p95`, and `memory.PURPOSE`, only if `metrics` names them;
-    - `healed_s`: from the last fault until all layers were legitimate;
+    - `healed_s`: from the last fault, or else the start, until all layers were legitimate; a subscription is no fault;
     - `wrong.LAYER`: variables wrong at the latest sample; `legitimate_s.LAYER`: since when none is (s; None: some are);
     - `stabilised_s.LAYER` and `stabilised_rounds.LAYER`: how long after the last fault that was
       (`engine.run.recoveries`);
@@ -202,11 +202,11 @@ def worst_moment(run: Run, publications: Sequence[Publication]) -> tuple[float, 
             return p.t, "duplicate"
     if not run.layers:
         return None, None
-    recoveries = list(run.recoveries.all)
+    recoveries = [r for r in run.recoveries.all if r.kind != "subscription"]
     # A recovery that never finished lasts until the next fault, or until the end of the run.
     ends = [later.t for later in recoveries[1:]] + [run.now]
     durations_s = [(end if r.end is None else r.end) - r.t for r, end in zip(recoveries, ends, strict=True)]
-    after_faults = range(1, len(recoveries)) or range(1)  # the first of all is power-on
+    after_faults = [k for k, r in enumerate(recoveries) if r.kind == "fault"] or [0]
     # Choose the longest recovery, and the earliest among equally long recoveries.
     k = max(after_faults, key=lambda k: (durations_s[k], -k))
     return recoveries[k].t, "largest repair" if recoveries[k].t > 0.0 else "power-on"

@@ -2,12 +2,10 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
 from math import fsum
 from statistics import fmean
 from typing import Any, TypedDict
 
-from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core._own_metrics import own_columns
 from engine.documents.field_types import Part
@@ -153,23 +151,16 @@ def _healings(run: Run, published: list[Publication], waiting: list[Publication]
     A recovery lasts until all layers are legitimate, or until the next fault. `published` has all publications, and
     `waiting` the publications whose results are not final.
     """
-    # Time 0 stands for power-on, which has no command.
-    faults_by_time: dict[float, list[Command]] = {0.0: []}
-    for event in run.disturbances():
-        if event.t > 0 and not event.service:  # a new subscription is nothing to heal
-            faults_by_time.setdefault(event.t, []).append(event)
-    recoveries = list(run.recoveries.all) if run.layers else []
-    for t, next_fault_s in list(pairwise([*faults_by_time, run.now]))[-LATEST:]:
-        # Commands such as `subscribe` begin recoveries of their own. The first recovery to finish ends this period.
-        in_period = [r for r in recoveries if t == r.t or t < r.t < next_fault_s]
-        is_judged = bool(run.layers) and all(r.is_judged(run.protocol) for r in in_period)
-        healed_at = next((r.end for r in in_period if is_judged and r.end is not None), None)
+    recoveries = [r for r in run.recoveries.all if r.kind != "subscription"][-LATEST:]
+    for recovery, next_fault_s in zip(recoveries, [*(r.t for r in recoveries[1:]), run.now], strict=True):
+        t, is_judged = recovery.t, bool(run.layers) and recovery.is_judged(run.protocol)
+        healed_at = recovery.end if is_judged else None
         until = next_fault_s if healed_at is None else healed_at
-        faults = list(map(_plain, faults_by_time[t]))
+        cause = recovery.command if recovery.kind == "fault" else None
         yield {
             "t": t,
-            "cause": faults[0] if faults else None,
-            "more": len(faults[1:]),
+            "cause": None if cause is None else _plain(run.event(cause)[1]),
+            "more": 0 if cause is None else recovery.faults - 1,
             "healed": healed_at is not None if is_judged else None,
             # Without a recovery so far, this says whether the protocol promises to recover.
             "promised": None if healed_at is not None else outlook(run, t).state != "unpromised",

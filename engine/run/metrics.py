@@ -69,7 +69,7 @@ class Results:
     @cached_property
     def stabilised_s(self) -> dict[str, float | None]:
         """The seconds from the last fault until each layer was legitimate, or None for a layer that is not."""
-        return dict(zip(self.run.layers, self.run.recoveries.last.seconds(), strict=True))
+        return dict(zip(self.run.layers, self.run.recoveries.last_fault.seconds(), strict=True))
 
     @cached_property
     def last_delivery_s(self) -> float | None:
@@ -103,7 +103,7 @@ class Results:
     @property
     def healed_s(self) -> float | None:
         """The seconds from the last fault until all layers were legitimate; None if they are not, or were not judged."""
-        return self.run.recoveries.last.healed_s(self.run.protocol) if self.run.layers else None
+        return self.run.recoveries.last_fault.healed_s(self.run.protocol) if self.run.layers else None
 
 
 class Metric(NamedTuple):

@@ -70,8 +70,8 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
     last_recovery, settle_s = run.recoveries.last, run.protocol.promised.settle_s
     is_calm = not run.simulation.losses.bursts and run.simulation.movement is None
     is_timed = is_calm and len(run.network.ids) <= CHECKED_NODES
-    is_late = run.now - max(last_recovery.t, _postponed_until(run, commands)) > settle_s
-    if is_timed and run.layers and last_recovery.t <= until and last_recovery.end is None and is_late:
+    is_late = run.now - max(last_recovery.changed_s, _postponed_until(run, commands)) > settle_s
+    if is_timed and run.layers and last_recovery.changed_s <= until and last_recovery.end is None and is_late:
         return Outlook("overdue", f"With default parameters it promises to settle within {settle_s:g} s.")
     return Outlook("promised")
 

@@ -72,6 +72,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> Report:
         },
         "stabilisation": {
             "round_s": run.round_s,
+            "left_out": run.recoveries.left_out,
             "faults": [
                 {**recovery, **books.counts(published_during)}
                 for recovery, published_during in _recoveries(
@@ -227,7 +228,7 @@ def faults(
 def _recoveries(
     simulation: Simulation, published: list[Publication], recoveries: Recoveries, round_s: float
 ) -> Iterator[tuple[FaultRecovery, list[Publication]]]:
-    """Yield the recovery from each fault, and the publications that were made during that recovery."""
+    """Yield the entry of each episode, and the publications that were made during that episode."""
     names = simulation.legitimacy.layers if recoveries.layers else []
     times = [p.t for p in published]
     all_recoveries = list(recoveries.all)
@@ -245,7 +246,10 @@ def _recoveries(
         }
         entry: FaultRecovery = {
             "t": round(recovery.t, 9),
-            "caused_by": recovery.caused_by,
+            "kind": recovery.kind,
+            "caused_by": dict(recovery.caused_by),
+            "joined": dict(recovery.joined),
+            "relapsed_s": None if recovery.relapsed_s is None else round(recovery.relapsed_s, 9),
             "layers": {
                 name: {"seconds": None if s is None else round(s, 9), "rounds": rounds(s, round_s)}
                 for name, s in seconds_by_layer.items()

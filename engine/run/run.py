@@ -25,6 +25,7 @@ from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import COMMAND, Record
 from engine.registry import digest_of, protocol
 from engine.run import setup, snapshot, views
+from engine.run._effects import takes_effect
 from engine.run._window import just_before, read
 from engine.run.checks import check_channels, check_later_events
 from engine.run.checks import checked as checked
@@ -257,15 +258,15 @@ class Run(DeprecatedMembers):
     def _apply(self, index: int, event: Command) -> None:
         """Execute a command, record it in the trace and the recoveries, and sample the wrong variables afterwards."""
         self._follow_tree_setup()
-        event.apply(self.simulation, index)
+        has_effect = takes_effect(event, self.simulation, index)
         self.simulation.sim.record((COMMAND, self.now, index))
         self.applied.append(index)
         # Any command but an application's request may make the tree deeper, so check its depth at the next whole second.
         if self._setup.automatic_depth and not isinstance(event, Request):
             self._next_check = (self.now // CHECK_S + 1) * CHECK_S
-        is_sampled = self.sample_s < inf and not self._joins_changes(event)
-        if self.schedule.disturbs(index, event):
-            self.recoveries.fault(self.now, event.do, self.simulation.sim.counts)
+        is_sampled = has_effect and self.sample_s < inf and not self._joins_changes(event)
+        if has_effect and self.schedule.disturbs(index, event):
+            self.recoveries.fault(self.now, event.do, self.simulation.sim.counts, index)
         self._collecting(self.simulation.run, self.now)  # what the command started at this very moment
         if is_sampled:
             self._sample()
@@ -432,6 +433,7 @@ class Run(DeprecatedMembers):
             "last_send": [list(pair) for pair in simulation.last_send.items()],
             "applied": list(self.applied),
             "recoveries": self.recoveries.as_plain(),
+            "recoveries_left_out": self.recoveries.left_out,
             **({"warmup": self._warmup_reading} if self._warmup_reading else {}),
         }
         return marshal.dumps(state)
@@ -477,4 +479,5 @@ class Run(DeprecatedMembers):
         if "warmup" in saved:
             self._warmup_reading, self._warmup_end = saved["warmup"], inf
         self.recoveries.fill(saved["recoveries"])
+        self.recoveries.left_out = saved.get("recoveries_left_out", 0)
         self.simulation.last_send = dict(saved["last_send"])

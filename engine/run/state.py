@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from functools import cached_property
+from itertools import takewhile
 from math import inf
 from typing import Any
 
@@ -42,7 +43,9 @@ class RunState:
         self.layers = simulation.legitimacy.layers if self.sample_s < inf else []
         self.samples: list[tuple[float, tuple[int, ...]]] = []
         self.since: list[float | None] = [None] * len(self.layers)
-        self.recoveries = Recoveries(len(self.layers), len(self.protocol.messages))
+        self.recoveries = Recoveries(
+            len(self.layers), len(self.protocol.messages), self.round_s, self._independent_layers()
+        )
         self.applied: list[int] = []  # commands that have taken effect, in order: see `event`
         self._warmup_reading: dict[str, Any] | None = None  # the counters at the end of the warm-up
         self._disturbances: list[Command] = []
@@ -139,6 +142,12 @@ class RunState:
         )
         return (1 + JITTER) * longest_period_s
 
+    def _independent_layers(self) -> int:
+        """Count the judged layers below the lowest layer that handles the application's requests."""
+        requests = {m.type for m in self.protocol.requests}
+        below = takewhile(lambda layer: requests.isdisjoint(layer.on), self.protocol.layers)
+        return sum(layer.judge is not None for layer in below)
+
     def sized_document(self) -> Scenario:
         """Return the scenario with this run's table sizes as explicit parameters, so that new events cannot change them."""
         return self.sizes.written_into(self.scenario)
@@ -162,7 +171,7 @@ class RunState:
         return self._disturbances
 
     def last_fault_s(self, until: float) -> float:
-        """Return the time of the scenario's last fault up to `until`, or 0 if it has none. Nothing is simulated."""
+        """Return the time of the last fault or change of subscriptions up to `until`, or 0. Nothing is simulated."""
         schedule, last = Schedule(self.scenario, self.schedule.registry.network), 0.0
         while schedule.due is not None and schedule.due <= until:
             _, event = schedule.pop()

@@ -1526,16 +1526,22 @@ export interface ReceiveLine {
   sender: number;
 }
 
-/** How long each judged layer took to recover from the latest fault or from power-on; null: not legitimate now. */
+/** How long each judged layer took to recover in the latest episode of the report; null: not legitimate now. */
 export interface Recovery {
-  /** the virtual time of the fault */
+  /** the virtual time of power-on, the fault or the change of subscriptions */
   t: number;
-  /** commands by what they do; empty: power-on */
+  /** the commands of that time by what they do; empty: power-on */
   caused_by: Record<string, number>;
   /** from the fault until the layer was legitimate, to stay so */
   seconds: (number | null)[];
   /** the same durations in asynchronous rounds */
   rounds: (number | null)[];
+  /** as in the report: further changes of subscriptions */
+  joined: Record<string, number>;
+  /** as in the report: when errors last returned */
+  relapsed_s: number | null;
+  /** when the unfinished episodes that directly precede this episode began */
+  unsettled_s: number | null;
 }
 
 /** Return to the branch and time at which the latest undo was requested. */

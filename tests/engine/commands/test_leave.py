@@ -82,7 +82,7 @@ def test_restoring_a_node_during_its_graceful_leave_cancels_the_shutdown_of_that
         (LEAVES | {"t": 2.5}, [(1, "leave"), (2, "fail-node")], 1),
         (CRASH, [(1, "leave"), (1.2, "fail-node")], 0),
         (CRASH | {"do": "remove-node"}, [(1, "leave"), (1.2, "remove-node")], 0),
-        ({"t": 1.5, "do": "restore-all"}, [(1, "leave"), (1.5, "restore-all"), (2, "fail-node")], 0),
+        ({"t": 1.5, "do": "restore-all"}, [(1, "leave"), (2, "fail-node")], 0),
     ],
 )
 def test_leave_switches_a_node_off_only_once_and_is_ignored_if_the_node_is_already_off(

@@ -1,11 +1,15 @@
 """Tests the measurement of recoveries: the seconds, rounds, messages and deliveries from each fault to legitimacy."""
 
+import json
 from typing import Any
 
 import pytest
 
+from engine.run.batch import results
+from engine.run.figures import figures
 from engine.run.recoveries import KEPT, Recoveries, rounds
 from engine.run.report import run_report
+from engine.run.run import Run
 from tests.engine.support import play, publish, scenario, subscribe
 
 LINE = {"kind": "line", "n": 8}
@@ -34,8 +38,8 @@ def test_simultaneous_faults_share_one_recovery_record_and_start_up_has_a_separa
     recoveries.fault(0.0, "subscribe", [0])
     recoveries.fault(4.0, "fail-node", [7])
     recoveries.fault(4.0, "corrupt", [7])
-    found = [(r.t, r.caused_by) for r in recoveries.all]
-    assert found == [(0.0, {}), (0.0, {"subscribe": 2}), (4.0, {"fail-node": 1, "corrupt": 1})]
+    found = [(r.t, r.caused_by, r.joined) for r in recoveries.all]
+    assert found == [(0.0, {}, {"subscribe": 2}), (4.0, {"fail-node": 1, "corrupt": 1}, {})]
 
 
 def test_the_recovery_log_drops_its_oldest_entries_beyond_its_limit() -> None:
@@ -73,8 +77,9 @@ def test_the_report_lists_recovery_time_messages_and_deliveries_for_each_fault()
         publish("0", 40.05),
         publish("0", 59.0),
     ]
-    start, subscribed, cut, mended = faults(scenario(LINE, events))
-    assert (start["caused_by"], subscribed["caused_by"]) == ({}, {"subscribe": 1})
+    start, cut, mended = faults(scenario(LINE, events))
+    assert (start["caused_by"], start["joined"]) == ({}, {"subscribe": 1})
+    assert 0 < start["layers"]["all"]["seconds"] < 20.0
     assert (cut["t"], cut["caused_by"], mended["caused_by"]) == (20.0, {"fail-link": 1}, {"restore-link": 1})
     assert 0 < cut["layers"]["neighbourhood"]["seconds"] <= cut["layers"]["all"]["seconds"] < 20.0
     assert mended["layers"]["all"]["rounds"] == rounds(mended["layers"]["all"]["seconds"], 1.1)
@@ -101,3 +106,102 @@ def test_live_faults_and_their_replay_have_the_same_recovery_measurements() -> N
     run.advance(60.0)
     again = play(scenario(LINE, [subscribe("5"), *run_report(run)["scenario"]["events"][1:]]))
     assert run_report(again)["stabilisation"] == run_report(run)["stabilisation"]
+
+
+def episodes(*steps):
+    """Feed commands (t, name) and samples (t, wrong) of a tree and a layer above it into a log with rounds of 1 s."""
+    recoveries = Recoveries(2, 1, round_s=1.0, independent=1)
+    for t, step in steps:
+        if isinstance(step, str):
+            recoveries.fault(t, step, [0])
+        else:
+            recoveries.note(t, step, [0])
+    return recoveries
+
+
+FAULT = [(1, (0, 0)), (10, "fail-node"), (10, (1, 1)), (12, (0, 1))]
+HEALED = [*FAULT, (15, (0, 0))]
+SPREAD = [(30, "subscribe"), (30, (0, 1)), (31, (0, 0))]
+HIDDEN = [(1, (0, 0)), (10, "inject"), (10, (0, 0))]
+
+
+@pytest.mark.parametrize(
+    ("steps", "seconds", "later"),
+    [
+        pytest.param([*FAULT, (13, "subscribe"), (13, (0, 1)), (16, (0, 0))], [2, 6], 0, id="while healing"),
+        pytest.param([*FAULT, (13, "unsubscribe"), (13, (0, 0)), (14, (0, 0))], [2, 4], 0, id="extra sample"),
+        pytest.param([*HEALED, *SPREAD], [2, 5], 1, id="long after"),
+        pytest.param([*HEALED, (15.5, "subscribe"), (15.5, (0, 1))], [2, 5], 1, id="just after"),
+        pytest.param(
+            [*HIDDEN, (10.5, "subscribe"), (10.5, (0, 1)), (18, (0, 0))], [0, 8], 0, id="shows late"
+        ),
+        pytest.param([*HIDDEN, *SPREAD[:2], (30.5, (1, 1)), (40, (0, 0))], [30, 30], 0, id="tree goes wrong"),
+        pytest.param([*HEALED, *SPREAD, (40, (0, 1)), (41, (0, 0))], [2, 31], 0, id="relapse"),
+        pytest.param([(1, (0, 0)), *SPREAD], [1, 1], 1, id="no fault"),
+    ],
+)
+def test_a_subscription_never_shortens_the_recovery_from_the_last_fault(steps, seconds, later):
+    recoveries = episodes(*steps)
+    assert recoveries.last_fault.seconds() == seconds
+    assert [r.kind for r in recoveries.all].count("subscription") == later
+    assert sum(recoveries.last_fault.joined.values()) == 1 - later
+
+
+def test_errors_that_return_after_a_long_time_are_recorded_as_a_relapse():
+    assert episodes(*HEALED, (16, (1, 0))).last.relapsed_s is None
+    assert episodes(*HEALED, (40, (1, 0)), (41, (1, 0))).last.relapsed_s == 40
+
+
+def test_a_fault_at_the_moment_of_a_subscription_makes_the_episode_a_fault():
+    recoveries = episodes(*HEALED)
+    for index, do in enumerate(("subscribe", "fail-link", "corrupt")):
+        recoveries.fault(30, do, [0], index)
+    assert (recoveries.last_fault.t, recoveries.last.command, recoveries.last.faults) == (30, 1, 2)
+
+
+def test_the_last_fault_outlasts_any_number_of_subscriptions():
+    churn = [(t, step) for t in range(20, 25 + KEPT) for step in ("subscribe", (0, 0))]
+    recoveries = episodes(*HEALED, *churn)
+    assert (len(recoveries.all), recoveries.left_out) == (KEPT, 7)
+    assert recoveries.last_fault.seconds() == [2, 5]
+
+
+SHORT = {"kind": "line", "n": 3}
+CRASH = [subscribe("0"), {"t": 12, "do": "fail-node", "node": "2"}]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+@pytest.mark.parametrize("t", [12.05, 13, 35])
+def test_all_views_give_the_healing_time_that_the_samples_show(engine, t):
+    document = scenario(SHORT, [*CRASH, subscribe("1", t=t)], 40)
+    paused = play(document, t, engine=engine)
+    resumed = Run.resume(json.loads(json.dumps(paused.snapshot())))
+    for run in (paused, resumed):
+        run.advance(40)
+        last_wrong = max(k for k, (when, wrong) in enumerate(run.samples) if any(wrong) and when < 35)
+        expected = pytest.approx(run.samples[last_wrong + 1][0] - 12)
+        assert results(run)["healed_s"] == expected
+        assert figures(run)["healings"][-1]["seconds"] == expected
+        assert run_report(run)["stabilisation"]["faults"][1]["layers"]["all"]["seconds"] == expected
+    assert resumed.recoveries.all == paused.recoveries.all
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "idle",
+    [
+        {"do": "subscribe", "node": "2", "channel": "c"},
+        {"do": "unsubscribe", "node": "2", "channel": "c"},
+        {"do": "leave", "node": "2"},
+        {"do": "fail-node", "node": "2"},
+        {"do": "restore-node", "node": "1"},
+        {"do": "restore-link", "link": ["0", "1"]},
+        {"do": "restore-all"},
+        {"do": "drop-message", "from": "2", "to": "1", "message": "HELLO"},
+    ],
+    ids=lambda command: command["do"],
+)
+def test_a_command_without_effect_begins_no_episode(idle):
+    events = [*CRASH, {"t": 13.03, **idle}, {"t": 28, **idle}]
+    assert faults(scenario(SHORT, events, 30)) == faults(scenario(SHORT, CRASH, 30))

@@ -20,8 +20,8 @@ def test_a_run_without_judges_reports_no_stabilisation_times(protocol, judged):
     run = play(document, judged=judged)
     report = run_report(run)
     faults = report["stabilisation"]["faults"]
-    assert [fault["layers"] for fault in faults] == 2 * [{"all": {"seconds": None, "rounds": None}}]
-    assert [fault["delivered"] for fault in faults] == [0, 1]
+    assert [fault["layers"] for fault in faults] == [{"all": {"seconds": None, "rounds": None}}]
+    assert [fault["delivered"] for fault in faults] == [1]
     assert sum(sum(fault["messages"].values()) for fault in faults) == sum(run.counts.values())
     assert report["legitimacy"] == report["parts"][0]["wrong_nodes"] == {}
     assert results(run)["healed_s"] is None
