@@ -40,6 +40,9 @@ from engine.run.plugin_mistakes import problem_of
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25
+EPISODE_S = (
+    0.1  # the least time between two `run` messages that are sent early because an episode began or ended
+)
 INSPECT_S = 0.25
 BIG_PUBLICATION_S = 0.25
 LATEST_PUBLICATIONS = 200
@@ -101,7 +104,8 @@ class Broadcast:
         self.reader = TraceReader(run)
         self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
-        self._run_state_due = 0.0
+        self._run_state_due = self._episode_due = 0.0
+        self._episode = _episode_of(run)  # at the latest throttled `run` message
         self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
         self._warned_of: tuple[object, ...] | None = None
@@ -382,7 +386,12 @@ class Broadcast:
             self._frames(batch)
             self._publications(batch, now, at_once)
             self._log(batch)
+        # The web UI takes the state of the recovery from the `run` message, so that must not lag behind the frames.
+        episode = _episode_of(self.run)
+        if episode != self._episode and now >= self._episode_due:
+            self._run_state_due, self._episode_due = now, now + EPISODE_S
         if at_once or now >= self._run_state_due:
+            self._episode = episode
             self.send(self.run_state(), "run")
             self._run_state_due = now + RUN_STATE_S
         self.meter.emit(self.viewers, now, at_once)
@@ -525,3 +534,8 @@ def _progress(run: Run, p: Publication) -> Progress:
     """Return the values of a publication whose change makes it necessary to send the publication again."""
     done = p.expected <= p.delivered.keys()
     return done, is_at_rest(run, p), copies_of(run, p), len(p.delivered), p.duplicates, p.messages
+
+
+def _episode_of(run: Run) -> tuple[float, float | None]:
+    """Return the times at which the run's latest episode began and ended."""
+    return run.recoveries.last.t, run.recoveries.last.end

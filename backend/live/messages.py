@@ -405,13 +405,17 @@ class Recovery(Outgoing):
         description="from the fault until the layer was legitimate, to stay so"
     )
     rounds: list[int | None] = Field(description="the same durations in asynchronous rounds")
-    joined: dict[str, int] = Field(
-        default={}, description="as in the report: further changes of subscriptions"
-    )
     relapsed_s: float | None = Field(default=None, description="as in the report: when errors last returned")
     unsettled_s: float | None = Field(
-        default=None, description="when the unfinished episodes that directly precede this episode began"
+        default=None,
+        description="`t`, or the beginning of the unfinished episodes directly before this episode; null: power-on",
     )
+    cause: int | dict[str, Any] | None = Field(
+        default=None,
+        description="the first fault since `unsettled_s`, or else the first change of subscriptions: its index in "
+        "the scenario's events, or the generated command",
+    )
+    more: int = Field(default=0, description="the number of commands that have followed `cause`")
 
 
 class Outlook(Outgoing):

@@ -48,19 +48,26 @@ def _short(x: float) -> float:
 
 
 def recovery(run: Run) -> Recovery:
-    """Return the latest episode, and how long each layer took to recover in it."""
+    """Return the latest episode, how long each layer took to recover in it, and the commands that led to it."""
     last = run.recoveries.last
     seconds = last.seconds()
-    unfinished = takewhile(lambda r: r.t and r.end is None, islice(reversed(run.recoveries.all), 1, None))
-    return Recovery(
-        t=last.t,
-        caused_by=last.caused_by,
-        seconds=seconds,
-        rounds=[rounds(s, run.round_s) for s in seconds],
-        joined=last.joined,
-        relapsed_s=last.relapsed_s,
-        unsettled_s=min((r.t for r in unfinished), default=None),
+    in_rounds = [rounds(s, run.round_s) for s in seconds]
+    message = Recovery(
+        t=last.t, caused_by=last.caused_by, seconds=seconds, rounds=in_rounds, relapsed_s=last.relapsed_s
     )
+    if last.t and run.layers:
+        # The errors of unfinished episodes carry over, so their faults are causes too. A relapse has no known cause.
+        earlier = islice(reversed(run.recoveries.all), 1, None)
+        episodes = [last, *takewhile(lambda r: r.t and r.after is None and r.relapsed_s is None, earlier)]
+        causes = [r for r in episodes if r.kind == "fault"] or episodes
+        message.unsettled_s = episodes[-1].t
+        message.more = sum(sum(r.caused_by.values()) + sum(r.joined.values()) for r in causes) - 1
+        if (index := causes[-1].command) is not None:
+            command = run.event(index)[1]
+            message.cause = (
+                index if index >= 0 else command.model_dump(mode="json", by_alias=True, exclude_none=True)
+            )
+    return message
 
 
 def hunt(run: Run) -> messages.Hunt | None:

@@ -1,6 +1,6 @@
 /** Finds where compared runs first differ, either in how many subscribers got a publication or in correctness. */
 import { andList, momentText, plural } from '../util/format'
-import type { Cause } from '../run/measures/stopwatch'
+import type { Cause } from '../run/measures/history'
 import type { Curves } from '../run/model'
 
 export interface Observed {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Lane as Place, TimelineGeometry } from '../canvas/timeline/geometry'
   import { WINDOW_S, type DeliveryCounts } from '../run/measures/deliveryRatio'
-  import { countsFrom } from '../run/measures/stopwatch'
+  import { countedFrom } from '../run/measures/stopwatch'
   import { run } from '../run/run.svelte'
   import { session, type Lane } from '../run/session.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -31,8 +31,8 @@
   /** How long a layer took to recover, if that counts from the stopwatch's start; otherwise since when it is correct. */
   function took(layer: number, since: number): string {
     const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
-    if (!seconds || typeof rounds !== 'number' || !countsFrom(run.summary?.stopwatch, recovery?.t))
-      return `since ${secondsText(since)}`
+    const from = run.summary && countedFrom(run.summary.stopwatch)
+    if (!seconds || typeof rounds !== 'number' || from !== recovery?.t) return `since ${secondsText(since)}`
     return `${durationText(seconds)}, ${plural(rounds, 'round')}`
   }
 
@@ -40,7 +40,7 @@
   function wellSince(layer: number, since: number): string {
     const seconds = recovery?.seconds[layer]
     if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
-    const cause = recovery.t > 0 ? `the latest change, at ${clock(recovery.t, 1)}` : 'the start'
+    const cause = recovery.t > 0 ? `the change at ${clock(recovery.t, 1)}` : 'the start'
     return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}. A round is one turn for every node.`
   }
 

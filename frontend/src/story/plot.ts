@@ -13,8 +13,9 @@
 import { WINDOW_S } from '../run/measures/deliveryRatio'
 import { isWrong } from '../run/measures/headline'
 import { outcomeOf } from '../run/measures/outcome'
+import { countedFrom } from '../run/measures/stopwatch'
 import type { Summary } from '../run/measures/summary'
-import { elapsedTime, plural } from '../util/format'
+import { elapsedTime, momentText, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 import { canBeCause, causeOfMiss } from './cause'
 import { clauseOf, clausesOf, type Deed } from './deeds'
@@ -165,7 +166,8 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
   const deeds = deedsBetween(scene, spreadingSince ?? cause.t, stop)
   const [first, last] = [deeds[0], deeds.at(-1)]
   // A deed that makes the state correct at once, such as the repair of a cut, has left nothing to heal.
-  if (!first || !last || stop - last.t < INSTANT_S) return null
+  const from = countedFrom(summary.stopwatch)
+  if (!first || !last || stop - from < INSTANT_S) return null
   const nodes = scene.failed ? 'all working nodes' : 'all nodes'
   const outcome = summary.judgedUpTo
     ? 'the checked layers were correct'
@@ -174,13 +176,20 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
       : summary.parts.length > 1
         ? `${nodes} were correct again`
         : 'the network healed'
-  const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - last.t)]
+  const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - from)]
   const you = deeds.every(({ own }) => own) ? 'you made ' : ''
-  const clause = !all
-    ? `${outcome} ${took} after ${you}the last of ${plural(deeds.length, 'change')}`
-    : first.from === last.from
-      ? say`${outcome} ${took} after ${all}`
-      : say`${all}, and ${outcome} ${took} after the last change`
+  // The time is that of the report. It need not count from the last deed, which may be a subscription or a long storm.
+  const since = `${outcome} ${took} after the change at ${momentText(from)}`
+  const clause =
+    Math.abs(from - last.t) >= INSTANT_S
+      ? all
+        ? say`${all}, and ${since}`
+        : `${you || 'there were '}${plural(deeds.length, 'change')}, and ${since}`
+      : !all
+        ? `${outcome} ${took} after ${you}the last of ${plural(deeds.length, 'change')}`
+        : first.from === last.from
+          ? say`${outcome} ${took} after ${all}`
+          : say`${all}, and ${outcome} ${took} after the last change`
   return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}`, helped: last !== first } }
 }
 

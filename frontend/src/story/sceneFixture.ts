@@ -3,7 +3,7 @@ import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { factsOf, headlineOf, type Facts } from '../run/measures/headline'
 import { divideLayers } from '../run/measures/healing'
-import { replayStopwatch } from '../run/measures/history'
+import { readingOf } from '../run/measures/stopwatch'
 import { summarise } from '../run/measures/summary'
 import { movesUntil } from '../run/mobility'
 import { columnOf, createCurves, createFlights, createState, FLAG } from '../run/model'
@@ -66,9 +66,15 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
   Object.assign(state.healing, divideLayers(layers, protocol))
   const names = { name: (id: string) => id, indexOf: () => -1 }
   const events = scenario.events ?? []
-  const watch = replayStopwatch(curves, events, t, names, movesUntil(scenario), moment.state.measured_at)
+  const watch = readingOf(moment.state.recovery, {
+    t,
+    events,
+    names,
+    movesUntil: movesUntil(scenario),
+    measuredAt: moment.state.measured_at,
+  })
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
-  const summary = summarise(model, protocol.layers, [], watch.read())
+  const summary = summarise(model, protocol.layers, [], watch)
   const shownRatio = new DeliveryRatio()
   if (moment.reached) shownRatio.restart(moment.reached)
   const measures = { shownRatio, delivery: shownRatio.at(t) ?? shownRatio.why(t) }

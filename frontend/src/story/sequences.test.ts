@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { quietFacts } from '../run/measures/headlineFixture'
 import { causeOf } from '../run/measures/history'
-import { Stopwatch } from '../run/measures/stopwatch'
+import { readingOf } from '../run/measures/stopwatch'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Publication } from '../wire/messages.gen'
 import { deedsOf } from './deeds'
@@ -67,14 +67,21 @@ function sceneAfter(
 ): Scene {
   const events = actions.map(({ event }, k) => ({ ...event, t: FIRST_S + k * apart }))
   const last = FIRST_S + (actions.length - 1) * apart
-  const [t, watch] = [last + shown, new Stopwatch()]
-  watch.sample(10, false)
-  for (const event of events.filter((one) => one.do !== 'publish')) {
-    watch.cause(causeOf(event, NAMES))
-    watch.sample(event.t, true)
-  }
-  if (heals <= shown) watch.sample(last + heals, false)
-  const stopwatch = watch.read()
+  const t = last + shown
+  // Nothing heals between the actions, so subscriptions join the open episode, and each fault opens the next episode.
+  const changes = events.filter((one) => one.do !== 'publish')
+  const faults = changes.filter((one) => !one.do.endsWith('subscribe'))
+  const [cause, from] = [faults[0] ?? changes[0], (faults.at(-1) ?? changes[0])?.t ?? 0]
+  const took = !cause ? 10 : heals <= shown ? last + heals - from : null
+  const episode = { t: from, caused_by: {}, seconds: [took], rounds: [], relapsed_s: null }
+  const causes = cause
+    ? {
+        cause: events.indexOf(cause),
+        more: changes.length - 1 - changes.indexOf(cause),
+        unsettled_s: changes[0]?.t ?? null,
+      }
+    : { cause: null, more: 0, unsettled_s: null }
+  const stopwatch = readingOf({ ...episode, ...causes }, { t, events, names: NAMES })
   const wrong = stopwatch.stop === null ? 2 : 0
   const counts = {
     alive: 6,

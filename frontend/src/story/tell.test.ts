@@ -234,18 +234,18 @@ it('the story names the scenario’s similar commands together with their healin
   const after = (all: ScenarioEvent[]): string =>
     said(sceneWith(factsAt(25, watch), { deeds: deedsOf(all, 2) }))
   expect(after(events)).toBe(
-    'Nodes a and b subscribed to “news”, and all nodes were up to date 1.6 s after the last change.',
+    'Nodes a and b subscribed to “news”, and all nodes were up to date 2.6 s after the change at 0:22.',
   )
   expect(after([events[0]!, { ...events[1]!, do: 'unsubscribe' }])).toBe(
-    'Node a subscribed to “news”, then node b unsubscribed from “news”, and all nodes were up to date 1.6 s after the last change.',
+    'Node a subscribed to “news”, then node b unsubscribed from “news”, and all nodes were up to date 2.6 s after the change at 0:22.',
   )
 })
 
 describe('the sentence about a healing', () => {
   const outlook: Outlook = { ...PROMISED, state: 'unpromised' }
-  const healed = (events: ScenarioEvent[], firstOwn: number, t = 31.5) =>
+  const healed = (events: ScenarioEvent[], firstOwn: number) =>
     tell(
-      sceneWith(factsAt(55, { ...HEALED, cause: { ...cause, t }, start: t, more: 1 }, { outlook }), {
+      sceneWith(factsAt(55, { ...HEALED, more: 1 }, { outlook }), {
         deeds: deedsOf(events, firstOwn),
       }),
     )
@@ -264,7 +264,7 @@ describe('the sentence about a healing', () => {
       3,
     )
     expect(mainText(story)).toBe(
-      'A fault corrupted the tree layer of n5 and n4, then n5 subscribed, and the network healed 0.9 s after the last change.',
+      'A fault corrupted the tree layer of n5 and n4, then n5 subscribed, and the network healed 22.4 s after the change at 0:31.',
     )
     expect(story.status.text).toBe(
       'All 6 nodes are correct. This protocol does not promise to heal by itself.',
@@ -276,11 +276,12 @@ describe('the sentence about a healing', () => {
       'The network healed 22.4 s after the link e–c failed and node a failed.',
     ))
 
-  it.each([31.5, 41.5])('counts a burst as one fault, also if the errors begin at %d s', (t) =>
-    expect(mainText(healed([{ do: 'loss-burst', t: 31.5, loss: 1, duration_s: 10 }], 0, t))).toBe(
-      'The network healed 22.4 s after you started a burst of 100 % loss.',
-    ),
-  )
+  it('counts a burst as one fault, and the time to heal from its end', () => {
+    const deeds = deedsOf([{ do: 'loss-burst', t: 31.5, loss: 1, duration_s: 10 }], 0)
+    expect(mainText(tell(sceneWith(factsAt(55, { ...HEALED, restart: 41.5 }), { deeds })))).toBe(
+      'You started a burst of 100 % loss, and the network healed 12.4 s after the change at 0:41.',
+    )
+  })
 
   it('gives way to the last command and the kept publications when mobile nodes have arrived', () => {
     const arrived: Reading = { ...HEALED, cause: { ...cause, t: 34, effect: 'change' }, start: 34, stop: 34 }

@@ -1536,12 +1536,14 @@ export interface Recovery {
   seconds: (number | null)[];
   /** the same durations in asynchronous rounds */
   rounds: (number | null)[];
-  /** as in the report: further changes of subscriptions */
-  joined: Record<string, number>;
   /** as in the report: when errors last returned */
   relapsed_s: number | null;
-  /** when the unfinished episodes that directly precede this episode began */
+  /** `t`, or the beginning of the unfinished episodes directly before this episode; null: power-on */
   unsettled_s: number | null;
+  /** the first fault since `unsettled_s`, or else the first change of subscriptions: its index in the scenario's events, or the generated command */
+  cause: number | Record<string, unknown> | null;
+  /** the number of commands that have followed `cause` */
+  more: number;
 }
 
 /** Return to the branch and time at which the latest undo was requested. */

@@ -268,7 +268,7 @@ export const SHAPES = {
 
   ReceiveLine: {"t": "number", "node": "number", "kind": {"is": ["receive"]}, "message": "string", "sender": "number"},
 
-  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "joined": {"map": "number"}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}},
+  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number"},
 
   Redo: {"type": {"is": ["redo"]}, "ref": "number"},
 

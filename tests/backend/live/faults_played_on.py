@@ -7,6 +7,7 @@ import json
 import random
 import sys
 
+from backend.live import run_messages
 from backend.live.explanations import outlook_of
 from engine.registry import BUILT_IN, describe
 from engine.run import views
@@ -84,7 +85,10 @@ def moment(run):
         "t": run.now,
         "ids": run.network.ids,
         "columns": views.node_columns(run.simulation),
-        "state": {"outlook": outlook and outlook.model_dump()},
+        "state": {
+            "outlook": outlook and outlook.model_dump(),
+            "recovery": run_messages.recovery(run).model_dump(),
+        },
     }
 
 

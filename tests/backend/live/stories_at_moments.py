@@ -97,6 +97,7 @@ def case(title, document, seconds):
                 "columns": views.node_columns(run.simulation),
                 "state": {
                     "outlook": outlook and outlook.model_dump(),
+                    "recovery": run_messages.recovery(run).model_dump(),
                     "measuring": is_measuring(run),
                     "by_quality": required_quality(run) > 0,
                     "measured_at": measured_at(run),

@@ -5,7 +5,8 @@ import type { Outlook, Publication, RunState } from '../../wire/messages.gen'
 import { DeliveryRatio } from './deliveryRatio'
 import { factsOf, headlineOf, headlineText, type Facts } from './headline'
 import { quietFacts } from './headlineFixture'
-import { Stopwatch, type Cause, type Reading } from './stopwatch'
+import type { Cause } from './history'
+import type { Reading } from './stopwatch'
 import type { Summary } from './summary'
 
 const fault: Cause = { t: 50, subject: 'a', past: 'failed', effect: 'fault' }
@@ -113,22 +114,19 @@ it.each([
   expect(detail).toContain('5.0 s after a failed')
 })
 
-it('counts the later faults in every headline that gives a time since the first fault', () => {
-  const watch = new Stopwatch()
-  watch.sample(5, false)
-  for (const subject of ['a', 'b']) watch.cause({ ...fault, subject })
-  watch.sample(50.1, true)
-  watch.cause({ ...fault, t: 52, subject: 'c' })
-  const healing = watch.read()
-  watch.sample(55, false)
-  const healed = quietFacts(summaryOf(watch.read(), [6]), promised)
+it('counts the later changes in every headline that names the first fault', () => {
+  const [healing, correct] = [
+    { ...reading('healing', fault), more: 2 },
+    { ...reading('legitimate', fault), more: 2 },
+  ]
+  const healed = quietFacts(summaryOf(correct, [6]), promised)
   const headlines = [
     quietFacts(summaryOf(healing, [6]), promised),
     healed,
     { ...healed, missed: 1 },
     { ...healed, duplicates: 1 },
-    quietFacts(summaryOf(watch.read(), [3, 3]), promised),
-    quietFacts(summaryOf(watch.read(), [6], { judgedUpTo: 'Tree' }), promised),
+    quietFacts(summaryOf(correct, [3, 3]), promised),
+    quietFacts(summaryOf(correct, [6], { judgedUpTo: 'Tree' }), promised),
   ].map(headlineOf)
   expect(new Set(headlines.map(({ topic }) => topic)).size).toBe(6)
   for (const { detail } of headlines) expect(detail).toContain('a failed, followed by 2 more changes')
@@ -212,15 +210,14 @@ it('the headline distinguishes a message storm from ordinary flooding', () => {
 })
 
 it('the headline says "Healing" for a fault that closely follows a subscription', () => {
-  for (const isWrongBetween of [false, true]) {
-    const watch = new Stopwatch()
-    watch.sample(1, false)
-    watch.cause(joins)
-    if (isWrongBetween) watch.sample(50.1, true)
-    watch.cause({ ...fault, t: 50.2 })
-    watch.sample(50.3, true)
-    expect(headlineOf(quietFacts(summaryOf(watch.read(), [6]), promised)).word).toBe('Healing')
-  }
+  const watch = { ...reading('healing', fault), spreadingSince: 49.8 }
+  expect(headlineOf(quietFacts(summaryOf(watch, [6]), promised)).word).toBe('Healing')
+})
+
+it('counts the time to heal from the last fault, as the report does', () => {
+  const watch = { ...reading('legitimate', fault), more: 1, restart: 52 }
+  const { detail } = headlineOf(quietFacts(summaryOf(watch, [3, 3]), promised))
+  expect(detail).toContain('nodes correct 3.0 s after the change at 0')
 })
 
 it('names the partitions beside missed deliveries, unless a fault is hidden', () => {

@@ -10,6 +10,7 @@ import type { Scenario } from '../scenario'
 import type { Glyph } from '../symbols'
 import { awaitedText, deliveredShare, type DeliveryCounts, type DeliveryRatio } from './deliveryRatio'
 import { outcomeOf } from './outcome'
+import { countedFrom } from './stopwatch'
 import type { Summary } from './summary'
 
 export interface Facts {
@@ -256,10 +257,12 @@ const split = ({ summary: { parts }, hunting }: Facts): string =>
 
 /** Returns a clause with the time to heal, for a headline whose main number is something else; '' if there is none. */
 function settled(f: Facts): string {
-  const { cause, start, stop } = f.summary.stopwatch
-  return cause && stop !== null && stop > start && !f.summary.judgedUpTo
-    ? `; nodes correct ${durationText(stop - start)} after ${causeOf(f)}`
-    : ''
+  const { stopwatch, judgedUpTo } = f.summary
+  const { cause, restart, stop } = stopwatch
+  const took = (stop ?? 0) - countedFrom(stopwatch)
+  if (!cause || took <= 0 || judgedUpTo) return ''
+  const after = restart === undefined ? causeOf(f) : `the change at ${clock(restart, 0)}`
+  return `; nodes correct ${durationText(took)} after ${after}`
 }
 
 /** Describes the progress of the start-up, such as "4 of 6 nodes in the tree". */

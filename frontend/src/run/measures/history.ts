@@ -1,10 +1,8 @@
-/** Rebuilds the stopwatch and the marks of the timeline from the past. */
+/** Turns a run's events into causes, marks of the timeline and previews. */
 import { effectOf, marks, sentenceOf } from '../commands'
 import { FLAG } from '../model'
-import type { Curves, Mark, State } from '../model'
+import type { Effect, Mark, State } from '../model'
 import type { ScenarioEvent } from '../scenario'
-import { Stopwatch } from './stopwatch'
-import type { Cause } from './stopwatch'
 
 /** Names and indices of the current world. */
 export interface Names {
@@ -14,46 +12,22 @@ export interface Names {
 
 const SPREADS: Record<string, Cause['spreads']> = { subscribe: 'Subscription', unsubscribe: 'Unsubscription' }
 
-/** Converts an event into a `Cause` for the stopwatch. */
+/** A command, worded as the cause of wrong variables. */
+export interface Cause {
+  t: number
+  subject: string
+  past: string
+  effect: Effect
+  /** What spreads through the network after this command, which is then no damage. */
+  spreads?: 'Subscription' | 'Unsubscription' | undefined
+}
+
 export function causeOf(event: ScenarioEvent, names: Names): Cause {
   const { subject, past } = sentenceOf(event, (id) => names.name(id))
-  const t = event.t ?? 0
-  // A command on a message in flight shows its effect only when that message, or an overtaken message, is due.
-  const lasts = event.do.endsWith('-message') ? (event.by_s ?? 0) : event.duration_s
-  // A loss without a duration lasts until another is set.
-  const end = lasts === undefined ? (event.loss ? Infinity : undefined) : t + lasts
-  const moves = event.do === 'go' ? true : event.do === 'halt' ? false : undefined
-  return { t, end, subject, past, effect: effectOf(event), moves, spreads: SPREADS[event.do] }
+  return { t: event.t ?? 0, subject, past, effect: effectOf(event), spreads: SPREADS[event.do] }
 }
 
 const byTime = (a: ScenarioEvent, b: ScenarioEvent): number => (a.t ?? 0) - (b.t ?? 0)
-
-/** Rebuilds the stopwatch from the samples and events up to `until`, after a jump in time. */
-export function replayStopwatch(
-  curves: Curves,
-  events: readonly ScenarioEvent[],
-  until: number,
-  names: Names,
-  movesUntil = 0,
-  measuredAt = 0,
-): Stopwatch {
-  const watch = new Stopwatch(movesUntil, curves.layers.length > 0, measuredAt)
-  const causes = events
-    .toSorted(byTime)
-    .map((event) => causeOf(event, names))
-    .filter(({ t }) => t <= until)
-  let next = 0
-  for (let i = 0; i < curves.size && (curves.t[i] ?? 0) <= until; i++) {
-    const t = curves.t[i] ?? 0
-    for (let cause = causes[next]; cause && cause.t <= t; cause = causes[++next]) watch.cause(cause)
-    watch.sample(
-      t,
-      curves.wrong.some((w) => (w[i] ?? 0) > 0),
-    )
-  }
-  for (const cause of causes.slice(next)) watch.cause(cause)
-  return watch
-}
 
 export const marksUntil = (events: readonly ScenarioEvent[], until: number, names: Names): Mark[] =>
   marks(

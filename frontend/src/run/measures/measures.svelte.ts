@@ -3,13 +3,13 @@ import { commandLines, withLines, type LogLine } from './logLines'
 import { rightSince } from '../past'
 import { movesUntil } from '../mobility'
 import { addSample, type Frame, type Model } from '../frames'
-import type { History, Protocol, Publication, RunState } from '../../wire/messages.gen'
+import type { History, Protocol, Publication, Recovery, RunState } from '../../wire/messages.gen'
 import type { Mark } from '../model'
 import type { Scenario, ScenarioEvent } from '../scenario'
 import { DeliveryRatio, type DeliveryCounts } from './deliveryRatio'
 import { followHealing } from './healing'
-import { causeOf, marksUntil, replayStopwatch, type Names } from './history'
-import { Stopwatch, withExactStop } from './stopwatch'
+import { marksUntil, type Names } from './history'
+import { readingOf, STARTING } from './stopwatch'
 import { summarise, type Summary } from './summary'
 
 const SUMMARY_MS = 100
@@ -30,7 +30,9 @@ export class Measures {
   readonly deliveryRatio = new DeliveryRatio()
   /** The latest publications as they stood at the moment of the past that is shown. */
   private publishedThen = new DeliveryRatio()
-  private stopwatch = new Stopwatch()
+  private stopwatch = STARTING
+  /** The episode that the summary shows. */
+  private recovery: Recovery | undefined
   private newLines: LogLine[] = []
   /** The restored log lists the scenario's events of this moment, which may still take effect afterwards. */
   private restoredAt = -1
@@ -99,9 +101,8 @@ export class Measures {
     this.replay()
   }
 
-  /** Rebuilds the stopwatch and the marks from the curves and the document. */
+  /** Rebuilds the marks from the document. */
   replay(): void {
-    this.stopwatch = this.stopwatchAt(this.run.present)
     this.updateMarks()
     this.summaryStale = true
   }
@@ -112,41 +113,45 @@ export class Measures {
   }
 
   addEvent(event: ScenarioEvent, isScripted: boolean): void {
-    this.stopwatch.cause(causeOf(event, this.run))
     this.latestEvent = event.t ?? 0
     const isListed = isScripted && this.latestEvent === this.restoredAt
     if (!isListed) this.newLines.push(...commandLines([event], Infinity, this.run))
     this.marksStale = this.summaryStale = true
   }
 
-  /** Updates the stopwatch and the healing from a frame that has been applied to the model. */
+  /** Updates the healing from a frame that has been applied to the model. */
   addFrame({ samples, full }: Frame): void {
     // The state before a full frame was a placeholder, or that of another moment.
     if (full) this.partsSince = []
-    if (samples) {
+    if (samples && this.run.looksBack) {
       const { layers, t, wrong } = samples
-      const wrongAt = (i: number): number[] =>
-        Array.from({ length: layers }, (_, layer) => wrong[layer * t.length + i] ?? 0)
-      if (this.run.looksBack) this.wrongThen = wrongAt(t.length - 1)
-      else t.forEach((time, i) => this.stopwatch.sample(time, wrongAt(i).some(Boolean)))
+      this.wrongThen = Array.from({ length: layers }, (_, layer) => wrong[(layer + 1) * t.length - 1] ?? 0)
     }
-    followHealing(this.run.model.state, this.shownStopwatch().read().start)
+    followHealing(this.run.model.state, this.stopwatch.start)
     this.summaryStale = true
   }
 
   /** Updates the summary if it is stale, at most ten times a second. `wall` is real time in seconds. */
   tick(wall: number): void {
-    if (!this.summaryStale || wall * 1000 - this.lastSummary < SUMMARY_MS) return
+    const isStale = this.summaryStale || this.recovery !== this.run.state?.recovery
+    if (!isStale || wall * 1000 - this.lastSummary < SUMMARY_MS) return
     this.lastSummary = wall * 1000
     this.summarise()
   }
 
   /** Recomputes the summary, the delivery ratio, the marks and the log. */
   summarise(): void {
-    const { model, protocol, looksBack } = this.run
+    const { model, protocol, looksBack, state, events, scenario } = this.run
     const { t } = model.state
-    // The history may have arrived before the state.
-    if (this.stopwatch.measuredAt !== (this.run.state?.measured_at ?? 0)) this.replay()
+    this.recovery = state?.recovery
+    this.stopwatch = readingOf(this.recovery, {
+      t,
+      events,
+      names: this.run,
+      movesUntil: movesUntil(scenario),
+      measuredAt: state?.measured_at,
+    })
+    followHealing(model.state, this.stopwatch.start)
     this.summaryStale = false
     if (this.marksStale) this.updateMarks()
     const ratio = this.shownRatio
@@ -157,34 +162,11 @@ export class Measures {
           since: wrong ? null : rightSince(model.curves, layer, t),
         }))
       : undefined
-    this.summary = summarise(
-      model,
-      protocol?.layers ?? [],
-      this.partsSince,
-      withExactStop(this.shownStopwatch().read(), this.run.state?.recovery),
-      then,
-    )
+    this.summary = summarise(model, protocol?.layers ?? [], this.partsSince, this.stopwatch, then)
     if (this.newLines.length) {
       this.lines = withLines(this.lines, this.newLines)
       this.newLines = []
     }
-  }
-
-  private stopwatchAt(t: number): Stopwatch {
-    const { run } = this
-    return replayStopwatch(
-      run.model.curves,
-      run.events,
-      t,
-      run,
-      movesUntil(run.scenario),
-      run.state?.measured_at,
-    )
-  }
-
-  /** The stopwatch as it stood at the moment shown. */
-  private shownStopwatch(): Stopwatch {
-    return this.run.looksBack ? this.stopwatchAt(this.run.model.state.t) : this.stopwatch
   }
 
   private updateMarks(): void {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Model } from '../frames'
 import { FLAG, createCurves, createFlights, createState, pushSample } from '../model'
-import { Stopwatch } from './stopwatch'
+import { STARTING } from './stopwatch'
 import { summarise } from './summary'
 import { worldOf } from '../worldFixture'
 
@@ -30,7 +30,7 @@ function model(): Model {
 describe('a summary', () => {
   it('counts the nodes, and the wrong nodes of each partition', () => {
     const since: (number | null)[] = []
-    const s = summarise(model(), [{ name: 'tree', title: 'Tree' }], since, new Stopwatch().read())
+    const s = summarise(model(), [{ name: 'tree', title: 'Tree' }], since, STARTING)
     expect(s).toMatchObject({ alive: 3, joined: 3, subscribers: 1, wrong: 1 })
     expect(s.parts).toEqual([
       { size: 2, wrong: 0, since: null },
@@ -44,15 +44,15 @@ describe('a summary', () => {
 
   it('says whether the layers have been checked', () => {
     const m = model()
-    expect(summarise(m, [], [], new Stopwatch().read()).checked).toBe(true)
+    expect(summarise(m, [], [], STARTING).checked).toBe(true)
     m.curves.size = 0
-    expect(summarise(m, [], [], new Stopwatch().read()).checked).toBe(false)
+    expect(summarise(m, [], [], STARTING).checked).toBe(false)
   })
 
   it('remembers since when a partition is correct, and forgets partitions that are gone', () => {
     const m = model()
     const since: (number | null)[] = []
-    const stopwatch = new Stopwatch().read()
+    const stopwatch = STARTING
     m.state.flags[0]! ^= FLAG.wrong(0)
     summarise(m, [], since, stopwatch)
     m.state.flags[0]! ^= FLAG.wrong(0)
@@ -71,7 +71,7 @@ describe('a summary', () => {
     const [m, since] = [model(), []]
     m.curves.since = [75.5, 83.2]
     m.state = createState(4, 0) // the history arrives before the first frame
-    const first = (): unknown => summarise(m, [], since, new Stopwatch().read()).parts[0]?.since
+    const first = (): unknown => summarise(m, [], since, STARTING).parts[0]?.since
     expect(first()).toBeNull()
     m.state.t = 108
     m.state.part.set(part)
