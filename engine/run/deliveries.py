@@ -137,13 +137,18 @@ class DeliveryLog:
             found += [(number, hops, NONE) for number, hops in self._batched[seq].items()]
         return found
 
-    def _hops(self, entry: Publication, v: int, cause: int, subscriber: int) -> int:
+    def _hops(self, entry: Publication, v: int, cause: int, subscriber: int, counted: int | None) -> int:
         """Return how many hops a copy of the publication `entry` has made to node v, or UNTRACED if that is unknown.
 
         `subscriber` is the copy's addressee (NONE: anybody), and `cause` the sequence number of the event that v handles.
-        If that event is a frame with this publication, its hops count. Otherwise the copy has waited at v, and the hops
-        are those of the latest copy for this subscriber that v received, or else of the first copy of any kind.
+        A copy that has `counted` its own hops needs no inference. Otherwise, if that event is a frame with this
+        publication, its hops count. Otherwise the copy has waited at v, and the hops are those of the latest copy for this
+        subscriber that v received, or else of the first copy of any kind.
+
+        The result is the stored object itself, from which `engine.run.why._routes` learns the frame.
         """
+        if counted is not None:
+            return counted
         number, hops = self.frames.get(cause, (0, 0))
         if number == entry.number:
             return hops
@@ -164,10 +169,12 @@ class DeliveryLog:
         # A transmission of a message kind that carries publications counts for each publication in it.
         if record[0] == SEND and record[6] in self.kinds:
             _, t, seq, cause, v, to, kind, m = record
-            hops_in_message = {number: hops for number, hops in hops_in(m).items() if hops < UNTRACED}
+            hops_in_message = hops_in(m)
             for entry in filter(None, map(self.get, publications_in(m))):
                 subscriber = max(getattr(m, self._only_for[kind]), NONE) if kind in self._only_for else NONE
-                hops = hops_in_message.get(entry.number) or self._hops(entry, v, cause, subscriber) + 1
+                hops = hops_in_message.get(entry.number, UNTRACED)
+                counted = hops - 1 if 0 < hops < UNTRACED else None
+                hops = self._hops(entry, v, cause, subscriber, counted) + 1
                 self._note_frame(seq, entry.number, hops, subscriber)
                 entry.messages += 1
                 entry.last = t
@@ -192,8 +199,8 @@ class DeliveryLog:
                 if v in entry.delivered:
                     entry.duplicates += 1
                 else:
-                    hops = (delivered_hops or {}).get((v, number)) or self._hops(entry, v, cause, v)
-                    self.note_first(entry, v, t, hops)
+                    counted = (delivered_hops or {}).get((v, number)) or None
+                    self.note_first(entry, v, t, self._hops(entry, v, cause, v, counted))
 
 
 def _without_list(m: Any) -> Any:

@@ -55,7 +55,7 @@ class WhyHop(MessageHop):
 
 
 class WhyRow(TypedDict):
-    """A subscriber. If it has not received the publication, `title` and `text` give the reason."""
+    """A subscriber. `title` and `text` say why it lacks the publication, or why its route is unknown or uncertain."""
 
     node: str
     state: Literal["on-its-way", "arrived", "kept", "missed"]

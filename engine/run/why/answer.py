@@ -116,7 +116,7 @@ def why(
     if waiting is None:
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
-    story = read(records, kinds, publication.number)
+    story = read(records, kinds, publication.number, run.simulation.deliveries)
     next_column = next((k for k, (_, kind) in enumerate(watch.columns) if kind == "position"), None)
     message_fields = [run.protocol.messages[kind].type.__annotations__ for kind in kinds]
     # The fields of the publication's messages show how the protocol routes: with an end point `ep`, copies branch on the

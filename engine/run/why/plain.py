@@ -39,14 +39,8 @@ def as_plain(answer: Answer) -> Why:
         }
         for v, reason in answer.reasons.items()
     ]
-    delay_and_hop = {
-        v: (t - publication.t, answer.story.arrivals.get(v, NONE))
-        for v, (t, _) in publication.delivered.items()
-    }
-    rows += [
-        {"node": ids[v], "state": DeliveryState.ARRIVED.value, "t": t, "way": answer.story.way(hop)}
-        for v, (t, hop) in sorted(delay_and_hop.items(), key=lambda pair: (-pair[1][0], pair[0]))
-    ]
+    slowest_first = sorted(publication.delivered, key=lambda v: (-publication.delivered[v][0], v))
+    rows += [_arrived(answer, v) for v in slowest_first]
     # With too many hops, keep only those on the rows' routes ("way"), and renumber the routes to match.
     listed_hops = list(range(len(hops)))
     if len(hops) > MOST_HOPS:
@@ -69,6 +63,30 @@ def as_plain(answer: Answer) -> Why:
         "rows": rows,
         "hops": [_hop(answer, k, output_index) for k in listed_hops],
     }
+
+
+def _arrived(answer: Answer, v: int) -> WhyRow:
+    """Return the row of a node that has received the publication, with the route whose hops the report counts."""
+    story, (t, hops) = answer.story, answer.publication.delivered[v]
+    way = story.way(story.arrivals.get(v, NONE))
+    row: WhyRow = {
+        "node": answer.simulation.network.ids[v],
+        "state": DeliveryState.ARRIVED.value,
+        "t": t - answer.publication.t,
+        "way": way,
+    }
+    if len(way) != hops or (way and story.hops[way[0]].node != answer.publication.node):
+        row["way"], row["kind"] = [], "route-unknown"
+        row["title"] = f"The route to {answer.case.names[v]} is unknown."
+        row["text"] = (
+            "Ringcast cannot follow the publication through the protocol's messages."
+            if v in story.delivered
+            else "The replay stopped before this delivery, because it would take too long."
+        )
+    elif v in story._tied_arrivals or any(story.hops[k].seq in story._tied_frames for k in way):
+        row["kind"], row["title"] = "route-tied", "Another route of the same length is possible."
+        row["text"] = "A node had several copies with equal hop counts, and may have used any of them."
+    return row
 
 
 def _network(answer: Answer) -> WhyNetwork:

@@ -4,9 +4,11 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.core.contents import Packed, publications_in
+from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, DROP, REASONS, RECV, RESCHEDULE, SEND, Record
+from engine.run.deliveries import DeliveryLog
+from engine.run.why._routes import Routes
 
 DELIVERED, DUPLICATE, PASSED_ON, IGNORED = "delivered", "duplicate", "passed-on", "ignored"
 ON_ITS_WAY = "on-its-way"
@@ -17,9 +19,9 @@ class Hop:
     """One transmission of a message from `node` to one receiver.
 
     `outcome`: delivered to the receiver's application, duplicate (delivered there before), passed-on, ignored, on-its-way,
-    or why it was lost (`engine.core.trace.REASONS`). `parent`: the hop that brought the publication to the sender, by its
-    index in `Story.hops`; NONE at the publisher. `cause`: the event in which the sender sent it. `to`: NONE for a broadcast
-    that is on its way. `due`: when a message that a command has delayed will arrive.
+    or why it was lost (`engine.core.trace.REASONS`). `parent`: the hop that brought the sender this copy, by its index in
+    `Story.hops`; NONE at the publisher, or if it is unknown. `cause`: the event in which the sender sent it. `to`: NONE for
+    a broadcast that is on its way. `due`: when a message that a command has delayed will arrive.
     """
 
     seq: int
@@ -52,6 +54,9 @@ class Story:
     arrivals: dict[int, int] = field(default_factory=dict)  # by subscriber: the hop that it delivered
     delivered: dict[int, float] = field(default_factory=dict)  # by subscriber: the time of the delivery
     received: dict[tuple[int, int], int] = field(default_factory=dict)  # by sequence number and receiver
+    # The frames, and the subscribers, whose copy is any of several received copies with equal hop counts.
+    _tied_frames: set[int] = field(default_factory=set)
+    _tied_arrivals: set[int] = field(default_factory=set)
 
     def way(self, hop: int) -> list[int]:
         """Return the route from the publisher up to and including this hop, as indices into `hops`."""
@@ -66,20 +71,19 @@ class Story:
         return any(hop.end is None for hop in self.hops)
 
 
-def read(records: Iterable[Record], kinds: Collection[int], number: int | None) -> Story:  # noqa: C901
+def read(  # noqa: C901
+    records: Iterable[Record], kinds: Collection[int], number: int | None, log: DeliveryLog | None = None
+) -> Story:
     """Collect from trace records the hops of publication `number`, or of all messages of `kinds` if `number` is None.
 
     For a publication, `kinds` are the kinds of message that carry publications. The trace must have all their records.
+    `log` is the delivery log of the traced run, which names the publisher and has the hops of the deliveries.
     """
     story, sent = Story(), dict[int, Record]()
     received = story.received
-    first_hops: dict[int, int] = {}  # node: the hop that brought it the publication first
+    routes = Routes(kinds, number or 0, log)
     in_flight: dict[int, Record] = {}  # frames that nobody has received or missed yet
     delayed: dict[tuple[int, int], float] = {}  # by sequence number and receiver: when the copy is due
-
-    def parent(cause: int, v: int) -> int:
-        """Return the hop that caused the event `cause` at node v, or else the first hop that brought v the publication."""
-        return received.get((cause, v), NONE if number is None else first_hops.get(v, NONE))
 
     def add(record: Record, to: int, end: float | None, outcome: str) -> int:
         """Append a hop for this send record, and return its index."""
@@ -95,9 +99,9 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
         if code == SEND and record[6] in kinds and (number is None or number in publications_in(record[7])):
             seq, cause, v = record[2], record[3], record[4]
             sent[seq] = in_flight[seq] = record
-            parents[seq] = parent_hop = parent(cause, v)
-            if isinstance(record[7], Packed):  # a publisher's object keeps its own copy, whatever comes back
-                first_hops.setdefault(v, NONE)
+            parents[seq] = parent_hop = received.get((routes.follow(record) if number else cause, v), NONE)
+            if routes.is_tied:
+                story._tied_frames.add(seq)
             # The hop that brought the publication to this sender was not ignored after all.
             if parent_hop != NONE and story.hops[parent_hop].outcome == IGNORED:
                 story.hops[parent_hop].outcome = PASSED_ON
@@ -105,8 +109,9 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
             _, t, seq, w, _, _ = record
             in_flight.pop(seq, None)
             delayed.pop((seq, w), None)
-            received[seq, w] = hop = add(sent[seq], w, t, IGNORED)
-            first_hops.setdefault(w, hop)
+            received[seq, w] = add(sent[seq], w, t, IGNORED)
+            if number:
+                routes.follow(record)
         elif code == DROP and record[2] in sent:
             _, t, seq, w, _, _, reason = record
             in_flight.pop(seq, None)
@@ -120,12 +125,15 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
         # A delivery is (DELIVER, t, cause, node, channel, publication).
         elif code == DELIVER and record[5] == number:
             _, t, cause, v, _, _ = record
-            hop = parent(cause, v)
-            if hop != NONE:
-                story.hops[hop].outcome = DUPLICATE if v in story.delivered else DELIVERED
-            if v not in story.delivered:
-                story.delivered[v] = t
-                story.arrivals[v] = hop
+            if v in story.delivered:
+                hop, outcome = received.get((cause, v), NONE), DUPLICATE
+            else:
+                hop, outcome = received.get((routes.follow(record), v), NONE), DELIVERED
+                story.delivered[v], story.arrivals[v] = t, hop
+                if routes.is_tied:
+                    story._tied_arrivals.add(v)
+            if hop != NONE and story.hops[hop].outcome != DELIVERED:
+                story.hops[hop].outcome = outcome
     # Frames without an outcome are still in flight.
     for record in in_flight.values():
         add(record, record[5], None, ON_ITS_WAY)

@@ -42,6 +42,8 @@
           {/each}
           {#if missed(subscriber)}
             <i style:left={left(bars[k]?.at(-1)?.end ?? 0)}><GlyphIcon name="cross" size={14} /></i>
+          {:else if subscriber.kind === 'route-unknown'}
+            <span class="mute unknown">Route unknown</span>
           {/if}
         </div>
         <span class="time">{rowText(subscriber)}</span>
@@ -109,6 +111,12 @@
     position: absolute;
     top: 1px;
     margin-left: 5px;
+  }
+  .unknown {
+    display: block;
+    line-height: 18px;
+    font-size: var(--t0);
+    white-space: nowrap;
   }
   .time {
     text-align: right;

@@ -192,6 +192,7 @@
           {/if}
           <p>
             {#if lit}<b>{nameOf(lit.sender)} → {lit.receiver === null ? 'all' : nameOf(lit.receiver)}</b>{/if}
+            {#if chosen?.state === 'arrived' && chosen.title}{chosen.title} {chosen.text}{/if}
             {#if entry}
               In the table of {nameOf(entry.node)}.
               <Origin

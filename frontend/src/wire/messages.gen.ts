@@ -2383,7 +2383,7 @@ export interface WhyNetwork {
   absent: number[];
 }
 
-/** A subscriber. If it has not received the publication, `title` and `text` give the reason. */
+/** A subscriber. `title` and `text` say why it lacks the publication, or why its route is unknown or uncertain. */
 export interface WhyRow {
   node: string;
   state: 'on-its-way' | 'arrived' | 'kept' | 'missed';

@@ -8,7 +8,8 @@ The trace omits three things. The recount gives all values that are possible ins
 - The retries of the `measured` radio. A unicast that arrived took between 1 and 1 + `retries` attempts.
 - ACKs. The first copy of a unicast that arrives is acknowledged, and so may be any later copy and any fragment.
 - The messages of a node to itself. If such a message, a timer or a control message makes a node pass on a publication,
-  the node uses a copy that it got at this moment, or else any copy that it got before.
+  the node uses a copy that it got at this moment, or else any copy that it got before. MPL buffers only the first copy
+  (RFC 7731, 9.3), so its later copies are possible only after the node has failed or its memory was corrupted.
 
 The trace does not show what nodes store either, so the recount cannot tell a kept delivery from a missed delivery.
 """
@@ -55,6 +56,10 @@ class Recount:
         routers = {node["id"] for node in document["topology"]["nodes"]}
         self._without_radio = set(ids) - routers if document["protocol"]["name"] in OVERLAYS else set()
         self._failed, self._cut, self._subscribers = set(), set(), defaultdict(set)
+        self._keeps_first = document["protocol"]["name"] == "mpl"
+        self._buffered = defaultdict(
+            set
+        )  # by node: the publications that it has received since its latest fault
         self._frames = {}  # by sequence number
         self._copies = defaultdict(
             list
@@ -74,6 +79,8 @@ class Recount:
         directions = {link} if event.get("oneway") else {link, link[::-1]}
         if do in ("publish", "subscribe", "unsubscribe") and node in self._failed:
             return  # its application does not run
+        if do in ("fail-node", "corrupt"):
+            self._buffered[node].clear()
         if do == "publish":
             self._publish(line["t"], node, event["channel"])
         elif do == "subscribe":
@@ -98,6 +105,7 @@ class Recount:
         subscribers = self._subscribers[channel] - {node}
         self.publications.append(Publication(t, node, subscribers & component, subscribers - component))
         self._copies[node, len(self.publications)].append((t, None, {0}))
+        self._buffered[node].add(len(self.publications))
 
     def _published(self, number):
         """The number of a publication, or 0 if a memory fault has invented the number."""
@@ -121,7 +129,7 @@ class Recount:
         payload = radio["payload_bytes"] if "publication" in fields else 0
         frame = self._frames[line["seq"]] = line | {
             "number": self._published(fields.get("publication", 0)),
-            "part": "publication" if "publication" in fields else "upkeep",
+            "part": "publication" if fields.get("publication", 0) > 0 else "upkeep",
             "size": OVERHEAD_BYTES + FIELD_BYTES * numbers + payload,
             "on_radio": not line["to"] or (len(ends) == 2 and not ends & self._without_radio),
             "arrived": False,
@@ -169,7 +177,8 @@ class Recount:
         self._end_of_hop(frame, line["t"], arrived=True)
         if frame["fields"].get("to", -1) not in (-1, self._ids.index(node)):
             self.messages[line["message"]] -= 1  # the router forwards it, which makes no new message
-        elif frame["number"]:
+        elif frame["number"] and not (self._keeps_first and frame["number"] in self._buffered[node]):
+            self._buffered[node].add(frame["number"])
             self._copies[node, frame["number"]].append(
                 (line["t"], frame["fields"].get("target"), frame["hops"])
             )

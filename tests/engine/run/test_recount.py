@@ -250,9 +250,7 @@ def test_the_scenarios_for_the_trace_recount_cover_every_radio_load_and_delivery
     assert {case[2:] for case in SAMPLE} == set(CONDITIONS)
     found = sum((compare_case(case) for case in SAMPLE), Counter())
     assert all(found[name] > 0 for name in ("missed", "kept", "out_of_reach", "after_end")), found
-    # Every copy of MPL waits at every node, and the trace does not show which of the received copies it continues.
-    direct = sum((compare_case(case) for case in SAMPLE if case[0] != "mpl"), Counter())
-    assert direct["uncertain_hops"] < direct["delivered"] / 100
+    assert found["uncertain_hops"] < found["delivered"] / 100
 
 
 @pytest.mark.slow
