@@ -256,6 +256,7 @@ class Mirror(Simulator):
                 )
                 record = (*record[:7], message)
                 self._note_travel(record[1], message)
+                self._count_if_empty(v, record[6], message)
             self._held.append(record)
         # The sent bytes follow from the numbers of messages, list entries and payloads for each kind of message.
         totals = zip(report.sent, report.entries, report.payloads or [0] * len(report.sent), strict=True)
@@ -270,6 +271,14 @@ class Mirror(Simulator):
         self.counters.update(report.counters)
         for name, amount in report.own_counters.items():
             self.own_counters[name] += amount
+
+    def _count_if_empty(self, v: int, kind: int, m: Any) -> None:
+        """Move the bytes of a frame without a publication to the control overhead, because the totals are by kind."""
+        if (row := self._traffic_row(kind, m)) != (row_of_kind := self.sizes[kind][0]):
+            size = self.frame_bytes(kind, m)
+            self.traffic[row_of_kind][v] -= size
+            self.traffic[row][v] += size
+            self.empty_frames += 1
 
     def _note_travel(self, t: float, m: Any) -> None:
         """Record that the publications in message m were in transit at time t."""

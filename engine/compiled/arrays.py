@@ -118,7 +118,7 @@ def create(
         "sent_by": np.zeros(n, np.int64),
         "traffic": np.zeros((TRAFFIC_ROWS, n), np.int64),
         "radio_s": np.zeros((RADIO_ROWS, n)),
-        "sizes": np.array(frame_sizes(stack.spec, medium, home), np.int64).reshape(-1, 3),
+        "sizes": _sizes(stack, medium, home),
         "dropped": np.zeros(len(REASONS), np.int64),
         "travel": np.zeros((len(stack.kinds), 3), np.int64),
         "words": np.zeros(WORDS_KEPT + need_words, np.int64),
@@ -357,3 +357,12 @@ def longer(array: NDArray[Any], rows: int) -> NDArray[Any]:
 def _power_of_two(size: int) -> int:
     """Return the smallest power of two that is at least `size`."""
     return 1 << max(0, size - 1).bit_length()
+
+
+def _sizes(stack: Stack, medium: Medium | None, home: Sequence[int]) -> NDArray[np.int64]:
+    """Return the table of `frame_sizes`, with a fourth column: the index of the field `publication`, or NONE."""
+    rows = [
+        (*sizes, names.index("publication") if "publication" in names else NONE)
+        for sizes, names in zip(frame_sizes(stack.spec, medium, home), stack.fields, strict=False)
+    ]
+    return np.array(rows, np.int64).reshape(-1, 4)

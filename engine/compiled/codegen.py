@@ -537,10 +537,12 @@ def _sending(stack: Stack, fill: list[str], details: tuple[str, ...], *, far: bo
     far: j may stand for the link between a client and its router, which is not part of a shared medium.
     """
     field_count, publication, subscriber = details
-    start, queue = "start_frame(net, v, j, kind, size)", "pass"
+    start, queue = f"start_frame(net, v, j, kind, size, np.int64({publication}))", "pass"
     # On a shared medium, the frame goes into the sender's transmit queue. `far * text` is the text only if `far` is true.
     if stack.shared:
-        start = "start_flight(net, v, j, kind, size)" + far * f" if j >= 0 else {start}"
+        start = (
+            f"start_flight(net, v, j, kind, size, np.int64({publication}))" + far * f" if j >= 0 else {start}"
+        )
         queue = far * "if j >= 0: " + f"queue_frame(net, f, {field_count}, 0)"
     return [
         f"f = {start}",
@@ -698,7 +700,7 @@ def _now(net: Any) -> Any:
 def _provide(name: str, function: Callable[..., Any]) -> None:
     """Make `function(net, …)` callable as the method `net.name(…)` in compiled code.
 
-    numba needs a fixed number of arguments, so there is an overload each for one, two and six arguments after `net`.
+    numba needs a fixed number of arguments, so there is an overload each for one, two and seven arguments after `net`.
     """
 
     def of_one(net: Any, a: Any) -> Any:
@@ -709,11 +711,11 @@ def _provide(name: str, function: Callable[..., Any]) -> None:
         """Do the same as `of_one` for a method with two arguments."""
         return of_one(net, a)
 
-    def of_six(net: Any, a: Any, b: Any, c: Any, d: Any, e: Any, f: Any) -> Any:
-        """Do the same as `of_one` for a method with six arguments."""
+    def of_seven(net: Any, a: Any, b: Any, c: Any, d: Any, e: Any, f: Any, g: Any = kernel.NONE) -> Any:
+        """Do the same as `of_one` for a method with seven arguments."""
         return of_one(net, a)
 
-    method = {1: of_one, 2: of_two, 6: of_six}[len(inspect.signature(function).parameters) - 1]
+    method = {1: of_one, 2: of_two, 7: of_seven}[len(inspect.signature(function).parameters) - 1]
     overload_method(Reference, name, jit_options=INLINE, strict=False)(method)
 
 

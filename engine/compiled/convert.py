@@ -128,6 +128,7 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "pending_receivers": None,
         "radio": radio,
         "columns": {},
+        "empty_frames": sim.empty_frames,
     }
 
 
@@ -214,7 +215,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net.clock[kernel.NOW], net.clock[kernel.SAMPLE_S] = other.now, old_net.clock[kernel.SAMPLE_S]
     k[kernel.EVENTS], k[kernel.OBSERVE], k[kernel.LOSSY] = other.events, other.observing, other.lossy
     net.counts[:], net.dropped[:], net.travel.flat = other.counts, other.dropped, other.travel
-    net.sent_by[:] = other.sent_by
+    net.sent_by[:], k[kernel.EMPTY_FRAMES] = other.sent_by, other.empty_frames
     net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]
     net.alive[:], net.crash_seq[:] = sim.alive, other.crash_seq

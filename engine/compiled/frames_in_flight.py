@@ -46,6 +46,8 @@ from engine.compiled.kernel import (
     TRACING,
     WORKS,
     Int,
+    _publication_in,
+    _traffic_row,
     add_word,
     begin_frame,
     begin_handling,
@@ -226,11 +228,14 @@ def call_at(net: Any, x: int, t: float) -> None:
 
 
 @not_inlined
-def count_transmission(net: Any, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
+def count_transmission(
+    net: Any, kind: int, v: int, bits: int, now: float, begin: float, end: float, x: int = NONE
+) -> None:
     """Count the bytes of a transmission by v, and the time for which it occupies the radios of v and its neighbours."""
     radio_s = net.radio_s
-    # The first column of `sizes` has the row of `traffic` in which this kind of message is counted.
-    net.traffic[net.sizes[kind][0]][v] += bits // BYTE
+    # The message in frame x selects the row of `traffic`: control overhead or publications.
+    publication = 1 if x == NONE else _publication_in(net, kind, net.local[x], E_SIZE + 1)
+    net.traffic[_traffic_row(net, kind, publication)][v] += bits // BYTE
     occupy(radio_s, v, now, begin, end)
     for e in range(net.offset[v], net.offset[v + 1]):
         if net.link[e][L_WORKS] == WORKS:
@@ -295,7 +300,7 @@ def return_frame(net: Any, x: int, j: int) -> None:
 
 
 @not_inlined
-def start_flight(net: Any, v: int, j: int, kind: int, size: int) -> int:
+def start_flight(net: Any, v: int, j: int, kind: int, size: int, publication: Int = 1) -> int:
     """Begin a frame for the shared medium, like `kernel.start_frame`, and return the scratch row that holds it."""
     k, degree = net.k, net.offset[v + 1] - net.offset[v]
     if j >= degree:
@@ -307,7 +312,7 @@ def start_flight(net: Any, v: int, j: int, kind: int, size: int) -> int:
     begin_frame(net, f, v, j, kind, size)
     # Separately delayed copies bypass the MAC, which otherwise counts the bytes of each transmission.
     if net.mac[ORDER] != FIFO:
-        count_frame(net, v, j, kind, size)
+        count_frame(net, v, j, kind, size, publication)
     return f
 
 

@@ -20,7 +20,7 @@ import numpy as np
 from numba.extending import register_jitable
 
 from engine.compiled.memory import view
-from engine.core.meter import count_access
+from engine.core.meter import PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 
@@ -53,7 +53,8 @@ PREFETCHED = 39  # the last bucket whose memory has been prefetched
 TRIES = 40  # how often a frame to a single receiver is sent until it is lost
 TRACING, TRACE_END = range(41, 43)
 EVENTS_BEFORE = 43  # the value of EVENTS before the latest frame or entry
-NUMBERS = 44
+EMPTY_FRAMES = 44  # see `Engine.empty_frames`
+NUMBERS = 45
 
 OFF, BRIEF, COMPLETE = range(3)  # values of TRACING
 RECORD = 8  # numbers of a record in `trace`, without its message
@@ -282,7 +283,7 @@ def allocate_list(net: Any, kind: int, size: int) -> int:
 
 
 @not_inlined
-def start_frame(net: Any, v: int, j: int, kind: int, size: int) -> int:
+def start_frame(net: Any, v: int, j: int, kind: int, size: int, publication: Int = 1) -> int:
     """Append a frame in flight from v to slot j, without the fields of its message, and return its row."""
     k = net.k
     if j >= net.offset[v + 1] - net.offset[v]:
@@ -292,7 +293,7 @@ def start_frame(net: Any, v: int, j: int, kind: int, size: int) -> int:
     # The frames in flight are the rows from HEAD to TAIL of a ring buffer, whose size is a power of two.
     f = k[TAIL] & (len(net.frame_t) - 1)
     begin_frame(net, f, v, j, kind, size)
-    count_frame(net, v, j, kind, size)
+    count_frame(net, v, j, kind, size, publication)
     net.frame_t[f] = net.clock[NOW] + net.clock[DELAY]
     k[TAIL] += 1
     return f
@@ -341,6 +342,8 @@ def record_send(net: Any, f: int, numbers: int, publication: int, subscriber: in
         trace_send(net, f)
     if 1 <= publication <= net.k[PUBLICATIONS]:  # a corrupt message may have a number that no one published
         log_send(net, f, row[F_NODE], row[F_SLOT], publication, subscriber)
+    elif publication < 1 and net.sizes[row[F_KIND]][0] == PUBLISHED:
+        net.k[EMPTY_FRAMES] += 1
 
 
 @inlined
@@ -359,14 +362,27 @@ def check_size(net: Any, kind: int, size: Int, entries: int) -> None:
 
 
 @inlined
-def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int) -> None:
+def _publication_in(net: Any, kind: Int, row: Any, first: Int) -> Int:
+    """Return the field `publication` of the message whose fields begin at `row[first]`, or 0 if it has no such field."""
+    field = net.sizes[kind][3]
+    return np.int64(0) if field == NONE else row[first + field]
+
+
+@inlined
+def _traffic_row(net: Any, kind: Int, publication: Int) -> Int:
+    """Return the row of `traffic` for a frame of this kind whose field `publication` has this value."""
+    return net.sizes[kind][0] if publication > 0 else np.int64(UPKEEP)
+
+
+@inlined
+def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int, publication: Int = 1) -> None:
     """Add the size in bytes of a frame that v sends to slot j to the traffic counters.
 
     The size is the fixed size of this `kind` of message plus that of its `entries` list entries. A slot below NONE stands
     for the link between a client and its router.
     """
     sizes = net.sizes[kind]
-    row, size = sizes[0], sizes[1] + sizes[2] * entries
+    row, size = _traffic_row(net, kind, publication), sizes[1] + sizes[2] * entries
     if j < NONE:
         count_access(net, v, NONE - 1 - j, row, size)
     else:

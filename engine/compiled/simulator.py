@@ -275,6 +275,11 @@ class CompiledSimulator:
         return self.net.dropped.tolist()
 
     @property
+    def empty_frames(self) -> int:
+        """How many transmissions of messages of the shape `publication` had no publication in them."""
+        return int(self.k[kernel.EMPTY_FRAMES])
+
+    @property
     def travel(self) -> list[list[int]]:
         """For each kind of message to distant nodes, the counts of routed messages, hops and uses of access links."""
         return self.net.travel.tolist()

@@ -54,6 +54,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         else [list(x) for x in sim.pending_receivers],
         "radio": radio,
         "columns": storage.save(sim.spec, sim.st),
+        **({"empty_frames": sim.empty_frames} if sim.empty_frames else {}),
         **({"counters": sim.own_counters} if sim.own_counters else {}),
     }
 
@@ -81,6 +82,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.traffic[:], sim.radio_s[:] = saved.get("meter") or Meter.starting(sim.now, sim.alive)
     sim.dropped[: len(saved["dropped"])] = saved["dropped"]
     sim.travel[:] = saved["travel"]
+    sim.empty_frames = saved.get("empty_frames", 0)
     for streams, drawn in zip(sim.streams, saved["drawn"], strict=True):
         streams.restore(drawn)
     sim.event_queue.replace(map(event, saved["event_queue"]))

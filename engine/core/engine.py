@@ -55,6 +55,10 @@ class Engine(Protocol):
         """The number of times that a receiver missed a message, by reason (see `engine.core.trace.REASONS`)."""
 
     @property
+    def empty_frames(self) -> int:
+        """How many transmissions of messages of the shape `publication` had no publication in them."""
+
+    @property
     def travel(self) -> list[list[int]]:
         """For each message kind: routed messages, hops between routers, and hops to or from clients (see `underlay`)."""
 

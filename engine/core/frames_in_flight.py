@@ -29,7 +29,7 @@ from engine.core.medium import (
     UNUSED,
     Medium,
 )
-from engine.core.meter import BUSY_UNTIL, BYTE, PAUSE_BEGIN, PAUSE_END, occupy
+from engine.core.meter import BUSY_UNTIL, BYTE, PAUSE_BEGIN, PAUSE_END, UPKEEP, occupy
 from engine.core.reach import SlotChange
 from engine.core.rng import GOLD, MASK, P_LOSS, mix, stream_base
 from engine.core.simulator_state import SimulatorState
@@ -167,7 +167,9 @@ class FramesInFlight:
         sim.event_queue.push((t, sim.seq, self.frames[x][M_NODE], FRAME_DUE, x, None))
         sim.seq += 1
 
-    def count_transmission(self, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
+    def count_transmission(
+        self, kind: int, v: int, bits: int, now: float, begin: float, end: float, x: int = NONE
+    ) -> None:
         """Add a transmission by node v to its byte count, and mark the radios of v and its receivers as busy.
 
         The transmission lasts from `begin` to `end`. For an ACK, `begin` may be later than `now`. The loop has the effect
@@ -176,8 +178,10 @@ class FramesInFlight:
         sim = self.sim
         radio_s, early = sim.radio_s, begin > now
         until, pause_begin, pause_end = radio_s[BUSY_UNTIL], radio_s[PAUSE_BEGIN], radio_s[PAUSE_END]
-        # The message kind selects the row of `traffic`: control overhead or publications.
-        sim.traffic[sim.sizes[kind][0]][v] += bits // BYTE
+        # The message in frame x selects the row of `traffic`: control overhead or publications.
+        if (row := sim.sizes[kind][0]) != UPKEEP and x != NONE:
+            row = sim._traffic_row(kind, self.messages[x])
+        sim.traffic[row][v] += bits // BYTE
         for w in (v, *sim.receiver_nodes[v]):
             if until[w] > begin:
                 occupy(radio_s, w, now, begin, end)

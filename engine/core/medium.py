@@ -315,7 +315,7 @@ def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, b
 def transmit(net: Any, x: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
     """Put a transmission by node v on the air, and count it. This applies to frame x, its fragments and its ACKs alike."""
     add_transmission(net, v, now, begin, end)
-    net.count_transmission(net.frames[x][M_KIND], v, bits, now, begin, end)
+    net.count_transmission(net.frames[x][M_KIND], v, bits, now, begin, end, x)
 
 
 def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:

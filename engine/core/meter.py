@@ -11,7 +11,7 @@ Both tables have a row for each name below and a column for each node: lists in 
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-from engine.core.contents import Packed
+from engine.core.contents import Packed, publications_in
 from engine.core.declare import ProtocolSpec, int_fields
 from engine.core.medium import FIFO, Medium
 
@@ -63,19 +63,30 @@ def frame_sizes(
 ) -> list[tuple[int, int, int]]:
     """Return for each message kind its row in `traffic`, the bytes of its frame, and the bytes per entry of its list.
 
+    The row PUBLISHED applies only to the frames that have a publication in them. An *empty frame* counts in UPKEEP.
     The frame of a `Packed` message has only its overhead here, because each message tells its own fields and payloads.
     A routing table grows with the number of routers, which are the nodes that are their own `home`.
     """
     overhead, field, payload = part_sizes(medium)
     sizes = []
     for m in spec.messages:
-        # Each integer field takes `field` bytes, and only a message that carries a publication has a payload.
+        # Each integer field takes `field` bytes, and only a message of the shape `publication` has a payload.
         carries = m.shape == "publication"
         content = 0 if issubclass(m.type, Packed) else field * len(int_fields(m.type)) + payload * carries
         if m.routing:
             content = field * ROUTE_NUMBERS * sum(v == router for v, router in enumerate(home))
         sizes.append((PUBLISHED if carries else UPKEEP, overhead + content, field))
     return sizes
+
+
+def _carries_publication(m: Any) -> bool:
+    """Return whether a message of the shape `publication` has a publication in it. Otherwise it is control overhead.
+
+    Publications are numbered from 1.
+    """
+    if getattr(m, "publication", 0) > 0:
+        return True
+    return isinstance(m, Packed) and max(publications_in(m), default=0) > 0
 
 
 def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:

@@ -4,7 +4,7 @@ from typing import Any
 
 from engine.core._own_metrics import add_to_total
 from engine.core.errors import ProtocolBug
-from engine.core.meter import count_access
+from engine.core.meter import UPKEEP, _carries_publication, count_access
 from engine.core.rng import P_PROTOCOL
 from engine.core.simulator_state import SimulatorState
 from engine.core.trace import DEAD_LINK, DELIVER, ROUTE, SEND, UNTRACED
@@ -40,6 +40,9 @@ class Port:
         sim.sent_by[v] += 1
         # `row` selects the byte counter (control overhead or publications). Each entry of a list field adds `entry` bytes.
         row, size, entry = sim.sizes[kind]
+        if row != UPKEEP and not _carries_publication(m):
+            row = UPKEEP
+            sim.empty_frames += 1
         if sim.listed[kind]:
             if sim.packed[kind]:
                 size += entry * m.fields + sim.payload_bytes * m.payloads

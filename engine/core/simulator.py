@@ -338,7 +338,7 @@ class Simulator(SimulatorState):
     def _retry(self, v: int, j: int, kind: int, m: Any, reason: int) -> int:
         """Send a lost frame to slot j again until it arrives; returns why the last try was lost, or NONE."""
         # Each retry adds the frame's bytes to the sender's counter in this row of `traffic`.
-        row, size = self.sizes[kind][0], self.frame_bytes(kind, m)
+        row, size = self._traffic_row(kind, m), self.frame_bytes(kind, m)
         for _ in range(self.tries - 1):
             if self.alive[v]:
                 self.traffic[row][v] += size

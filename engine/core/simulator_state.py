@@ -13,7 +13,7 @@ from engine.core.contents import Packed
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
 from engine.core.held_copies import HeldCopies
-from engine.core.meter import Meter, settle
+from engine.core.meter import PUBLISHED, UPKEEP, Meter, _carries_publication, settle
 from engine.core.rng import P_LOSS, PURPOSES, Streams
 from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, Digest, Record
 from engine.core.underlay import Underlay
@@ -64,6 +64,7 @@ class SimulatorState:
         # By node and publication: the hops of a delivered copy that has counted them, until the trace is read.
         self.delivered_hops: dict[tuple[int, int], int] = {}
         self.sent_by = [0] * self.n
+        self.empty_frames = 0
         self.traffic, self.radio_s = Meter.starting(0.0, self.alive)
         self.travel = [[0, 0, 0] for _ in spec.messages]
         self.dropped = [0] * len(REASONS)
@@ -123,6 +124,10 @@ class SimulatorState:
         if self.packed[kind]:
             return int(size + entry * m.fields + self.payload_bytes * m.payloads)
         return size + entry * len(m[-1]) if self.listed[kind] else size
+
+    def _traffic_row(self, kind: int, m: Any) -> int:
+        """Return the row of `traffic` in which the frame with message m counts, with its retries and ACKs."""
+        return PUBLISHED if self.sizes[kind][0] == PUBLISHED and _carries_publication(m) else UPKEEP
 
     def return_message(self, v: int, j: int, kind: int, m: Any) -> None:
         """Return an unacknowledged message for slot j to its sender v, if the message has a rule in `Layer.back`."""

@@ -72,6 +72,7 @@ def read(run: RunState) -> Reading:
         "dropped": views.dropped(simulation),
         "counters": counters(simulation),
         "sent_by": list(simulation.sim.sent_by),
+        "empty_frames": simulation.sim.empty_frames,
         "ignored_requests": simulation.interventions.ignored_requests,
         "radio": energy._read_meter(simulation),
     }
@@ -111,6 +112,7 @@ class Window:
         self.dropped: dict[str, int] = counted["dropped"]
         self.counters = totals_between(self.last["counters"], first["counters"] if first else {})
         self.sent_by: list[int] = counted["sent_by"]
+        self.empty_frames: int = counted["empty_frames"]
         self.ignored_requests: int = counted["ignored_requests"]
         self._meter = counted["radio"]
 

@@ -86,6 +86,9 @@ class Results:
                 cost = self.window.travel[m.name]
                 # `underlay` counts the hops between routers, and `access` the hops between a client and its router.
                 sent[m.shape] += cost["underlay"] + cost["access"]
+        # A frame of the shape "publication" that has no publication in it is control overhead.
+        sent["publication"] -= self.window.empty_frames
+        sent["structure"] += self.window.empty_frames
         return sent
 
     @property
@@ -93,7 +96,9 @@ class Results:
         """Whether it is known which messages are about subscriptions. An ordinary-Python protocol does not declare that."""
         spec = self.run.protocol
         # The messages of such a protocol, in its top layer, have the shape "structure" unless they carry a publication.
-        return spec.objects is None or all(m.shape != "structure" for m in spec.layers[-1].messages)
+        return spec.objects is None or not (
+            self.window.empty_frames or any(m.shape == "structure" for m in spec.layers[-1].messages)
+        )
 
     @cached_property
     def radio_use(self) -> RadioUse:
