@@ -268,3 +268,22 @@ def test_testbed_commands_restart_and_corrupt_the_protocol_objects_in_node_proce
         run.command({"do": "restore-node", "node": "1"})
         until(run, lambda: len(nodes[0].met) > before and nodes[1].subscriptions == {0})
     assert not {"rule failed", "malformed"} & mirror.counters.keys()
+
+
+@pytest.mark.slow
+def test_real_node_processes_count_empty_batches_as_control_overhead(tmp_path, monkeypatch):
+    monkeypatch.setenv(VARIABLE, "")  # so that the testbed's value is removed afterwards
+    (tmp_path / "empty.py").write_text(
+        "from ringcast import Protocol, Publication, message\n"
+        "class Empty(Protocol):\n"
+        "    def start(self): self.every(0.1, self.all.batch, [])\n"
+        "    def publish(self, p: Publication): self.all.batch([p])\n"
+        "    @message\n"
+        "    def batch(self, sender, publications: list[Publication]): pass\n"
+    )
+    protocol = {"name": register(tmp_path / "empty.py")[0].name}
+    with testbed.real_run(load_scenario(on_a_line(publications=0, protocol=protocol, duration_s=120))) as run:
+        until(run, lambda: run.counts["BATCH"] > 5)
+    report = testbed.real_report(run)
+    total = report["radio_use"]["total"]
+    assert (total["publication_bytes"], total["upkeep_bytes"]) == (0, (17 + 2) * report["messages"]["BATCH"])
