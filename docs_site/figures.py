@@ -49,5 +49,6 @@ def _verdict(entry: dict[str, str]) -> str:
         f"- {key.capitalize()}: {plain(entry[key])}" for key in ("measured", "why", "cause") if entry.get(key)
     ]
     label = f'<span class="verdict {verdict}">{verdict.replace("-", " ")}</span>'
-    source = ("our own claim: " if entry["whose"] == "own" else "") + plain(entry["source"])
+    is_own_claim = entry["whose"] == "own" and verdict != "finding"
+    source = ("our own claim: " if is_own_claim else "") + plain(entry["source"])
     return blocks(f"{label} **{plain(entry['claim'])}** ({source})", "\n".join(details))

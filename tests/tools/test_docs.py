@@ -80,6 +80,7 @@ def verdicts_of(pattern="*"):
 def counts(whose, pattern="*"):
     """Count the verdicts: all, agreeing, differing, undetermined and not tested."""
     words = [v["verdict"] for each in verdicts_of(pattern).values() for v in each if v["whose"] == whose]
+    words = [word for word in words if word != "finding"]
     return [len(words), *map(words.count, ("agrees", "differs", "undetermined", "not-tested"))]
 
 
@@ -96,7 +97,13 @@ def test_the_verdict_totals_quoted_in_the_manual_match_the_recorded_verdicts(nam
     )
     own = re.search(r"Of (\d+) (?:verdicts )?on our own claims, (\d+) agree and (\d+) differ", text)
     assert [*map(int, papers.groups())] == counts("paper")
-    assert [*map(int, own.groups()), 0, 0] == counts("own")
+    if name == "README.md":  # our own claims are no headline result
+        assert own is None
+    else:
+        assert [*map(int, own.groups()), 0, 0] == counts("own")
+        findings = [v for each in verdicts_of().values() for v in each if v["verdict"] == "finding"]
+        assert f"Another {len(findings)} statements are *findings*" in text
+        assert {v["whose"] for v in findings} == {"own"}
 
 
 def test_the_trust_page_has_each_papers_verdict_counts_and_names_each_unreproduced_figure():
@@ -113,7 +120,7 @@ def test_the_trust_page_has_each_papers_verdict_counts_and_names_each_unreproduc
 @pytest.mark.parametrize("name", FIGURES)
 def test_a_published_claim_that_is_not_reproduced_or_undetermined_has_a_stated_cause(name):
     for verdict in verdicts_of(name)[name]:
-        assert verdict["verdict"] in ("agrees", "differs", "undetermined", "not-tested")
+        assert verdict["verdict"] in ("agrees", "differs", "undetermined", "not-tested", "finding")
         needs_cause = verdict["verdict"] in ("differs", "undetermined")
         assert bool(verdict.get("cause")) == needs_cause, verdict["claim"]
 

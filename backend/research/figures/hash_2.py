@@ -2,7 +2,7 @@
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SB, SPINE, play_systems, topics
-from backend.research.figures.result import Verdict, agreement
+from backend.research.figures.result import Verdict, agreement_over
 
 PLANS = {"quick": Plan((10, 20), 3), "full": Plan((10, 20, 30, 40, 50, 60), 10)}
 SYSTEMS = {"hash": HASH, "spine": SPINE, "sb": SB}
@@ -28,10 +28,9 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 2",
             f"total messages with {points.places} zones per side: "
             + points.in_words("messages", "hash", "hash-copies", "spine", "sb"),
-            agreement(
-                all(
-                    points.where_less(name, "sb", "messages") == points.x for name in ("hash-copies", "spine")
-                )
+            agreement_over(
+                all(points.where_less(name, "sb", "messages") == points.x for name in (counted, "spine"))
+                for counted in ("hash", "hash-copies")
             ),
             f"SB floods only subscriptions. Hash would need more messages than SB with over {break_even:.0f} "
             f"publications per subscription and {points.x[-1]:g} zones per side.",
@@ -42,7 +41,10 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash needs fewer messages than SPINE in every network"
             if points.where_less("hash", "spine", "messages") == points.x
             else "Hash does not need fewer messages than SPINE in every network",
-            agreement(points.where_less("hash", "spine", "messages") == points.x),
+            agreement_over(
+                all(points.where_less(counted, name, "messages") == points.x for name in ("spine", "sb"))
+                for counted in ("hash", "hash-copies")
+            ),
             "This excludes the copies that Hash sends to a broker's neighbours. With these copies, the claim holds "
             + (
                 f"for {sides_won_with_copies[0]:g} or more zones per side"
@@ -50,6 +52,8 @@ def verdicts(points: Points) -> list[Verdict]:
                 else "in none of these networks"
             )
             + ". Each publication matches one subscription; hash-4 has results for several matches.",
+            cause="The paper does not say whether it counts the copies that a broker sends to its neighbours. They "
+            "cost up to 4 messages per subscription, which outweighs Hash's lead in the smallest networks.",
         ),
     ]
 

@@ -7,7 +7,7 @@ from itertools import pairwise
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
-from backend.research.figures.result import OPEN, Verdict, agreement
+from backend.research.figures.result import OPEN, Verdict, agreement, finding
 
 PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 5, 50)}
 MATCHES = (2, 3, 4)
@@ -43,9 +43,9 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 4",
             f"publication messages for {points.places} publications: "
             f"{points.in_words('publishing', 'hash', 'spine')}; Hash needs {ratio:.2f} times as many as SPINE",
-            agreement(abs(ratio - 1) < 0.1),
-            "The claim agrees if the counts differ by less than a tenth. They include the route to the broker in "
-            "Hash, and the route along the column in SPINE.",
+            agreement(all(abs(x - 1) < 0.1 for x in points.ratios("hash", "spine", "publishing"))),
+            "The claim agrees if the counts differ by less than a tenth at every data point. They include the route "
+            "to the broker in Hash, and the route along the column in SPINE.",
         ),
         Verdict(
             "Hash's lead over SPINE shrinks with every further subscription that matches a publication",
@@ -56,7 +56,7 @@ def verdicts(points: Points) -> list[Verdict]:
                 f"{hash_total:,.0f} and {spine_total:,.0f} with {matches}"
                 for matches, (hash_total, spine_total) in totals.items()
             ),
-            agreement(
+            finding(
                 all(
                     a < b
                     for a, b in pairwise(
@@ -64,7 +64,7 @@ def verdicts(points: Points) -> list[Verdict]:
                     )
                 )
             ),
-            "The finding agrees if Hash's count, divided by SPINE's, rises with every match. Further subscribers "
+            "The finding holds if Hash's count, divided by SPINE's, rises with every match. Further subscribers "
             "lengthen Hash's notification tree along both axes, whereas SPINE has already paid for the whole column. "
             + (
                 f"Hash has the lower mean with up to {max(matches_won_by_hash)} matches per publication."

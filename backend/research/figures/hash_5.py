@@ -37,9 +37,9 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 5",
             f"total messages with {points.places} zones per side: {points.in_words('messages', 'hash', 'spine')}; "
             f"in the largest network, Hash needs {hash_total / spine_total:.2f} times as many as SPINE",
-            agreement(abs(hash_total / spine_total - 1) < 0.1),
-            "The claim agrees if the counts differ by less than a tenth. The two protocols need equally many "
-            f"messages with an average of {break_even_attributes:.1f} attributes.",
+            agreement(all(abs(x - 1) < 0.1 for x in points.ratios("hash", "spine", "messages"))),
+            "The claim agrees if the counts differ by less than a tenth at every data point. The two protocols "
+            f"need equally many messages with an average of {break_even_attributes:.1f} attributes.",
             cause="The claim contradicts the paper's own algorithm, which publishes to one broker for each attribute "
             "(§III.A). With Z zones per side, a route between random zones has 2Z/3 hops. Hash needs six such routes: "
             "one for the subscription, four for the publication and one for the notification. SPINE needs a row, a "

@@ -31,10 +31,10 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 6",
             f"matching operations for {points.places} publications: "
             f"{points.in_words('matchings', 'hash', 'spine')}; SPINE needs {ratio:.0f} times as many",
-            agreement(ratio > 5),
-            "The claim agrees if SPINE needs more than five times as many. SPINE's matching operations are "
-            "counted in the simulation, whereas Hash's follow from its rule of one broker per publication. The "
-            "brokers of popular topics do most of the matching; see hash-7.",
+            agreement(min(points.ratios("spine", "hash", "matchings")) > 5),
+            "The claim agrees if SPINE needs more than five times as many at every data point. "
+            "SPINE's matching operations are counted in the simulation, whereas Hash's follow from its rule of "
+            "one broker per publication. The brokers of popular topics do most of the matching; see hash-7.",
         )
     ]
 

@@ -6,7 +6,7 @@ proportion to 1/k.
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, play, topics
-from backend.research.figures.result import OPEN, Verdict, agreement
+from backend.research.figures.result import OPEN, Verdict, agreement, finding
 
 PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 3, 50)}
 
@@ -41,16 +41,16 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 7",
             f"mean number of subscriptions that a router stores, with {points.places} subscriptions in total: "
             f"{points.in_words('kept', 'hash', 'spine')}; SPINE stores {ratio:.1f} times as many",
-            agreement(ratio > 2),
-            "The claim agrees if SPINE stores more than twice as many. The copies at a broker's neighbours are "
-            "included.",
+            agreement(min(points.ratios("spine", "hash", "kept")) > 2),
+            "The claim agrees if SPINE stores more than twice as many at every data point. The copies at a "
+            "broker's neighbours are included.",
         ),
         Verdict(
             "when topics are not equally popular, the busiest router stores more subscriptions in Hash than in SPINE",
             "a limit of Hash §IV.A, whose topics are randomly generated strings",
             f"the busiest router stores {busiest[0]:.0f} subscriptions in Hash and {busiest[1]:.0f} in SPINE, out of "
             f"{points.x[-1]:,g}",
-            agreement(busiest[0] > busiest[1]),
+            finding(busiest[0] > busiest[1]),
             "The k-th topic is chosen in proportion to 1/k, so the first topic has about "
             f"{points.x[-1] / sum(1 / (k + 1) for k in range(points.x[-1])):.0f} subscriptions, and one broker stores "
             "them all. With equally popular topics, the numbers for Hash and SPINE are "

@@ -6,20 +6,17 @@ are the routers here, as in the other figures of this paper, so that both keep t
 """
 
 from collections.abc import Iterator
-from itertools import pairwise
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import GAP_S, HASH, SPINE, Case, lattice, messages, play
-from backend.research.figures.result import OPEN, Verdict, agreement, agreement_over
+from backend.research.figures.result import Verdict, agreement
+from engine.core.deprecation import keep_constants
 from engine.core.rng import Stream
 from engine.layers.zone_state import HANDOVER, needs_handover
 
 PLANS = {"quick": Plan((0, 10), 2, 10), "full": Plan((0, 10, 20), 3, 50)}
 CLIENTS = 100
 THRESHOLD = HANDOVER.default  # of the side
-RARELY = 0.1  # zone changes per subscription: one client in ten moves once
-RESUBSCRIPTION = {"hash": 1, "spine": 2}
-"""What moving a subscription costs, in first subscriptions. SPINE also unsubscribes along the old row."""
 
 Walk = list[tuple[int, int]]
 """The zones of a client, one after the other."""
@@ -99,63 +96,32 @@ def play_both(crossings: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Judge the paper's claims about the cost of a zone change."""
-    # The messages of each protocol when no client moves.
-    static_cost = {name: points.line(name, "messages")[0].mean for name in RESUBSCRIPTION}
-    # The additional messages when all clients change their zone once.
-    change_cost = {
-        name: (points.last(name, "messages") - x) / points.x[-1] for name, x in static_cost.items()
-    }
-    # The additional messages per client and zone change, from each data point to the next.
-    slopes = {
-        name: [
-            (after.mean - before.mean) / (b - a) / CLIENTS
-            for (a, before), (b, after) in pairwise(zip(points.x, points.line(name, "messages"), strict=True))
-        ]
-        for name in static_cost
-    }
-    # The messages that one client needs to subscribe again in another zone.
-    resubscription_cost = {name: RESUBSCRIPTION[name] * x / CLIENTS for name, x in static_cost.items()}
-    # The relative increase in messages for the worse protocol, with rare and with the most frequent zone changes.
-    growth = {
-        x: max(x * change_cost[name] / static_cost[name] for name in static_cost)
-        for x in (RARELY, points.x[-1])
-    }
+    """Judge the paper's claim that mobility costs little.
+
+    That both approaches "respond well" is not tested, because a move costs one re-subscription by construction.
+    """
+    lines = {name: [c.mean for c in points.line(name, "messages")] for name in ("hash", "spine")}
+    # The messages that one zone change of every client adds, as a multiple of the messages without mobility.
+    added = {name: (line[-1] / line[0] - 1) / points.x[-1] for name, line in lines.items()}
     return [
         Verdict(
             "mobility of the clients does not affect the performance too much",
             "Hash §IV.B, Fig. 8",
             f"subscription messages of {CLIENTS} clients that each change their zone {points.places} times: "
             + points.in_words("messages", "hash", "spine"),
-            agreement_over(x <= 0.5 for x in growth.values()),
-            "The claim agrees if mobility adds at most half to the subscription messages of either protocol. The "
-            'paper\'s text says only "with the increasing degree of mobility", so the test covers '
-            f"{RARELY:g} to {points.x[-1]:g} zone changes per subscription. The lower end is calculated from the mean "
-            "cost of a zone change.",
-            cause="The paper's text does not say how often clients move. Mobility adds up to "
-            + " and ".join(f"{100 * added:,.0f} % with {x:g}" for x, added in growth.items())
-            + " zone changes. In Hash, the claim holds up to "
-            f"{static_cost['hash'] / change_cost['hash'] / 2:.1f} zone changes per "
-            "subscription.",
-        ),
-        Verdict(
-            "both approaches respond well to mobility",
-            "Hash §IV.B, Fig. 8",
-            "messages per zone change, from each data point to the next: "
-            + "; ".join(
-                f"{name} {', '.join(f'{x:.1f}' for x in slopes[name])} (a re-subscription costs {bound:.1f})"
-                for name, bound in resubscription_cost.items()
+            agreement(all(max(line) <= 1.5 * line[0] for line in lines.values())),
+            "The claim agrees if mobility adds at most half to the subscription messages of either protocol, at "
+            'every data point. The paper\'s text says only "with the increasing degree of mobility", so its clients '
+            "may move less often than these clients. If SPINE moved a subscription at every zone change, it would "
+            f"need {points.last('spine, no threshold', 'messages'):,.0f} messages at the last data point.",
+            cause=f"A client that moves subscribes again. Each zone change adds {100 * added['hash']:.0f} % to a "
+            f"client's messages in Hash, and {100 * added['spine']:.0f} % in SPINE."
+            + (
+                f" The claim therefore holds only up to {0.5 / most:.1f} zone changes per subscription."
+                if (most := max(added.values())) > 0
+                else ""
             ),
-            agreement(all(max(slopes[name]) <= 1.1 * bound for name, bound in resubscription_cost.items())),
-            'A subscriber "who moves from one zone to another … re-subscribes" (§III.C), so the paper expects a cost '
-            "for every zone change, and it never claims that both protocols pay the same. The claim agrees if the cost "
-            "grows at most linearly: a zone change may cost one re-subscription, plus a tenth. SPINE also ends the old "
-            "subscription, but only after the client has moved a tenth of the area's width, so its cost grows in "
-            "steps. Without that threshold, a zone change would cost "
-            f"{(points.last('spine, no threshold', 'messages') - static_cost['spine']) / points.x[-1] / CLIENTS:.1f} "
-            "messages.",
-            cause=OPEN,
-        ),
+        )
     ]
 
 
@@ -168,3 +134,5 @@ measure = Curves(
     metric="messages",
     unit="subscription messages",
 ).measure
+
+keep_constants(__name__, "the data in hash-8.csv", RARELY=0.1, RESUBSCRIPTION={"hash": 1, "spine": 2})

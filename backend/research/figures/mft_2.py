@@ -74,8 +74,8 @@ def verdicts(lines: Lines) -> list[Verdict]:
             f"{len(significant_wins) - sum(significant_wins)}. Shares in {lines.places}: "
             f"MFT-PubSub {lines.compared('mft', 'delivery_of_published')}; AODV "
             f"{lines.compared('aodv', 'delivery_of_published')}",
-            agreement(2 * mft_wins > len(ringcast_pairs) and all(significant_wins)),
-            "The claim agrees if MFT-PubSub delivers more at most combinations, and significantly less at none.",
+            agreement(mft_wins == len(ringcast_pairs)),
+            "The claim agrees if MFT-PubSub delivers more at every combination.",
             cause="The paper compares rates with different denominators: its rate for MFT-PubSub excludes subscribers "
             "that no broker on the route knew, whereas its rate for AODV includes all subscribers. With the "
             "paper's definition, MFT-PubSub has the higher rate at "

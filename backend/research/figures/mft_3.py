@@ -39,6 +39,12 @@ def verdicts(lines: Lines) -> list[Verdict]:
         ]
         for metric in ("delivered", "delivery")
     }
+    # The claim covers the sizes at which the rate suggests a lead.
+    is_overstated = [
+        rate > OVERSTATED * messages
+        for messages, rate in zip(gains["delivered"], gains["delivery"], strict=True)
+        if rate > OVERSTATED
+    ]
     gain_texts = {metric: ", ".join(f"{x:.2f}" for x in ratios) for metric, ratios in gains.items()}
     return [
         Verdict(
@@ -57,8 +63,9 @@ def verdicts(lines: Lines) -> list[Verdict]:
             "MFT §6.1, Fig. 3a",
             f"compared with AODV in {lines.places}, MFT-PubSub delivers {gain_texts['delivered']} times as many "
             f"messages, and has {gain_texts['delivery']} times the delivery rate",
-            agreement(gains["delivery"][-1] > OVERSTATED * gains["delivered"][-1]),
-            f"The claim agrees if, in the largest network, the ratio of the rates is more than {OVERSTATED:g} "
+            agreement(bool(is_overstated) and all(is_overstated)),
+            f"The rate suggests a lead where the ratio of the rates is above {OVERSTATED:g}. The claim agrees if, at "
+            f"every such size, that ratio is more than {OVERSTATED:g} "
             "times the ratio of the messages. By definition it is never smaller. Messages received per "
             f"subscriber: MFT-PubSub {lines.compared('mft', 'delivered')}; AODV "
             f"{lines.compared('aodv', 'delivered')}.",

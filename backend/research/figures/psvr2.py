@@ -24,7 +24,7 @@ from backend.research.figures.radio_runs import (
     connected_networks,
     delivery_columns,
 )
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell, finding
 from backend.research.plots import GREY, style_axes
 from backend.research.tuning import QUIET_TREE, candidates
 from engine.core.deprecation import keep_names
@@ -237,8 +237,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 f"PSVR 2 has {words} control overhead than Shen's protocol on the same tree with tables every 2 s{suffix}",
                 "docs/psvr2.md",
                 f"control messages per node and second at degree {degrees}: PSVR 2 {means(psvr2)}; Shen {means(shen)}",
-                agreement(all(a.mean <= factor * b.mean for a, b in zip(psvr2, shen, strict=True))),
-                "The claim agrees if it holds for the means at every density. It fails if Shen's protocol sends its "
+                finding(all(a.mean <= factor * b.mean for a, b in zip(psvr2, shen, strict=True))),
+                "The finding holds for the means at every density. It fails if Shen's protocol sends its "
                 f"tables every 4 s, which needs only {means(slow_shen)} messages."
                 + (
                     " The bound was taken from these measurements, and is no prediction."

@@ -11,7 +11,7 @@ from itertools import pairwise
 from matplotlib.figure import Figure
 
 from backend.research.figures.drawing import draw_boxes
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell, overlap
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement_over, cell, overlap
 from backend.research.figures.routes import COLOURS, NODES, Hops, hops_by_degree, hops_on
 from backend.research.plots import GREY, style_axes
 from engine.networks.random_networks import Geometric, is_connected, range_for_degree
@@ -106,7 +106,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR §5, Fig. 10",
             f"messages saved as the degree grows from {DEGREES[0]} to {DEGREES[-1]}: "
             f"{'; '.join(end_texts[x] for x in lines if x not in lossy_series)}",
-            agreement(all(rises[series] for series in lines if series not in lossy_series)),
+            agreement_over(rises[series] for series in lines if series not in lossy_series),
             f"{sum(step_rises)} of the {len(step_rises)} steps from one radio range to the next are larger than the "
             "confidence intervals.",
         ),
@@ -118,16 +118,18 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 for c in (non_tree[0], non_tree[-1])
             ),
             # Index 2 of the quantiles is the median, and index 3 the upper quartile.
-            agreement(non_tree[-1].quantiles[2] > non_tree[0].quantiles[3]),
+            agreement_over(
+                b.quantiles[2] > a.quantiles[3] for a, *_, b in (lines[f"{kind}, ideal"] for kind in KINDS)
+            ),
             "The claim agrees if the median of the densest networks is above the upper quartile of the sparsest "
-            "networks.",
+            "networks, with both kinds of shortcuts.",
         ),
         Verdict(
             "the gain also grows with the density on a realistic radio model",
             "PSVR §5, Fig. 10",
             f"messages saved on the log-distance radio, using links of quality {GOOD:g} or better: "
             f"{'; '.join(end_texts[x] for x in lossy_series)}",
-            agreement(all(rises[series] for series in lossy_series)) if lossy_series else "not-tested",
+            agreement_over(rises[series] for series in lossy_series) if lossy_series else "not-tested",
             "The routes are those of the stabilised network, with path loss and shadowing. The paper's radio "
             "model also has slow fading.",
         ),

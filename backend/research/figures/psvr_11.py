@@ -251,6 +251,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     ]
     by_size = {name: cells_by_size(cells, name) for name in DRAWS}
     averages = {name: fmean(c.mean for c in row) for name, row in by_size.items()}
+    # The point at the usual power is part of the setting "connected", and so is no setting of its own.
+    other_powers = [c.mean for c in power_cells[::2] if c.axes["tx_dbm"] != TX_DBM]
     verdicts = [
         Verdict(
             "on average the delivery ratio stays between 80 % and 90 %",
@@ -258,9 +260,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             f"mean delivery ratio over all sizes at {TX_DBM:g} dBm: "
             + ", ".join(f"{x:.2f} with {name} nodes" for name, x in averages.items())
             + f". With {power_cells[0].axes['nodes']:g} connected nodes, by power: {', '.join(power_texts)}",
-            agreement_over(
-                0.8 <= x <= 0.9 for x in (*averages.values(), *(c.mean for c in power_cells[::2]))
-            ),
+            agreement_over(0.8 <= x <= 0.9 for x in (*averages.values(), *other_powers)),
             f"The runs use PSVR's default lease, and {TX_DBM:g} dBm unless stated otherwise. At that power not all "
             "nodes hear each other, and connected networks of all sizes exist. The depth is the number of hops "
             "from a central node to the farthest node.",

@@ -20,7 +20,6 @@ from backend.research.figures.result import (
     Cell,
     FigureResult,
     Verdict,
-    agreement,
     agreement_over,
     cell,
     overlap,
@@ -126,11 +125,12 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         max((c for c in in_paper_range if c.series == f"over T_D, {kind}"), key=lambda c: c.mean)
         for kind in SHORTCUTS
     )
-    counterexamples = _not_falling(in_paper_range, "over T_D, non-tree")
-    # For each network size, the overhead with a single subscriber, from the lowest density to the highest.
-    one_subscriber = [
-        _by_density(cells, "over T_S, non-tree", n, 1) for n in dict.fromkeys(c.axes["nodes"] for c in cells)
-    ]
+    not_falling = [_not_falling(in_paper_range, f"over T_D, {kind}") for kind in SHORTCUTS]
+    counterexamples = [c for of_kind in not_falling for c in of_kind]
+    # For each kind of shortcuts and each size, the overhead with a single subscriber, by density.
+    sizes = dict.fromkeys(c.axes["nodes"] for c in cells)
+    one_subscriber = [[_by_density(cells, f"over T_S, {kind}", n, 1) for n in sizes] for kind in SHORTCUTS]
+    sparsest, *_, densest = one_subscriber[-1][-1]
     return [
         Verdict(
             "for n ≤ 100 and s ≥ 10 the overhead of PSVR over T_D is less than 8 %",
@@ -145,10 +145,10 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "the difference decreases with the number of subscribers",
             "PSVR §5",
-            "the overhead decreases from 10 to 40 subscribers at every size and density"
+            "the overhead decreases from 10 to 40 subscribers at every size and density, with both kinds of shortcuts"
             if not counterexamples
             else f"the overhead does not decrease from {_text(counterexamples[0])}",
-            agreement(not counterexamples),
+            agreement_over(not of_kind for of_kind in not_falling),
             "The test covers the paper's range, n ≤ 100 and s ≥ 10. In the densest networks the overhead is smallest "
             "with one subscriber, which most publishers reach directly.",
         ),
@@ -157,9 +157,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "with increasing density there are more shortcuts, allowing for shorter routing paths",
             "PSVR §5",
-            f"overhead over T_S with one subscriber: from {_text(one_subscriber[-1][0])} to "
-            f"{_text(one_subscriber[-1][-1])}",
-            agreement(all(b.mean < a.mean for a, *_, b in one_subscriber)),
+            f"overhead over T_S with one subscriber: from {_text(sparsest)} to {_text(densest)}",
+            agreement_over(all(b.mean < a.mean for a, *_, b in rows) for rows in one_subscriber),
         ),
     ]
 
@@ -179,7 +178,6 @@ def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
     # falls from 10 to 40 subscribers.
     combinations = sum(c.axes["subscribers"] == 40 for c in covered if c.series == "over T_S, non-tree")
     falling = {kind: combinations - len(_not_falling(covered, f"over T_S, {kind}")) for kind in SHORTCUTS}
-    holds_somewhere, holds_everywhere = max(falling.values()) > 0, min(falling.values()) == combinations
     return Verdict(
         "the same trend, at a lower level, for T_S",
         "PSVR §5",
@@ -187,37 +185,40 @@ def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
         f"Of {combinations} combinations of size and density, it decreases from 10 to 40 subscribers in "
         f"{falling['non-tree']} with the shortcuts of the paper's examples, and in {falling['all-links']} with the "
         "shortcuts of Definition 2",
-        agreement_over([is_lower and holds_somewhere, is_lower and holds_everywhere]),
-        "The claim holds where the overhead is lower than that over T_D, and decreases from 10 to 40 subscribers. "
-        "The overhead has a sign, as in the paper's formula “100B/A - 100”.",
-        cause="The paper states neither p nor the kind of shortcuts. With enough shortcuts, PSVR needs fewer messages "
-        "than T_S. That advantage shrinks as more nodes subscribe, so the overhead rises towards zero.",
+        agreement_over(is_lower and count == combinations for count in falling.values()),
+        "The claim holds for a kind of shortcuts if, at every size and density, the overhead is lower than that over "
+        "T_D, and decreases from 10 to 40 subscribers. The overhead has a sign, as in the paper's formula "
+        "“100B/A - 100”.",
+        cause="With enough shortcuts, PSVR needs fewer messages than T_S. That advantage shrinks as "
+        "more nodes subscribe, so the overhead rises towards zero.",
     )
 
 
 def _density(cells: list[Cell]) -> Verdict:
     """Judge the claim that PSVR's overhead over per-publisher trees (T_D) decreases with increasing density."""
-    # For each number s of subscribers: whether the overhead falls significantly at every size, with both kinds of shortcut.
-    falls = dict.fromkeys(SUBSCRIBERS, True)
+    # For each kind of shortcuts, the numbers of subscribers with which the claim fails at some size.
+    failing = {kind: set[int]() for kind in SHORTCUTS}
     for kind, (n, s) in product(SHORTCUTS, {(c.axes["nodes"], c.axes["subscribers"]) for c in cells}):
         sparse, *_, dense = _by_density(cells, f"over T_D, {kind}", n, s)
-        falls[s] &= dense.mean < sparse.mean and not overlap(sparse, dense)
+        if dense.mean >= sparse.mean or overlap(sparse, dense):
+            failing[kind].add(s)
     size = _largest_size(cells)
-    holding, failing = (", ".join(str(s) for s in falls if falls[s] == x) or "none" for x in (True, False))
+    all_links, non_tree = (", ".join(map(str, sorted(x))) or "none" for x in failing.values())
     rows = {s: _by_density(cells, "over T_D, all-links", size, s) for s in PLOTTED_SUBSCRIBERS}
     return Verdict(
         "the difference decreases with increasing density",
         "PSVR §5",
-        f"the claim holds for s = {holding}, and fails for s = {failing}. "
+        f"the claim fails for s = {all_links} with the shortcuts of Definition 2, and for s = {non_tree} with the "
+        "shortcuts of the paper's examples. "
         f"Overhead over T_D with Definition 2 and n = {size}, at degree "
         f"{', '.join(map(str, _degrees(size)))}: "
         + "; ".join(f"{', '.join(f'{c.mean:.1f}' for c in row)} % with s = {s}" for s, row in rows.items()),
-        agreement_over(falls.values()),
-        "The paper uses “connected graphs G(n, p)”. The claim holds for a number of subscribers if the overhead is "
-        f"significantly lower at p = {DENSE[-1]:g} than at degree {DEGREES[0]}, for every size and both "
-        "kinds of shortcuts. It may rise in between, so the test is lenient.",
-        cause="The paper's text states neither the values of p nor the numbers of subscribers. With few subscribers "
-        "the overhead falls steeply. With more subscribers it is small, and peaks at a medium or high density.",
+        agreement_over(not subscribers for subscribers in failing.values()),
+        "The paper uses “connected graphs G(n, p)”, and does not state p. The claim holds for a kind of shortcuts if "
+        f"the overhead is significantly lower at p = {DENSE[-1]:g} than at degree {DEGREES[0]}, for every size and "
+        "number of subscribers. It may rise in between, so the test is lenient.",
+        cause="With few subscribers the overhead falls steeply. With more subscribers it is small, and "
+        "peaks at a medium or high density.",
     )
 
 

@@ -25,8 +25,8 @@ def _differences(cells: list[Cell], setting: str, metric: str = "difference") ->
 
 
 def _close(cells: list[Cell], settings: Iterable[str]) -> list[bool]:
-    """For each of these settings and each density: whether the delivery ratios are close to identical."""
-    return [abs(c.mean) <= CLOSE for setting in settings for c in _differences(cells, setting)]
+    """Return for each of these settings whether the delivery ratios are close to identical at every density."""
+    return [all(abs(c.mean) <= CLOSE for c in _differences(cells, setting)) for setting in settings]
 
 
 def _ratios(cells: list[Cell], settings: Iterable[str]) -> str:
@@ -85,8 +85,9 @@ def _without_fading(cells: list[Cell]) -> Verdict:
         "PSVR §5, Fig. 8",
         _ratios(cells, PERIODS),
         agreement_over(_close(cells, PERIODS)),
-        f"The claim holds where the mean difference is at most {CLOSE:g}. Both protocols “use the same dynamically "
-        "computed spanning tree”, here with sticky parents, and PSVR renews subscriptions as often as Shen's "
+        f"The claim holds for a period if the mean difference is at most {CLOSE:g} at every density. "
+        "Both protocols “use the same dynamically computed spanning tree”, here with sticky parents, "
+        "and PSVR renews subscriptions as often as Shen's "
         f"protocol exchanges tables. With {FAST}, PSVR sends {psvr_overhead:.1f} control messages per node and second, and "
         f"Shen's protocol sends {shen_overhead:.1f}.",
         cause="The paper states no timer period. PSVR needs a short period because its entries expire when "
@@ -102,22 +103,20 @@ def _with_fading(cells: list[Cell]) -> Verdict:
     wrong_without_fading, wrong_with_fading = (
         _mean(cells, f"PSVR, {x}", "wrong_ring") for x in (FAST, list(FADINGS)[-1])
     )
-    is_close = _close(cells, FADINGS)
-    always_close = [setting for setting in FADINGS if all(_close(cells, [setting]))]
+    is_close = [abs(c.mean) <= CLOSE for setting in FADINGS for c in _differences(cells, setting)]
     return Verdict(
         "the throughput of both approaches is close to identical (slow fading)",
         "PSVR §5, Fig. 8",
         _ratios(cells, FADINGS),
-        agreement_over(is_close),
-        f"The claim holds where the mean difference is at most {CLOSE:g}. The paper's radio model “includes path "
-        "loss and slow fading”. The weakest fading here is that of the Grenoble testbed. Both protocols repair "
-        f"their tables every 2 s, which favours PSVR. The claim holds in {sum(is_close)} of these "
-        f"{len(is_close)} settings, and at every density for {len(always_close)} of the "
-        f"{len(FADINGS)} strengths of fading.",
-        cause="The paper's text states neither the strength of the fading nor the densities. Strong fading keeps "
-        "changing the tree, and each change renumbers PSVR's ring. At the end of a run, the ring layer has "
+        agreement_over(_close(cells, FADINGS)),
+        f"The claim holds for a strength of fading if the mean difference is at most {CLOSE:g} at every density. "
+        "The paper's radio model “includes path loss and slow fading” of an unstated strength. The weakest fading "
+        "here is that of the Grenoble testbed. Both protocols repair their tables every 2 s, which favours PSVR. "
+        f"The ratios are close at {sum(is_close)} of the {len(is_close)} data points.",
+        cause="Strong fading keeps changing the tree, and each change renumbers PSVR's ring. "
+        "At the end of a run, the ring layer has "
         f"{wrong_with_fading:.0f} wrong variables with the strongest fading, and "
-        f"{wrong_without_fading:.0f} without fading.",
+        f"{wrong_without_fading:.0f} without fading. The cause of the smaller difference with weak fading is open.",
     )
 
 
@@ -142,7 +141,7 @@ def _compensation(cells: list[Cell]) -> Verdict:
     """Judge the claim that shorter routes compensate for the cost of maintaining the ring."""
     hop_differences = {setting: _differences(cells, setting, "hops_difference") for setting in ONE_SUBSCRIBER}
     # PSVR's routes are significantly shorter if the whole confidence interval of the difference is below zero.
-    shorter = [c.mean + c.half < 0 for row in hop_differences.values() for c in row]
+    shorter = [all(c.mean + c.half < 0 for c in row) for row in hop_differences.values()]
     return Verdict(
         "shorter routes compensate the handicap of maintaining the ring",
         "PSVR §5, Fig. 8 and 9",
@@ -153,7 +152,8 @@ def _compensation(cells: list[Cell]) -> Verdict:
             for is_shorter, is_close in zip(shorter, _close(cells, ONE_SUBSCRIBER), strict=True)
         ),
         "The sentence explains the throughput by “shorter routes as depicted in Fig. 9”, which has “a single "
-        "subscriber and each node is a publisher”. The claim holds where PSVR's routes are significantly shorter "
-        f"in that scenario, and the mean difference of the delivery ratios is at most {CLOSE:g}.",
+        "subscriber and each node is a publisher”. The claim holds for a period if, at every density, PSVR's routes "
+        "are significantly shorter in that scenario, and the mean difference of the delivery ratios is at most "
+        f"{CLOSE:g}.",
         cause="The paper states no timer period, and PSVR needs a short period to deliver as much as Shen's protocol.",
     )

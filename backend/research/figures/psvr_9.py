@@ -5,13 +5,21 @@ The static kernels count, see `backend.research.figures.routes`. A sample has on
 
 import math
 from collections.abc import Callable
-from itertools import pairwise, product
+from itertools import pairwise
 from statistics import fmean
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell, overlap
+from backend.research.figures.result import (
+    Cell,
+    FigureResult,
+    Verdict,
+    agreement,
+    agreement_over,
+    cell,
+    overlap,
+)
 from backend.research.figures.routes import COLOURS, NODES, WAYS, hops_by_degree, share
 from backend.research.plots import GREY, style_axes
 from engine.core.deprecation import keep_names
@@ -93,43 +101,50 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             texts.append(f"degree {degree}: {numbers}")
         return f"{' / '.join(WAYS)}: " + "; ".join(texts)
 
-    def better(metric: str, sign: int) -> bool:
-        """Return whether both PSVR variants are significantly above (`sign` 1) or below (-1) the tree at all degrees."""
-        tree = {degree: find(metric, "tree", degree) for degree in DEGREES}
-        pairs = [(find(metric, name, d), tree[d]) for name, d in product(list(WAYS)[:2], DEGREES)]
+    def better(name: str, metric: str, sign: int) -> bool:
+        """Return whether this PSVR variant is significantly above (`sign` 1) or below (-1) the tree at all degrees."""
+        pairs = [(find(metric, name, degree), find(metric, "tree", degree)) for degree in DEGREES]
         return all(sign * (a.mean - b.mean) > 0 and not overlap(a, b) for a, b in pairs)
 
-    saved_percent = {}
-    for s in SUBSCRIBERS:
-        psvr, tree = (
-            find("messages", name, SUBSCRIBERS_DEGREE, s).mean for name in ("PSVR, all links", "tree")
-        )
-        saved_percent[s] = 100 - 100 * psvr / tree
+    def saved(name: str, subscribers: int) -> float:
+        """Return the percentage of the tree's messages that this PSVR variant saves."""
+        psvr, tree = (find("messages", x, SUBSCRIBERS_DEGREE, subscribers).mean for x in (name, "tree"))
+        return 100 - 100 * psvr / tree
+
+    # The two variants of PSVR have the two kinds of shortcuts, between which the paper does not decide.
+    variants = list(WAYS)[:2]
+    saved_percent = {name: [saved(name, s) for s in SUBSCRIBERS] for name in variants}
     all_subscribe = [find("messages", name, SUBSCRIBERS_DEGREE, NODES) for name in WAYS]
     return [
         Verdict(
             "PSVR constructs more short routes (up to 3 hops) than Shen's approach",
             "PSVR §5, Fig. 9",
             f"percentage of short routes for {compare('share_short', 100, 0)}",
-            agreement(better("share_short", 1)),
+            agreement_over(better(name, "share_short", 1) for name in variants),
             "The radio is ideal, and Shen's protocol routes on the same tree as PSVR.",
         ),
         Verdict(
             "PSVR's routes are shorter on average",
             "PSVR §5, Fig. 9",
             f"hops, {compare('mean_hops', 1, 2)}",
-            agreement(better("mean_hops", -1)),
+            agreement_over(better(name, "mean_hops", -1) for name in variants),
         ),
         Verdict(
             "more subscribers diminish the gain, until all nodes subscribe and PSVR takes no shortcut any more",
             "PSVR §5",
-            f"messages saved at degree {SUBSCRIBERS_DEGREE}, by number of subscribers: "
-            + ", ".join(f"{saved:.1f} % with {s}" for s, saved in saved_percent.items()),
-            agreement(
-                all(a > b for a, b in pairwise(saved_percent.values()))
-                and all((c.mean, c.sd) == (NODES - 1, 0) for c in all_subscribe)
+            f"messages saved at degree {SUBSCRIBERS_DEGREE}, with {', '.join(map(str, SUBSCRIBERS))} subscribers: "
+            + "; ".join(
+                f"{name} {', '.join(f'{x:.1f}' for x in row)} %" for name, row in saved_percent.items()
             ),
+            agreement_over(
+                all(a > b for a, b in pairwise(row))
+                and all((c.mean, c.sd) == (NODES - 1, 0) for c in all_subscribe)
+                for row in saved_percent.values()
+            ),
+            "The claim holds for a kind of shortcuts if the saving falls with each larger number of subscribers. "
             f"When all {NODES} nodes subscribe, every routing scheme needs exactly {NODES - 1} messages.",
+            cause="The paper does not say which kind of shortcuts it evaluated. With only the links outside the tree, "
+            "the gain turns into a small loss, which shrinks again as more nodes subscribe.",
         ),
         *(
             _compare_with_reference(find, metric, degree, expected)

@@ -76,15 +76,21 @@ def agreement(agrees: bool) -> str:
 def agreement_over(settings: Iterable[bool]) -> str:
     """Return the verdict on a claim, given whether it holds for each value of a setting that the paper leaves open.
 
-    The verdict is "agrees" if it always holds, "differs" if it never holds, and otherwise "undetermined".
+    A setting holds only if all its data points hold. The values of a quantity that the paper varies are data points.
+    The verdict is "agrees" if the claim always holds, "differs" if it never holds, and otherwise "undetermined".
     """
     outcomes = set(settings)
     return UNDETERMINED if len(outcomes) > 1 else agreement(outcomes.pop())
 
 
+def finding(holds: bool) -> str:
+    """Return "finding" or "differs" for a statement that was fitted to the data, and so cannot be said to agree."""
+    return "finding" if holds else "differs"
+
+
 @dataclass(frozen=True)
 class Verdict:
-    """A claim, what was measured, and the verdict: agrees, differs, undetermined or not-tested."""
+    """A claim, what was measured, and the verdict: agrees, differs, undetermined, not-tested or finding."""
 
     claim: str
     source: str

@@ -195,7 +195,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     denser_wins = all(
         per_publication[name, densities[-1], s].mean < per_publication[name, densities[0], s].mean
         for name in WAYS
-        for s in SUBSCRIBERS[:4]
+        for s in SUBSCRIBERS
     )
     # The publication rates above which PSVR's saving against flooding outweighs its control messages.
     break_even_rates = [
@@ -238,7 +238,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "in denser networks shortcuts make paths shorter",
             "slides, Shorter Path; PSVR §5",
-            f"with up to 10 subscribers, and {densities[-1]} instead of {densities[0]} nodes in range, "
+            f"with {densities[-1]} instead of {densities[0]} nodes in range, "
             "publications need "
             + ("fewer messages at every data point" if denser_wins else "at least as many messages at some data points"),
             agreement(denser_wins),

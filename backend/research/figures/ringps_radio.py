@@ -108,9 +108,13 @@ def verdict(cells: list[Cell]) -> Verdict:
     gains = lines(cells, GAIN, "gain_percent")
     ratios = {name: lines(cells, f"{name}, lossy radio", "ratio") for name in PROTOCOLS}
     subscribers = ", ".join(str(c.axes["subscribers"]) for c in next(iter(gains.values())))
+    # The slides vary the density, so only the strength of the fading is an open setting.
+    holds = dict.fromkeys((db for _, db in gains), True)
+    for (_, db), row in gains.items():
+        holds[db] &= row[0].mean > 0 and all(a.mean > b.mean for a, b in pairwise(row))
     overlap_notes = "".join(
         f" With {in_range} in range and {db:g} dB, the confidence intervals of the first and the last gain overlap, "
-        "so this setting is no evidence for the claim."
+        "so these runs are no evidence for the claim."
         for (in_range, db), row in gains.items()
         if overlap(row[0], row[-1])
     )
@@ -124,11 +128,10 @@ def verdict(cells: list[Cell]) -> Verdict:
             + ")"
             for (in_range, db), row in gains.items()
         ),
-        agreement_over(
-            row[0].mean > 0 and all(a.mean > b.mean for a, b in pairwise(row)) for row in gains.values()
-        ),
+        agreement_over(holds.values()),
         "The slides compare on a “grid network, multiple densities (up to 20 nodes in range)” with “collisions, "
-        "fading”. The claim holds where RingPS saves messages with one subscriber, and saves less with each larger "
+        "fading”. The claim holds for a strength of fading if, at every density, RingPS saves messages with one "
+        "subscriber, and saves less with each larger "
         f"number; only the means are compared.{overlap_notes} Control messages and the radio's retries are not counted. "
         "RingPS has its default lease, and the slides claim nothing about its delivery ratio.",
         cause=OPEN,

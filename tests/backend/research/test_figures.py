@@ -193,7 +193,7 @@ def test_the_verdict_on_the_ringps_claim_of_fewer_messages_than_flooding_follows
     ("percent", "slopes", "words"),
     [
         ((5, 7), (-1, -1), ["agrees", "agrees"]),
-        ((5, 12), (-1, 1), ["undetermined", "undetermined"]),
+        ((5, 12), (-1, 1), ["undetermined", "differs"]),
         ((9, 12), (1, 1), ["differs", "differs"]),
     ],
 )

@@ -108,7 +108,7 @@ def verdicts(module: str, axis: str, at: dict[int, dict[tuple[str, str], float]]
 def test_the_cost_claims_of_the_hash_paper_get_the_expected_verdicts_for_analytic_message_counts() -> None:
     """The paper's claims about order hold without copies and with few matches; the one about four attributes does not."""
     highest, lowest = verdicts("hash_2", "zones_per_side", {z: expected(z) for z in (10, 20, 60)})
-    assert (highest.verdict, lowest.verdict) == ("agrees", "agrees")
+    assert (highest.verdict, lowest.verdict) == ("agrees", "undetermined")
     assert "over 89 publications per subscription" in highest.why  # 3Z/2 - 1
     assert "With these copies, the claim holds for 20 or more zones per side" in lowest.why
     with_matches = {
@@ -117,7 +117,7 @@ def test_the_cost_claims_of_the_hash_paper_get_the_expected_verdicts_for_analyti
         for (name, metric), value in expected(50, matches=k).items()
     }
     similar, lowest = verdicts("hash_4", "publications", {1000: expected(50) | with_matches})
-    assert (similar.verdict, lowest.verdict) == ("agrees", "agrees")
+    assert (similar.verdict, lowest.verdict) == ("agrees", "finding")
     assert "up to 3" in lowest.why
     two = {(f"{name}, 2 attributes", metric): value for (name, metric), value in expected(50, 2).items()}
     (similar,) = verdicts("hash_5", "zones_per_side", {50: expected(50, 4) | two})
@@ -131,12 +131,12 @@ def test_the_cost_claims_of_the_hash_paper_get_the_expected_verdicts_for_analyti
 @pytest.mark.parametrize(
     ("of_hash", "words"),
     [
-        ((100, 1100, 2100), ["undetermined", "agrees"]),
-        ((100, 1100, 4100), ["undetermined", "differs"]),
-        ((100, 110, 120), ["agrees", "agrees"]),
+        ((100, 1100, 2100), ["differs"]),
+        ((100, 140, 180), ["differs"]),
+        ((100, 110, 120), ["agrees"]),
     ],
 )
-def test_the_hash_papers_mobility_claim_holds_if_messages_grow_linearly_but_not_if_faster(
+def test_the_hash_papers_mobility_claim_holds_only_if_mobility_adds_little_at_every_data_point(
     of_hash: tuple[int, ...], words: list[str]
 ) -> None:
     others = {("spine", "messages"): 100, ("spine, no threshold", "messages"): 100}
@@ -195,5 +195,5 @@ def test_each_hash_and_spine_figure_writes_csv_svg_and_verdict_files(
     assert {int(row[axis]) for row in rows} == set(module.PLANS["quick"].places)
     assert picture.read_text(encoding="utf-8").startswith("<?xml")
     for verdict in json.loads(told.read_text(encoding="utf-8")):
-        assert verdict["verdict"] in ("agrees", "differs", "undetermined")
+        assert verdict["verdict"] in ("agrees", "differs", "undetermined", "finding")
         assert verdict["why"]

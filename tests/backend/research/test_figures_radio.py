@@ -55,7 +55,7 @@ def test_a_figure_with_a_lossy_radio_is_reproducible_byte_for_byte(name: str, tm
     assert shares == sorted(shares)
     assert 0 < shares[-1] <= 1
     verdicts = json.loads(first[-1].read_text(encoding="utf-8"))
-    assert {v["verdict"] for v in verdicts} <= {"agrees", "differs", "undetermined"}
+    assert {v["verdict"] for v in verdicts} <= {"agrees", "differs", "undetermined", "finding"}
     for row in rows(first[0]):
         if row["metric"] == "ratio":
             assert 0 <= float(row["mean"]) <= 1, row
@@ -227,10 +227,10 @@ def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
 
 def test_the_six_claims_about_psvr2_are_confirmed_by_good_results_and_rejected_by_bad_results() -> None:
     good, bad = cells_of_psvr2(0.02, 5.0, 2.4), cells_of_psvr2(0.1, 15.0, 2.9)
-    assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 6
+    assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 4 + ["finding"] * 2
     assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 6
     a_tenth_more = cells_of_psvr2(0.02, 5.0, 2.75)
-    assert [v.verdict for v in psvr2._verdicts(a_tenth_more)][4:] == ["differs", "agrees"]
+    assert [v.verdict for v in psvr2._verdicts(a_tenth_more)][4:] == ["differs", "finding"]
 
 
 def cells_11(small: float, large: float, during: float) -> list[Cell]:
@@ -241,7 +241,7 @@ def cells_11(small: float, large: float, during: float) -> list[Cell]:
             axes: dict[str, float] = {"nodes": n, "tx_dbm": -10.0}
             cells.append(cell(kind, axes, "ratio", [mean, mean + 0.01, mean - 0.01], box=True))
     for metric, x in (("ratio", large), ("depth", 3.0)):
-        cells.append(cell("by power", {"nodes": 50, "tx_dbm": -10.0}, metric, [x, x]))
+        cells.append(cell("by power", {"nodes": 50, "tx_dbm": -5.0}, metric, [x, x]))
     for name, x in (("during - before", during), ("after - during", -during), ("after - before", 0.0)):
         cells.append(cell(f"episodes, {name}", {}, "change", [x, x + 0.01, x - 0.01]))
     return cells
