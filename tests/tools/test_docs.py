@@ -106,6 +106,20 @@ def test_the_verdict_totals_quoted_in_the_manual_match_the_recorded_verdicts(nam
         assert {v["whose"] for v in findings} == {"own"}
 
 
+@pytest.mark.parametrize("name", ["README.md", "docs/checker.md"])
+def test_the_manual_names_the_parameters_that_a_protocols_promises_need_instead_of_their_defaults(name):
+    text = (ROOT / name).read_text("utf-8")
+    needed = [
+        (spec.title, f"`{p.name} = {spec.promised_with[p.name]}`")
+        for spec in PROTOCOLS.values()
+        for p in spec.all_params()
+        if spec.promised_with.get(p.name, p.default) != p.default
+    ]
+    assert needed
+    for title, value in needed:
+        assert any(title in line and value in line for line in text.splitlines())
+
+
 def test_the_trust_page_has_each_papers_verdict_counts_and_names_each_unreproduced_figure():
     text = (ROOT / "docs" / "trust.md").read_text("utf-8")
     rows = re.findall(

@@ -156,7 +156,7 @@ def files_of(system):
         ("where flooding delivers {:.0f} %", ("flooding", "delivered", LOSSY)),
         ("A publication takes {:,.0f} bytes and", ("mpl", "publication")),
         ("bytes and {:.0f} ms", ("mpl", "delay_ms")),
-        ("up to {:.1f} publications per second", ("psvr2", "break_even")),
+        ("up to {:.1f} publications per second", ("mft", "break_even_bare")),
         ("A publication takes {:,.0f} bytes.", ("flooding", "publication")),
         ("or more, and a publication takes {:.0f} bytes", ("mft", "publication")),
         ("It recovers in {:.1f} s, and a", ("single-tree", "healed_s", FIRST, "tuned")),
@@ -173,12 +173,14 @@ def files_of(system):
         ("but needs {:.0f} s to recover. With", ("psvr", "healed_s", FIRST, "tuned")),
         ("default parameters it delivers {:.0f} %", ("psvr", "delivered")),
         ("AODV delivers {:.1f} % when", ("aodv", "delivered", ALL_WALK)),
-        ("PSVR 2 breaks even at {:.1f} publications per second. With", ("psvr2", "break_even", LARGE)),
-        ("neighbours, its break-even rate is also {:.1f}", ("psvr2", "break_even", DENSE)),
+        ("PSVR 2 breaks even at {:.1f} publications per second. With", ("psvr2", "break_even_bare", LARGE)),
+        ("neighbours, its break-even rate is {:.1f}", ("psvr2", "break_even_bare", DENSE)),
         ("PSVR 2 breaks even at {:.1f}", ("psvr2", "break_even_bare")),
         ("tuned Shen at {:.1f}", ("shen", "break_even_bare", FIRST, "tuned")),
+        ("the tuned single tree at {:.1f}", ("single-tree", "break_even_bare", FIRST, "tuned")),
+        ("and MFT-PubSub at {:.1f}", ("mft", "break_even_bare")),
         ("It still delivers {:.1f} %", ("mft", "delivered", FILTERED)),
-        ("only above {:.1f} publications per second", ("mft", "break_even", FILTERED)),
+        ("only above {:.1f} publications per second", ("mft", "break_even_bare", FILTERED)),
         ("PSVR delivers {:.0f} % and RingPS", ("psvr", "delivered", FILTERED)),
         ("and RingPS {:.0f} %, as", ("ringps", "delivered", FILTERED)),
         ("Without selection, they deliver {:.0f} %", ("psvr", "delivered", WEAK)),
@@ -222,6 +224,16 @@ def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_
     )
     assert f"fewer bytes than PSVR 2 above {36 * extra / -saved:.1f} publications" in PAGE
     assert mean("single-tree", "break_even", variant="tuned") < 1 < mean("psvr2", "break_even")
+
+
+def test_the_readme_states_the_rate_above_which_a_tuned_tree_sends_less_than_flooding_without_hellos():
+    rates = []
+    for tree in ("single-tree", "shen"):
+        saved = mean("flooding", "publication", variant="tuned") - mean(tree, "publication", variant="tuned")
+        rates.append(36 * mean(tree, "upkeep", variant="tuned") / saved)
+        assert rates[-1] == pytest.approx(mean(tree, "break_even_bare", variant="tuned"), rel=1e-4)
+    readme = (REPOSITORY / "README.md").read_text("utf-8")
+    assert f"Above {min(rates):.1f} to {max(rates):.1f} publications per second" in readme
 
 
 def test_mft_sends_less_than_flooding_and_psvr2_at_every_rate():
