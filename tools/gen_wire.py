@@ -1,7 +1,8 @@
 """Generates the TypeScript in frontend/src/wire from the Python declarations.
 
 messages.gen.ts has the messages, API bodies and frame constants. commands.gen.ts and metrics.gen.ts declare all commands
-and metrics. The web UI uses shapes.gen.ts to check what comes out of the sandbox.
+and metrics, and traffic.gen.ts has the sample traffic. The web UI uses shapes.gen.ts to check what comes out of the
+sandbox.
 
     python -m tools.gen_wire
 
@@ -30,6 +31,7 @@ from engine.run import _figure_types
 from engine.run.code import _types as code_types
 from engine.run.metrics import METRICS
 from engine.run.why import _types as why_types
+from engine.scenario.proposal import proposed_workload
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
@@ -198,6 +200,16 @@ def declarations_ts(source: str, name: str, declared: dict[str, Any]) -> str:
     return HEAD.format(source=source) + f"export const {name} = {text} as const;\n"
 
 
+def sample_traffic() -> dict[str, Any]:
+    """Return the sample workload, and its numbers of nodes for each network size up to 1,000 at which they change."""
+    sizes: dict[tuple[object, object], dict[str, object]] = {}
+    for nodes in range(1, 1_001):
+        workload = proposed_workload(nodes)
+        counts = {"subscribers": workload.subscribers, "publishers": workload.publishers}
+        sizes.setdefault((workload.subscribers, workload.publishers), {"from_nodes": nodes, **counts})
+    return {"workload": proposed_workload(1).model_dump(exclude_unset=True), "sizes": list(sizes.values())}
+
+
 def generate() -> dict[Path, str]:
     """The text of each file."""
     commands = {command.name(): command.describe() for command in COMMANDS}
@@ -207,6 +219,7 @@ def generate() -> dict[Path, str]:
         WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
         WIRE / "metrics.gen.ts": declarations_ts("engine/run/metrics.py", "METRICS", metrics),
+        WIRE / "traffic.gen.ts": declarations_ts("engine/scenario/proposal.py", "TRAFFIC", sample_traffic()),
     }
 
 

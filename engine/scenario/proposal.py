@@ -1,4 +1,7 @@
-"""Proposes a default scenario for an imported network, in which some nodes subscribe and a few publish."""
+"""Defines the sample traffic of every new network, and proposes a default scenario for an imported network.
+
+`tools/gen_wire.py` passes the sample traffic to the web UI.
+"""
 
 from math import ceil, sqrt
 

@@ -17,7 +17,7 @@
   import type { Problem } from '../wire/messages.gen'
   import type { Variant } from '../wire/schema'
   import { onDrawnLinks, toTopology, withNodeParams } from './convert'
-  import { PUBLISH_EVERY_S, PUBLISH_FROM_S, subscribersAmong, withTraffic } from '../run/sampleTraffic'
+  import { sampleWorkload, withTraffic } from '../run/sampleTraffic'
   import { linkIndices } from './drawing'
   import type { Editor } from './editor.svelte'
   import { BLANK } from './history'
@@ -36,6 +36,7 @@
   const names = $derived(editor.drawing.nodes.map(({ name }) => name))
   const parts = $derived(partsOf(names.length, linkIndices(names, editor.drawing.links).flat()).length)
   const publishes = $derived(run.protocol?.services.includes('publish') ?? true)
+  const sample = $derived(sampleWorkload(names.length))
   const ready = $derived(names.length > 0 && !editor.mistake)
   const scenario = $derived.by(() => {
     const title = editor.title.trim() || BLANK.title
@@ -43,7 +44,7 @@
     const protocols = run.protocol ? [run.protocol] : []
     const fresh = suited(drawn, onDrawnLinks(drawn, models), { protocols, models })
     const quiet = withNodeParams(fresh, run.scenario, run.protocol?.params ?? [], names)
-    return traffic && publishes ? withTraffic(quiet, subscribersAmong(names.length)) : quiet
+    return traffic && publishes ? withTraffic(quiet, names.length) : quiet
   })
 
   /** The settings that are taken over from the current run, as text. */
@@ -82,8 +83,8 @@
       <span class="help">
         {#if !traffic}In the run, select a node to subscribe or publish.
         {:else}
-          {names.length ? plural(subscribersAmong(names.length), 'random subscriber') : 'Random subscribers'},
-          and a publication every {PUBLISH_EVERY_S} s from {momentText(PUBLISH_FROM_S)}.
+          {plural(sample.subscribers, 'random subscriber')}, and {plural(sample.publishers, 'publisher')}
+          sending every {1 / sample.rate_per_s} s from {momentText(sample.start_s)}.
         {/if}
       </span>
     </span>

@@ -1,20 +1,22 @@
-/** Adds sample traffic to a new network, so that there is something to see without any action. */
-import { TRAFFIC_S, type NodeChoice, type Scenario } from './scenario'
+/** Adds the engine's sample traffic to a new network, so that there is something to see without any action. */
+import { TRAFFIC } from '../wire/traffic.gen'
+import { TRAFFIC_S, type Scenario } from './scenario'
 
-export const PUBLISH_EVERY_S = 5
-/** By then most networks have built their structures. A new run hurries up to here. */
-export const PUBLISH_FROM_S = 30
-
-export const subscribersAmong = (nodes: number): number => Math.ceil(Math.sqrt(nodes))
-
-export function withTraffic(scenario: Scenario, subscribers: NodeChoice): Scenario {
-  const workload = {
-    subscribers,
-    publishers: 1,
-    publications: 'periodic',
-    rate_per_s: 1 / PUBLISH_EVERY_S,
-    subscribe_s: 2,
-    start_s: PUBLISH_FROM_S,
-  }
-  return { ...scenario, workload, duration_s: TRAFFIC_S }
+/** Returns the sample workload for this number of nodes that can publish and subscribe. */
+export function sampleWorkload(nodes: number) {
+  const { subscribers, publishers } =
+    TRAFFIC.sizes.findLast((size) => size.from_nodes <= nodes) ?? TRAFFIC.sizes[0]
+  return { ...TRAFFIC.workload, subscribers, publishers }
 }
+
+/** Returns how many of a scenario's `nodes` can publish and subscribe. If it has clients, only the clients can. */
+export function servedAmong(scenario: Scenario | null, nodes: number): number {
+  const attached = scenario?.['clients'] as { count?: number } | null | undefined
+  return attached ? (attached.count ?? 1) : Number(scenario?.topology['clients']) || nodes
+}
+
+export const withTraffic = (scenario: Scenario, nodes: number): Scenario => ({
+  ...scenario,
+  workload: sampleWorkload(servedAmong(scenario, nodes)),
+  duration_s: TRAFFIC_S,
+})

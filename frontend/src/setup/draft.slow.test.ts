@@ -43,8 +43,19 @@ describe('the draft of the next run', () => {
 
   it('drops references to old nodes and adds traffic when the network changes', () => {
     const scenario = after(GRID).scenario()
-    expect(scenario).toMatchObject({ seed: 4, events: [], workload: { subscribers: { share: 0.25 } } })
+    expect(scenario).toMatchObject({ seed: 4, events: [], workload: { subscribers: 4, publishers: 2 } })
     expect(scenario?.protocol.params).toEqual({ lease_s: 7 })
+  })
+
+  it('offers the same sample traffic when the user switches automatic traffic on', () => {
+    const draft = after(['network', { kind: 'grid', rows: 30, cols: 30 }])
+    const sample = { subscribers: 30, publishers: 3, rate_per_s: 0.1, subscribe_s: 2, start_s: 30 }
+    expect(draft.traffic.values).toMatchObject(sample)
+  })
+
+  it('counts only the clients of a network for its sample traffic', () => {
+    const scenario = after(['network', { kind: 'zones', Z: 6, clients: 2 }]).scenario()
+    expect(scenario?.['workload']).toMatchObject({ subscribers: 2, publishers: 1 })
   })
 
   it('gives no traffic to a large network, or to a protocol without publications', () => {

@@ -3,7 +3,7 @@ import { fits } from '../run/commands'
 import { withoutExpectation } from '../run/counterexample'
 import { lastingUntil } from '../run/lastingUntil'
 import { run } from '../run/run.svelte'
-import { subscribersAmong, withTraffic } from '../run/sampleTraffic'
+import { withTraffic } from '../run/sampleTraffic'
 import { withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
@@ -34,9 +34,7 @@ export function withTopology(topology: Topology, name: string): Scenario {
 /** Works like `withTopology` for a built-in or generated network of `nodes` nodes. A small network gets sample traffic. */
 export function onNewNetwork(topology: Topology, name: string, nodes: number): Scenario {
   const quiet = withTopology(topology, name)
-  if (!nodes || nodes > MOST_NODES_WITH_TRAFFIC) return quiet
-  // A share also fits a network in which only some clients can subscribe.
-  return withTraffic(quiet, { share: Number((subscribersAmong(nodes) / nodes).toPrecision(2)) })
+  return !nodes || nodes > MOST_NODES_WITH_TRAFFIC ? quiet : withTraffic(quiet, nodes)
 }
 
 /** Returns the present scenario with another protocol, other parameters or another seed; null if there is no run. */

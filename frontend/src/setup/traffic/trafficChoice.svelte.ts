@@ -1,19 +1,11 @@
 /** Holds the automatic traffic of the next run. It is the traffic of `base` until the user changes it. */
+import { sampleWorkload, servedAmong } from '../../run/sampleTraffic'
 import { TRAFFIC_S } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import { allValid, changed, valuesOf } from '../../wire/schema'
 import type { SchemaField } from '../../wire/schema'
 
 type Values = Record<string, unknown>
-
-/** Returns the initial settings for automatic traffic, which is heavier than a scenario's defaults and lasts TRAFFIC_S. */
-const lively = (nodes: number): Values => ({
-  publishers: Math.max(1, Math.min(4, nodes >> 2)),
-  subscribers: { share: 0.2 },
-  rate_per_s: 0.2,
-  start_s: 15,
-  end_s: TRAFFIC_S,
-})
 
 export class TrafficChoice {
   /** null: as in the base. */
@@ -28,9 +20,11 @@ export class TrafficChoice {
 
   private readonly before = $derived.by(() => (this.base()?.['workload'] ?? null) as Values | null)
   readonly isAutomatic = $derived(this.switched ?? this.before !== null)
-  readonly values = $derived.by(
-    () => this.edited ?? valuesOf(this.fields, this.before ?? lively(this.nodes())),
-  )
+  private readonly sample = $derived.by(() => ({
+    ...sampleWorkload(servedAmong(this.base(), this.nodes())),
+    end_s: TRAFFIC_S,
+  }))
+  readonly values = $derived.by(() => this.edited ?? valuesOf(this.fields, this.before ?? this.sample))
   readonly isChanged = $derived(
     this.isAutomatic ? this.before === null || this.edited !== null : this.before !== null,
   )
