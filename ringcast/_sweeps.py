@@ -16,7 +16,7 @@ from backend.python.documents import Source, read_sweep_document
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
-from engine.scenario.migrations import document_of_row
+from engine.scenario.migrations import correction_note, document_of_row
 from engine.sweeps import Folder, _sources
 from engine.sweeps.folder import UNRECORDED_ENGINE
 from engine.sweeps.metrics import declaration, null_is_unhealed
@@ -189,8 +189,9 @@ class SweepResults:
             again, differences = self._simulate(run, document, self._stored[name])
         if differences:
             advice = f" reproduce({run}, trust_plugins=True) uses the stored source of {name}."
+            reason = correction_note(self._engine, again._played.run.scenario)
             warnings.warn(
-                f"Run {run} now has {'; '.join(differences)}. The row is from engine {self._engine}."
+                f"Run {run} now has {'; '.join(differences)}. The row is from engine {self._engine}. {reason}".strip()
                 + (advice if may_have_changed and not trust_plugins else ""),
                 stacklevel=2,
             )

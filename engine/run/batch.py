@@ -21,6 +21,7 @@ from engine.run.deliveries import Publication
 from engine.run.delivery_states import missed
 from engine.run.metrics import METRICS, Results
 from engine.run.run import Run
+from engine.run.weak_links import early_warnings
 from engine.scenario.scenario import load_scenario
 
 Row = dict[str, Any]
@@ -177,7 +178,10 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     requested_names = {name.split(".")[0] for name in metrics}
     computed_metrics = [m for m in METRICS if m.name in requested_names or not m.on_request]
     table_warnings = (*run._overflow_warnings().values(), *run.sizes.warnings())
-    warnings = [f"{text}." for text in (*table_warnings, *run._of_clients())] + books_of(run).warnings()
+    too_early = early_warnings(run._setup, run.scenario)
+    warnings = [f"{text}." for text in (*table_warnings, *run._of_clients(), *too_early)] + books_of(
+        run
+    ).warnings()
     return {
         "method": run.engine,
         "digest": run.digest,

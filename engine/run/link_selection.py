@@ -10,6 +10,8 @@ and publications are lost. If the scenario sets no threshold itself, this module
 - A hello timeout that is so long that the links in use rarely time out. If all links are equally weak, as with a uniform
   loss, only the timeout changes.
 
+Nothing is chosen if any node is mobile. Its links would be accepted and dropped so late that many publications are lost.
+
 The choice depends on the network and the radio at the start, and on the network's trace. It must not depend on the
 commands or on the duration: a session changes both, and its document has to replay the same run. docs/traces.md has the
 measurements behind the values.
@@ -23,6 +25,7 @@ from statistics import fmean
 from typing import Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec, Role
+from engine.core.deprecation import keep_constants
 from engine.networks.network import Network
 from engine.radios.measured import Measured
 from engine.radios.radio import Radio
@@ -37,8 +40,6 @@ POOR, MOST_LEFT_OUT = 0.5, 0.125
 MOST_TIMEOUTS = 0.02
 """How many working links of the whole network may time out in a hello period."""
 LONGEST_TIMEOUT = 6  # times the default: a longer timeout would hide failed nodes for too long
-MOST_MOBILE = 0.25
-"""If a larger share of the nodes moves, links do not last long enough to be measured."""
 START_S = 30.0
 """The start of a trace is its mean over this time, in which nodes first measure their links."""
 TAIL_S = 300.0
@@ -48,6 +49,8 @@ STEPS = 20  # a threshold is a multiple of 1 / STEPS
 Link: TypeAlias = tuple[int, int]
 History: TypeAlias = list[tuple[float, float]]
 """(time, ratio) for each change of a link."""
+
+keep_constants(__name__, "Scenario.mobility.moves, which turns the selection off", MOST_MOBILE=0.25)
 
 
 def selected_params(
@@ -63,7 +66,7 @@ def selected_params(
         or not scenario.may_have_weak_links
         or not _builds_routes(spec)
         or spec.name_of(Role.QUALITY_IN) in given
-        or mobile > MOST_MOBILE * network.n
+        or mobile > 0
     ):
         return {}
     # A bottleneck is the delivery ratio of the weakest link that the network needs to stay connected.

@@ -20,7 +20,7 @@ from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries
 from engine.run.setup import Setup
 from engine.run.simulation import Simulation
-from engine.run.weak_links import selection_note, threshold_warnings
+from engine.run.weak_links import early_warnings, selection_note, threshold_warnings
 from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
@@ -220,6 +220,7 @@ class RunState:
         reached = max(self.now, until)
         of_document = removed + document_warnings(self.scenario, self.protocol, reached) + self._of_trace()
         of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings() + self._of_weak_links
+        of_parameters += early_warnings(self._setup, self.scenario)
         of_order = [broken] if (broken := self.broken_assumption()) else []
         of_tables = list(self._overflow_warnings().values())
         return of_document + of_parameters + of_tables + of_network + of_order + self._without_effect()
@@ -231,7 +232,7 @@ class RunState:
 
     @property
     def selection_note(self) -> str:
-        """A note on what automatic link selection has set and how to turn it off, or "" if it has set nothing."""
+        """A note on what automatic link selection has set, or would set without mobile nodes; otherwise ""."""
         return selection_note(self._setup)
 
     def overflows(self) -> dict[str, int]:

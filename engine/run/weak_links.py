@@ -1,19 +1,31 @@
-"""Builds the notes and warnings about weak links: what automatic link selection chose, and which nodes are cut off."""
+"""Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
 
 from dataclasses import replace
 from math import ceil, log
 
+from engine.commands.publish import Publish
 from engine.core.declare import ProtocolSpec, Role
 from engine.core.deprecation import keep_constants
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
 from engine.radios.radio import ProtocolHints
-from engine.run.link_selection import HOPELESS, STEPS, Link, link_ratios, needs_weak_link, with_loss
+from engine.run.link_selection import (
+    HOPELESS,
+    STEPS,
+    Link,
+    link_ratios,
+    needs_weak_link,
+    selected_params,
+    with_loss,
+)
 from engine.run.link_selection import LUCK as LUCK
 from engine.run.setup import Setup
+from engine.scenario.scenario import Scenario
 
 USABLE = 0.5
 """A link that a radio makes from positions counts if it delivers this share of frames."""
+ROUTES_FACTOR = 2.5
+"""Imperfect links take longer to be accepted than perfect links, and then routes form and subscriptions spread."""
 
 keep_constants(__name__, "engine.run.link_selection", MOST_CUT_OFF=0.25, MOST_TIMEOUTS=0.02)
 
@@ -56,12 +68,19 @@ def usable(made: Setup, quality_in: float | None = None) -> Network:
 
 
 def selection_note(made: Setup) -> str:
-    """What automatic link selection has chosen, and how to turn it off; empty: it has changed nothing."""
-    if not made.selected:
+    """What automatic link selection has chosen or, because of mobile nodes, has not chosen; empty: it has no effect."""
+    scenario, chosen = made.scenario, made.selected
+    if scenario.mobility.moves:
+        chosen = selected_params(scenario, made.protocol, made.first_network, made.params, mobile=0)
+    if not chosen:
         return ""
-    values = ", ".join(
-        f"{name} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in made.selected.items()
-    )
+    values = ", ".join(f"{name} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in chosen.items())
+    if scenario.mobility.moves:
+        return (
+            f"Some links are weak, so automatic link selection would set {values}, but it is off because nodes are "
+            "mobile. If only a few nodes move slowly, these parameters can raise the delivery ratio. To hide this "
+            'note, set link_selection to "off" in the scenario'
+        )
     seconds = waiting_s(made)
     waiting = f" Nodes measure even perfect links for about {seconds:,} s, and deliver nothing until then."
     waiting = waiting * bool(seconds) + longer_wait(made)
@@ -84,10 +103,46 @@ def longer_wait(made: Setup) -> str:
 
 def waiting_s(made: Setup) -> int:
     """How long nodes measure a perfect link before they use it, to the nearest 5 s."""
+    return 5 * round(accepting_s(made) / 5)
+
+
+def accepting_s(made: Setup) -> float:
+    """Return the time from the start until the measured quality of a perfect link reaches the threshold."""
     quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
     # The measured quality starts at 0, and each hello closes 1 / STEP of its gap to 1.
     periods = ceil(log(max(1.0 - quality_in, 0.005)) / log(1.0 - 1.0 / STEP))
-    return 5 * round(periods * float(made.params.get("hello_s", 0.0)) / 5)
+    return periods * float(made.params.get("hello_s", 0.0))
+
+
+def early_warnings(made: Setup, scenario: Scenario) -> list[str]:
+    """Return a warning if publications that count in the metrics begin before nodes can have accepted any link.
+
+    `scenario` includes the commands that were given since the set-up.
+    """
+    spec, accepted_s = made.protocol, accepting_s(made)
+    # Messages to distant nodes take routes that ignore the threshold.
+    if accepted_s <= scenario.warmup_s or spec.has_far_messages or "neighbourhood" not in spec.overlays:
+        return []
+    times = [event.t for event in scenario.events if isinstance(event, Publish)]
+    if workload := scenario.workload:
+        start_s = max(workload.start_s, scenario.warmup_s)
+        if start_s < (scenario.duration_s if workload.end_s is None else workload.end_s):
+            times.append(start_s)
+    first_s = min((t for t in times if t >= scenario.warmup_s), default=accepted_s)
+    if first_s >= accepted_s:
+        return []
+    name = spec.name_of(Role.QUALITY_IN)
+    other_remedy = 'set link_selection to "off"' if name in made.selected else f"lower {name}"
+    return [
+        f"Publications begin at {first_s:g} s, but link selection accepts no link before about {accepted_s:g} s, and "
+        f"routes form only afterwards, so early publications may be lost. Publish from {traffic_start_s(made):g} s on, "
+        f"leave the start out of the metrics with warmup_s, or {other_remedy}"
+    ]
+
+
+def traffic_start_s(made: Setup) -> float:
+    """Return a round time by which most networks have accepted their links and built routes on them."""
+    return 10.0 * ceil(ROUTES_FACTOR * accepting_s(made) / 10)
 
 
 def threshold_warnings(made: Setup) -> list[str]:

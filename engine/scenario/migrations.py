@@ -35,11 +35,23 @@ def migration_warnings(protocol: str, params: Mapping[str, Any]) -> list[str]:
 def as_simulated_by(engine: str, scenario: Scenario) -> Scenario:
     """Return the scenario that reproduces a run of the engine version `engine`.
 
-    Versions before 2.3 had no automatic link selection, so it is switched off for them.
+    Versions before 2.3 had no automatic link selection, so it is switched off for them. Corrections are not undone.
     """
     version = re.match(r"([0-9]{1,9})\.([0-9]{1,9})", engine)
     is_earlier = version is not None and (int(version[1]), int(version[2])) < SELECTS_LINKS_SINCE
     return scenario.without_link_selection() if is_earlier else scenario
+
+
+def correction_note(engine: str, scenario: Scenario) -> str:
+    """Return sentences that explain why a run of the engine version `engine` now gives other results, or ""."""
+    may_select = scenario.link_selection == "auto" and scenario.may_have_weak_links
+    if not (engine.startswith("2.3.") and may_select and scenario.mobility.moves):
+        return ""
+    return (
+        "That engine selected links automatically if up to a quarter of the nodes were mobile, which lost "
+        "publications. Any mobile node now turns the selection off. To get the earlier run, set the parameters that the "
+        "note on link selection lists."
+    )
 
 
 def document_of_row(engine: str, document: dict[str, Any]) -> dict[str, Any]:

@@ -72,8 +72,9 @@ class Scenario(Part):
     protocol: ProtocolChoice = Field(description="what every node runs")
     link_selection: Literal["auto", "off"] = Field(
         default="auto",
-        description="auto: where links are weak and the protocol's parameters set no `quality_in`, Ringcast "
-        "chooses thresholds and a hello timeout that keep routes on good links; off: the parameters keep their defaults",
+        description="auto: where links are weak, no node is mobile and the protocol's parameters set no `quality_in`, "
+        "Ringcast chooses thresholds and a hello timeout that keep routes on good links; off: the parameters keep their "
+        "defaults",
         exclude_if=lambda choice: choice == "auto",  # documents without it stay readable for older versions
     )
     workload: Workload | None = Field(

@@ -11,7 +11,7 @@ from engine.registry import parameters, protocol
 from engine.run.batch import varied
 from engine.run.checks import checked
 from engine.run.setup import Setup
-from engine.run.weak_links import selection_note, threshold_warnings
+from engine.run.weak_links import early_warnings, selection_note, threshold_warnings
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import document_warnings
 from engine.sweeps.axes import Axis, Column
@@ -139,7 +139,10 @@ def link_warnings(sweep: Sweep) -> list[str]:
                 # Build the network and the protocol's parameters for the point's first run, without simulating it.
                 setup = Setup(scenario, None, drawn=False, judged=False)
                 distinct_warnings |= dict.fromkeys(
-                    filter(None, (selection_note(setup), *threshold_warnings(setup)))
+                    filter(
+                        None,
+                        (selection_note(setup), *threshold_warnings(setup), *early_warnings(setup, scenario)),
+                    )
                 )
     return list(distinct_warnings)[:MAX_WARNINGS]
 

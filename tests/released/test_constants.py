@@ -22,6 +22,7 @@ from engine.scenario.scenario import load_scenario
         ("backend.live.clock:SLICE_S", 0.008),
         ("backend.live.session:FRAME_S", 0.05),
         ("backend.cli.serve:BACKLOG", 1_000),
+        ("engine.run.link_selection:MOST_MOBILE", 0.25),
         ("backend.live.sessions:STOP_S", 4.0),
         ("engine.layers.broker_routes:WANTS", Input("subscribed channels", 0, "channels")),
         ("backend.jobs.old_summaries:UNJUDGED", ("aodv",)),

@@ -120,3 +120,18 @@ def test_the_scenario_rebuilt_from_an_old_sweep_row_runs_without_automatic_link_
     (folder,) = HERE.glob(f"{version}/data/sweeps/*")
     with pytest.warns(UserWarning, match="old definition"):
         assert read_sweep(folder).scenario(0).get("link_selection") == setting
+
+
+def test_a_row_of_2_3_0_with_a_mobile_node_says_why_its_run_differs(monkeypatch):
+    """An older sweep stands in for the rows, because only their version and a different digest matter."""
+    (folder,) = HERE.glob("2.1.0/data/sweeps/*")
+    with pytest.warns(UserWarning, match="old definition"):
+        found = read_sweep(folder)
+    document = {"version": 1, "topology": {"kind": "geometric", "n": 8, "mean_degree": 4}, "duration_s": 1}
+    document |= {"protocol": {"name": "psvr"}, "radio": {"loss": 0.2}}
+    document |= {"mobility": {"kind": "trace", "paths": {"3": [[5, 0, 0]]}}}
+    monkeypatch.setattr(type(found), "_engine", "2.3.0")
+    monkeypatch.setattr(found, "_document", lambda _: document)
+    with pytest.warns(UserWarning, match="link selection") as caught:
+        found.reproduce(0)
+    assert "The row is from engine 2.3.0. That engine selected links" in str(caught[-1].message)

@@ -1,15 +1,17 @@
 """Tests automatic link selection, and the warnings about links that are too weak for a protocol's thresholds."""
 
 import json
+import re
 from argparse import Namespace
 
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import share_link
-from engine.scenario.migrations import document_of_row
+from engine.scenario.migrations import correction_note, document_of_row
 from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps.checks import load_checked
 from spark_batch import sweep as sweep_command
@@ -115,11 +117,97 @@ def test_link_selection_changes_nothing_but_the_hello_timeout_under_a_uniform_lo
     assert generated({"loss": 0.01}).selected == generated({"kind": "unit-disk"}).selected == {}
 
 
-def test_link_selection_uses_the_log_distance_radios_thresholds_unless_many_nodes_move():
+def test_link_selection_uses_the_log_distance_radios_thresholds_unless_a_node_is_mobile():
     radio, values = {"kind": "log-distance"}, {"quality_in": 0.95, "quality_out": 0.2}
     assert generated(radio).selected.items() >= values.items()
-    assert generated(radio, mobility=WALK | {"nodes": 3}).selected.items() >= values.items()
-    assert generated(radio, mobility=WALK | {"nodes": 4}).selected == {}
+    for count in range(1, 13):
+        assert generated(radio, mobility=WALK | {"nodes": count}).selected == {}
+
+
+@pytest.mark.parametrize("radio", [{"kind": "log-distance"}, {"loss": 0.2}])
+@pytest.mark.parametrize(
+    "mobility",
+    [
+        *(WALK | {"nodes": nodes} for nodes in (["3"], {"share": 0.01}, "11*")),
+        *({"kind": "trace", "paths": {"3": [[5, 0, 0]]}, "jumps": jumps} for jumps in (False, True)),
+    ],
+)
+def test_every_kind_of_mobile_node_turns_link_selection_off(radio, mobility):
+    assert generated(radio).selected
+    assert generated(radio, mobility=mobility).selected == {}
+
+
+@pytest.mark.slow
+def test_the_values_that_version_2_3_selected_for_mobile_nodes_still_give_its_digest():
+    """Ringcast 2.3.0 computed the first and the last digest."""
+    radio, mobility = {"kind": "log-distance"}, WALK | {"nodes": 3}
+    values = {"quality_in": 0.95, "quality_out": 0.2, "parent": "sticky", "hello_timeout_s": 9.6}
+    by_hand, default, off, static = runs = [
+        generated(radio, mobility=mobility, protocol={"name": "shen", "params": values}),
+        generated(radio, mobility=mobility),
+        generated(radio, mobility=mobility, link_selection="off"),
+        generated(radio),
+    ]
+    for run in runs:
+        run.advance(9)
+    assert by_hand.digest == "13fda4d972443901" != default.digest == off.digest
+    assert ", ".join(f"{name} = {x}" for name, x in values.items()) in default.selection_note
+    assert off.selection_note == by_hand.selection_note == ""
+    assert static.digest == "4cab87fc2563a168"
+
+
+def test_only_mobile_runs_of_version_2_3_get_the_note_on_the_corrected_selection():
+    radio, mobile = {"kind": "log-distance"}, {"mobility": WALK | {"nodes": 1}}
+    scenario = generated(radio, **mobile).scenario
+    assert "Any mobile node" in correction_note("2.3.0", scenario)
+    assert [correction_note(engine, scenario) for engine in ("2.2.0", "2.4.0", "2.30.0")] == [""] * 3
+    for run in (generated(radio), generated({}, **mobile), generated(radio, link_selection="off", **mobile)):
+        assert correction_note("2.3.0", run.scenario) == ""
+
+
+def publication(t):
+    return {"t": t, "do": "publish", "node": "a", "channel": "x"}
+
+
+@pytest.mark.parametrize(
+    ("options", "first_s"),
+    [
+        ({"workload": {"start_s": 10}}, 10),
+        ({"workload": {"start_s": 10}, "warmup_s": 12}, 12),
+        ({"workload": {}, "events": [publication(17), publication(3)]}, 3),
+        ({"workload": {}, "params": {"hello_s": 2}}, 30),
+        ({"events": [publication(5)], "params": {"quality_in": 0.6}}, 5),
+        ({"workload": {}}, None),
+        ({"events": [publication(18)]}, None),
+        ({"workload": {"start_s": 10}, "events": [publication(3)], "warmup_s": 18}, None),
+        ({"workload": {"start_s": 5, "end_s": 10}, "warmup_s": 12}, None),
+        ({"workload": {"start_s": 10}, "link_selection": "off"}, None),
+        ({"workload": {"start_s": 10}, "name": "flooding"}, None),
+    ],
+)
+def test_a_run_warns_if_publications_that_count_begin_before_links_are_accepted(options, first_s):
+    """A perfect link reaches 0.9 after 18 hellos, because (7/8)^17 > 0.1 > (7/8)^18."""
+    starts = [text.partition(",")[0] for text in run_on(ONE_WEAK, **options).warnings()]
+    assert starts == ([] if first_s is None else [f"Publications begin at {first_s} s"])
+
+
+@pytest.mark.parametrize("params", [{}, {"hello_s": 0.5}, {"quality_in": 0.6}])
+def test_nodes_begin_to_use_their_links_soon_after_the_time_in_the_warning(params):
+    run = run_on(ONE_WEAK, params=params, events=[publication(0)])
+    accepted_s = float(re.search(r"before about (\S+) s", run.warnings()[0])[1])
+    for t, is_used in ((accepted_s, False), (accepted_s + 4 * run.params["hello_s"], True)):
+        run.advance(t)
+        assert any(map(any, run.simulation.sim.st.hood.up)) == is_used
+
+
+def test_an_early_publication_by_hand_is_warned_of_in_the_run_and_in_a_sweeps_row():
+    run = run_on(ONE_WEAK, duration_s=2)
+    run.advance(1)
+    assert run.warnings() == []
+    run.command({"do": "publish", "node": "a", "channel": "x"})
+    (warning,) = run.warnings()
+    assert warning.endswith('with warmup_s, or set link_selection to "off"')
+    assert warning in play_one(as_document(run.scenario), {}, "interpreted")["warnings"]
 
 
 @pytest.mark.parametrize(("bridge", "thresholds"), [(0.55, (0.6, 0.15)), (0.3, (0.35, 0.05))])

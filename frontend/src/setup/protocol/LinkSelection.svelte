@@ -23,7 +23,8 @@
     {:else if values.length}
       Some links are weak, so the run uses {andList(values)}.
     {:else}
-      Where routes would break on weak links, Ringcast sets the thresholds and the hello timeout.
+      Where routes would break on weak links, Ringcast sets the thresholds and the hello timeout, unless a
+      node is mobile.
     {/if}
   </p>
 </div>

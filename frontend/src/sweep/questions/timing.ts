@@ -22,7 +22,7 @@ const DEFAULT_DELAY_S = 0.01
 const MEDIUM_HOP_S = 0.05
 const MOST_SLOWDOWN = 4
 const LONGEST_S = 600
-/** With automatic link selection, nodes measure their links for up to this long before they use them. */
+/** With link selection, nodes measure their links for up to this long before they use them. */
 const MEASURING_S = 30
 
 /** Estimates the times for start-up, subscribing, delivery and healing that suit all `protocols` in this setting. */
@@ -51,8 +51,9 @@ export function timingOf({ scenario, extent }: Setting, protocols: readonly Prot
   }
 }
 
-/** Whether the engine may choose thresholds for weak links. A uniform loss gets none. */
+/** Whether the scenario sets thresholds for weak links, or the engine may choose them. A uniform loss gets none. */
 function maySelectLinks(scenario: Setting['scenario'], protocols: readonly Protocol[]): boolean {
+  if (scenario.protocol.params?.['quality_in']) return true
   const hasWeakLinks = /^(measured|log-distance)$/.test(radioOf(scenario).kind) || scenario.topology['trace']
   if (!hasWeakLinks || scenario.link_selection === 'off' || isMobile(scenario)) return false
   return protocols.some(({ params }) => params.some(({ role }) => role === 'quality_in'))
