@@ -1,5 +1,6 @@
 """Predicts what would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios."""
 
+from math import inf
 from typing import Any, NamedTuple
 
 from backend.choices import links
@@ -16,6 +17,8 @@ from engine.networks.network import Network
 from engine.radios.propagation import Propagation
 from engine.registry import protocol
 from engine.run.setup import Setup
+from engine.run.weak_links import accepting_s, traffic_start_s
+from engine.scenario.proposal import START_S
 from engine.scenario.scenario import Scenario, load_scenario
 
 MOST_REMEDIES = 3
@@ -64,6 +67,11 @@ def propose(
     elif better_dbm is not None and proposal.warnings:
         proposal.way_out = WayOut(
             label=f"Start with more power ({_dbm(better_dbm)})", change=_with_power(document, better_dbm)
+        )
+    if chosen in ("network", "radio") and (later := _with_later_traffic(document, setup)):
+        proposal.change |= later
+        proposal.notes.append(
+            f"Publications begin at {traffic_start_s(setup):g} s, when the links are in use."
         )
     if route_warnings := links.weak_routes(setup):
         proposal.warnings += route_warnings
@@ -119,10 +127,11 @@ def _way_out(
         except ScenarioError:
             return None
         try:
-            power = _accept(scenario, chosen, settings, fit_power=True).power
+            setup, _, power = _accept(scenario, chosen, settings, fit_power=True)
         except ScenarioError as error:
             remedy = remedy_for(error, scenario, chosen)
         else:
+            change |= _with_later_traffic(document | change, setup)
             return WayOut(label=label(applied), change=change | _with_power(document | change, power))
     return None
 
@@ -130,6 +139,16 @@ def _way_out(
 def _with_power(document: dict[str, Any], power: float | None) -> dict[str, Any]:
     """Return the change to the document that sets the radio's transmit power; it is empty if `power` is None."""
     return {} if power is None else {"radio": {**document["radio"], "tx_dbm": power}}
+
+
+def _with_later_traffic(document: dict[str, Any], made: Setup) -> dict[str, Any]:
+    """Return the change that postpones a workload with the default start until links are accepted, or {}."""
+    workload, start_s = made.scenario.workload, traffic_start_s(made)
+    if workload is None or workload.start_s != START_S or accepting_s(made) <= START_S:
+        return {}
+    if start_s >= min(made.scenario.duration_s, workload.end_s or inf):
+        return {}
+    return {"workload": {**document["workload"], "start_s": start_s}}
 
 
 def _power_note(scenario: Scenario, power: float) -> str:

@@ -143,7 +143,9 @@ export class Starter {
     )
     if (verdict?.problem) this.refusal = { rival, verdict }
     if (!verdict || verdict.problem) return null
-    const compare = [...earlier, section === 'radio' ? { ...variant, ...verdict.change } : variant]
+    // A compared run may have its own radio, but it shares the traffic of the main run.
+    const radio = section === 'radio' && (verdict.change['radio'] as Variant['radio'])
+    const compare = [...earlier, radio ? { ...variant, radio } : variant]
     if (restarts)
       await this.open(
         { ...main, ...(section === 'protocol' && verdict.change), compare },
