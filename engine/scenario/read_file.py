@@ -20,6 +20,7 @@ from engine.mobility.formats.table import table_readings
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit, to_explicit
 from engine.networks.formats._guessed_roles import offering_columns
+from engine.networks.formats._link_ends import SeveralEnds
 from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format, UnclearFormat, shown_name
@@ -39,6 +40,8 @@ _KNOWN = (
     "GraphML, GML, GEXF, Pajek, DOT, JSON, a table of links or positions, movements; --format list names all"
 )
 _TABLES = {form.name for form in TABLES}
+_WITH_KEYS = {"netjson", "jsonc", "freifunk"}
+"""In these formats, the keys of the links take the place of columns."""
 _WITH_CHANNELS = {"edgelist", K7.name, *(form.name for form in CONTACTS)}
 
 
@@ -95,7 +98,11 @@ def open_file(
         reads_k7=format.lower() in ("", K7.name) and not columns,
     )
     chosen_format = _named(format) if format else None
-    if chosen_format and content.columns and not chosen_format.has_columns:
+    if (
+        chosen_format
+        and content.columns
+        and not (chosen_format.has_columns or chosen_format.name in _WITH_KEYS)
+    ):
         allowed, problem = (
             "no columns, or the format of a table",
             f"{chosen_format.title} has no columns to name",
@@ -106,7 +113,7 @@ def open_file(
     if format in ("", "json") and not content.columns and (scenario := _scenario_in(content)):
         opened, notes = scenario, list[str]()
     else:
-        opened, notes = settled(content, partial(_listed, chosen_format), _read)
+        opened, notes = _settled(content, chosen_format)
     # `channel` selects a radio channel of measured links, which only some formats have.
     if channel is not None and opened.network.format not in _WITH_CHANNELS:
         raise no_channels(content.name, channel)
@@ -116,6 +123,16 @@ def open_file(
 def read_network_file(data: bytes, filename: str = "", max_size: int = MAX_DOCUMENT) -> NetworkFile:
     """Return the network in a file, with its format and notes. Raises ScenarioError as `open_file` does."""
     return open_file(data, filename, max_size).network
+
+
+def _settled(content: Content, chosen: FileFormat | None) -> tuple[OpenedFile, list[str]]:
+    """Read the file as `settled` does. If several pairs of keys can be the ends of its links, each is a reading."""
+    try:
+        return settled(content, partial(_listed, chosen), _read)
+    except SeveralEnds as doubt:
+        name = _listed(chosen, content)[0].format
+        readings = [Reading(name, Fit.BY_HEADER, columns, doubt=doubt) for columns in doubt.choices]
+    return settled(content, lambda _: readings, _read)
 
 
 def _of_networks(form: Format) -> FileFormat:

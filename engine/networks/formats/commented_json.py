@@ -24,7 +24,10 @@ def _read(content: Content) -> NetworkFile:
     # The line breaks move behind the first bracket, so that errors name the right line.
     bracket, rest = content.text[len(comment_text)], content.text[len(comment_text) + 1 :]
     plain_json = Content(
-        (bracket + "\n" * comment_text.count("\n") + rest).encode(), content.name, content.max_size
+        (bracket + "\n" * comment_text.count("\n") + rest).encode(),
+        content.name,
+        content.max_size,
+        content.columns,
     )
     json_format = next(
         (

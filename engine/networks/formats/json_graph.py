@@ -1,21 +1,30 @@
 """Reads the nodes and links of a graph in JSON, for all JSON formats."""
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import listed
+from engine.networks.formats._link_ends import end_id, keys_of_ends
 from engine.networks.formats.attributes import Unused
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.json_nodes import add_nodes, fields_of, plain_id
-from engine.networks.formats.json_shapes import JsonGraph, graph_in
+from engine.networks.formats.json_nodes import add_nodes, fields_of
+from engine.networks.formats.json_shapes import END_KEYS, JsonGraph, graph_in
 
 _SHAPE = (
     'an object with "nodes" and "links" (each link with "source" and "target"), or a scenario or topology'
 )
-_ENDS = (("source", "from"), ("target", "to"))
-_USED = ("source", "target", "from", "to", "id", "key", "source_tq", "target_tq")
+_USED = ("id", "key", "source_tq", "target_tq")
+
+
+class _Link(NamedTuple):
+    """A link: its location in the file, the keys and values of its two ends, and its other fields."""
+
+    where: str
+    keys: tuple[str, str]
+    ends: list[Any]
+    attributes: dict[str, Any]
 
 
 def read_graph(
@@ -41,7 +50,7 @@ def read_graph(
     has_only_positions = graph.links is None and any(node.x is not None for node in draft.nodes.values())
     if graph.links is None and not has_only_positions and not draft.places:
         raise _no_network(content)
-    links = _links_of(graph, file_name, is_left_out)
+    links = _links_of(graph, content, draft, is_left_out)
     # Links may name their nodes by id or, as in D3, by index into the list of nodes.
     _unquote_indices(links, draft)
     by_index = graph.by_index or _are_indices(links, draft, has_ids=has_ids)
@@ -52,24 +61,32 @@ def read_graph(
 
 
 def _links_of(
-    graph: JsonGraph, what: str, is_left_out: Callable[[Any], bool]
-) -> list[tuple[str, dict[str, Any]]]:
-    """Return the location and the fields of each link that is not left out. Raises ScenarioError."""
-    entries = ((f"{what}, links[{k}]", entry) for k, entry in enumerate(graph.links or ()))
-    return [(where, _link(entry, where)) for where, entry in entries if not is_left_out(entry)]
+    graph: JsonGraph, content: Content, draft: Draft, is_left_out: Callable[[Any], bool]
+) -> list[_Link]:
+    """Return each link that is not left out. `draft` has the listed nodes. Raises ScenarioError."""
+    entries = ((f"{content.name}, links[{k}]", entry) for k, entry in enumerate(graph.links or ()))
+    kept = [(where, entry, _fields(entry, where)) for where, entry in entries if not is_left_out(entry)]
+    objects = [fields for _, entry, fields in kept if isinstance(entry, dict)]
+    pairs = iter(keys_of_ends(objects, draft, content.columns, content.name))
+    links = []
+    for where, entry, fields in kept:
+        keys = next(pairs) if isinstance(entry, dict) else END_KEYS[0]
+        ends = [fields.pop(key, None) for key in keys] if isinstance(entry, dict) else entry[:2]
+        links.append(_Link(where, keys, list(map(end_id, ends)), fields))
+    return links
 
 
-def _add_links(links: list[tuple[str, dict[str, Any]]], draft: Draft, unused: Unused, by_index: bool) -> None:
+def _add_links(links: list[_Link], draft: Draft, unused: Unused, by_index: bool) -> None:
     """Add the links, and count those that lack an end. `by_index`: numbers are indices into the list of nodes."""
     ids_by_index = tuple(draft.ids) if by_index else None
-    for where, link in links:
-        if link["source"] is None or link["target"] is None:
+    for where, keys, ends, attributes in links:
+        if None in ends:
             draft.without_end += 1
             continue
-        a, b = (_end(draft, link[end], ids_by_index, f"{where}.{end}") for end in ("source", "target"))
-        quality = _qualities(link, where)
+        a, b = (_end(draft, end, ids_by_index, f"{where}.{key}") for key, end in zip(keys, ends, strict=True))
+        quality = _qualities(attributes, where)
         draft.link(a, b, where, quality)
-        unused.link(link, (*_USED, "tq", "bidirect") if quality else _USED)
+        unused.link(attributes, (*_USED, "tq", "bidirect") if quality else _USED)
 
 
 def _notes(graph: JsonGraph, unused: Unused, ignores_ids: bool) -> list[str]:
@@ -87,45 +104,30 @@ def _no_network(content: Content) -> ScenarioError:
     return ScenarioError(content.name, found, _SHAPE, "no network in this JSON")
 
 
-def _link(entry: Any, where: str) -> dict[str, Any]:
-    """Return a JSON link as a dictionary of its fields, with its nodes in `source` and `target`. Raises ScenarioError.
+def _fields(entry: Any, where: str) -> dict[str, Any]:
+    """Return the named fields of a JSON link. Raises ScenarioError.
 
     The entry is an object, or a list of two ids and perhaps a third item with attributes or a weight.
     """
     if isinstance(entry, list) and len(entry) in (2, 3):
         third_item = entry[2] if len(entry) == 3 else {}
-        entry = {
-            **(third_item if isinstance(third_item, dict) else {"weight": third_item}),
-            "source": entry[0],
-            "target": entry[1],
-        }
+        entry = third_item if isinstance(third_item, dict) else {"weight": third_item}
     if not isinstance(entry, dict):
         raise ScenarioError(where, entry, 'an object with "source" and "target"', "not a link")
-    fields = fields_of(entry)
-    for name, other_name in _ENDS:
-        end = fields.get(name, fields.get(other_name))
-        if isinstance(end, dict):  # D3 replaces the ends by their nodes
-            end = next((end[key] for key in ("id", "index", "name") if key in end), end)
-        fields[name] = plain_id(end)
-    return fields
+    return fields_of(entry)
 
 
-def _unquote_indices(links: list[tuple[str, dict[str, Any]]], draft: Draft) -> None:
+def _unquote_indices(links: list[_Link], draft: Draft) -> None:
     """Turn "0" into 0 if every end is such an index into the list of nodes, and no end is an id."""
     indices = {str(k): k for k in range(len(draft.ids)) if str(k) not in draft.nodes}
-    ends = [(link, end) for _, link in links for end in ("source", "target")]
-    if all(isinstance(link[end], str) and link[end] in indices for link, end in ends):
-        for link, end in ends:
-            link[end] = indices[link[end]]
+    if all(isinstance(end, str) and end in indices for link in links for end in link.ends):
+        for link in links:
+            link.ends[:] = [indices[end] for end in link.ends]
 
 
-def _numeric_ends(links: list[tuple[str, dict[str, Any]]]) -> set[int]:
-    return {end for _, link in links for end in (link["source"], link["target"]) if type(end) is int}
-
-
-def _are_indices(links: list[tuple[str, dict[str, Any]]], draft: Draft, *, has_ids: bool) -> bool:
+def _are_indices(links: list[_Link], draft: Draft, *, has_ids: bool) -> bool:
     """Return whether the numbers in links are indices into the list of nodes, as in D3, instead of ids."""
-    numbers = _numeric_ends(links)
+    numbers = {end for link in links for end in link.ends if type(end) is int}
     if not numbers or not draft.ids:
         return False
     are_in_range = all(0 <= number < len(draft.ids) for number in numbers)

@@ -6,6 +6,8 @@ from typing import Any, NamedTuple
 from engine.networks.formats.attributes import number_in, point_in
 
 LINK_LISTS = ("links", "edges")
+END_KEYS = (("source", "target"), ("from", "to"), ("a", "b"))
+"""The pairs of keys that can hold the ends of a link."""
 _WRAPPERS = ("batadv", "graph", "elements", "data", "network")
 """Fields that hold the graph: in Freifunk's graph.json, the JSON Graph Format, Cytoscape, and answers of servers."""
 
@@ -48,7 +50,7 @@ def _from_lists(tree: dict[str, Any]) -> JsonGraph | None:
     if isinstance(nodes, dict):
         nodes = [_with_id(node, fields) for node, fields in nodes.items()]
     # A list of links alone is enough, because the links name their nodes.
-    if nodes is None and isinstance(links, list) and any(map(_is_link, links)):
+    if nodes is None and isinstance(links, list) and any(_is_link(link, END_KEYS) for link in links):
         nodes = []
     if not isinstance(nodes, list) or not isinstance(links, list | None):
         return None
@@ -73,19 +75,21 @@ def _from_wrapper(tree: dict[str, Any]) -> JsonGraph | None:
 
 def _from_list(entries: list[Any]) -> JsonGraph | None:
     """Return the graph in a list of links, or in Cytoscape's mixed list of nodes and links."""
+    if entries and all(_is_link(entry, END_KEYS) for entry in entries):
+        return JsonGraph([], entries)
     links = [entry for entry in entries if _is_link(entry)]
     nodes = [entry for entry in entries if not _is_link(entry)]
-    # Cytoscape wraps the fields of each node in `data`. A plain list of links has no nodes, and passes too.
+    # Cytoscape wraps the fields of each node in `data`.
     are_elements = all(isinstance(node, dict) and isinstance(node.get("data"), dict) for node in nodes)
     return JsonGraph(nodes, links) if links and are_elements else None
 
 
-def _is_link(entry: Any) -> bool:
-    """Return whether a JSON value is a link: a pair of strings, or an object with `source` and `target`."""
+def _is_link(entry: Any, pairs: tuple[tuple[str, str], ...] = END_KEYS[:1]) -> bool:
+    """Return whether a JSON value is a link: a pair of strings, or an object with one of these pairs of keys."""
     if isinstance(entry, list):  # two numbers may as well be a position
         return len(entry) == 2 and all(isinstance(end, str) for end in entry)
     fields = entry.get("data", entry) if isinstance(entry, dict) else None
-    return isinstance(fields, dict) and "source" in fields and "target" in fields
+    return isinstance(fields, dict) and any(a in fields and b in fields for a, b in pairs)
 
 
 def _from_adjacency(tree: dict[str, Any]) -> JsonGraph | None:
@@ -99,7 +103,7 @@ def _from_adjacency(tree: dict[str, Any]) -> JsonGraph | None:
     if not all(isinstance(entry, dict) and "id" in entry for entry in entries):
         return None
     links = [
-        {**neighbour, "source": node["id"], "target": neighbour["id"]}
+        [node["id"], neighbour["id"], neighbour]
         for node, neighbours in zip(nodes, adjacency, strict=True)
         for neighbour in neighbours
     ]
@@ -119,7 +123,7 @@ def _from_neighbours(tree: dict[str, Any]) -> JsonGraph | None:
             value = neighbours[neighbour] if isinstance(neighbours, dict) else {}
             if isinstance(value, dict) or number_in(value):
                 fields = value if isinstance(value, dict) else {"weight": value}
-                links.append({**fields, "source": node, "target": str(neighbour)})
+                links.append([node, str(neighbour), fields])
             elif value != 0:
                 return None
     return JsonGraph(list(tree), links) if links else None
