@@ -29,7 +29,7 @@ class NetworkFile:
     """A network that was read: its topology, the file's format, and notes for the user.
 
     needs_range: the file has positions only; `topology.range_m` is an offer that can be changed.
-    read_as: for a table, one line that says which sheet, header, columns and rows were read.
+    read_as: for a table, one line that says which sheet, header, columns and rows were read. For JSON, the chosen keys.
     sheet: for a workbook, the title of that sheet.
     lacks_ids: a table of positions has no column of ids, so each node has the number of its row.
     """

@@ -1,6 +1,7 @@
 """Reads the nodes and links of a graph in JSON, for all JSON formats."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
@@ -57,7 +58,12 @@ def read_graph(
     _add_links(links, draft, unused, by_index)
     if not is_map_data:
         draft.notes += _notes(graph, unused, ignores_ids=by_index and has_ids)
-    return draft.finish(kind, file_name, positions_only=has_only_positions)
+    network = draft.finish(kind, file_name, positions_only=has_only_positions)
+    if not content.columns:
+        return network
+    # This tells the answers to the question about the ends apart, even if their first links are the same.
+    pairs = dict.fromkeys(f"{link.keys[0][:40]!r} and {link.keys[1][:40]!r}" for link in links)
+    return replace(network, read_as=f"read as links between the keys {', or '.join(pairs)}")
 
 
 def _links_of(

@@ -70,6 +70,7 @@ def test_the_user_chooses_between_pairs_that_give_different_networks(first, seco
         read(data)
     answers = [read(data, format=x.format, columns=x.columns) for x in question.value.readings]
     assert sorted(list(found.topology.links) for found in answers) == [STAR, LINE]
+    assert f"read as links between the keys {first[0]!r} and {first[1]!r}" in [x.read_as for x in answers]
 
 
 def test_pairs_that_give_the_same_network_need_no_question():
