@@ -8,7 +8,7 @@ from backend import demos, examples
 from docs_site import demo, docstring
 from docs_site.families import FROM_S, NOTES, document, heading
 from docs_site.markup import SITE, blocks, card, cards, plain, section, table
-from engine.core.declare import Field, Layer, Message, Param, ProtocolSpec, fields
+from engine.core.declare import Derived, Field, Layer, Message, Param, ProtocolSpec, fields
 from engine.core.profile import SUMMARIES
 from engine.core.promises import ASSUMED
 from engine.registry import PROTOCOLS, families, profile_of
@@ -135,7 +135,8 @@ def _message(message: Message) -> tuple[str, ...]:
 
 def _state(layer: Layer) -> str:
     """Return the section that lists a layer's variables."""
-    variables = table(("variable", "meaning", "number of entries"), map(_variable, fields(layer.state)))
+    shown = (field for field in fields(layer.state) if not isinstance(field.kind, Derived))
+    variables = table(("variable", "meaning", "number of entries"), map(_variable, shown))
     return section(f"### {layer.title}", variables)
 
 

@@ -361,9 +361,13 @@ class Mirror(Simulator):
         # Serialise the rows before the fault, so that only the rows that it changes are sent.
         before = {v: {index: plain(column[v]) for index, column in columns.items()} for v in nodes}
         super().corrupt(stream, nodes, **which)
+        # A process may have set a derived field since its report, so the reset is always sent.
+        reset = {k for k, (_, field) in enumerate(storage.columns(self.spec)) if field.is_reset_by_faults}
         for v in nodes:
             rows = {
-                index: column[v] for index, column in columns.items() if plain(column[v]) != before[v][index]
+                index: column[v]
+                for index, column in columns.items()
+                if index in reset or plain(column[v]) != before[v][index]
             }
             if self.alive[v]:
                 self.processes[v].tell("set_rows", rows)

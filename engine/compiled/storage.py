@@ -342,7 +342,7 @@ def tables(shapes: Mapping[str, type], held: list[Column]) -> dict[str, Any]:
 def reset_node(held: list[Column], env: Env, v: int) -> None:
     """Reset node v to its state at power-on, except for its inputs."""
     for column in held:
-        if not isinstance(column.field.kind, Input):
+        if column.field.is_reset_by_faults or not isinstance(column.field.kind, Input):
             column.data[column.stored(np.array([v]))[0]] = column.field.kind.initial(env, v)
 
 
@@ -389,6 +389,8 @@ def corrupt(
     # than its table holds (CROWDED) come last.
     for column in sorted(held, key=lambda column: column.field.kind.needs == CROWDED):
         field = column.field
+        if field.is_reset_by_faults:
+            column.data[nodes] = [field.kind.initial(env, v) for v in nodes]
         if isinstance(field.kind, Input) or (layer is not None and layer_names[column.layer] != layer):
             continue
         if field.kind.is_dormant(env) or (field_name is not None and field.name != field_name):

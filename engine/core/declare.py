@@ -230,6 +230,19 @@ class Input(Kind):
 
 
 @dataclass(frozen=True)
+class Derived(Input):
+    """The kind of a field that only repeats what other fields say, such as an index. The web UI does not show it.
+
+    A memory fault or a restart resets the node's derived fields without axes, and writes no random values into any of them.
+    The rules notice the reset, and compute the derived tables again.
+    """
+
+    lo: int = NONE
+    hi: int | str = 1 << 28
+    start: int | float | str = NONE
+
+
+@dataclass(frozen=True)
 class Overflows(Input):
     """A counter per node. Rules add 1 for each live entry or message that is lost to a full table or a rate limit.
 
@@ -538,6 +551,12 @@ class ProtocolSpec:
 
     `promised_with` has the values of parameters without which the protocol promises nothing. The checker uses them instead
     of the defaults.
+
+    `losses` are the loss rates at which the web UI's question about loss measures delivery. `tuning_candidates` has
+    parameter values by label, which the tuning tries instead of scaling the protocol's times.
+
+    `built_in_since` is the release that added a built-in protocol. Older plug-ins may have its name, so a plug-in may
+    replace it. It is empty for the protocols whose names plug-ins could never have.
     """
 
     name: str
@@ -554,15 +573,24 @@ class ProtocolSpec:
     origin: Origin | None = None
     profile: Profile | None = None
     promised_with: Mapping[str, Any] = field(default_factory=dict, compare=False)
+    losses: tuple[float, ...] = (0.0, 0.05, 0.1, 0.25, 0.5)
+    tuning_candidates: Mapping[str, Mapping[str, Any]] = field(default_factory=dict, compare=False)
+    built_in_since: str = ""
 
     def __post_init__(self) -> None:
-        """Check the types of `layers` and `profile`, and derive an empty `title`, `summary` or `requests`."""
+        """Check `layers`, `profile` and `losses`, and derive an empty `title`, `summary` or `requests`."""
         layers: Any = self.layers
         if not (isinstance(layers, tuple | list) and all(isinstance(layer, Layer) for layer in layers)):
             remedy = "Write layers=(LOWER, UPPER), with a comma even after a single item"
             raise ProtocolBug("`layers` is not a tuple of Layer", remedy=remedy)
         if not isinstance(self.profile, Profile | None):
             raise ProtocolBug("`profile` is not a Profile", remedy='Write profile=Profile(full_name="…")')
+        losses: Any = self.losses
+        are_numbers = isinstance(losses, tuple | list) and all(isinstance(x, int | float) for x in losses)
+        if not (are_numbers and losses and all(0 <= x <= 1 for x in losses)):
+            raise ProtocolBug(
+                "`losses` is not a tuple of rates from 0 to 1", remedy="Write losses=(0, 0.25, 0.5)"
+            )
         summary = layers[-1].summary if layers else ""
         _fill(self, title=self.name, summary=summary, requests=tuple(m for x in layers for m in x.requests))
 
@@ -713,6 +741,11 @@ class Field(NamedTuple):
     name: str
     axes: tuple[str, ...]
     kind: Kind
+
+    @property
+    def is_reset_by_faults(self) -> bool:
+        """Whether every memory fault and restart gives the field its value of power-on (see `Derived`)."""
+        return isinstance(self.kind, Derived) and not self.axes
 
     @property
     def is_sparse(self) -> bool:

@@ -13,6 +13,7 @@ from engine.core.declare import (
     SLOTS_AND_TRAILER,
     TRAILER,
     Content,
+    Derived,
     Env,
     Field,
     Input,
@@ -55,16 +56,27 @@ def _width(axis: str, degree: int, env: Env, par: Any) -> int:
     return size[axis] if axis in size else int(getattr(par, axis))
 
 
-def entries(spec: ProtocolSpec, degrees: Sequence[int], env: Env, par: Any, known: int | None = None) -> int:
+def entries(
+    spec: ProtocolSpec,
+    degrees: Sequence[int],
+    env: Env,
+    par: Any,
+    known: int | None = None,
+    *,
+    derived: bool = True,
+) -> int:
     """Count the entries of the state in a network whose nodes have these degrees, without allocating it.
 
-    With `known`, a sparse row over all nodes counts as `known` entries plus one for each neighbour.
+    With `known`, a sparse row over all nodes counts as `known` entries plus one for each neighbour. `derived` says
+    whether `Derived` fields count.
     """
     # Nodes of equal degree d have equally many entries, so each degree is computed once.
     nodes = Counter(degrees)
     total = 0
     for _, field in columns(spec):
         if field.kind.is_dormant(env) or (field.axes and not field.kind.is_needed(env, par)):
+            continue
+        if isinstance(field.kind, Derived) and not derived:
             continue
         if known is not None and field.is_sparse and field.axes == ("node",):
             total += sum(count * min(env.n, known + d) for d, count in nodes.items())
@@ -173,7 +185,7 @@ def declared(shape: type, env: Env, par: Any, peers: Peers) -> Any:
 def reset_node(spec: ProtocolSpec, st: Any, v: int, peers: Peers) -> None:
     """Reset node v to its state at power-on, except for its inputs."""
     for key, field in columns(spec):
-        if not isinstance(field.kind, Input):
+        if field.is_reset_by_faults or not isinstance(field.kind, Input):
             getattr(getattr(st, key), field.name)[v] = make(field, v, peers, st.env, st.par)
 
 
@@ -306,6 +318,8 @@ def corrupt(  # noqa: C901
     """
     names, given = {part.key: part.name for part in spec.layers}, value
     for key, field in sorted(columns(spec), key=lambda column: column[1].kind.needs == CROWDED):
+        for v in nodes if field.is_reset_by_faults else ():
+            getattr(getattr(st, key), field.name)[v] = field.kind.initial(st.env, v)
         # Inputs are set from outside the protocol, so faults never change them.
         if isinstance(field.kind, Input) or (layer is not None and names[key] != layer):
             continue

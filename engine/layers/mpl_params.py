@@ -1,6 +1,7 @@
 """Declares the parameters of MPL, with the defaults of RFC 7731, section 5.4, and computes their automatic values."""
 
 from collections.abc import Mapping
+from itertools import product
 from math import ceil, inf
 from typing import Any
 
@@ -125,3 +126,16 @@ PARAMS = (
         3, 3072, size=Size(_summary_room),
     ),
 )  # fmt: skip
+
+TUNING_CONTROL_S = (0.1, 0.2, 0.4, 0.8, 1.6, 3.2)
+TUNING_REPETITIONS = ((1, 3, 10), (1, 3, 4), (2, 2, 4), (0, 1, 1))
+TUNING_CANDIDATES = {
+    f"control {imin_s:g} s ×{control}, data ×{data}, k = {k}": {
+        "control_imin_s": imin_s,
+        "control_expirations": control,
+        "data_expirations": data,
+        "data_k": k,
+    }
+    for imin_s, (k, data, control) in product(TUNING_CONTROL_S, TUNING_REPETITIONS)
+}
+"""MPL has no fixed periods to scale, so the tuning combines its control interval with its numbers of repetitions."""

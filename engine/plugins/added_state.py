@@ -3,7 +3,7 @@
 Version 2.2.0 gave some of these functions new variables and a new parameter. A plug-in that was written before cannot have
 declared them, so the loader adds the declarations that the imported functions need. Later versions added counts
 of overflows, the parameters of storm limits, the groups of the neighbourhood, and early renewal. These change no result by
-themselves, so they are added without a warning.
+themselves, so they are added without a warning. The same holds for the index of MPL's buffer.
 """
 
 import sys
@@ -14,16 +14,17 @@ from functools import cache, partial
 from types import FunctionType, ModuleType
 from typing import Annotated, Any, NamedTuple, get_type_hints
 
-from engine.core.declare import CROWDED, LARGEST, Column, Input, Kind, Layer, ProtocolSpec, Table
+from engine.core.declare import CROWDED, LARGEST, Column, Derived, Input, Kind, Layer, ProtocolSpec, Table
 from engine.core.declare import fields as fields_of
 from engine.core.deprecation import deprecated
 from engine.core.source import names, names_read, reachable
 from engine.layers import broker_filters, duplicates, event_store, fallback_flood, overflows, storm_limits
 from engine.layers.early_renewal import EARLY_RENEWALS, RENEWALS_LEFT, RING_CHECKSUM
+from engine.layers.mpl_sets import Mpl
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hood
 from engine.layers.storm_limits import RECENT
 from engine.plugins.parts import is_built_in
-from engine.protocols import brokers, flooding, mft, psvr, psvr2, rb, sb, shen, single_tree, spine
+from engine.protocols import brokers, flooding, mft, mpl, psvr, psvr2, rb, sb, shen, single_tree, spine
 from engine.protocols import hash as hashing
 
 ADDED: dict[ModuleType, tuple[Layer, tuple[str, ...]]] = {
@@ -72,7 +73,7 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
 
     A plug-in for an earlier version declares its own state, and lacks what these functions have started to use since.
     """
-    spec, functions = _with_variables(spec), _functions(spec.rules)
+    spec, functions = _with_mpl_index(_with_variables(spec)), _functions(spec.rules)
     names_used = {name for f in functions if is_built_in(f) for name in names(f.__code__)}
     layers, declared = [], {p.name for p in spec.all_params()}
     for layer in spec.layers:
@@ -141,6 +142,32 @@ def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
             extended_layer = replace(layer, state=state, params=(*layer.params, *params))
             spec = replace(spec, layers=tuple(extended_layer if x is layer else x for x in spec.layers))
     return spec
+
+
+def _with_mpl_index(spec: ProtocolSpec) -> ProtocolSpec:
+    """Add the index of MPL's buffer to a plug-in that imports rules which use it.
+
+    Code for version 2.3.0 may write the buffer without updating the index. `indexed` then starts so low that it never
+    becomes positive, and the imported rules rebuild the index whenever they need it.
+    """
+    functions = _functions(spec.rules)
+    layer = next((x for x in spec.layers if x.key == mpl.FORWARDING.key), None)
+    if layer is None or not any(is_built_in(f) and "indexed" in names(f.__code__) for f in functions):
+        return spec
+    hints = _hints(layer.state)
+    fields = {
+        f.name: _hints(Mpl)[f.name]
+        for f in fields_of(Mpl)
+        if isinstance(f.kind, Derived) and f.name not in hints
+    }
+    others = (f for f in functions if not is_built_in(f) or f.__module__.startswith("engine.compat."))
+    own_names = {name for f in others for name in names(f.__code__)}
+    if own_names & {"seed", "sequence", "buffered_at"} and "store_message" not in own_names:
+        fields["indexed"] = Annotated[Column[int], Derived(lo=-(1 << 62), start=-(1 << 62))]
+    if not fields:
+        return spec
+    extended = replace(layer, state=_extended(layer.state, _home(layer, functions), tuple(fields.items())))
+    return replace(spec, layers=tuple(extended if x is layer else x for x in spec.layers))
 
 
 def _home(layer: Layer, used: set[FunctionType]) -> str:

@@ -7,7 +7,7 @@ from hashlib import blake2b
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.declare import Layer, ProtocolSpec, fields
+from engine.core.declare import Derived, Layer, ProtocolSpec, fields
 from engine.core.source import names, reachable
 from engine.plugins.class_hash import describe_classes
 
@@ -102,7 +102,9 @@ def _declaration(spec: ProtocolSpec) -> str:
     for layer in spec.layers:
         rules = [(m.__name__, _name(f)) for m, f in (*layer.on.items(), *layer.back.items())]
         timers = [(_name(f), period) for f, period in layer.every.items()]
-        parts.append((layer.name, layer.key, layer.gate, fields(layer.state), rules, timers))
+        # An index changes no result, so a plug-in keeps its hash if a built-in layer gains an index.
+        variables = tuple(f for f in fields(layer.state) if not isinstance(f.kind, Derived))
+        parts.append((layer.name, layer.key, layer.gate, variables, rules, timers))
     return repr(parts)
 
 

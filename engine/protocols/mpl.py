@@ -32,19 +32,17 @@ from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.core.search import where_not
 from engine.layers.application import Publish
-from engine.layers.mpl_params import PARAMS, check
-from engine.layers.mpl_sets import (
-    LAST_SEQUENCE,
-    Mpl,
-    MplState,
+from engine.layers.mpl_buffer import (
+    compare,
     find_entry,
     forget_if_expired,
-    has_expired,
-    lacks,
     make_room,
-    offers_news,
+    next_lacking,
+    store_message,
     summarise,
 )
+from engine.layers.mpl_params import PARAMS, TUNING_CANDIDATES, check
+from engine.layers.mpl_sets import LAST_SEQUENCE, Mpl, MplState, has_expired
 from engine.layers.subscriptions import SUBSCRIPTIONS, is_subscribed
 from engine.layers.trickle import (
     STEP,
@@ -111,7 +109,8 @@ def accept(st: MplState, net: Net, v: int, m: Data) -> None:
     s.renewed_at[v][m.seed] = net.now()
     k = make_room(st, v, m.publication, net.now())
     if m.sequence >= s.min_sequence[v][m.seed]:  # making room may have raised MinSequence
-        s.seed[v][k], s.sequence[v][k], s.buffered_at[v][k] = m.seed, m.sequence, net.now()
+        # The buffer has an index. Code that writes `seed`, `sequence` or `buffered_at` must set `s.indexed[v]` to 0.
+        store_message(st, v, k, m.seed, m.sequence, net.now())
         s.channel[v][k], s.publication[v][k] = m.channel, m.publication
         if st.par.proactive == 1:
             forward(st, net, v, k)
@@ -120,21 +119,21 @@ def accept(st: MplState, net: Net, v: int, m: Data) -> None:
 
 def on_control(st: MplState, net: Net, v: int, j: int, m: Control) -> None:
     """Compare a neighbour's summary with v's buffer, and forward the messages that the neighbour lacks (10.3)."""
-    s, is_consistent = st.mpl, True
-    # Does the neighbour have a message that v lacks? Each triple is a publisher (seed), a first number and a bitmap.
+    s = st.mpl
+    # Each triple is a publisher (seed), a first number and a bitmap.
     for i in range(0, m.size - 2, 3):
-        seed, first = m.summary[i], m.summary[i + 1]
-        if seed == v:
+        if m.summary[i] == v:
             # A publisher that has lost its counter must not reuse the numbers that its neighbours already know.
-            s.next_sequence[v] = max(s.next_sequence[v], min(first, LAST_SEQUENCE))
-        if 0 <= seed < st.env.n and offers_news(st, v, seed, first, m.summary[i + 2]):
-            is_consistent = False
+            s.next_sequence[v] = max(s.next_sequence[v], min(m.summary[i + 1], LAST_SEQUENCE))
+    # Does the neighbour have a message that v lacks?
+    is_consistent = not compare(st, v, m.summary, m.size)
     # Does v have a message that the neighbour lacks?
-    for k in where_not(s.seed[v], NONE):
-        seed = s.seed[v][k]
-        if lacks(m.summary, m.size, seed, s.sequence[v][k]) and not has_expired(st, v, seed, net.now()):
+    k = next_lacking(st, v)
+    while k != NONE:
+        if not has_expired(st, v, s.seed[v][k], net.now()):
             is_consistent = False
             forward(st, net, v, k)
+        k = next_lacking(st, v)
     # Agreement counts towards suppressing v's own summary. Any difference resets the timer that sends it.
     if is_consistent:
         hear_consistent(s.control_timer[v])  # 10.2
@@ -230,6 +229,10 @@ MPL = ProtocolSpec(
         subscribe_s=0.0,
     ),
     promised_with={"proactive": 1, "data_k": 0},
+    # MPL retransmits publications, and still delivers all of them on a dense network with 50 % loss.
+    losses=(0.0, 0.25, 0.5, 0.75, 0.9),
+    tuning_candidates=TUNING_CANDIDATES,
+    built_in_since="2.3.0",
     profile=Profile(
         full_name="Multicast Protocol for Low-Power and Lossy Networks",
         family=Family.TREES,

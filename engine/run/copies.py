@@ -63,7 +63,7 @@ def buffers_are_idle(simulation: Simulation) -> bool:
 
 
 def _is_mpl(simulation: Simulation) -> bool:
-    return any(layer.state is Mpl for layer in simulation.spec.layers)
+    return any(getattr(layer.state, "_fields", ()) == Mpl._fields for layer in simulation.spec.layers)
 
 
 def _held(simulation: Simulation, overlay: str) -> list[tuple[int, int]]:

@@ -62,8 +62,10 @@ def check_memory(
     Within `limits.by_memory`, all components in `parts` count. Otherwise only the state of the nodes counts.
     """
     limit, program = limits.memory(), PROGRAM
+    derived = limit is not None
     if limit is None:
-        # Without a memory limit, a fixed limit applies to the entries of the nodes' state alone.
+        # Without a memory limit, a fixed limit applies to the entries of the nodes' state alone. It leaves out
+        # derived fields, so that a new index cannot make a stored scenario too large.
         limit, program, parts = limits.MAX_STATE, 0, [Bytes(node=0, entry=ENTRY)]
 
     def needed(rows: Sequence[int]) -> int:
@@ -71,7 +73,9 @@ def check_memory(
         n, slots = len(rows), sum(rows)
         env = Env(n, NONE, channels, crowded(spec, par, max(rows, default=0)))
         routes = n * n if spec.has_far_messages else 0
-        state = sum(x.entry * entries(spec, rows, env, par, x.known) for x in parts if x.entry)
+        state = sum(
+            x.entry * entries(spec, rows, env, par, x.known, derived=derived) for x in parts if x.entry
+        )
         return program + state + sum(x.node * n + x.slot * slots + x.route * routes for x in parts)
 
     def smaller(n: int) -> int:

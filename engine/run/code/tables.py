@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Any
 
-from engine.core.declare import Field, Layer, fields
+from engine.core.declare import Derived, Field, Layer, fields
 from engine.layers.virtual_ring import Ring
 from engine.plugins.parts import is_foreign
 from engine.run.code import words
@@ -34,7 +34,7 @@ def tables(
         # Variables with the same axes share a table. An axis of length 1 does not count.
         groups: defaultdict[tuple[str, ...], list[Field]] = defaultdict(list)
         for field in fields(layer.state) if layer.objects is None else ():
-            if not field.kind.is_dormant(simulation.sim.st.env):
+            if not (field.kind.is_dormant(simulation.sim.st.env) or isinstance(field.kind, Derived)):
                 groups[tuple(axis for axis in field.axes if axis != "1")].append(field)
         layer_changes = [change for change in changes if change.key == layer.key]
         for axes, group in groups.items():

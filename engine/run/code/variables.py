@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from copy import deepcopy
 from typing import Any, NamedTuple
 
-from engine.core.declare import Field
+from engine.core.declare import Derived, Field
 from engine.core.long_row import PLACE, LongRows
 from engine.core.simulator import Simulator
 from engine.core.storage import columns
@@ -26,7 +26,11 @@ class NodeState:
     def __init__(self, sim: Simulator, v: int) -> None:
         self._sim, self._v = sim, v
         keys = {layer.key for layer in sim.spec.layers if layer.objects is None}
-        declared = [(key, field) for key, field in columns(sim.spec) if key in keys]
+        declared = [
+            (key, field)
+            for key, field in columns(sim.spec)
+            if key in keys and not isinstance(field.kind, Derived)
+        ]
         self._copies = [(key, field, _copy(self._read(key, field))) for key, field in declared]
 
     def _read(self, key: str, field: Field) -> Any:

@@ -10,7 +10,7 @@ from engine.check.case import Case
 from engine.check.search import Checker
 from engine.core.declare import NONE
 from engine.layers.application import Publish
-from engine.layers.mpl_sets import summarise
+from engine.layers.mpl_buffer import summarise
 from engine.layers.trickle import Expire, Fire
 from engine.protocols.mpl import MPL, Control, Data
 from engine.registry import register
