@@ -69,6 +69,8 @@ PROTOCOLS: dict[str, ProtocolSpec] = {
     )
 }
 BUILT_IN = dict(PROTOCOLS)
+REPLACEABLE = frozenset(BUILT_IN.keys() - load.reserved_names(BUILT_IN.values()))
+"""The built-in protocols that a plug-in of the same name replaces (see `ProtocolSpec.built_in_since`)."""
 _TOKEN_RING_PROFILE = Profile(
     full_name="Dijkstra's token ring",
     how="A token goes around the virtual ring, and nothing is published. Each position copies "
@@ -101,7 +103,7 @@ def _named(name: object) -> ProtocolSpec | None:
     if not isinstance(name, str):
         return None
     # `protocols()` loads the installed plug-ins, which is needed only if the name is unknown or a plug-in may replace it.
-    if (name in PROTOCOLS and name not in load.REPLACEABLE) or name in protocols():
+    if (name in PROTOCOLS and name not in REPLACEABLE) or name in protocols():
         return PROTOCOLS[name]
     folded_name = _folded(name)
     matching = [spec for spec in PROTOCOLS.values() if _folded(spec.name) == folded_name]
@@ -142,7 +144,7 @@ spelling.add_rule(_respelt)
 def register(plugin: ProtocolSpec | type[Protocol] | str | PathLike[str]) -> list[ProtocolSpec]:
     """Add a protocol, or run a file and add each protocol that it defines. Returns what was added.
 
-    A plug-in replaces an earlier plug-in of the same name, but no built-in protocol except `mpl`. Raises ScenarioError.
+    A plug-in replaces an earlier plug-in of the same name, and a built-in protocol in REPLACEABLE. Raises ScenarioError.
     """
     given: Any = plugin
     if isinstance(given, ProtocolSpec) or classes.is_protocol_class(given):
@@ -190,7 +192,7 @@ def check_names(plugins: list[ProtocolSpec]) -> None:
     names = [spec.name for spec in plugins]
     for spec in plugins:
         assert spec.origin is not None
-        if spec.name in BUILT_IN.keys() - load.REPLACEABLE or names.count(spec.name) > 1:
+        if spec.name in BUILT_IN.keys() - REPLACEABLE or names.count(spec.name) > 1:
             remedy = f'Give the protocol its own name, such as "my-{spec.name}"'
             if spec.objects is not None:
                 remedy = f'Rename the class, or write name = "my-{spec.name}" in it'
@@ -203,13 +205,13 @@ def _find_plugins() -> None:
     built_in = BUILT_IN.values()
     # The dictionary lets a plug-in of the parent process override an installed plug-in of the same name.
     for name, spec in {x.name: x for x in (*found.installed(built_in), *found.inherited(built_in))}.items():
-        if name not in PROTOCOLS or (name in load.REPLACEABLE and is_built_in(PROTOCOLS[name])):
+        if name not in PROTOCOLS or (name in REPLACEABLE and is_built_in(PROTOCOLS[name])):
             PROTOCOLS[name] = spec
 
 
 def digest_of(name: str) -> str | None:
     """The hash of the source of the plug-in with this name; None if there is no such plug-in."""
-    spec = None if name in BUILT_IN and name not in load.REPLACEABLE else protocols().get(name)
+    spec = None if name in BUILT_IN and name not in REPLACEABLE else protocols().get(name)
     return spec.origin.digest if spec and spec.origin else None
 
 
@@ -342,6 +344,8 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "has_table": any(layer.table is not None for layer in spec.layers),
         "timers": timer_names(spec),
         "by_content": spec.by_content,
+        "losses": list(spec.losses),
+        "replaceable": spec.name in REPLACEABLE,
         **({"metrics": metrics} if metrics else {}),
         "params": [_param(p, "") for p in spec.params]
         + [_param(p, layer.name) for layer in spec.layers for p in layer.params],

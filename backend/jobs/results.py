@@ -15,7 +15,7 @@ from backend.jobs.old_summaries import all_points, corrections, current_summary,
 from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
-from engine.plugins.load import REPLACEABLE
+from engine.registry import REPLACEABLE
 from engine.scenario.migrations import document_of_row
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan, _sources

@@ -1,11 +1,12 @@
 """Detects whether the engine or a plug-in has changed since a session was stored, and writes a note about that."""
 
+import re
+
 from backend.live.start import Start
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.core.origin import Origin
-from engine.plugins.load import REPLACEABLE
-from engine.registry import lacks_plugin, protocols
+from engine.registry import BUILT_IN, REPLACEABLE, lacks_plugin, protocols
 from engine.run.run import Run
 
 
@@ -64,7 +65,8 @@ def _was_plugin(start: Start, engine: str, name: str) -> bool:
     # Only the few built-in protocols in REPLACEABLE may share their name with a plug-in.
     if name not in REPLACEABLE or not lacks_plugin(name):
         return False
-    return name in map(str.lower, start.plugins) or engine.startswith(("1.", "2.0.", "2.1.", "2.2."))
+    stored, added = ([int(x) for x in re.findall(r"\d+", v)] for v in (engine, BUILT_IN[name].built_in_since))
+    return name in map(str.lower, start.plugins) or (bool(stored) and stored < added)
 
 
 def _origins(run: Run) -> dict[str, Origin]:

@@ -4,7 +4,7 @@ A system's times (periods, timeouts, leases) form two groups: those of its top l
 candidate multiplies each group by a factor, and the factors are the same for every system. If a system has a spanning
 tree, all its candidates use the tree of PSVR 2, and they renew early if they can. The tuned candidate has the least
 control overhead among those that heal and deliver as well as the published parameters. `ringcast figure tuning`
-simulates the candidates.
+simulates the candidates. A protocol without fixed periods declares its own `tuning_candidates` instead.
 """
 
 from collections.abc import Iterable, Mapping
@@ -13,6 +13,8 @@ from typing import Any, NamedTuple
 
 from backend.research.common_scenario import BASE
 from engine.core.declare import Param
+from engine.core.deprecation import keep_constants
+from engine.layers import mpl_params
 from engine.layers.routing import DSDV_PERIOD_S, ROUTE_TABLE_S
 from engine.registry import PROTOCOLS
 from engine.run.batch import varied
@@ -31,9 +33,6 @@ ALONE = (*sorted(QUICKER), *(tenths / 10 for tenths in range(5, 21)))
 """Factors for a system whose top layer has no times, or that has no other."""
 ROUTING: Params = {"route_metric": "etx", ROUTE_TABLE_S.name: DSDV_PERIOD_S}
 """Systems that rely on a routing protocol get routes that avoid weak links, and pay for the routing tables."""
-MPL_CONTROL_S = (0.1, 0.2, 0.4, 0.8, 1.6, 3.2)
-MPL_REPETITIONS = ((1, 3, 10), (1, 3, 4), (2, 2, 4), (0, 1, 1))
-"""MPL has no fixed periods. It tries each control_imin_s with each (data_k, data_expirations, control_expirations)."""
 QUIET_TREE: Params = {"parent": "sticky", "beacon_s": 0.25, "number_s": 0.25, "repeat": 16}
 """Tree and ring as PSVR 2 has them: changes are sent at once, and repeated rarely."""
 EARLY_RENEWAL: Params = {"early_renewals": 3}
@@ -77,25 +76,15 @@ def score(means: Mapping[str, float]) -> Score:
 
 def candidates(system: str) -> dict[str, Params]:
     """Return each candidate's non-default parameters by label, beginning with the published parameters."""
-    return {PUBLISHED: {}} | (_of_mpl() if system == "mpl" else _scaled(system, product(BELOW, TOP), ALONE))
-
-
-def _of_mpl() -> dict[str, Params]:
-    """Return MPL's candidates by label, which combine its control interval with its numbers of repetitions."""
-    return {
-        f"control {imin_s:g} s ×{control}, data ×{data}, k = {k}": {
-            "control_imin_s": imin_s,
-            "control_expirations": control,
-            "data_expirations": data,
-            "data_k": k,
-        }
-        for imin_s, (k, data, control) in product(MPL_CONTROL_S, MPL_REPETITIONS)
-    }
+    declared = {label: dict(params) for label, params in PROTOCOLS[system].tuning_candidates.items()}
+    return {PUBLISHED: {}} | (declared or _scaled(system, product(BELOW, TOP), ALONE))
 
 
 def quicker(system: str) -> dict[str, Params]:
     """Return the candidates with the shortest times. They extend the plotted curves, whatever their score in the tuning."""
-    return {} if system == "mpl" else _scaled(system, product(QUICKER_BELOW, QUICKER), QUICKER)
+    if PROTOCOLS[system].tuning_candidates:
+        return {}
+    return _scaled(system, product(QUICKER_BELOW, QUICKER), QUICKER)
 
 
 def params_of(system: str, label: str) -> Params:
@@ -207,3 +196,10 @@ CHOSEN = {
 """What `choose` gives on the tuning seeds. A test compares it with docs/figures/tuning.csv."""
 TUNED = {system: candidates(system)[CHOSEN.get(system, PUBLISHED)] for system in SYSTEMS}
 """By system: the tuned parameters that differ from the defaults."""
+
+keep_constants(
+    __name__,
+    "ProtocolSpec.tuning_candidates",
+    MPL_CONTROL_S=mpl_params.TUNING_CONTROL_S,
+    MPL_REPETITIONS=mpl_params.TUNING_REPETITIONS,
+)

@@ -30,7 +30,7 @@ def installed(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
             )
             if not specs or not all(isinstance(spec, ProtocolSpec) for spec in specs):
                 raise TypeError("it names neither a ProtocolSpec nor a module with one")
-            if taken := {spec.name for spec in specs} & ({spec.name for spec in built_in} - load.REPLACEABLE):
+            if taken := {spec.name for spec in specs} & load.reserved_names(built_in):
                 raise ValueError(f"the name {min(taken)} is that of a built-in protocol")
             yield from [load.from_object(spec) for spec in specs]
         except Exception as error:

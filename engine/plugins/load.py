@@ -15,6 +15,7 @@ from traceback import walk_tb
 from types import ModuleType
 
 from engine.core.declare import ProtocolSpec
+from engine.core.deprecation import keep_names
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
 from engine.layers.routing import routed
@@ -28,8 +29,6 @@ from engine.plugins.misuse import check_use, with_warning
 from engine.plugins.parts import digest_of, own_functions
 
 MODULE = "ringcast_plugin_"
-REPLACEABLE = frozenset({"mpl"})
-"""The built-in protocols that a plug-in may replace, because plug-ins could have these names up to version 2.2.0."""
 
 
 def read(path: Path) -> str:
@@ -51,6 +50,11 @@ def decoded(data: bytes, file: str) -> str:
         raise PluginError(file, 1, "this is not text in UTF-8", "Save the file as UTF-8") from None
 
 
+def reserved_names(built_in: Collection[ProtocolSpec]) -> set[str]:
+    """Return the names of the built-in protocols that no plug-in may replace."""
+    return {spec.name for spec in built_in if not spec.built_in_since}
+
+
 def load_answer(
     path: str, text: str, imported: Collection[ProtocolSpec], given: Mapping[str, object] | None = None
 ) -> list[ProtocolSpec]:
@@ -63,7 +67,7 @@ def load_answer(
         path, text, imported, stop_loops=True, given={"input": _no_input, **(given or {})}
     )
     check_use(last)
-    taken = {last.name} | ({spec.name for spec in imported} - REPLACEABLE)
+    taken = {last.name} | reserved_names(imported)
     return [*{spec.name: spec for spec in earlier if spec.name not in taken}.values(), last]
 
 
@@ -182,3 +186,6 @@ def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
     check_declaration(spec, origin)
     check_determinism(spec)
     return replace(routed(completed(spec)), origin=replace(origin, digest=digest_of(spec, origin.text)))
+
+
+keep_names(__name__, "engine.registry", "REPLACEABLE")

@@ -14,8 +14,7 @@ from typing import Any
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.plugins.load import REPLACEABLE
-from engine.registry import plugins_among, protocol
+from engine.registry import REPLACEABLE, plugins_among, protocol
 from engine.run.batch import varied
 from engine.sweeps.axes import Axis, Column, RowType
 

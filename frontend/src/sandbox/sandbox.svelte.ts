@@ -46,7 +46,7 @@ class Sandbox {
   protocol = $state.raw<Protocol | null>(null)
   private parts: Promise<Parts> | null = null
   private running: Running | null = null
-  private known: ReadonlySet<string> = new Set()
+  private known: readonly Protocol[] = []
   private stops = 0
   private loaded: Code | null = null
   /** The edited run during which an error of the web UI was last reported. */
@@ -66,9 +66,10 @@ class Sandbox {
       run.edited && this.protocol && !this.unreplaced.has(this.protocol.name) ? [this.protocol] : []
   }
 
-  /** The server's protocols that the edited code does not replace. Only `mpl` can be replaced. */
+  /** The server's protocols that the edited code does not replace. The server says which can be replaced. */
   private get unreplaced(): ReadonlySet<string> {
-    return new Set([...this.known].filter((name) => name !== 'mpl' || this.protocol?.name !== name))
+    const kept = this.known.filter(({ name, replaceable }) => !replaceable || this.protocol?.name !== name)
+    return new Set(kept.map(({ name }) => name))
   }
 
   /** The edited code that the current run executes, or null if the run uses no edited code. */
@@ -171,7 +172,7 @@ class Sandbox {
         if (this.start.state === 'loading') this.start = { state: 'loading', share }
       })
       const [parts, protocols] = await Promise.all([this.parts, api.serverProtocols()])
-      this.known = new Set(protocols.map(({ name }) => name))
+      this.known = protocols
       return parts
     } catch (error) {
       this.parts = null

@@ -72,6 +72,8 @@ const protocol = (name: string, title: string, rest: Partial<Protocol> = {}): Pr
   services: ['publish'],
   by_content: false,
   has_table: true,
+  losses: [0, 0.5],
+  replaceable: false,
   corruptible: true,
   timers: [],
   overlays: {},

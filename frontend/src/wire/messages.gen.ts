@@ -1407,6 +1407,10 @@ export interface Protocol {
   timers: string[];
   /** whether subscriptions and publications may name attributes in place of a channel */
   by_content: boolean;
+  /** the loss rates at which to measure how loss affects delivery */
+  losses: number[];
+  /** whether a plug-in may take this name from a built-in protocol */
+  replaceable: boolean;
   /** the protocol's own metrics, if it has any, by column name, such as count.retries or mean.queue */
   metrics?: Record<string, OwnMetric> | null;
   /** bottom up */

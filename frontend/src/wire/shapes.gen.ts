@@ -248,7 +248,7 @@ export const SHAPES = {
 
   Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "selected": {"map": {"any": ["number", "string"]}}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
 
-  Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
+  Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "losses": {"list": "number"}, "replaceable": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
 
   ProtocolAsked: {"params": {"map": "unknown"}},
 

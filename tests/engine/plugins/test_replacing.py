@@ -1,5 +1,7 @@
 """Tests that a plug-in named `mpl` replaces the built-in protocol, and that stored data never confuses the two."""
 
+from dataclasses import replace
+
 import pytest
 
 from backend import demos
@@ -83,3 +85,13 @@ def test_snapshots_and_sweeps_of_the_built_in_mpl_do_not_resume_with_an_mpl_plug
     assert not Run.can_resume(saved)
     with pytest.raises(ScenarioError, match="which a plug-in now replaces"):
         sweep.check_plugins()
+
+
+def test_any_protocol_that_declares_its_first_release_can_be_replaced(monkeypatch):
+    later = replace(registry.FLOODING, name="later", built_in_since="2.10.0")
+    assert load.reserved_names([later, registry.PSVR]) == {"psvr"}
+    assert [registry.describe(x)["replaceable"] for x in (registry.MPL, registry.PSVR)] == [True, False]
+    monkeypatch.setitem(registry.BUILT_IN, "later", later)
+    monkeypatch.setattr(changed_program, "REPLACEABLE", {"later"})
+    stored_by = {"2.9.1": True, "2.10.0": False, "3.0.0": False}
+    assert {v: changed_program._was_plugin(Start(), v, "later") for v in stored_by} == stored_by

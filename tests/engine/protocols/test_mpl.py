@@ -1,5 +1,6 @@
 """Tests MPL against RFC 7731, RFC 6206 and the class in `examples/`. Numbers in test names are sections of RFC 7731."""
 
+from dataclasses import replace
 from pathlib import Path
 from statistics import fmean
 
@@ -9,11 +10,12 @@ from backend.demos.break_it import BREAK_IT
 from engine.check.case import Case
 from engine.check.search import Checker
 from engine.core.declare import NONE
+from engine.core.errors import ProtocolBug
 from engine.layers.application import Publish
 from engine.layers.mpl_buffer import summarise
 from engine.layers.trickle import Expire, Fire
 from engine.protocols.mpl import MPL, Control, Data
-from engine.registry import register
+from engine.registry import describe, register
 from engine.run.delivery_states import is_at_rest, is_final
 from engine.run.outlook import outlook
 from engine.run.report import run_report
@@ -280,3 +282,10 @@ def test_a_node_that_missed_60_messages_gets_them_all_in_both_engines():
         run.advance(12)
     assert sum(len(p.delivered) for p in fast.publications) == 61
     assert slow.digest == fast.digest
+
+
+def test_mpl_declares_losses_up_to_90_percent_and_a_declaration_needs_valid_rates():
+    assert describe(MPL)["losses"] == [0, 0.25, 0.5, 0.75, 0.9]
+    for losses in ((), (0, 50), 0.5, ("0.5",)):
+        with pytest.raises(ProtocolBug, match="`losses`"):
+            replace(MPL, losses=losses)

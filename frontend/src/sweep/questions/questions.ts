@@ -34,9 +34,6 @@ export interface Question {
 }
 
 const MOST_QUESTIONS = 3
-const LOSSES = [0, 0.05, 0.1, 0.25, 0.5]
-/** MPL retransmits publications, and still delivers all of them on a dense network with 50 % loss. */
-const MPL_LOSSES = [0, 0.25, 0.5, 0.75, 0.9]
 const SPEED_FACTORS = [0.25, 1, 2, 4]
 const FASTEST_M_PER_S = 100
 const SIZES = [10, 20, 40, 80]
@@ -57,8 +54,11 @@ const copesWithChange = (protocol: Protocol): boolean => publishes(protocol) && 
 
 function deliveryByLoss(situation: Situation): Question | null {
   if (!copesWithChange(situation.protocol)) return null
-  const values = situation.protocol.name === 'mpl' ? MPL_LOSSES : LOSSES
-  const varies = `The radio loses from 0 to ${100 * Math.max(...values)} % of the messages`
+  const values = situation.protocol.losses
+  const [least, most] = [Math.min(...values), Math.max(...values)].map((x) =>
+    Number((100 * x).toPrecision(6)),
+  )
+  const varies = `The radio loses from ${least} to ${most} % of the messages`
   return delivery(situation, 'How does loss affect delivery?', varies, { path: 'radio.loss', values })
 }
 
