@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import math
+from bisect import bisect_left
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Annotated, Any, Literal
@@ -138,29 +139,30 @@ class Column:
     def rounded(self, at: str) -> Column:
         """Return the column with its range rounded to whole numbers. Listed values are not rounded, but 4.0 becomes 4.
 
-        Raises: ScenarioError at the document path `at` if rounding gives a number twice.
+        `at` is the axis's path in the sweep document. Rounding may give a number twice, which `_repeats` detects.
         """
         if self.steps.values is not None:
             steps = self.steps.model_copy(update={"values": tuple(map(as_whole, self.steps.values))})
             return column(steps, at, first=False)
-        # Look for repeated numbers, until the steps are at least 1 apart and rounding cannot merge them.
-        whole = replace(self, type="int64")
-        for j in range(1, self.size):
-            if whole.at(j) == whole.at(j - 1):
-                first, last = whole.at(0), whole.at(self.size - 1)
-                allowed = f"fewer values: {self.path} takes whole numbers, and from {first} to {last} some come twice"
-                raise ScenarioError(at, f"{self.size:,} values", allowed, "too many values in a range")
-            if (
-                abs(_range_value(self.steps, j) - _range_value(self.steps, j - 1)) >= 1
-                and self.steps.scale == "linear"
-            ):
-                break
-            if (
-                self.steps.scale == "log"
-                and min(whole.at(j), whole.at(j - 1)) * abs(_ratio(self.steps) - 1) >= 1
-            ):
-                break
-        return whole
+        return replace(self, type="int64")
+
+    def _repeats(self) -> bool:
+        """Return whether this is a range of whole numbers in which rounding gives a number twice."""
+        if self.steps.values is not None or self.type != "int64":
+            return False
+        # In ascending order of the values, the gaps between them never shrink.
+        order = range(self.size)[:: 1 if self.at(0) <= self.at(self.size - 1) else -1]
+
+        def gap_after(k: int) -> float:
+            return _range_value(self.steps, order[k + 1]) - _range_value(self.steps, order[k])
+
+        # Gaps below 1 skip no number, so they repeat a number unless each gap advances by 1.
+        narrow_gaps = bisect_left(range(self.size - 1), 1, key=gap_after)
+        if self.at(order[narrow_gaps]) - self.at(order[0]) < narrow_gaps:
+            return True
+        # A gap of exactly 1 can repeat a number too, because both 1.5 and 2.5 round to 2.
+        following = [self.at(j) for j in order[narrow_gaps : narrow_gaps + 3]]
+        return len(set(following)) < len(following)
 
 
 def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -> Column:
@@ -211,12 +213,6 @@ def _range_value(steps: Steps, j: int) -> float:
         return to
     share = j / (steps.count - 1)
     return start * (to / start) ** share if steps.scale == "log" else start + (to - start) * share
-
-
-def _ratio(steps: Steps) -> float:
-    """Return the ratio of the larger to the smaller of two neighbouring values in a logarithmic range."""
-    ratio = _range_value(steps, 1) / _range_value(steps, 0)
-    return max(ratio, 1 / ratio)
 
 
 def _round(x: float, steps: Steps) -> float:

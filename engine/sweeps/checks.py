@@ -44,10 +44,7 @@ def load_checked(document: Mapping[str, Any]) -> Scenario:
 
 
 def round_ranges(base: Mapping[str, Any], axes: tuple[Axis, ...]) -> tuple[Axis, ...]:
-    """Return the axes with their ranges rounded to whole numbers wherever the scenario field requires whole numbers.
-
-    Raises: ScenarioError if that gives a number twice.
-    """
+    """Return the axes with their ranges rounded to whole numbers wherever the scenario field requires whole numbers."""
     result = []
     for k, axis in enumerate(axes):
         columns = []
@@ -78,6 +75,7 @@ def check(sweep: Sweep) -> None:
         _try(sweep, {})
         return
     for axis_index, axis in enumerate(sweep.axes):
+        _check_distinct(axis, f"axes[{axis_index}]")
         for value_index in checked_indices(axis.size):
             errors = []
             # Try the other axes at their first values, and then at their last (-1 % size is the last index).
@@ -95,6 +93,17 @@ def check(sweep: Sweep) -> None:
                     break
             else:
                 raise _locate(errors[0], axis_index, value_index, axis)
+
+
+def _check_distinct(axis: Axis, at: str) -> None:
+    """Raise ScenarioError at the document path `at` if a range of the axis gives a whole number twice."""
+    for c in axis.columns:
+        if c._repeats():
+            first, last = c.at(0), c.at(c.size - 1)
+            allowed = (
+                f"fewer values: {c.path} takes whole numbers, and from {first} to {last} some come twice"
+            )
+            raise ScenarioError(at, f"{c.size:,} values", allowed, "too many values in a range")
 
 
 def _try(sweep: Sweep, values: Mapping[str, Any]) -> None:

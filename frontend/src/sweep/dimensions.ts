@@ -19,7 +19,7 @@ export interface Dimension {
   names: string[]
 }
 
-type Title = (path: string) => { title: string; unit: string }
+type Title = (path: string) => { title: string; unit: string; integer?: boolean }
 
 /** Loss is a share from 0 to 1 in a document, and is shown in per cent. */
 export const isShare = (path: string): boolean => path.endsWith('.loss')
@@ -28,7 +28,7 @@ export const asPercent = (share: number): string => `${formatNumber(Number((100 
 
 export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
   return axes.flatMap((axis) => {
-    const [first, ...others] = plainAxes(axis)
+    const [first, ...others] = plainAxes(axis).map((a) => (title(a.path).integer ? wholeNumbers(a) : a))
     if (!first) return []
     const n = isZip(axis) ? lengthOf(axis) : Infinity
     const raw = valuesOf(first).slice(0, n)
@@ -61,6 +61,13 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
       names,
     }
   })
+}
+
+/** Rounds a range as the server does for a field of whole numbers: a half goes to the even number. */
+function wholeNumbers(axis: PlainAxis): PlainAxis {
+  if ('values' in axis) return axis
+  const round = (x: number): number => (Math.abs(x % 1) === 0.5 ? 2 * Math.round(x / 2) : Math.round(x))
+  return { path: axis.path, values: valuesOf(axis).map(Number).map(round) }
 }
 
 /** Returns whether `others` equals `values` multiplied by one positive factor. */

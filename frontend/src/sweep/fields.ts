@@ -229,8 +229,11 @@ export function choicesOf(axis: PlainAxis, offered: readonly Option[]): (Option 
 /** Returns whether a path names a whole network, radio or protocol. Such axes come first in a sweep. */
 export const isComposite = (path: string): boolean => ['topology', 'radio', 'protocol'].includes(path)
 
-/** Title and unit of a path, also of unknown fields. */
-export function titleOfPath(path: string, all: readonly SweepField[]): { title: string; unit: string } {
+/** Title and unit of a path, also of unknown fields, and whether it is known to take only whole numbers. */
+export function titleOfPath(
+  path: string,
+  all: readonly SweepField[],
+): { title: string; unit: string; integer?: boolean } {
   return all.find((f) => f.path === path) ?? titleOf(path.split('.').at(-1) ?? path)
 }
 

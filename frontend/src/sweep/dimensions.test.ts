@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { dimensionsOf, pointName } from './dimensions'
+import type { Axis } from './document'
+
+const dims = (axis: Axis, integer = false) => dimensionsOf([axis], (title) => ({ title, unit: '', integer }))
+
+test('a range of whole numbers has the values of the result rows', () => {
+  const descending = dims({ path: 'n', from: 6, to: 2, count: 6, scale: 'log' }, true)
+  expect(descending[0]?.values).toEqual([6, 5, 4, 3, 2, 2])
+  expect(dims({ path: 'n', from: 2, to: 7, step: 2.5 }, true)[0]?.names).toEqual(['2', '4', '7'])
+  expect(dims({ path: 'n', from: 2, to: 7, step: 2.5 })[0]?.values).toEqual([2, 4.5, 7])
+})
+
+test('an axis of whole event lists has the values of the result rows', () => {
+  const axis = JSON.parse('{"path": "events", "values": [[], [{"t": 1, "do": "restore-all"}]]}') as Axis
+  expect(dims(axis)[0]?.values).toEqual(['[]', '[{"do":"restore-all","t":1}]'])
+  expect(pointName({ events: 'repair' }, dims({ ...axis, labels: ['none', 'repair'] }))).toBe('events repair')
+})
