@@ -1,18 +1,20 @@
-"""Computes the statistics of a sweep's rows with pandas, for `SweepResults`.
+"""Arranges the statistics of a sweep's rows as pandas DataFrames, for `SweepResults`.
 
-They equal the statistics in the summary files of a result folder. They come from the rows because an exported file has no
-summary, the summary of an unfinished sweep lags behind, and summary.json covers only the first points of a large sweep.
+They come from the rows because an exported file has no summary, the summary of an unfinished sweep lags behind, and
+summary.json covers only the first points of a large sweep.
 """
 
-from collections.abc import Callable, Sequence
-from itertools import combinations
+from collections.abc import Callable, Iterator, Sequence
+from math import isnan
+from typing import Any
 
 import pandas as pd
 
 from engine.sweeps import Sweep
-from engine.sweeps.student_t import half_width
+from engine.sweeps._columns import axis_columns
+from engine.sweeps._statistics import Pairs, spread
 
-INTERVAL = ["n", "mean", "sd", "ci95_low", "ci95_high"]
+INTERVAL = {"n": "int64"} | dict.fromkeys(("mean", "sd", "ci95_low", "ci95_high"), "float64")
 
 
 def summary(
@@ -23,72 +25,46 @@ def summary(
     `unhealed` takes a point, a metric and the number of its successful runs without a value, and returns how many of these
     runs never recovered from their faults.
     """
-    values = rows[list(metrics)].astype("float64")
-    table = _spread(values, rows["point"])
-    successful = rows["error"].isna().groupby(rows["point"]).sum()
-    runs_without_value = table["point"].map(successful) - table["n"]
-    unhealed_counts = map(unhealed, table["point"], table["metric"], runs_without_value)
-    table["unhealed"] = pd.array(list(unhealed_counts), dtype="Int64")
-    table = table.join(_axes(sweep, rows), on="point")
-    return table[["point", *sweep.types, "metric", *INTERVAL, "min", "max", "unhealed"]]
+    records = []
+    for point, columns in _by_point(rows, metrics):
+        for metric in metrics:
+            values = [x for x in columns[metric] if not isnan(x)]
+            count = unhealed(point, metric, sum(columns["succeeded"]) - len(values))
+            records.append({"point": point, "metric": metric, **spread(values), "unhealed": count})
+    types = INTERVAL | {"min": "float64", "max": "float64", "unhealed": "Int64"}
+    table, axes = _table(records, ["point"], types), _axes(sweep, rows)
+    return table.join(axes, on="point")[["point", *axes, "metric", *types]]
 
 
 def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.DataFrame:
-    """Return the mean paired difference, with its confidence interval, between values of the sweep's compared axis.
+    """Return the paired differences along the compared axis, which the sweep must have, with the values of all axes."""
+    pairs, axes, names = Pairs(sweep, metrics), _axes(sweep, rows), axis_columns(sweep)
+    for point, columns in _by_point(rows, metrics):
+        pairs.add(point, columns)
+    table = _table(list(pairs.differences()), ["point_a", "point_b"], INTERVAL)
+    assert sweep.compare is not None
+    for end in "ab":
+        table[end] = table[f"point_{end}"].map(axes[names[sweep.compare]])
+    other_axes = [axis for axis in sweep.axes if all(c.path != sweep.compare for c in axis.columns)]
+    others = [names[c.path] for axis in other_axes for c in axis.columns]
+    table = table.join(axes[others], on="point_a")
+    return table[["point_a", "point_b", *others, "a", "b", "metric", *INTERVAL]]
 
-    There is a row for each metric and each two points (parameter combinations) that differ only on that axis. Runs with
-    the same seed are paired. The sweep must have a compared axis.
-    """
-    assert sweep.compared is not None
-    # The compared axis has `size` values, and one step on it adds `stride` to the number of a point.
-    stride, size = sweep.compared
-    # Index the rows by the other axes and the seed, so that subtracting two tables pairs the right runs.
-    value_index = rows["point"] // stride % size
-    values = (
-        rows[list(metrics)].astype("float64").set_index([rows["point"] - value_index * stride, rows["seed"]])
-    )
-    by_value = [values[(value_index == k).to_numpy()] for k in range(size)]
-    tables = []
-    for a, b in list(combinations(range(size), 2)) or [(0, 0)]:  # a single value still needs the columns
-        paired_differences = by_value[b] - by_value[a]
-        table = _spread(paired_differences, paired_differences.index.get_level_values("point"))
-        table = table.assign(point_a=table["point"] + a * stride, point_b=table["point"] + b * stride)
-        tables.append(table[(table["n"] > 0) & (a != b)])
-    table = pd.concat(tables).sort_values(["point_a", "point_b"], kind="stable", ignore_index=True)
-    # Add the values of the other axes, and the two compared values as the columns `a` and `b`.
-    axes = _axes(sweep, rows)
-    compared_axis = next(axis for axis in sweep.axes if any(c.path == sweep.compare for c in axis.columns))
-    other_paths = [path for path in sweep.types if all(c.path != path for c in compared_axis.columns)]
-    table = table.join(axes[other_paths], on="point_a")
-    table = table.assign(
-        a=table["point_a"].map(axes[sweep.compare]), b=table["point_b"].map(axes[sweep.compare])
-    )
-    return table[["point_a", "point_b", *other_paths, "a", "b", "metric", *INTERVAL]]
+
+def _by_point(rows: pd.DataFrame, metrics: Sequence[str]) -> Iterator[tuple[int, dict[str, list[Any]]]]:
+    """Yield each point with its columns `run` and `succeeded` and its metrics, in which NaN marks a missing value."""
+    columns = {name: rows[name].astype("float64").to_numpy() for name in metrics}
+    columns |= {"run": rows["run"].to_numpy(), "succeeded": rows["error"].isna().to_numpy()}
+    for point, indices in sorted(rows.groupby("point").indices.items()):
+        yield int(point), {name: column[indices].tolist() for name, column in columns.items()}
+
+
+def _table(records: list[dict[str, Any]], points: list[str], types: dict[str, str]) -> pd.DataFrame:
+    """Return the records as a table whose column types do not depend on which values are missing."""
+    types = dict.fromkeys(points, "int64") | types
+    return pd.DataFrame(records, columns=["metric", *types]).astype(types)
 
 
 def _axes(sweep: Sweep, rows: pd.DataFrame) -> pd.DataFrame:
     """Return the values of the axes, indexed by point."""
-    return rows.drop_duplicates("point").set_index("point")[list(sweep.types)]
-
-
-def _spread(values: pd.DataFrame, points: pd.Series | pd.Index) -> pd.DataFrame:
-    """Return the count, mean, standard deviation, minimum, maximum and 95 % confidence interval of grouped values.
-
-    `points` gives the point (parameter combination) of each row of `values`, whose columns are metrics. The result has a
-    row for each point and metric, ordered by point and then by metric.
-    """
-    groups = values.groupby(points)
-    statistics = {
-        "n": groups.count(),
-        "mean": groups.mean(),
-        "sd": groups.std(),
-        "min": groups.min(),
-        "max": groups.max(),
-    }
-    index = pd.MultiIndex.from_product([statistics["n"].index, values.columns], names=["point", "metric"])
-    table = pd.DataFrame(
-        {name: frame.to_numpy().ravel() for name, frame in statistics.items()}, index
-    ).reset_index()
-    # The half-width is proportional to the standard deviation, so Student's t is evaluated once for each sample size.
-    margin = table["n"].map({n: half_width(n, 1.0) for n in table["n"].unique()}) * table["sd"]
-    return table.assign(ci95_low=table["mean"] - margin, ci95_high=table["mean"] + margin)
+    return rows.drop_duplicates("point").set_index("point")[list(axis_columns(sweep).values())]

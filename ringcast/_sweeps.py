@@ -18,6 +18,7 @@ from engine.core.errors import ScenarioError
 from engine.registry import protocol
 from engine.scenario.migrations import correction_note, document_of_row
 from engine.sweeps import Folder, _sources
+from engine.sweeps._columns import axis_columns
 from engine.sweeps.folder import UNRECORDED_ENGINE
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from ringcast import _runs
@@ -57,7 +58,7 @@ def read_sweep(path: str | os.PathLike[str]) -> SweepResults:
     """Read the folder of a sweep, also at "s3://BUCKET/PATH", or a Parquet file that the web UI exported.
 
     Starts no Spark, and executes no stored plug-in. Warns if runs failed, if their results come with warnings, or if the
-    sweep has delivery metrics with an old definition. Raises: ScenarioError
+    sweep has metrics with an old definition. Raises: ScenarioError
     """
     return SweepResults(path)
 
@@ -81,7 +82,7 @@ class SweepResults:
         self._rows: pd.DataFrame = table.to_pandas()
         self.rows: pd.DataFrame = self._rows.copy()  # the caller may edit it
         self.document: dict[str, Any] = deepcopy(self._sweep.plain)
-        self.axes: list[str] = [axis.columns[0].path for axis in self._sweep.axes]
+        self.axes: list[str] = [axis_columns(self._sweep)[axis.columns[0].path] for axis in self._sweep.axes]
         self.metrics: list[str] = [name for name in self._sweep.metrics if name in self.rows]
         self._stored = _sources.parse(_read_sources(folder), self._sweep) if self._sweep.plugins else {}
         self.plugins: dict[str, str] = {name: _sources.text_of(x) for name, x in self._stored.items()}

@@ -39,10 +39,14 @@ PAIR_COLUMNS = ("n", "mean", "ci95_low", "ci95_high")
 
 
 def column(name: str) -> Column:
-    """Refer to a column whose name may contain dots."""
+    """Refer to a column whose name may contain dots and backticks."""
     from pyspark.sql import functions as f
 
-    return f.col(f"`{name}`")
+    return f.col(_quoted(name))
+
+
+def _quoted(name: str) -> str:
+    return f"`{name.replace('`', '``')}`"
 
 
 def _numbers(values: Sequence[float]) -> Column:

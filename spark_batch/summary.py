@@ -18,12 +18,13 @@ import pyarrow.compute as pc
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps._columns import axis_columns
 from engine.sweeps.folder import FORMAT, MAX_POINTS, MIN_FOR_QUANTILES
 from engine.sweeps.problems import Problems
 from engine.sweeps.rows import row_columns
 from spark_batch.chunks import arrow_schema, read_runs, to_parquet
 from spark_batch.session import Session
-from spark_batch.statistics import PAIR_COLUMNS, POINT_COLUMNS, by_point, differences
+from spark_batch.statistics import PAIR_COLUMNS, POINT_COLUMNS, _quoted, by_point, differences
 from spark_batch.upload import is_lost, upload
 
 if TYPE_CHECKING:
@@ -56,7 +57,7 @@ def is_readable(path: Path) -> bool:
 
 def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataFrame:
     """Read these chunk files, or all chunks below these folders, as a DataFrame. Spark must run on this machine."""
-    schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
+    schema = ", ".join(f"{_quoted(name)} {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
     # Spark treats a path as a glob pattern, so escape the special characters.
     escaped_paths = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)
     return spark.read.schema(schema).parquet(*escaped_paths, recursiveFileLookup=True)
@@ -66,7 +67,7 @@ def _by_point(sweep: Sweep, rows: DataFrame, done: int) -> DataFrame:
     """Return the statistics for each point and metric of about `done` rows, with the engine version as a column."""
     from pyspark.sql import functions as f
 
-    axes = [c.path for c in sweep.columns]
+    axes = list(axis_columns(sweep).values())
     table = by_point(rows, list(sweep.metrics), axes, single_partition=done < SINGLE_TASK_ROWS, sweep=sweep)
     return table.withColumn("engine", f.lit(ENGINE_VERSION))
 
@@ -109,7 +110,7 @@ class Summaries:
         repetitions = self.sweep.repetitions
         first, end = points.start * repetitions, min(points.stop * repetitions, self.sweep.runs)
         chunk_numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
-        column_names = list(dict.fromkeys(("run", "point", "seed", *self.sweep.types, *self.metrics)))
+        column_names = ["run", "point", "seed", *axis_columns(self.sweep).values(), *self.metrics]
         for table in read_runs(self.folder, filter(finished.__contains__, chunk_numbers), self.plan):
             problem_columns = table.select(["run", "error", "warnings"]).to_pydict()
             self._problems[problem_columns["run"][0]] = Problems.of_rows(problem_columns)

@@ -4,7 +4,8 @@ Loading pyarrow takes half a second, so functions in worker threads import this 
 """
 
 import io
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, TypeAlias
@@ -16,6 +17,7 @@ import pyarrow.parquet as pq
 
 from backend.jobs.csv_cells import FORMULA
 from engine.sweeps import Folder, Plan
+from engine.sweeps._columns import AXIS_PREFIX
 from engine.sweeps.axes import RowType
 from engine.sweeps.damage import DamagedFile, matches_checksum
 from engine.sweeps.folder import UNRECORDED_ENGINE, chunk_name
@@ -57,9 +59,20 @@ def _earlier(folder: Folder, name: str, data: bytes) -> pa.BufferReader:
     return pa.BufferReader(data)
 
 
+def _current_names(stored: Sequence[str], columns: Iterable[str]) -> dict[str, str]:
+    """Map the `stored` column names to their names among `columns`. Before format 5, no axis had a prefix."""
+    renamed = {
+        re.sub(f"^({re.escape(AXIS_PREFIX)})+", "", name): name for name in columns if name not in stored
+    }
+    return {name: renamed.get(name, name) for name in stored}
+
+
 def _table(path: Source, columns: Sequence[str]) -> pa.Table:
     """Read these columns of a chunk, filling in the columns and default metrics that an old chunk lacks."""
-    table = pq.ParquetFile(path).read(columns=list(columns))
+    file = pq.ParquetFile(path)
+    names = _current_names(file.schema_arrow.names, columns)
+    table = file.read(columns=[stored for stored, name in names.items() if name in columns])
+    table = table.rename_columns([names[stored] for stored in table.column_names])
     for name in set(columns) - set(table.column_names):
         value = UNRECORDED_ENGINE if name == "engine" else None
         table = table.append_column(name, pa.repeat(value, table.num_rows))
@@ -116,7 +129,7 @@ def _schema(columns: dict[str, RowType]) -> pa.Schema:
 
 
 def as_csv(paths: Sequence[Path], columns: dict[str, RowType], warning: str | None = None) -> Iterator[bytes]:
-    """Stream the rows of these chunks as CSV with a header. `warning` fills the column `warnings`, which old rows lack."""
+    """Stream the rows of these chunks as CSV with a header. `warning` is added to the column `warnings` of every row."""
     schema = _schema(columns)
     out = io.BytesIO()
     # A writer that gets no rows writes only the header.
@@ -126,9 +139,8 @@ def as_csv(paths: Sequence[Path], columns: dict[str, RowType], warning: str | No
     for table in _row_groups(paths, schema):
         out, escaped = io.BytesIO(), _without_formulas(table)
         if warning:
-            escaped = escaped.set_column(
-                schema.names.index("warnings"), "warnings", pa.repeat(warning, len(table))
-            )
+            texts = pc.coalesce(pc.binary_join_element_wise(escaped["warnings"], warning, " "), warning)
+            escaped = escaped.set_column(schema.names.index("warnings"), "warnings", texts)
         pa_csv.write_csv(escaped, out, pa_csv.WriteOptions(include_header=False))
         yield out.getvalue()
 

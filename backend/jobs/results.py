@@ -19,6 +19,7 @@ from engine.registry import REPLACEABLE
 from engine.scenario.migrations import document_of_row
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan, _sources
+from engine.sweeps._columns import axis_columns
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.metrics import CAVEATS
@@ -167,7 +168,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         run=number,
         point=row["point"],
         seed=row["seed"],
-        values={path: row[path] for path in sweep.types},
+        values={path: row[name] for path, name in axis_columns(sweep).items()},
         # The caveats, such as the number of unfinished publications, are included only if they are not zero.
         metrics={name: row[name] for name in (*sweep.metrics, *filter(row.get, CAVEATS))},
         method=row["method"] or sweep.method,
@@ -222,8 +223,8 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:
     """Stream the statistics as CSV, with a line for each point and metric."""
-    folder = Folder(root / id)
-    return _summary_lines(folder, list(folders.sweep_of(root, id).types), _statistics(folder))
+    folder, axes = Folder(root / id), axis_columns(folders.sweep_of(root, id))
+    return _summary_lines(folder, list(axes.values()), _statistics(folder, axes))
 
 
 def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]]) -> Iterator[bytes]:
@@ -251,8 +252,8 @@ def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any
         )
 
 
-def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
-    """Return a row of statistics for each point and metric.
+def _statistics(folder: Folder, axes: dict[str, str]) -> Iterator[dict[str, Any]]:
+    """Return a row of statistics for each point and metric. `axes` maps the path of each axis to its column.
 
     They come from summary.json. If that is truncated, they come from summary.parquet, or from an abandoned sweep's rows.
 
@@ -271,7 +272,8 @@ def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
                 pass
         return (row for name in part_files for row in parquet.rows(folder.path / name))
     return (
-        {"point": point["point"], **point["values"], "metric": metric, **statistics}
+        {name: point["values"][path] for path, name in axes.items()}
+        | {"point": point["point"], "metric": metric, **statistics}
         for point in points
         for metric, statistics in point["metrics"].items()
     )

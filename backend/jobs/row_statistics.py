@@ -1,22 +1,20 @@
-"""Computes the statistics of `spark_batch.statistics` without Spark, for sweeps that no batch process will summarise."""
+"""Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise."""
 
-from array import array
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from functools import cached_property
 from itertools import chain, groupby
-from math import fsum, inf, isnan, nan, sqrt
+from math import inf
 from operator import itemgetter
 from typing import Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run._percentiles import percentile
 from engine.sweeps import Folder, Plan, _extension
-from engine.sweeps.folder import MAX_POINTS, MIN_FOR_QUANTILES
+from engine.sweeps._statistics import Pairs, distribution
+from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.problems import Problems
-from engine.sweeps.student_t import half_width
 
 Columns: TypeAlias = dict[str, tuple[Any, ...]]
 UNJUDGED_IN_FORMAT_1 = ("aodv",)
@@ -110,7 +108,7 @@ class StoredRows:
         metrics = {}
         for name in self._sweep.metrics:
             worst_run, unhealed = self.worst(point, columns, name)
-            metrics[name] = _spread(columns["run"], columns[name])
+            metrics[name] = distribution(columns["run"], columns[name])
             metrics[name] |= {"worst_run": worst_run, "unhealed": unhealed}
         return {"point": point, "values": self._sweep.shown(point), "metrics": metrics}
 
@@ -121,68 +119,18 @@ class StoredRows:
         combinations), and the paired differences between the points that the sweep compares.
         """
         sweep, runs_done, problems, points = self._sweep, 0, Problems(), []
-        # This holds each run's value by point, metric and repetition, so that runs with the same seed can be paired.
-        by_seed: dict[int, dict[str, array[float]]] = {}
+        pairs = Pairs(sweep, sweep.metrics)
         for point, columns in self.by_point(sweep.metrics):
             runs_done, problems = runs_done + len(columns["run"]), problems + Problems.of_rows(columns)
             if point < MAX_POINTS:
                 points.append(self._point(point, columns))
-                if sweep.compared is not None:
-                    by_seed[point] = {name: self._by_seed(columns, name) for name in sweep.metrics}
+                pairs.add(point, columns)
         return {
             "runs_done": runs_done,
             **asdict(problems),
             "points": points,
-            "differences": list(self._differences(by_seed)),
+            "differences": [
+                {name: x for name, x in pair.items() if name != "sd"} for pair in pairs.differences()
+            ],
             "truncated": sweep.points > MAX_POINTS,
         }
-
-    def _by_seed(self, columns: Columns, metric: str) -> "array[float]":
-        """Return the metric's values by repetition, up to the last stored run, with NaN where a value is missing."""
-        repetitions = self._sweep.repetitions
-        values = array("d", [nan] * (max(run % repetitions for run in columns["run"]) + 1))
-        for run, value in zip(columns["run"], columns[metric], strict=True):
-            values[run % repetitions] = nan if value is None else value
-        return values
-
-    def _differences(self, by_seed: "dict[int, dict[str, array[float]]]") -> Iterator[dict[str, Any]]:
-        """Yield the mean paired difference for each metric and each two points that differ only on the compared axis."""
-        # The compared axis has `size` values, and the numbers of two neighbouring points on it differ by `stride`.
-        stride, size = self._sweep.compared or (1, 1)
-        for a in by_seed:
-            # The points that differ from point a only by a later value on the compared axis.
-            later = range(a + stride, min(a + (size - a // stride % size) * stride, MAX_POINTS), stride)
-            for b in filter(by_seed.__contains__, later):
-                for metric in self._sweep.metrics:
-                    # Runs with the same seed form a pair. A pair with a missing value (NaN) is left out.
-                    pairs = zip(by_seed[a][metric], by_seed[b][metric], strict=False)
-                    if differences := [y - x for x, y in pairs if not isnan(y - x)]:
-                        mean = _mean(differences)
-                        del mean["sd"]
-                        yield {"point_a": a, "point_b": b, "metric": metric, **mean}
-
-
-def _mean(values: Sequence[float]) -> dict[str, Any]:
-    """The number of values, their mean and standard deviation, and the 95 % confidence interval of the mean."""
-    n = len(values)
-    mean = fsum(values) / n if n else None
-    if mean is None or n == 1:
-        return {"n": n, "mean": mean, "sd": None, "ci95_low": None, "ci95_high": None}
-    sd = sqrt(fsum((x - mean) ** 2 for x in values) / (n - 1))
-    half = half_width(n, sd)
-    return {"n": n, "mean": mean, "sd": sd, "ci95_low": mean - half, "ci95_high": mean + half}
-
-
-def _spread(runs: Sequence[int], column: Sequence[float | None]) -> dict[str, Any]:
-    """Return the mean, confidence interval, extremes, percentiles and median run of a column, ignoring missing values."""
-    by_run = {run: float(x) for run, x in zip(runs, column, strict=True) if x is not None}
-    if not (values := sorted(by_run.values())):
-        return _mean(values) | dict.fromkeys(("min", "max", "q", "median_run"))
-    median, has_quantiles = percentile(values, 50), len(values) >= MIN_FOR_QUANTILES
-    return _mean(values) | {
-        "min": values[0],
-        "max": values[-1],
-        # `q` lists the percentiles 0 to 100, with six significant digits.
-        "q": [float(f"{percentile(values, k):.6g}") for k in range(101)] if has_quantiles else None,
-        "median_run": min(by_run, key=lambda run: (abs(by_run[run] - median), run)),
-    }

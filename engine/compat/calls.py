@@ -1,5 +1,6 @@
 """This module keeps functions of earlier versions whose successors take different arguments."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from engine.commands.registry import AnyCommand
@@ -11,6 +12,7 @@ from engine.documents.validation import load_part
 from engine.layers import truth
 from engine.networks.network import Network
 from engine.networks.topology import Topology
+from engine.run._percentiles import percentile
 from engine.scenario import scenario as scenarios
 from engine.scenario import share_link
 from engine.scenario.read_file import read_network_file
@@ -19,6 +21,10 @@ from engine.scenario.scenario import Scenario
 
 def load_scenario(data: Any, what: str = "scenario", max_size: int = MAX_DOCUMENT) -> Scenario:
     return scenarios.load_scenario(plain_tree(data, what, max_size), what)
+
+
+def quantile(sample: Sequence[float], q: float) -> float:
+    return percentile(sorted(sample), 100 * q)
 
 
 def load_event(data: dict[str, Any], what: str = "event") -> AnyCommand:

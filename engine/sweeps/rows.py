@@ -5,34 +5,19 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.deprecation import keep_constants
+from engine.sweeps._columns import COUNTS as COUNTS
+from engine.sweeps._columns import NUMBERING, axis_columns, result_columns
 from engine.sweeps.axes import RowType
 from engine.sweeps.document import Sweep
-from engine.sweeps.metrics import CAVEATS, with_ratios
+from engine.sweeps.metrics import with_ratios
 
-COUNTS = ("expected", "delivered", "missed", *CAVEATS)
-"""Every row has these counts, whichever metrics the sweep names."""
 keep_constants(__name__, "engine.sweeps.rows.COUNTS", LEFT_OUT=("unfinished", "kept"))
 
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:
     """The type of every column by name. All but `run`, `point`, `seed`, `engine` and the axes may be null."""
-    return {
-        "run": "int64",
-        "point": "int64",
-        "seed": "int64",
-        **sweep.types,
-        "method": "string",
-        "digest": "string",
-        "events": "int64",
-        "end_s": "double",
-        **{name: "double" for name in sweep.metrics if name not in ("events", "end_s", *COUNTS)},
-        "worst_s": "double",
-        "worst_why": "string",
-        "error": "string",
-        "engine": "string",
-        **dict.fromkeys(COUNTS, "int64"),
-        "warnings": "string",
-    }
+    axes = {name: sweep.types[path] for path, name in axis_columns(sweep).items()}
+    return NUMBERING | axes | result_columns(sweep)
 
 
 class Rows:
@@ -40,7 +25,7 @@ class Rows:
 
     def __init__(self, sweep: Sweep) -> None:
         self.sweep, self.columns = sweep, row_columns(sweep)
-        self._point, self._shown = -1, dict[str, Any]()
+        self._axes, self._point, self._shown = axis_columns(sweep), -1, dict[str, Any]()
 
     def of(self, run: int, played: Mapping[str, Any]) -> dict[str, Any]:
         """Return the row of a run. `played` is the simulation's result from `engine.run.batch.play_one`; gaps are null."""
@@ -48,7 +33,8 @@ class Rows:
         point = run // self.sweep.repetitions
         # Consecutive runs mostly share their point (combination of axis values), so its values are cached.
         if point != self._point:
-            self._point, self._shown = point, self.sweep.shown(point)
+            self._point = point
+            self._shown = {self._axes[path]: value for path, value in self.sweep.shown(point).items()}
         row = {"run": run, "point": point, "seed": self.sweep.seed(run), **self._shown}
         return row | {
             name: _convert(values.get(name), kind) for name, kind in self.columns.items() if name not in row

@@ -1,5 +1,6 @@
 """Tests that `read_sweep` gives the statistics that Spark has written into the folder, also for an exported file."""
 
+import io
 import json
 
 import pandas as pd
@@ -7,6 +8,7 @@ import pytest
 
 import ringcast
 from backend.jobs import results
+from backend.jobs.row_statistics import StoredRows
 from engine.sweeps import Folder, _extension, load_sweep
 from tests.released.test_old_sweeps import FOLDERS, name_of
 from tests.spark_batch.test_extension import DOCUMENT
@@ -90,3 +92,48 @@ def test_editing_the_rows_does_not_change_the_statistics():
     pd.testing.assert_frame_equal(edited.summary, untouched.summary)
     with pytest.raises(IndexError, match=r"no run 0\.5"):
         edited.scenario(0.5)
+
+
+def test_axes_with_the_names_of_other_columns_run_and_all_readers_agree_with_spark(session, tmp_path):
+    fault = {"t": 1, "do": "fail-node", "node": "1"}
+    paths = ["events", "workload.content.a`", "workload.content.A`"]
+    names = ["axis.events", paths[1], f"axis.{paths[2]}"]
+    document = {
+        "base": {
+            "version": 1,
+            "topology": {"kind": "line", "n": 4},
+            "protocol": {"name": "rb"},
+            "workload": {"content": {"a`": 2, "A`": 2}, "start_s": 1, "rate_per_s": 2},
+            "duration_s": 4,
+        },
+        "axes": [
+            {"path": paths[0], "values": [[], [fault]], "labels": ["none", "fault"]},
+            {"path": paths[1], "values": [2]},
+            {"path": paths[2], "values": [3]},
+        ],
+        "compare": "events",
+        "repetitions": 5,
+        "method": "interpreted",
+        "metrics": ["events", "messages"],
+    }
+    rows = ringcast.sweep(document, spark=session.spark, out=tmp_path / "out").collect()
+    assert [[row[name] for name in names] for row in rows[::5]] == [["none", 2, 3], ["fault", 2, 3]]
+    assert all(row["events"] > 0 for row in rows)
+    folder = Folder(tmp_path / "out")
+    summary = folder.read_summary()
+    assert summary["points"][1]["values"] == dict(zip(paths, ["fault", 2, 3], strict=True))
+    run = results.run(tmp_path, "out", 5)
+    assert (run.values, run.metrics["events"]) == (summary["points"][1]["values"], rows[5]["events"])
+    local = StoredRows(folder, folder.plan()).summary()
+    approximate = json.loads(json.dumps(summary), parse_float=lambda text: pytest.approx(float(text)))
+    assert local == {name: approximate[name] for name in local}
+    (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))
+    table = pd.read_parquet(folder.summary_table).to_dict("records")
+    exported = pd.read_csv(io.BytesIO(b"".join(results.export_summary(tmp_path, "out"))))
+    assert_same(exported, table, [*names, "metric", *INTERVAL])
+    for name in ("out", "rows.parquet"):
+        found = ringcast.read_sweep(tmp_path / name)
+        assert found.axes == names
+        assert_same(found.summary, table, [*names, "metric", *INTERVAL])
+        assert_same(found.differences, summary["differences"], ["metric", *INTERVAL])
+        assert found.differences[["a", "b", *names[1:]]].iloc[0].tolist() == ["none", "fault", 2, 3]

@@ -12,6 +12,9 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from backend.research.plots import save
 from engine import ENGINE_VERSION
+from engine.core.deprecation import keep_names
+from engine.run._percentiles import percentile
+from engine.sweeps._statistics import interval
 from engine.sweeps.student_t import NORMAL, half_width
 
 if TYPE_CHECKING:
@@ -23,6 +26,7 @@ UNDETERMINED = "undetermined"
 """The verdict on a claim whose truth depends on a setting that the paper leaves open."""
 OPEN = "The cause is open."
 """The cause of a difference that no run or calculation explains."""
+keep_names(__name__, "engine.compat.calls", "quantile", instead="numpy.quantile")
 
 
 @dataclass(frozen=True)
@@ -49,18 +53,10 @@ def cell(
     series: str, axes: dict[str, Any], metric: str, sample: Sequence[float], *, box: bool = False
 ) -> Cell:
     """Summarise a sample as a data point. With `box`, include the quantiles for a box plot."""
-    n, mean = len(sample), math.fsum(sample) / len(sample)
-    sd = math.sqrt(math.fsum((x - mean) ** 2 for x in sample) / (n - 1)) if n > 1 else math.nan
-    quantiles = tuple(quantile(sample, q) for q in QUANTILES) if box else ()
-    return Cell(series, axes, metric, n, mean, sd, quantiles)
-
-
-def quantile(sample: Sequence[float], q: float) -> float:
-    """The q-quantile of a sample, interpolated linearly."""
-    ordered, position = sorted(sample), q * (len(sample) - 1)
-    low = int(position)
-    high = min(low + 1, len(sample) - 1)
-    return ordered[low] + (position - low) * (ordered[high] - ordered[low])
+    found = interval(sample)
+    quantiles = tuple(percentile(sorted(sample), 100 * q) for q in QUANTILES) if box else ()
+    sd = math.nan if found["sd"] is None else found["sd"]
+    return Cell(series, axes, metric, found["n"], found["mean"], sd, quantiles)
 
 
 def overlap(a: Cell, b: Cell) -> bool:

@@ -1,0 +1,60 @@
+"""Tests that a sweep has no point twice, and no column name twice."""
+
+from itertools import permutations
+
+import pytest
+
+from backend.jobs import results
+from engine.core.errors import ScenarioError
+from engine.run.metrics import METRICS
+from engine.scenario.scenario import Scenario
+from engine.sweeps import load_sweep
+from engine.sweeps._columns import axis_columns
+from engine.sweeps.axes import Steps, column
+from engine.sweeps.rows import row_columns
+from spark_batch.statistics import POINT_COLUMNS
+from tests.engine.sweeps.test_sweeps import BASE, sweep
+
+
+def unchecked(*axes):
+    return load_sweep({"version": 1, "base": BASE, "axes": list(axes)}, checked=True)
+
+
+@pytest.mark.parametrize("scale", ["linear", "log"])
+def test_a_range_repeats_a_number_exactly_if_the_list_of_its_values_does(scale):
+    outcomes = []
+    for start, to in permutations([0.5, 2, 3.5, 9, 30], 2):
+        steps = [s if to > start else -s for s in (0.5, 0.9, 1.0, 1.1)]
+        steps = steps if scale == "linear" else [1.3**s for s in steps]
+        for size in (*({"count": n} for n in range(2, 32)), *({"step": s} for s in steps)):
+            given = Steps.model_validate({"path": "n", "from": start, "to": to, "scale": scale, **size})
+            whole = column(given, "").rounded("")
+            outcomes.append(len({whole.at(j) for j in range(whole.size)}) < whole.size)
+            assert whole._repeats() == outcomes[-1], given
+    assert set(outcomes) == {False, True}
+
+
+@pytest.mark.parametrize(("start", "to"), [(2, 100), (100, 2)])
+def test_a_range_that_repeats_a_point_is_refused_but_opens_whole_if_it_was_stored(start, to):
+    axis = {"path": "topology.n", "from": start, "to": to, "count": 20, "scale": "log"}
+    with pytest.raises(ScenarioError, match=rf"axes\[0\].*from {start} to {to} some come twice"):
+        sweep(axis)
+    stored = unchecked(axis)
+    assert sorted(stored.point(k)["topology.n"] for k in range(stored.points))[:3] == [2, 2, 3]
+    assert stored.points == 20
+
+
+def test_only_the_scenario_field_events_has_the_name_of_a_column():
+    """A valid path begins with a scenario field. The summaries therefore need no rule of their own."""
+    summaries = {"metric", "value", "distance", "point_a", "point_b", "a", "b", *POINT_COLUMNS}
+    summaries |= {f"p{k}" for k in results.PERCENTILES}
+    columns = {*row_columns(sweep()), *(metric.name for metric in METRICS), *summaries}
+    assert columns & Scenario.model_fields.keys() == {"events", "seed"}  # the seed cannot be an axis
+
+
+def test_an_axis_gets_a_prefix_if_its_name_is_taken_in_any_letter_case():
+    for name in row_columns(sweep()).keys() - {"seed"}:
+        for path in (name, name.upper()):
+            assert axis_columns(unchecked({"path": path, "values": [1]})) == {path: f"axis.{path}"}
+    found = unchecked(*({"path": path, "values": [1]} for path in ("x.ab", "x.Ab", "x.AB")))
+    assert list(row_columns(found))[3:6] == ["x.ab", "axis.x.Ab", "axis.axis.x.AB"]
