@@ -8,12 +8,13 @@ import numpy as np
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from backend.jobs.parquet import opened
+from backend.jobs.parquet import _current_names, opened
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
+from engine.sweeps._columns import axis_columns
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
-from engine.sweeps.folder import chunk_name
-from engine.sweeps.problems import Problems, format_warning
+from engine.sweeps.folder import FORMAT, UNRECORDED_ENGINE, chunk_name
+from engine.sweeps.problems import OF_DELIVERIES, Problems, format_warning
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
@@ -26,12 +27,16 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     """
     is_export = folder.local and folder.path.is_file()
     sweep, table = _read_export(folder.path) if is_export else _read_folder(folder)
+    table = table.rename_columns(
+        list(_current_names(table.column_names, axis_columns(sweep).values()).values())
+    )
     message_columns = table.select(
         [name for name in ("run", "error", "warnings") if name in table.column_names]
     )
     problems = Problems.of_rows(message_columns.to_pydict()).warnings(table.num_rows)
-    measured_metrics = [name for name in sweep.metrics if _has_values(table, name)]
-    for warning in filter(None, (format_warning(_format_of(table), measured_metrics), *problems)):
+    # A healing time can be wrong even if it is null in every row.
+    metrics = [name for name in sweep.metrics if name not in OF_DELIVERIES or _has_values(table, name)]
+    for warning in filter(None, (format_warning(_format_of(table), metrics, sweep), *problems)):
         warnings.warn(warning, stacklevel=4)
     return sweep, table
 
@@ -48,11 +53,9 @@ def _has_values(table: pa.Table, column: str) -> bool:
 
 
 def _format_of(table: pa.Table) -> int:
-    """Return the version of the result format (2 to 4), inferred from the columns that each version has added.
-
-    An exported file does not state its version. Version 1 cannot be told from version 2.
-    """
-    return 4 if _has_values(table, "out_of_reach") else 3 if _has_values(table, "unfinished") else 2
+    """Return the format of the rows, inferred from their engine version, because an exported file does not state it."""
+    engine = table["engine"][0].as_py() if _has_values(table, "engine") else UNRECORDED_ENGINE
+    return {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4}.get(str(engine)[:4], FORMAT)
 
 
 def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:

@@ -15,8 +15,9 @@ A file is complete or absent. Temporary names and locks begin with a dot. `spark
 
 A folder holds the results of one engine version. Other versions read it and never add to it. Format 1 has no
 versions.json, no column `engine` and no count of unhealed runs. Formats 1 and 2 have no columns `unfinished` and `kept`.
-Formats 1 to 3 have no columns `out_of_reach`, `overflows` and `warnings`, and other definitions of the delivery ratio,
-which `engine.sweeps.problems` describes.
+Formats 1 to 3 have no columns `out_of_reach`, `overflows` and `warnings`, and other definitions of the delivery ratio.
+Formats 1 to 4 have other definitions of the healing times and the control overhead, and name the column of every axis
+after its path. `engine.sweeps.problems` describes the old definitions.
 """
 
 import json
@@ -42,7 +43,7 @@ from engine.sweeps.problems import format_warning
 PART = "part.parquet"
 CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
-FORMAT = 4
+FORMAT = 5
 MAX_POINTS = 2_000
 """The largest number of points in summary.json. summary.parquet has all points."""
 MIN_FOR_QUANTILES = 5
@@ -264,7 +265,8 @@ class Folder:
         """Return a warning if the results use outdated metric definitions, and None otherwise. Raises: ScenarioError"""
         if self.engine == ENGINE_VERSION:
             return None
-        return format_warning(self.versions().format, self.sweep().metrics)
+        sweep = self.sweep()
+        return format_warning(self.versions().format, sweep.metrics, sweep)
 
     def check_engine(self) -> None:
         """Raise ScenarioError if another engine version produced the results."""

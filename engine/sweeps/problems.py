@@ -7,6 +7,8 @@ from dataclasses import dataclass, fields
 from typing import Any
 
 from engine.run.metrics import METRICS
+from engine.sweeps._late_subscriptions import may_subscribe_late
+from engine.sweeps.grid import Sweep
 
 OF_DELIVERIES = {
     *(metric.name for metric in METRICS if metric.group == "Outcome"),
@@ -24,17 +26,44 @@ LEFT_OUT = (
 )
 OLD_DEFINITIONS = {1: AS_LOST, 2: AS_LOST, 3: LEFT_OUT}
 """The flaw in the definition of the delivery ratio, by the format of the folder."""
+_FROM_SUBSCRIPTION = (
+    "Ringcast 2.3.0 and earlier measured them from the last subscribe or unsubscribe command, even an ignored command, "
+    "if it came after the last fault or the start-up, so they can be far too short."
+)
+_BY_MESSAGE_TYPE = (
+    "If a plug-in in ordinary Python has one message type for both data and control, Ringcast 2.3.0 counted all "
+    "these messages as publication traffic, so its control overhead can be too low."
+)
 
 
-def format_warning(folder_format: int, metrics: Iterable[str]) -> str | None:
-    """Return a warning if any of these metrics had another definition in this folder format, and None otherwise."""
-    affected = [name for name in metrics if name in OF_DELIVERIES]
-    if not affected or folder_format not in OLD_DEFINITIONS:
-        return None
-    return (
-        f"This sweep uses an old definition of the delivery ratio. {OLD_DEFINITIONS[folder_format]} "
+def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | None = None) -> str | None:
+    """Return a warning if any of these metrics had another definition in this folder format, and None otherwise.
+
+    Flaws that affect only some scenarios or protocols are reported only if `sweep` is given and may be affected.
+    """
+    metrics, flaws = list(metrics), []
+    if folder_format in OLD_DEFINITIONS:
+        affected = [name for name in metrics if name in OF_DELIVERIES]
+        flaws.append(("the delivery ratio", OLD_DEFINITIONS[folder_format], affected))
+    if folder_format <= 4 and sweep is not None:
+        affected = _in_families(metrics, "healed_s", "stabilised_s", "stabilised_rounds")
+        if affected and may_subscribe_late(sweep):
+            flaws.append(("the healing times", _FROM_SUBSCRIPTION, affected))
+        if folder_format == 4 and sweep.plugins:
+            flaws.append(
+                ("the control overhead", _BY_MESSAGE_TYPE, _in_families(metrics, "bytes_for", "upkeep"))
+            )
+    messages = [
+        f"This sweep uses an old definition of {subject}. {flaw} "
         f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."
-    )
+        for subject, flaw, affected in flaws
+        if affected
+    ]
+    return " ".join(messages) or None
+
+
+def _in_families(metrics: Iterable[str], *families: str) -> list[str]:
+    return [name for name in metrics if name.partition(".")[0] in families]
 
 
 @dataclass(frozen=True)

@@ -1,0 +1,81 @@
+"""Tells from a sweep's document whether a subscription can change after the last fault of a run.
+
+Folder formats 1 to 4 measured the healing times from such a change. No network is built and no random number is drawn,
+so the answer is yes wherever it depends on either.
+"""
+
+import re
+from collections.abc import Iterator
+from itertools import product
+from math import prod
+
+from engine.commands.leave import Leave
+from engine.commands.registry import AnyCommand
+from engine.commands.storm import Storm
+from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.core.errors import ScenarioError
+from engine.documents.field_types import Part
+from engine.documents.validation import load_part
+from engine.scenario.workload import Workload
+from engine.sweeps.grid import Sweep
+
+MAX_TIMELINES = 1_000
+"""The largest number of timelines that are examined. A sweep with more timelines counts as affected."""
+_CHANGES_TIMELINE = re.compile(
+    r"duration_s|events(\.\d+(\.(t|do|duration_s|churn_per_s))?)?|workload(\.(subscribe_s|end_s|churn_per_s))?"
+)
+
+
+class _Timeline(Part):
+    """The fields of a scenario that determine the times of its commands."""
+
+    duration_s: float
+    events: tuple[AnyCommand, ...] = ()
+    workload: Workload | None = None
+
+    def subscribes_late(self) -> bool:
+        """Return whether a subscription can change after the start-up and after every fault that is certain to occur."""
+        # `leave` does nothing if its nodes are off. The faults that commands generate are not certain either.
+        faults_s = (
+            event.t
+            for event in self.events
+            if event.t <= self.duration_s
+            and event.disturbs
+            and not (event.service or isinstance(event, Leave))
+        )
+        last_fault_s = max(faults_s, default=0.0)
+        return any(
+            first_s <= self.duration_s and min(last_s, self.duration_s) > last_fault_s
+            for first_s, last_s in self._changes()
+        )
+
+    def _changes(self) -> Iterator[tuple[float, float]]:
+        """Yield the beginning and the end of each period in which subscriptions can change, in seconds."""
+        for event in self.events:
+            if isinstance(event, Subscribe | Unsubscribe):
+                yield event.t, event.t
+            elif isinstance(event, Storm) and event.churn_per_s:
+                yield event.t, event.t + event.duration_s
+        if (workload := self.workload) is not None:
+            yield workload.subscribe_s, workload.subscribe_s
+            if workload.churn_per_s:
+                yield workload.subscribe_s, self.duration_s if workload.end_s is None else workload.end_s
+
+
+def may_subscribe_late(sweep: Sweep) -> bool:
+    """Return whether some run can subscribe or unsubscribe later than its last fault, or than time 0 without a fault."""
+    sizes = [
+        axis.size if any(_CHANGES_TIMELINE.fullmatch(c.path) for c in axis.columns) else 1
+        for axis in sweep.axes
+    ]
+    if prod(sizes) > MAX_TIMELINES:
+        return True
+    for digits in product(*map(range, sizes)):
+        try:
+            document = sweep.document(sweep.point_of(digits) * sweep.repetitions)
+            fields = {name: x for name, x in document.items() if name in _Timeline.model_fields}
+            if load_part(_Timeline, fields, "base").subscribes_late():
+                return True
+        except ScenarioError:  # the timeline may be valid with other values of the remaining axes
+            return True
+    return False

@@ -1,0 +1,115 @@
+"""Tests which sweeps of folder formats 1 to 4 warn about their healing times and their control overhead."""
+
+import csv
+import io
+import json
+
+import pyarrow as pa
+import pyarrow.parquet as pq
+import pytest
+
+from backend.jobs import folders, results
+from engine import ENGINE_VERSION
+from engine.sweeps import Folder, Plan, load_sweep
+from engine.sweeps.problems import format_warning
+from engine.sweeps.rows import row_columns
+from ringcast import read_sweep
+
+BASE = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 100}
+METRICS = ["healed_s", "stabilised_s.tree", "stabilised_rounds.tree", "legitimate_s.tree", "bytes_for.upkeep"]
+
+
+def at(t, do="subscribe"):
+    return {"t": t, "do": do, "node": "1"} | ({"channel": "a"} if do not in ("fail-node", "leave") else {})
+
+
+def storm(t, **rates):
+    return {"t": t, "do": "storm", "duration_s": 10, **rates}
+
+
+def stored(base, *axes, **more):
+    document = {"version": 1, "base": BASE | base, "axes": list(axes), "metrics": METRICS, **more}
+    return load_sweep(document, checked=True)
+
+
+FAULT = at(20, "fail-node")
+
+
+@pytest.mark.parametrize(
+    ("base", "axes", "warns"),
+    [
+        ({}, [], False),
+        ({"events": [at(0), at(5, "publish")]}, [], False),
+        ({"events": [at(5)]}, [], True),
+        ({"events": [at(5), at(9, "publish")]}, [], True),
+        ({"events": [at(5), FAULT, at(20), at(101)]}, [], False),
+        ({"events": [at(30, "unsubscribe"), FAULT]}, [], True),
+        ({"events": [at(5), at(101, "fail-node")]}, [], True),
+        ({"events": [at(0), at(20, "leave")]}, [], False),
+        ({"events": [FAULT, at(30), at(40, "leave")]}, [], True),
+        ({"events": [storm(15, crashes_per_s=1)]}, [], False),
+        ({"events": [at(5), storm(15, crashes_per_s=0.01)]}, [], True),
+        ({"events": [at(0), storm(15, churn_per_s=1), FAULT]}, [], True),
+        ({"events": [storm(5, churn_per_s=1), FAULT]}, [], False),
+        ({"workload": {}}, [], False),
+        ({"workload": {"subscribe_s": 5}}, [], True),
+        ({"workload": {"churn_per_s": 1}, "events": [FAULT]}, [], True),
+        ({"workload": {"churn_per_s": 1, "start_s": 0, "end_s": 15}, "events": [FAULT]}, [], False),
+        ({"workload": {}}, [{"path": "workload.churn_per_s", "values": [0, 0.1]}], True),
+        ({"workload": {}}, [{"path": "workload.rate_per_s", "from": 1, "to": 2, "count": 10**6}], False),
+        ({"events": [FAULT, at(5)]}, [{"path": "events.1.t", "values": [5, 20]}], False),
+        ({"events": [FAULT, at(5)]}, [{"path": "events.1.t", "values": [5, 50, 200]}], True),
+        ({"events": [FAULT, at(5)]}, [{"path": "events.0.t", "from": 20, "to": 1, "count": 10**6}], True),
+        ({"events": [FAULT, at(5)]}, [{"path": "events.0", "values": [FAULT, at(0)]}], True),
+        ({"events": [FAULT, at(5)]}, [{"path": "duration_s", "values": [100, 10]}], True),
+        (
+            {"events": [FAULT, at(5)]},
+            [{"path": "events.0.t", "values": [20, 10]}, {"path": "events.1.t", "values": [5, 15]}],
+            True,
+        ),
+    ],
+)
+def test_an_old_sweep_warns_only_if_a_subscription_can_change_after_its_last_fault(base, axes, warns):
+    sweep = stored(base, *axes)
+    named = "metrics: healed_s, stabilised_s.tree, stabilised_rounds.tree."
+    found = [named in (format_warning(number, METRICS, sweep) or "") for number in range(1, 6)]
+    assert found == [warns] * 4 + [False]
+    assert format_warning(4, METRICS[3:], sweep) is None
+
+
+def test_only_sweeps_of_format_4_with_plugins_warn_about_their_control_overhead():
+    sweep = stored({}, plugins={"mine": "0"})
+    assert format_warning(4, METRICS, sweep).endswith("metrics: bytes_for.upkeep.")
+    assert [format_warning(number, METRICS, sweep) for number in (3, 5)] == [None, None]
+
+
+@pytest.mark.slow
+def test_a_folder_of_format_4_warns_everywhere_and_keeps_its_own_warnings_and_axes(tmp_path):
+    """No run has healed. The axes differ only in letter case, and format 4 named their columns after their paths."""
+    axes = {"workload.content.a": 2, "workload.content.A": 3}
+    sweep = stored(
+        {"events": [at(99)]}, *({"path": p, "values": [x]} for p, x in axes.items()), repetitions=2
+    )
+    folder = Folder(tmp_path / "old")
+    folder.claim(sweep)
+    folder.write("versions.json", json.dumps({"format": 4, "engine": "2.3.0"}).encode())
+    folder.write_plan(Plan.of(2, 2, 2, 1))
+    empty = dict.fromkeys(name for name in row_columns(sweep) if not name.startswith("axis."))
+    rows = [
+        empty | axes | {"run": k, "point": 0, "seed": k + 1, "engine": "2.3.0", "warnings": text}
+        for k, text in enumerate(["Own.", None])
+    ]
+    folder.chunk(0).parent.mkdir(parents=True)
+    pq.write_table(pa.Table.from_pylist(rows), folder.chunk(0))
+    warning = folders.format_warning_of(tmp_path, "old")
+    assert "old definition of the healing times" in warning
+    assert folder.engine != ENGINE_VERSION
+    lines = list(csv.DictReader(io.StringIO(b"".join(results.export_rows(tmp_path, "old", "csv")).decode())))
+    assert [line["warnings"] for line in lines] == [f"Own. {warning}", warning]
+    assert results.run(tmp_path, "old", 0).values == axes
+    (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "old", "parquet")))
+    for name in ("old", "rows.parquet"):
+        with pytest.warns(UserWarning, match="healing times|Own") as caught:
+            found = read_sweep(tmp_path / name)
+        assert str(caught[0].message) == warning
+        assert found.summary[found.axes].iloc[0].tolist() == [2, 3]
