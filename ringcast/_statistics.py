@@ -32,8 +32,8 @@ def summary(
             count = unhealed(point, metric, sum(columns["succeeded"]) - len(values))
             records.append({"point": point, "metric": metric, **spread(values), "unhealed": count})
     types = INTERVAL | {"min": "float64", "max": "float64", "unhealed": "Int64"}
-    table, axes = _table(records, ["point"], types), _axes(sweep, rows)
-    return table.join(axes, on="point")[["point", *axes, "metric", *types]]
+    table = pd.DataFrame(records, columns=["point", "metric", *types]).astype(types | {"point": "int64"})
+    return table.join(axes := _axes(sweep, rows), on="point")[["point", *axes, "metric", *types]]
 
 
 def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.DataFrame:
@@ -41,14 +41,15 @@ def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.
     pairs, axes, names = Pairs(sweep, metrics), _axes(sweep, rows), axis_columns(sweep)
     for point, columns in _by_point(rows, metrics):
         pairs.add(point, columns)
-    table = _table(list(pairs.differences()), ["point_a", "point_b"], INTERVAL)
-    assert sweep.compare is not None
+    table = pd.DataFrame(pairs.differences(), columns=["point_a", "point_b", "metric", *INTERVAL])
+    table = table.astype(INTERVAL | {"point_a": "int64", "point_b": "int64"})
     for end in "ab":
-        table[end] = table[f"point_{end}"].map(axes[names[sweep.compare]])
+        table[end] = table[f"point_{end}"].map(axes[names[str(sweep.compare)]])
     other_axes = [axis for axis in sweep.axes if all(c.path != sweep.compare for c in axis.columns)]
     others = [names[c.path] for axis in other_axes for c in axis.columns]
-    table = table.join(axes[others], on="point_a")
-    return table[["point_a", "point_b", *others, "a", "b", "metric", *INTERVAL]]
+    return table.join(axes[others], on="point_a")[
+        ["point_a", "point_b", *others, "a", "b", "metric", *INTERVAL]
+    ]
 
 
 def _by_point(rows: pd.DataFrame, metrics: Sequence[str]) -> Iterator[tuple[int, dict[str, list[Any]]]]:
@@ -57,12 +58,6 @@ def _by_point(rows: pd.DataFrame, metrics: Sequence[str]) -> Iterator[tuple[int,
     columns |= {"run": rows["run"].to_numpy(), "succeeded": rows["error"].isna().to_numpy()}
     for point, indices in sorted(rows.groupby("point").indices.items()):
         yield int(point), {name: column[indices].tolist() for name, column in columns.items()}
-
-
-def _table(records: list[dict[str, Any]], points: list[str], types: dict[str, str]) -> pd.DataFrame:
-    """Return the records as a table whose column types do not depend on which values are missing."""
-    types = dict.fromkeys(points, "int64") | types
-    return pd.DataFrame(records, columns=["metric", *types]).astype(types)
 
 
 def _axes(sweep: Sweep, rows: pd.DataFrame) -> pd.DataFrame:

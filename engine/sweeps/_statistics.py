@@ -1,7 +1,4 @@
-"""Computes the statistics of a sweep without Spark, for the server, `read_sweep` and the figures.
-
-`spark_batch.statistics` computes the same numbers for running sweeps, whose rows need not fit into one process.
-"""
+"""Computes the statistics of `spark_batch.statistics` without Spark, for the server, `read_sweep` and the figures."""
 
 from array import array
 from collections.abc import Iterator, Mapping, Sequence

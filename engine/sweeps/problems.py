@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from typing import Any
@@ -31,9 +33,11 @@ _FROM_SUBSCRIPTION = (
     "if it came after the last fault or the start-up, so they can be far too short."
 )
 _BY_MESSAGE_TYPE = (
-    "If a plug-in in ordinary Python has one message type for both data and control, Ringcast 2.3.0 counted all "
-    "these messages as publication traffic, so its control overhead can be too low."
+    "Ringcast 2.3.0 and earlier counted a frame as publication traffic if its message type can carry a publication, "
+    "even if it had none, as in a plug-in with one message type for data and control. The overhead can be too low."
 )
+_EMPTY_FRAMES = re.compile('"(token-ring|corrupt-messages|inject)"')
+"""Finds the built-in protocol and the commands in a document that can send such a frame without a publication."""
 
 
 def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | None = None) -> str | None:
@@ -49,7 +53,7 @@ def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | No
         affected = _in_families(metrics, "healed_s", "stabilised_s", "stabilised_rounds")
         if affected and may_subscribe_late(sweep):
             flaws.append(("the healing times", _FROM_SUBSCRIPTION, affected))
-        if folder_format == 4 and sweep.plugins:
+        if sweep.plugins or _EMPTY_FRAMES.search(json.dumps(sweep.plain)):
             flaws.append(
                 ("the control overhead", _BY_MESSAGE_TYPE, _in_families(metrics, "bytes_for", "upkeep"))
             )

@@ -77,10 +77,11 @@ def test_an_old_sweep_warns_only_if_a_subscription_can_change_after_its_last_fau
     assert format_warning(4, METRICS[3:], sweep) is None
 
 
-def test_only_sweeps_of_format_4_with_plugins_warn_about_their_control_overhead():
-    sweep = stored({}, plugins={"mine": "0"})
-    assert format_warning(4, METRICS, sweep).endswith("metrics: bytes_for.upkeep.")
-    assert [format_warning(number, METRICS, sweep) for number in (3, 5)] == [None, None]
+def test_old_sweeps_that_may_have_frames_without_a_publication_warn_about_their_control_overhead():
+    for sweep in (stored({}, plugins={"mine": "0"}), stored({"protocol": {"name": "token-ring"}})):
+        for number in range(1, 5):
+            assert format_warning(number, METRICS, sweep).endswith("metrics: bytes_for.upkeep.")
+        assert format_warning(5, METRICS, sweep) is None
 
 
 @pytest.mark.slow
