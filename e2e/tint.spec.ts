@@ -45,7 +45,7 @@ test('compared maps are tinted on one scale, with the numbers of the report @slo
   await expect(legend).toContainText(kB(Math.max(...psvr)))
   await expect.poll(() => reachesTop(page)).toEqual([false, true])
   await showView(page, 'Metrics')
-  const row = page.getByRole('row', { name: /^Bytes of the busiest node/ })
+  const row = page.getByRole('row', { name: /^Bytes sent by the busiest node/ })
   await expect(row.getByRole('cell')).toHaveText([flooding, psvr].map((bytes) => kB(Math.max(...bytes))))
 
   const bytes = page.getByTestId('radio-use').locator('dd:first-of-type')

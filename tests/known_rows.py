@@ -4,7 +4,14 @@ from engine.run.metrics import METRICS
 from engine.sweeps import load_sweep
 from engine.sweeps.rows import row_columns
 
-MORE_IS_BETTER = {"delivery_ratio", "delivery_of_published", "delivery_of_routed", "delivered", "received"}
+MORE_IS_BETTER = {
+    "delivery_ratio",
+    "delivery_while_healing",
+    "delivery_of_published",
+    "delivery_of_routed",
+    "delivered",
+    "received",
+}
 RING_TIMES = {"stabilised_s.ring", "stabilised_rounds.ring", "legitimate_s.ring"}
 NAMES = [f"{m.name}.ring" if m.family else m.name for m in METRICS]
 FAILED, MIDDLE, LOWEST, HIGHEST, NULL = range(5)

@@ -24,6 +24,7 @@ _NEW_FIELDS = {
     "RuleCall": ("values", "lines_without_values"),
     "ReportedCounts": _NEW_COUNTS,
     "ReportedFault": _NEW_COUNTS,
+    "Figures": ("metrics",),
     "Report": ("overflows", "delay_s", "ignored_requests"),
 }
 """Required fields that version 2.2.0 lacked. In that version's data they are None, and a dump leaves them out."""

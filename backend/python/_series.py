@@ -16,14 +16,15 @@ from backend.python.labels import builtin
 from backend.python.messages import warn
 from engine.core._own_metrics import own_columns, unknown_metrics, unknown_warning
 from engine.core.errors import ScenarioError
-from engine.documents.wording import one_of
 from engine.registry import PROTOCOLS
 from engine.run._books import Books
-from engine.run._percentiles import check_percentile, delay_percentiles
-from engine.run._window import COVERS, Window, counters, just_before, made_between
+from engine.run._columns import alternatives, declaration, measure, parts_of
+from engine.run._percentiles import check_percentile
+from engine.run._window import Window, counters, just_before
+from engine.run.deliveries import _made_between
 from engine.run.metrics import Results
 from engine.run.run import Run
-from engine.sweeps.metrics import declaration, metrics_of, with_ratios
+from engine.sweeps.metrics import metrics_of
 
 MOST_INTERVALS = 10_000
 
@@ -37,17 +38,15 @@ def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | 
     """
     starts, names = _starts(run.now, interval_s), _chosen(run, names)
     ends = [*starts[1:], inf]  # the last interval includes the last instant of the run
-    # A ratio needs its numerator and denominator. The counts of wrong variables come from `_wrong_before` instead.
-    needed = {part for name in names for part in (name, *(declaration(name).ratio or ()))}
-    metrics = {declaration(name) for name in needed if declaration(name).name != "wrong"}
-    is_recorded = all(COVERS[metric.name] == "publications" for metric in metrics)
-    interval_results = (Results(run) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
+    # The counts of wrong variables come from the run's samples, and need no second simulation.
+    measured = [name for name in names if declaration(name).name != "wrong"]
+    is_recorded = all(metric.covers == "publications" for metric in parts_of(measured))
+    intervals = ((run, None) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
     rows = []
-    for start_s, end_s, results in zip(starts, ends, interval_results, strict=True):
-        # Restrict the results to the publications that were made in this interval.
-        results._books, results.published = books, made_between(books.publications, start_s, end_s)
-        row = with_ratios(dict(column for metric in metrics for column in metric.columns(results)))
-        rows.append(row | delay_percentiles(results.delays_s, names) | _wrong_before(run, end_s))
+    for start_s, end_s, (source, window) in zip(starts, ends, intervals, strict=True):
+        published = _made_between(books.publications, start_s, end_s)
+        results = Results(source, published=published, window=window, books=books)
+        rows.append(measure(results, measured) | _wrong_before(run, end_s))
     columns = {name: [row.get(name) for row in rows] for name in names}
     return {"start_s": starts, "end_s": [*starts[1:], run.now], **columns}
 
@@ -65,7 +64,7 @@ def _starts(end_s: float, interval_s: float) -> list[float]:
 def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
     """Return the requested metrics, by default all that are quick to compute. Raises: ScenarioError"""
     # Metrics that cover only a whole run have no value for an interval.
-    offered = [name for name in metrics_of([run.protocol]) if COVERS[declaration(name).name] != "run"]
+    offered = [name for name in metrics_of([run.protocol]) if declaration(name).covers != "run"]
     if names is None:
         return [name for name in offered if not declaration(name).on_request]
     names = [names] if isinstance(names, str) else list(names)
@@ -74,7 +73,7 @@ def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
             check_percentile(f"metrics[{k}]", name)
         elif name not in offered:
             problem = "not a metric that this protocol has for an interval of time"
-            raise ScenarioError(f"metrics[{k}]", name, one_of(name, offered, 40), problem)
+            raise ScenarioError(f"metrics[{k}]", name, alternatives(name, offered), problem)
     return names
 
 
@@ -90,8 +89,8 @@ def _wrong_before(run: Run, end_s: float) -> dict[str, int]:
 
 def _replayed(
     run: Run, starts: Sequence[float], ends: Sequence[float], names: Sequence[str]
-) -> Iterator[Results]:
-    """Simulate the run again, and yield its results for each interval from `starts[k]` to just before `ends[k]`.
+) -> Iterator[tuple[Run, Window]]:
+    """Simulate the run again, and yield it with the window of each interval from `starts[k]` to just before `ends[k]`.
 
     At the end, warn about the requested metrics `names` whose value is unknown.
     Raises: ScenarioError if the second simulation differs from the first.
@@ -99,12 +98,11 @@ def _replayed(
     replay, previous_reading, unknown_names = _restarted(run), None, set[str]()
     for start_s, end_s in zip(starts, ends, strict=True):
         replay.advance(min(just_before(end_s), run.now))
-        results = Results(replay)
         # The window covers what has happened since the counters were read at the end of the previous interval.
-        results.window = Window(replay, start_s, previous_reading)
-        previous_reading = results.window.last
-        unknown_names.update(unknown_metrics(results.window.counters))
-        yield results
+        window = Window(replay, start_s, previous_reading)
+        previous_reading = window.last
+        unknown_names.update(unknown_metrics(window.counters))
+        yield replay, window
     _check_same(run, replay, names)
     for name in sorted(unknown_names.intersection(names)):
         warn(unknown_warning(name))

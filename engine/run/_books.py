@@ -21,9 +21,9 @@ from engine.registry import is_built_in
 from engine.run._held import HeldPublications
 from engine.run._report_types import ReportedCounts, ReportedStates
 from engine.run._untraced import why_untraced
-from engine.run._window import after_warmup, made_between
+from engine.run._window import after_warmup
 from engine.run.copies import buffers_are_idle
-from engine.run.deliveries import Publication, tally
+from engine.run.deliveries import Publication, _made_between, tally
 from engine.run.delivery_states import DeliveryState, is_travelling, pending
 from engine.run.state import RunState
 
@@ -43,7 +43,8 @@ _latest: WeakKeyDictionary[RunState, tuple[tuple[int, int, float], Books]] = Wea
 def books_of(run: RunState, most_events: int | None = None) -> Books:
     """Return the delivery accounting of the run at its current time, without changing the run.
 
-    `most_events` sets a stricter limit on the events that the continued copy of the run may simulate.
+    `most_events` sets a stricter limit on the events that the continued copy of the run may simulate. With 0,
+    nothing is simulated, and the accounting shows the deliveries so far.
     """
     if most_events is not None:
         return Books(run, most_events)
@@ -87,7 +88,7 @@ class Books:
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
         # Publications that were first made during the continuation are left out.
         self.publications = continued.publications[: len(run.publications)]
-        self.measured = made_between(self.publications, self._warmup_s)
+        self.measured = _made_between(self.publications, self._warmup_s)
         # If requests to publish have led to no publication, failed nodes have ignored them all.
         commands = (run.event(index)[1] for index in run.applied if self._ignored and not self.measured)
         self._ignored_all = any(isinstance(c, Publish) and c.t >= self._warmup_s for c in commands)
@@ -256,6 +257,8 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
     Return the continued run (the run itself if nothing was left to simulate), the reason why it stopped if publications
     are still in transit, and a warning if timers may still send some of them.
     """
+    if most_events == 0:
+        return run, "", ""
     continued, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
     time_limit_s = run.now + MOST_S + run.protocol.promised.deliver_s
     event_limit = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))

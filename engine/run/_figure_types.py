@@ -65,7 +65,7 @@ class Figures(TypedDict):
         int,
         Field(
             description="publications that are still in flight or stored in some run; "
-            "`messages_per_publication`, `last_delivery_s` and `duplicates` leave them out"
+            "`transmissions_per_publication`, the delays and `duplicates` leave them out"
         ),
     ]
     kept: Annotated[
@@ -77,7 +77,16 @@ class Figures(TypedDict):
     awaited: Annotated[
         int, Field(default=0, description="for how many of these receivers a copy is on its way or kept")
     ]
-    messages_per_publication: float | None
+    metrics: Annotated[
+        dict[str, float | None],
+        Field(
+            description="the rows of the comparison's table, by the names that the metrics have in a sweep"
+        ),
+    ]
+    messages_per_publication: Annotated[
+        float | None,
+        Field(description="the metric `transmissions_per_publication`, without control messages"),
+    ]
     messages_per_subscription: Annotated[
         float | None,
         Field(

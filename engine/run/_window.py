@@ -5,46 +5,19 @@ is a copy of all counters, and the counts of a window are the difference between
 at its first instant, so its first reading is taken `just_before` that instant.
 """
 
-from bisect import bisect_left
-from collections.abc import Sequence
 from functools import cached_property
 from itertools import zip_longest
 from math import inf, nextafter
-from operator import attrgetter
-from typing import Any, Literal
+from typing import Any
 
 from engine.core._own_metrics import totals_between, totals_in_state
 from engine.core.simulator import Simulator
 from engine.run import energy, views
-from engine.run.deliveries import Publication
 from engine.run.simulation import Simulation
 from engine.run.state import RunState
 
 Reading = dict[str, Any]
 """The values of all counters at one moment, as plain data."""
-Coverage = Literal["publications", "time", "state", "run"]
-
-_METRICS: dict[Coverage, tuple[str, ...]] = {
-    "publications": (
-        "delivery_ratio", "delivery_of_published", "delivery_of_routed", "delay_s", "last_delivery_s", "late_ratio",
-        "hops_per_delivery", "most_hops", "transmissions_per_delivery", "publications", "unfinished", "kept", "missed",
-        "on_its_way", "out_of_reach", "expected", "delivered", "subscribed", "received", "routed", "duplicates",
-        "transmissions", "hops",
-    ),
-    "time": (
-        "messages_per_publication", "messages", "sent_by", "upkeep", "bytes", "bytes_for", "air_time_s", "energy_j",
-        "listening_j", "most_bytes", "most_air_time_s", "most_energy_j", "sent", "count", "mean", "travel", "dropped",
-    ),
-    "state": ("memory", "records", "wrong"),
-    "run": ("overflows", "events", "end_s", "healed_s", "stabilised_s", "stabilised_rounds", "legitimate_s"),
-}  # fmt: skip
-COVERS = {name: coverage for coverage, names in _METRICS.items() for name in names}
-"""What each entry of METRICS covers.
-
-publications: the publications that were made in the window, with everything that happened to them later.
-time: what happened in the window. state: the state at the window's end. run: the whole run, whatever the window.
-`overflows` covers the whole run, because an entry that was lost during the warm-up can spoil the results afterwards.
-"""
 
 
 def just_before(t: float) -> float:
@@ -87,14 +60,6 @@ def _difference(later: Any, earlier: Any) -> Any:
     if isinstance(later, list):
         return [_difference(a, b) for a, b in zip_longest(later, earlier)]
     return later - earlier
-
-
-def made_between(
-    publications: Sequence[Publication], begin_s: float, end_s: float = inf
-) -> list[Publication]:
-    """Return the publications that were made from `begin_s` on and before `end_s`. They must be in order of time."""
-    first, after = (bisect_left(publications, t, key=attrgetter("t")) for t in (begin_s, end_s))
-    return list(publications[first:after])
 
 
 class Window:

@@ -1,7 +1,10 @@
 """Records from the trace which nodes should receive each publication, which did, how often, and over how many hops."""
 
+from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from math import inf
+from operator import attrgetter
 from typing import Any
 
 from engine.core.contents import hops_in, publications_in
@@ -51,6 +54,14 @@ class Publication:
 def _delays_s(publications: Iterable[Publication]) -> list[float]:
     """Return the seconds from publication to delivery, for each first delivery of these publications to a subscriber."""
     return [t - p.t for p in publications for t, _ in p.arrivals()]
+
+
+def _made_between(
+    publications: Sequence[Publication], begin_s: float, end_s: float = inf
+) -> list[Publication]:
+    """Return the publications that were made from `begin_s` on and before `end_s`. They must be in order of time."""
+    first, after = (bisect_left(publications, t, key=attrgetter("t")) for t in (begin_s, end_s))
+    return list(publications[first:after])
 
 
 def tally(publications: Sequence[Publication]) -> dict[str, int]:

@@ -1,19 +1,18 @@
-"""Computes the metrics by which runs on the same network are compared side by side, at any simulated time."""
+"""Selects the metrics by which runs on the same network are compared side by side, at any simulated time."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from math import fsum
-from statistics import fmean
-from typing import Any, TypedDict
+from math import inf
+from typing import Any
 
-from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core._own_metrics import own_columns
 from engine.documents.field_types import Part
+from engine.run._books import books_of
+from engine.run._columns import measure
 from engine.run._figure_types import Figures, HealingFigures, OwnMetricFigure
-from engine.run._percentiles import percentile
-from engine.run._untraced import why_untraced
-from engine.run._window import made_between
-from engine.run.deliveries import Publication, _delays_s
+from engine.run._subscription_time import subscription_seconds as subscription_seconds
+from engine.run._window import after_warmup
+from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, awaited, is_at_rest, states
 from engine.run.metrics import Results
 from engine.run.outlook import outlook
@@ -21,11 +20,11 @@ from engine.run.run import Run
 
 LATEST = 10
 """How many of the latest recoveries are reported."""
-
-
-class _Receivers(TypedDict):
-    expected: int
-    delivered: int
+_SHOWN = (
+    "delivery_ratio", "transmissions_per_publication", "last_delivery_s", "delay_s.p95", "duplicates", "upkeep_per_s",
+    "subscription_upkeep_per_s", "bytes", "most_bytes", "air_time_s", "energy_j",
+)  # fmt: skip
+"""The metrics that a comparison shows, in the order of its table."""
 
 
 def figures(run: Run) -> Figures:
@@ -51,44 +50,39 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> Figures:
     `pending` identifies the publications that are not final by (time, publisher), because their numbers may differ
     between runs.
     """
-    results = Results(run)
-    logged, sent, window = results.deliveries.all, results.transmissions, results.window
-    published = made_between(logged, window.begin_s)
-    final = [p for p in published if (p.t, p.node) not in pending]
-    unfinished = [p for p in published if (p.t, p.node) in pending]
-    last_delivery_delays_s = [max(t for t, _ in arrivals) - p.t for p in final if (arrivals := p.arrivals())]
-    delays_s = sorted(_delays_s(final))
-    is_traced = not why_untraced(run.protocol, logged)
-    subscribed_s, control_messages = subscription_seconds(run), sent["subscription"] + sent["structure"]
-    # A metric is None if it has no data, or if Ringcast cannot tell the purposes of the protocol's messages apart.
+    books, window = books_of(run, most_events=0), after_warmup(run)
+    unfinished = [p for p in books.measured if (p.t, p.node) in pending]
+    final = [p for p in books.measured if (p.t, p.node) not in pending]
+    of_all, of_final = (
+        Results(run, published=x, window=window, books=books) for x in (books.measured, final)
+    )
+    values = measure(of_final, _SHOWN) | measure(of_all, ["delivery_ratio", "transmissions_per_subscription"])
     metrics: Figures = {
         "t": run.now,
         "warmup_s": window.begin_s,
         "protocol": _plain(run.scenario.protocol),
         "radio": _plain(run.scenario.radio),
-        "publications": len(published),
+        "publications": len(books.measured),
         "pending": len(unfinished),
         "kept": sum(_is_kept(run, p) for p in unfinished),
-        **_receivers(published),
+        "expected": of_all.tallies["expected"],
+        "delivered": of_all.tallies["delivered"],
         "awaited": sum(len(awaited(run, p)) for p in unfinished),
-        "messages_per_publication": fmean(p.messages for p in final) if final and is_traced else None,
-        # This rate is per subscription and minute.
-        "messages_per_subscription": 60 * sent["subscription"] / subscribed_s
-        if subscribed_s and results.knows_purposes
-        else None,
-        "last_delivery_s": fmean(last_delivery_delays_s) if last_delivery_delays_s else None,
-        "delay_p95_s": percentile(delays_s, 95) if delays_s else None,
-        "duplicates": sum(p.duplicates for p in final),
-        "upkeep_per_s": control_messages / window.seconds if window.seconds and is_traced else None,
-        "subscription_upkeep_per_s": sent["subscription"] / window.seconds
-        if window.seconds and is_traced and results.knows_purposes
-        else None,
-        "bytes": sum(results.radio_use.bytes),
-        "most_bytes": max(results.radio_use.bytes),
-        "air_time_s": fsum(results.radio_use.air_time_s),
-        "energy_j": fsum(results.radio_use.energy_j),
-        "own_metrics": _own_metrics(results),
-        "healings": list(_healings(run, logged, [p for p in logged if (p.t, p.node) in pending])),
+        "metrics": {name: values[name] for name in _SHOWN},
+        # These fields repeat metrics, some under an older name.
+        "messages_per_publication": values["transmissions_per_publication"],
+        "messages_per_subscription": values["transmissions_per_subscription"],
+        "last_delivery_s": values["last_delivery_s"],
+        "delay_p95_s": values["delay_s.p95"],
+        "duplicates": values["duplicates"],
+        "upkeep_per_s": values["upkeep_per_s"],
+        "subscription_upkeep_per_s": values["subscription_upkeep_per_s"],
+        "bytes": values["bytes"],
+        "most_bytes": values["most_bytes"],
+        "air_time_s": values["air_time_s"],
+        "energy_j": values["energy_j"],
+        "own_metrics": _own_metrics(of_all),
+        "healings": list(_healings(run, pending)),
     }
     if not window.begin_s:
         del metrics["warmup_s"]
@@ -113,49 +107,23 @@ def _is_kept(run: Run, publication: Publication) -> bool:
     return any(found[v] is DeliveryState.KEPT for v in publication.missing())
 
 
-def subscription_seconds(run: Run) -> float:
-    """Return the sum of the durations of all subscriptions since the warm-up, in seconds.
-
-    Nodes renew the subscriptions of many others in one message. So each subscription gets an equal share of all
-    messages about subscriptions, for as long as it lasts.
-    """
-    start_times: dict[Any, float] = {}
-    total, warmup_s = 0.0, run.scenario.warmup_s
-    for index in run.applied:
-        _, event = run.event(index)
-        t = max(event.t, warmup_s)
-        if isinstance(event, Subscribe):
-            start_times.setdefault((event.node, event.subject), t)
-        elif isinstance(event, Unsubscribe):
-            total += t - start_times.pop((event.node, event.subject), t)
-    # Add the subscriptions that are still active.
-    return total + sum(max(0.0, run.now - t) for t in start_times.values())
-
-
 def _plain(part: Part) -> dict[str, Any]:
     """Return a section of the scenario document as JSON data."""
     return part.model_dump(mode="json", by_alias=True, exclude_none=True)
 
 
-def _receivers(publications: list[Publication]) -> _Receivers:
-    """Count the expected and the completed deliveries of these publications."""
-    return {
-        "expected": sum(len(p.expected) for p in publications),
-        "delivered": sum(len(p.expected & p.delivered.keys()) for p in publications),
-    }
-
-
-def _healings(run: Run, published: list[Publication], waiting: list[Publication]) -> Iterator[HealingFigures]:
+def _healings(run: Run, pending: set[tuple[float, int]]) -> Iterator[HealingFigures]:
     """Yield the duration and the deliveries of each of the latest recoveries, from power-on or from a fault.
 
-    A recovery lasts until all layers are legitimate, or until the next fault. `published` has all publications, and
-    `waiting` the publications whose results are not final.
+    A recovery lasts until all layers are legitimate, or until the next fault.
     """
     recoveries = [r for r in run.recoveries.all if r.kind != "subscription"][-LATEST:]
-    for recovery, next_fault_s in zip(recoveries, [*(r.t for r in recoveries[1:]), run.now], strict=True):
+    for recovery, next_fault_s in zip(recoveries, [*(r.t for r in recoveries[1:]), inf], strict=True):
         t, is_judged = recovery.t, bool(run.layers) and recovery.is_judged(run.protocol)
         healed_at = recovery.end if is_judged else None
-        until = next_fault_s if healed_at is None else healed_at
+        until = min(next_fault_s, run.now) if healed_at is None else healed_at
+        published = recovery.publications(run.protocol, run.publications, next_fault_s)
+        counts = tally(published)
         cause = recovery.command if recovery.kind == "fault" else None
         yield {
             "t": t,
@@ -167,6 +135,7 @@ def _healings(run: Run, published: list[Publication], waiting: list[Publication]
             "seconds": until - t,
             # A fault may take a round to show, so a shorter time of correct layers does not count yet.
             "final": next_fault_s < run.now or (healed_at is not None and run.now - healed_at >= run.round_s),
-            "pending": sum(t <= p.t < until for p in waiting),
-            **_receivers([p for p in published if t <= p.t < until]),
+            "pending": sum((p.t, p.node) in pending for p in published),
+            "expected": counts["expected"],
+            "delivered": counts["delivered"],
         }

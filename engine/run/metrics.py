@@ -11,8 +11,9 @@ from engine.core.declare import NONE, Count, Mean, ProtocolSpec, Role, fields
 from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
 from engine.run._books import Books, books_of
+from engine.run._subscription_time import subscription_seconds
 from engine.run._window import Window, after_warmup
-from engine.run.deliveries import DeliveryLog, Publication, _delays_s
+from engine.run.deliveries import DeliveryLog, Publication, _delays_s, tally
 from engine.run.delivery_states import finished
 from engine.run.energy import RadioUse
 from engine.run.memory import values_in_use
@@ -26,10 +27,21 @@ PURPOSES = ("subscriptions", "structure")
 
 
 class Results:
-    """A run with cached intermediate results that several metrics share. They cover the time after the warm-up."""
+    """A run with cached intermediate results that several metrics share.
 
-    def __init__(self, run: Run) -> None:
-        self.run = run
+    By default they cover the time after the warm-up. `published` and `window` select other publications and another
+    period of time. `books` replaces the final delivery accounting of the run, which `published` must come from.
+    """
+
+    def __init__(
+        self,
+        run: Run,
+        *,
+        published: list[Publication] | None = None,
+        window: Window | None = None,
+        books: Books | None = None,
+    ) -> None:
+        self.run, self._published, self._window, self._given_books = run, published, window, books
 
     @cached_property
     def deliveries(self) -> DeliveryLog:
@@ -39,17 +51,17 @@ class Results:
     @cached_property
     def _books(self) -> Books:
         """The run's final delivery accounting."""
-        return books_of(self.run)
+        return self._given_books or books_of(self.run)
 
     @cached_property
     def window(self) -> Window:
         """The counts of messages, bytes and losses in the time that the metrics cover."""
-        return after_warmup(self.run)
+        return self._window or after_warmup(self.run)
 
     @cached_property
     def published(self) -> list[Publication]:
         """The publications that the metrics cover, including what happened to them after the end of the run."""
-        return self._books.measured
+        return self._books.measured if self._published is None else self._published
 
     @cached_property
     def tallies(self) -> dict[str, Any]:
@@ -149,6 +161,14 @@ class Metric(NamedTuple):
     """Whether the metric exists only for protocols that report the subscribers they know (`Layer.counts_routed`)."""
     null_is_worst: bool = False
     """Whether a run without a value has not healed by its end."""
+    covers: Literal["publications", "time", "state", "run"] = "time"
+    """What the metric says about a window of time, such as the time after the warm-up.
+
+    publications: the publications that were made in the window, with everything that happened to them later.
+    time: what happened in the window. state: the state at the window's end. run: the whole run, whatever the window.
+    """
+    is_offered: bool = True
+    """Whether users can choose the metric. A name that is not offered still works in documents and programs."""
 
     def names(self, spec: ProtocolSpec) -> list[str]:
         """Return this metric's column names for a protocol: one per member of a family, and none if it does not apply."""
@@ -181,7 +201,17 @@ class Metric(NamedTuple):
 
     def describe(self) -> dict[str, Any]:
         """Return the declaration as plain data, for the web UI."""
-        shown = ("title", "group", "better", "unit", "counted", "help", "family", "of_delivered")
+        shown = (
+            "title",
+            "group",
+            "better",
+            "unit",
+            "counted",
+            "help",
+            "family",
+            "of_delivered",
+            "is_offered",
+        )
         return {name: getattr(self, name) for name in shown}
 
 
@@ -225,16 +255,33 @@ def _records(results: Results) -> Mapping[str, float]:
     return {"mean": fmean(record_counts), "most": int(max(record_counts))} if record_counts else {}
 
 
+def _overhead(results: Results, purpose: str = "", nodes: int = 1) -> float | None:
+    """Return the control transmissions per second, for one purpose or for all, divided by `nodes`; None if unknown."""
+    sent, seconds = results.transmissions, nodes * results.window.seconds
+    if results._books.untraced or not seconds or (purpose == "subscriptions" and not results.knows_purposes):
+        return None
+    counts = {"subscriptions": sent["subscription"], "structure": sent["structure"]}
+    return (counts[purpose] if purpose else sum(counts.values())) / seconds
+
+
 def _upkeep(results: Results) -> Mapping[str, float | None]:
-    """Return the control overhead by purpose, in transmissions per node and second. An unknown value is None."""
-    run, sent = results.run, results.transmissions
-    node_seconds = len(run.network.ids) * results.window.seconds
-    if results._books.untraced or not node_seconds:
-        return dict.fromkeys(PURPOSES)
-    return {
-        "subscriptions": sent["subscription"] / node_seconds if results.knows_purposes else None,
-        "structure": sent["structure"] / node_seconds,
-    }
+    """Return the control overhead by purpose, in transmissions per node and second."""
+    return {purpose: _overhead(results, purpose, len(results.run.network.ids)) for purpose in PURPOSES}
+
+
+def _per_subscription(results: Results) -> float | None:
+    """Return the transmissions about subscriptions, per subscription and minute."""
+    seconds = subscription_seconds(results.run, results.window.begin_s)
+    return (
+        60 * results.transmissions["subscription"] / seconds if seconds and results.knows_purposes else None
+    )
+
+
+def _while_healing(results: Results) -> float | None:
+    """Return the delivery ratio of the publications that were made during the recovery from the last fault."""
+    run = results.run
+    counts = tally(run.recoveries.last_fault.publications(run.protocol, results._books.publications))
+    return counts["delivered"] / counts["expected"] if counts["expected"] else None
 
 
 def _memory(results: Results) -> Mapping[str, float]:
@@ -287,50 +334,63 @@ def _bytes_for(results: Results) -> Mapping[str, int | None]:
     return {"publications": sum(use.publication_bytes), "upkeep": sum(use.upkeep_bytes)}
 
 
+_ALL_MESSAGES = Metric(
+    "all_messages_per_publication", "messages of all kinds per publication", "Cost", "less",
+    ratio=("messages", "publications"), help="All messages, including control messages, divided by the publications.",
+)  # fmt: skip
+
 METRICS = (
     Metric(
         "delivery_ratio", "delivery ratio", "Outcome", "more", ratio=("delivered", "expected"), unit="%",
         counted=False,
         help="The share of expected deliveries that took place. A delivery is expected if the subscriber was reachable.",
+        covers="publications",
     ),
     Metric(
         "delivery_of_published", "delivery to all subscribers", "Outcome", "more",
         ratio=("received", "subscribed"), unit="%", counted=False,
         help="The share of all subscribers that were reached, counting unreachable subscribers too.",
+        covers="publications",
     ),
     Metric(
         "delivery_of_routed", "delivery to known subscribers", "Outcome", "more",
         ratio=("received", "routed"), unit="%", counted=False, of_routed=True,
         help="The share that was reached of the subscribers known to a broker on the publication's route.",
+        covers="publications",
     ),
     Metric(
         "delay_s", "time until delivery", "Outcome", "less", _mean_delay, unit="s", counted=False,
-        help="From publication to subscriber, on average.", of_delivered=True,
+        help="From publication to subscriber, on average.", of_delivered=True, covers="publications",
     ),
     Metric(
         "last_delivery_s", "time until the last delivery", "Outcome", "less", lambda r: r.last_delivery_s,
         unit="s", counted=False, help="From publication to its last subscriber, on average.", of_delivered=True,
+        covers="publications",
     ),
     Metric(
         "late_ratio", "late deliveries", "Outcome", "less", _late, unit="%", counted=False,
         help=f"More than {LATE_S:g} s after publication: a node stored the event until there was a route.",
-        of_delivered=True,
+        of_delivered=True, covers="publications",
     ),
     Metric(
         "hops_per_delivery", "hops per delivery", "Outcome", "less", ratio=("hops", "received"),
-        of_delivered=True,
+        of_delivered=True, covers="publications",
     ),
     Metric(
         "most_hops", "most hops of a delivery", "Outcome", "less", _most_hops, help="The longest route of any delivery.",
-        of_delivered=True,
+        of_delivered=True, covers="publications",
     ),
     Metric(
-        "messages_per_publication", "messages per publication", "Cost", "less",
-        ratio=("messages", "publications"), help="The total number sent.",
+        "transmissions_per_publication", "transmissions per publication", "Cost", "less",
+        ratio=("transmissions", "publications"), covers="publications",
+        help="How often all nodes together send one publication, on average. Control messages do not count.",
     ),
+    _ALL_MESSAGES,
+    # The comparison has a field of this name, which holds `transmissions_per_publication`.
+    _ALL_MESSAGES._replace(name="messages_per_publication", is_offered=False),
     Metric(
         "transmissions_per_delivery", "transmissions per delivery", "Cost", "less",
-        ratio=("transmissions", "received"), help="Only transmissions of publications count.",
+        ratio=("transmissions", "received"), help="Only transmissions of publications count.", covers="publications",
     ),
     Metric(
         "messages", "messages", "Cost", "less", lambda r: sum(r.window.counts.values()),
@@ -341,12 +401,24 @@ METRICS = (
         help="A multi-hop message counts at every hop. A broadcast counts once.",
     ),
     Metric(
-        "upkeep", "transmissions for {}", "Cost", "less", _upkeep, family="purpose", unit="a second",
+        "upkeep_per_s", "control overhead per second", "Cost", "less", _overhead, counted=False,
+        help="The transmissions of all nodes that carry no publication.",
+    ),
+    Metric(
+        "subscription_upkeep_per_s", "subscription messages per second", "Cost", "less",
+        lambda r: _overhead(r, "subscriptions"), help="The part of the control overhead that is about subscriptions.",
+    ),
+    Metric(
+        "transmissions_per_subscription", "transmissions per subscription and minute", "Cost", "less",
+        _per_subscription, help="An equal share of all messages about subscriptions.", on_request=True,
+    ),
+    Metric(
+        "upkeep", "transmissions per node for {}", "Cost", "less", _upkeep, family="purpose", unit="a second",
         help="The average per node. A multi-hop message counts at every hop.",
     ),
     Metric(
         "memory", "numbers kept for {}", "Cost", "less", _memory, family="purpose", on_request=True,
-        help="The average per node, at the end of the run.",
+        help="The average per node, at the end of the run.", covers="state",
     ),
     Metric(
         "bytes", "bytes sent", "Cost", "less", lambda r: sum(r.radio_use.bytes), unit="B",
@@ -380,64 +452,83 @@ METRICS = (
         "most_energy_j", "energy use of the busiest node", "Cost", "less", lambda r: max(r.radio_use.energy_j),
         unit="J", counted=False, help="The most that one node has used to send and receive.",
     ),
-    Metric("publications", "publications", "Outcome", "", _tally("publications")),
+    Metric("publications", "publications", "Outcome", "", _tally("publications"), covers="publications"),
     Metric(
         "unfinished", "unfinished publications", "Outcome", "less", _tally("unfinished"),
         help="Still on their way to a subscriber when the run ends. The simulation continues to find their outcome.",
+        covers="publications",
     ),
     Metric(
         "kept", "kept deliveries", "Outcome", "less", _tally("kept"),
         help="Expected deliveries that a node still stores. The delivery ratio counts them as not delivered.",
+        covers="publications",
     ),
     Metric(
         "missed", "missed deliveries", "Outcome", "less", _tally("missed"),
-        help="Expected deliveries for which no copy of the publication is left.",
+        help="Expected deliveries for which no copy of the publication is left.", covers="publications",
     ),
     Metric(
         "on_its_way", "deliveries still on their way", "Outcome", "less", _tally("on_its_way"),
         help="Expected deliveries without an outcome, even after the simulation was continued.",
+        covers="publications",
     ),
     Metric(
         "out_of_reach", "subscribers out of reach", "Outcome", "", _tally("out_of_reach"),
         help="The sum over all publications of the subscribers that had failed or were in another partition.",
+        covers="publications",
     ),
-    Metric("expected", "deliveries expected", "Outcome", "", _tally("expected")),
-    Metric("delivered", "deliveries", "Outcome", "more", _tally("delivered")),
-    Metric("subscribed", "subscribers of all publications", "Outcome", "", _tally("subscribed")),
-    Metric("received", "deliveries to all subscribers", "Outcome", "more", _tally("received")),
-    Metric("routed", "subscribers that brokers knew", "Outcome", "", _tally("routed"), of_routed=True),
-    Metric("duplicates", "duplicates", "Outcome", "less", _tally("duplicates")),
+    Metric("expected", "deliveries expected", "Outcome", "", _tally("expected"), covers="publications"),
+    Metric("delivered", "deliveries", "Outcome", "more", _tally("delivered"), covers="publications"),
+    Metric(
+        "subscribed", "subscribers of all publications", "Outcome", "", _tally("subscribed"), covers="publications",
+    ),
+    Metric("received", "deliveries to all subscribers", "Outcome", "more", _tally("received"), covers="publications"),
+    Metric(
+        "routed", "subscribers that brokers knew", "Outcome", "", _tally("routed"), of_routed=True, covers="publications",
+    ),
+    Metric("duplicates", "duplicates", "Outcome", "less", _tally("duplicates"), covers="publications"),
+    # An entry that was lost during the warm-up can spoil the results afterwards, so this covers the whole run.
     Metric(
         "overflows", "overflows of tables", "Outcome", "less", lambda r: sum(r.run.overflows().values()),
         help="The live entries and messages that bounded tables and rate limits have lost, also during a warm-up.",
+        covers="run",
     ),
-    Metric("transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions")),
-    Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops")),
-    Metric("events", "engine events", "Cost", "less", lambda r: r.run.events),
-    Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False),
+    Metric(
+        "transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions"), covers="publications",
+    ),
+    Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications"),
+    Metric("events", "engine events", "Cost", "less", lambda r: r.run.events, covers="run"),
+    Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False, covers="run"),
     Metric(
         "healed_s", "time to heal", "Healing", "less", lambda r: r.healed_s, unit="s", counted=False,
-        help="From the last fault until all layers are correct.", null_is_worst=True,
+        help="From the last fault until all layers are correct.", null_is_worst=True, covers="run",
+    ),
+    Metric(
+        "delivery_while_healing", "delivery ratio while healing", "Healing", "more", _while_healing, unit="%",
+        counted=False, help="Of the publications from the last fault until all layers are correct.", covers="run",
+        on_request=True,
     ),
     Metric(
         "stabilised_s", "time until the {} is stable", "Healing", "less", lambda r: r.stabilised_s,
-        family="layer", unit="s", counted=False, help="After the last fault.", null_is_worst=True,
+        family="layer", unit="s", counted=False, help="After the last fault.", null_is_worst=True, covers="run",
     ),
     Metric(
         "stabilised_rounds", "rounds until the {} is stable", "Healing", "less",
         lambda r: {name: rounds(s, r.run.round_s) for name, s in r.stabilised_s.items()},
-        family="layer", help="After the last fault.", null_is_worst=True,
+        family="layer", help="After the last fault.", null_is_worst=True, covers="run",
     ),
     Metric(
         "legitimate_s", "time since when the {} is legitimate", "Healing", "less",
         lambda r: dict(zip(r.run.layers, r.run.since, strict=True)), family="layer", unit="s", counted=False,
-        null_is_worst=True,
+        null_is_worst=True, covers="run",
     ),
-    Metric("wrong", "wrong variables of the {}", "Healing", "less", _wrong, family="layer", help="At the end."),
+    Metric(
+        "wrong", "wrong variables of the {}", "Healing", "less", _wrong, family="layer", help="At the end.", covers="state",
+    ),
     Metric("sent", "{} messages", "Messages", "less", lambda r: r.window.counts, family="message"),
     Metric(
         "records", "subscriptions kept by a node ({})", "Cost", "less", _records, family="nodes",
-        help="Subscriptions stored for other nodes, at the end of the run.",
+        help="Subscriptions stored for other nodes, at the end of the run.", covers="state",
     ),
     Metric(
         "count", "count of {}", "Cost", "", _own(Count), family="counter", counted=False,
@@ -453,4 +544,4 @@ METRICS = (
         lambda r: dict.fromkeys(REASONS, 0) | r.window.dropped, family="reason",
     ),
 )  # fmt: skip
-"""All metrics. To add a metric, add an entry here, and say in `engine.run._window` what the metric covers."""
+"""All metrics. Comparisons, time series and sweeps select from this table."""

@@ -17,10 +17,11 @@ from collections import deque
 from collections.abc import Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field
-from math import ceil
+from math import ceil, inf
 from typing import Any, Literal
 
 from engine.core.declare import ProtocolSpec
+from engine.run.deliveries import Publication, _made_between
 
 KEPT = 1_000
 """How many episodes are remembered: the latest episodes, and always the episode of the last fault."""
@@ -77,6 +78,13 @@ class Recovery:
     def healed_s(self, spec: ProtocolSpec) -> float | None:
         """Return the seconds from the fault to `end`, or None if the run has not recovered or that is unknown."""
         return self.end - self.t if self.end is not None and self.is_judged(spec) else None
+
+    def publications(
+        self, spec: ProtocolSpec, published: Sequence[Publication], following_s: float = inf
+    ) -> list[Publication]:
+        """Return the publications that were made until the run recovered, or else until the next episode began."""
+        until_s = self.end if self.end is not None and self.is_judged(spec) else following_s
+        return _made_between(published, self.t, until_s)
 
     def seconds(self) -> list[float | None]:
         """Return for each layer the seconds from the fault until it was legitimate, or None if it is not."""

@@ -1,7 +1,7 @@
 """Builds the run report: messages sent, deliveries, the legitimacy of each layer, and the recovery from each fault."""
 
-from bisect import bisect_left
 from collections.abc import Callable, Iterator, Mapping
+from math import inf
 from typing import Any, Literal, get_args
 
 from engine import ENGINE_VERSION
@@ -22,8 +22,8 @@ from engine.run._report_types import (
     ReportedTravel,
     ReportedWarmup,
 )
-from engine.run._window import Window, after_warmup, made_between
-from engine.run.deliveries import Publication, _delays_s, tally
+from engine.run._window import Window, after_warmup
+from engine.run.deliveries import Publication, _delays_s, _made_between, tally
 from engine.run.delivery_states import DeliveryState, pending
 from engine.run.energy import RadioUse, radio_use
 from engine.run.recoveries import Recoveries, rounds
@@ -104,7 +104,7 @@ def _travel(window: Window) -> dict[str, ReportedTravel]:
 
 def _warmup(run: RunState, books: Books, window: Window) -> ReportedWarmup:
     """Return the report's account of what the warm-up has left out of the counts."""
-    sums = books.sums(made_between(books.publications, 0.0, window.begin_s))
+    sums = books.sums(_made_between(books.publications, 0.0, window.begin_s))
     return {
         "until_s": window.begin_s,
         "messages": sum(run.counts.values()) - sum(window.counts.values()),
@@ -230,16 +230,15 @@ def _recoveries(
 ) -> Iterator[tuple[FaultRecovery, list[Publication]]]:
     """Yield the entry of each episode, and the publications that were made during that episode."""
     names = simulation.legitimacy.layers if recoveries.layers else []
-    times = [p.t for p in published]
     all_recoveries = list(recoveries.all)
     for k, recovery in enumerate(all_recoveries):
         following = all_recoveries[k + 1] if k + 1 < len(all_recoveries) else None
         # The period ends when all layers are legitimate, or else at the next fault, or else at the end of the run.
         counts_at_end = recovery.after or (simulation.sim.counts if following is None else following.before)
         sent = zip(simulation.spec.messages, recovery.before, counts_at_end, strict=True)
-        ends = [t for t in (recovery.end, None if following is None else following.t) if t is not None]
-        first = bisect_left(times, recovery.t)
-        published_during = published[first : bisect_left(times, ends[0]) if ends else len(times)]
+        published_during = recovery.publications(
+            simulation.spec, published, following.t if following else inf
+        )
         seconds_by_layer = {
             **dict(zip(names, recovery.seconds(), strict=True)),
             "all": recovery.healed_s(simulation.spec),

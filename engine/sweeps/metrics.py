@@ -1,17 +1,17 @@
-"""Selects and validates the metrics of a sweep, and computes the metrics that are ratios."""
+"""Selects and validates the metrics of a sweep."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.documents.wording import one_of
+from engine.run._columns import RATIOS as RATIOS
+from engine.run._columns import alternatives
+from engine.run._columns import declaration as declaration
+from engine.run._columns import with_ratios as with_ratios
 from engine.run._percentiles import USUAL, check_percentile
-from engine.run.metrics import METRICS, Metric
+from engine.run.metrics import METRICS
 
 MOST_METRICS, LONGEST_NAME = 100, 100
-RATIOS = {metric.name: metric.ratio for metric in METRICS if metric.ratio is not None}
-"""The numerator and the denominator of each ratio metric. A ratio has no value if its denominator is 0."""
 TALLIES = (
     "publications", "expected", "delivered", "missed", "subscribed", "received", "duplicates", "transmissions", "hops",
 )  # fmt: skip
@@ -19,15 +19,11 @@ CAVEATS = ("unfinished", "kept", "on_its_way", "out_of_reach", "overflows")
 """Counts that a delivery ratio should be read with, if they are above 0."""
 ROUTE_METRICS = (
     *TALLIES,
-    *(name for name, of in RATIOS.items() if {*of} <= {*TALLIES, "messages"}),
+    *(name for name, of in RATIOS.items() if {*of} <= {*TALLIES}),
+    "messages_per_publication",
     "messages",
 )
 """The metrics of the static kernels. Their `messages` are those of publications only."""
-
-
-def declaration(name: str) -> Metric:
-    """The entry of METRICS for a column, such as `wrong.tree`. Raises: KeyError"""
-    return {metric.name: metric for metric in METRICS}[name.partition(".")[0]]
 
 
 def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
@@ -81,7 +77,7 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
             check_percentile(f"metrics[{k}]", name)
         elif name not in known_names:
             where = "a metric of method routes" if routes else "a metric of these protocols"
-            raise ScenarioError(f"metrics[{k}]", name, one_of(name, known_names, 40), f"not {where}")
+            raise ScenarioError(f"metrics[{k}]", name, alternatives(name, known_names), f"not {where}")
         if name in metrics[:k]:
             raise ScenarioError(f"metrics[{k}]", name, "each metric once", "metric given twice")
     _check_columns(metrics or default_metrics(specs, routes=routes))
@@ -110,14 +106,3 @@ def need_judges(metrics: Iterable[str]) -> bool:
     """Return whether any of these metrics needs the judges, which count the wrong variables of each layer."""
     families = {metric.name for metric in METRICS if metric.group == "Healing"}
     return any(name.split(".")[0] in families for name in metrics)
-
-
-def with_ratios(row: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a row of `run_batch` extended by the total `messages` and the ratio metrics."""
-    sent = [count for name, count in row.items() if name.startswith("sent.")]
-    result = dict(row)
-    result.setdefault("messages", sum(sent) if sent else None)
-    for name, (numerator, denominator) in RATIOS.items():
-        dividend, divisor = result.get(numerator), result.get(denominator)
-        result[name] = dividend / divisor if dividend is not None and divisor else None
-    return result

@@ -1,12 +1,26 @@
 /** Tests the table of metrics of compared runs, its conclusions, and the sweep that repeats the runs. */
 
 import { describe, expect, test } from 'vitest'
-import type { Protocol } from '../wire/messages.gen'
+import { measureOf } from '../sweep/measures'
+import type { Figures, Protocol } from '../wire/messages.gen'
 import { findingOf, inWords, notesOf, rowsOf, totalsOf, worthFrom } from './figures'
 import type { ComparedFigures } from './figures'
 import { questionOf } from './question'
 
 /** As measured on the Leipzig mesh, with a router that fails at 80 s. */
+const METRICS = {
+  delivery_ratio: 1,
+  transmissions_per_publication: 38,
+  last_delivery_s: 1.44,
+  'delay_s.p95': 1.32,
+  duplicates: 0,
+  upkeep_per_s: 1801,
+  subscription_upkeep_per_s: 50,
+  bytes: 7_400_000,
+  most_bytes: 91_000,
+  air_time_s: 236.8,
+  energy_j: 58.2,
+}
 const FIGURES = {
   t: 110,
   protocol: { name: 'psvr', params: {} },
@@ -17,17 +31,7 @@ const FIGURES = {
   expected: 140,
   delivered: 140,
   awaited: 0,
-  messages_per_publication: 38,
-  messages_per_subscription: 213,
-  subscription_upkeep_per_s: 50,
-  last_delivery_s: 1.44,
-  delay_p95_s: 1.32,
-  duplicates: 0,
-  upkeep_per_s: 1801,
-  bytes: 7_400_000,
-  most_bytes: 91_000,
-  air_time_s: 236.8,
-  energy_j: 58.2,
+  metrics: METRICS,
   healings: [
     {
       t: 0,
@@ -54,22 +58,30 @@ const FIGURES = {
       delivered: 12,
     },
   ],
-}
+} as unknown as Figures // without the fields that only repeat `metrics`
+
+/** Returns FIGURES with other values of some metrics. */
+const having = (metrics: Partial<typeof METRICS>): Figures => ({
+  ...FIGURES,
+  metrics: { ...METRICS, ...metrics },
+})
+
 const psvr: ComparedFigures = { title: 'PSVR', figures: FIGURES }
 const flooding: ComparedFigures = {
   title: 'Flooding',
   figures: {
-    ...FIGURES,
+    ...having({
+      transmissions_per_publication: 209,
+      subscription_upkeep_per_s: 0,
+      last_delivery_s: 1.2,
+      'delay_s.p95': 1.1,
+      upkeep_per_s: 209,
+      bytes: 820_000,
+      most_bytes: 4_100,
+      air_time_s: 26.24,
+      energy_j: 0.95,
+    }),
     protocol: { name: 'flooding', params: {} },
-    messages_per_publication: 209,
-    subscription_upkeep_per_s: 0,
-    last_delivery_s: 1.2,
-    delay_p95_s: 1.1,
-    upkeep_per_s: 209,
-    bytes: 820_000,
-    most_bytes: 4_100,
-    air_time_s: 26.24,
-    energy_j: 0.95,
     healings: FIGURES.healings.map((healing) => ({
       ...healing,
       seconds: 3.5,
@@ -86,15 +98,20 @@ const row = (runs: ComparedFigures[], key: string): string[] =>
 describe('the comparison table', () => {
   test('marks the best value of each row, and none where all are equal', () => {
     const runs = [psvr, flooding]
-    expect(row(runs, 'publication')).toEqual(['38 best', '209'])
-    expect(row(runs, 'last')).toEqual(['1.44 s', '1.20 s best'])
-    expect(row(runs, 'p95')).toEqual(['1.32 s', '1.10 s best'])
+    expect(row(runs, 'transmissions_per_publication')).toEqual(['38 best', '209'])
+    expect(row(runs, 'last_delivery_s')).toEqual(['1.44 s', '1.20 s best'])
+    expect(row(runs, 'delay_s.p95')).toEqual(['1.32 s', '1.10 s best'])
     expect(row(runs, 'duplicates')).toEqual(['0', '0'])
-    expect(row(runs, 'upkeep')).toEqual(['1,801', '209 best'])
+    expect(row(runs, 'upkeep_per_s')).toEqual(['1,801', '209 best'])
     expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB best'])
-    expect(row(runs, 'energy')).toEqual(['58.2 J', '950 mJ best'])
+    expect(row(runs, 'energy_j')).toEqual(['58.2 J', '950 mJ best'])
     expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s best'])
     expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14 best'])
+  })
+
+  test('labels each metric as a sweep does', () => {
+    const labels = rowsOf([psvr, flooding]).map(({ label }) => label.toLowerCase())
+    expect(labels.slice(0, -3)).toEqual(Object.keys(METRICS).map((name) => measureOf(name).title))
   })
 
   test('names each fault, and omits the delivery row of a healing without publications', () => {
@@ -107,8 +124,15 @@ describe('the comparison table', () => {
   })
 
   test('does not mark a low cost as best if the run misses many subscribers', () => {
-    const lazy = { title: 'Lazy', figures: { ...FIGURES, delivered: 70, messages_per_publication: 5 } }
-    expect(row([psvr, flooding, lazy], 'publication')).toEqual(['38 best', '209', '5 biased'])
+    const lazy = {
+      title: 'Lazy',
+      figures: { ...having({ transmissions_per_publication: 5 }), delivered: 70 },
+    }
+    expect(row([psvr, flooding, lazy], 'transmissions_per_publication')).toEqual([
+      '38 best',
+      '209',
+      '5 biased',
+    ])
     expect(findingOf([psvr, lazy])).toBe('PSVR reaches the most subscribers.')
   })
 
@@ -143,14 +167,14 @@ describe('the conclusion below the table', () => {
   })
 
   test('says which run sends the fewest bytes, in total and at the busiest node', () => {
-    const against = (change: object): string =>
-      totalsOf([{ title: 'PSVR', figures: { ...FIGURES, ...change } }, flooding])
+    const against = (metrics: Partial<typeof METRICS>, change: object = {}): string =>
+      totalsOf([{ title: 'PSVR', figures: { ...having(metrics), ...change } }, flooding])
     const fewest = 'Including control overhead, Flooding has sent the fewest bytes'
     expect(against({})).toBe(`${fewest}, in all and at the busiest node.`)
     expect(against({ most_bytes: 900 })).toBe(`${fewest}, but PSVR puts the least load on its busiest node.`)
     expect(against({ most_bytes: 4_101 })).toBe(`${fewest}.`)
     for (const change of [{ delivered: 70 }, { pending: 1, kept: 1 }, { t: 50 }])
-      expect(against({ bytes: 1, ...change })).toBe('')
+      expect(against({ bytes: 1 }, change)).toBe('')
   })
 
   test('names all runs that tie for the best delivery ratio', () => {
@@ -160,7 +184,7 @@ describe('the conclusion below the table', () => {
     })
     const runs = [reaching('PSVR', 3), reaching('Shen', 3), reaching('Lossy', 2)]
     expect(findingOf(runs)).toBe('PSVR and Shen reach the most subscribers.')
-    expect(row(runs, 'reached')).toEqual(['75 % best', '75 % best', '50 %'])
+    expect(row(runs, 'delivery_ratio')).toEqual(['75 % best', '75 % best', '50 %'])
   })
 
   test('ignores metrics that are biased, pending, or from another moment', () => {
@@ -170,7 +194,7 @@ describe('the conclusion below the table', () => {
     ]
     for (const change of [{ delivered: 70 }, { pending: 1, kept: 1 }, { t: 50 }]) {
       expect(worthFrom(changed(change))).toBeNull()
-      expect(row(changed(change), 'publication').join()).not.toContain('best')
+      expect(row(changed(change), 'transmissions_per_publication').join()).not.toContain('best')
     }
     expect([
       findingOf(changed({ delivered: 139, awaited: 1, kept: 1 })),
@@ -180,7 +204,7 @@ describe('the conclusion below the table', () => {
     expect(findingOf(changed({ delivered: 133, awaited: 7 }))).toMatch(
       /^Both reach every connected subscriber/,
     )
-    expect(row(changed({ pending: 6 }), 'publication').join()).not.toContain('best')
+    expect(row(changed({ pending: 6 }), 'transmissions_per_publication').join()).not.toContain('best')
     expect(notesOf(changed({ t: 50 }))).toEqual(['PSVR has stopped at 0:50, and is not compared.'])
   })
 
@@ -198,10 +222,9 @@ describe('the conclusion below the table', () => {
           kept,
           awaited: kept,
           delivered: pick(140, 140, 133, 70),
-          messages_per_publication: pick(5, 38, 209),
-          upkeep_per_s: pick(10, 200),
         }
-        return { title, figures: { ...FIGURES, ...own } }
+        const costs = having({ transmissions_per_publication: pick(5, 38, 209), upkeep_per_s: pick(10, 200) })
+        return { title, figures: { ...costs, ...own } }
       })
       const all = runs.map(({ figures }) => figures)
       const final = all.every(({ t, kept }) => !kept && t === all[0]?.t)
@@ -230,9 +253,12 @@ describe('the conclusion below the table', () => {
     expect(worth && inWords(worth).join('')).toBe(
       'Counted in messages, PSVR is worth its control overhead above about 10 publications a second',
     )
-    const cheap = { title: 'Cheap', figures: { ...FIGURES, upkeep_per_s: 100 } }
+    const cheap = { title: 'Cheap', figures: having({ upkeep_per_s: 100 }) }
     expect(worthFrom([cheap, flooding])).toBeNull()
-    const alike = { title: 'Alike', figures: { ...cheap.figures, messages_per_publication: 38.2 } }
+    const alike = {
+      title: 'Alike',
+      figures: having({ upkeep_per_s: 100, transmissions_per_publication: 38.2 }),
+    }
     expect(worthFrom([psvr, alike])).toBeNull()
   })
 })
@@ -275,6 +301,17 @@ describe('the sweep of the button "Is it always so?"', () => {
     expect(base.duration_s).toBe(110)
     expect(base.events).toEqual([scenario.events[0]])
     expect(base).not.toHaveProperty('compare')
+  })
+
+  test('measures every row of the table', () => {
+    const own_metrics = { 'count.grafts': { title: '', unit: '', value: 3 } }
+    const mine = { title: 'Mine', figures: { ...FIGURES, own_metrics } }
+    expect(questionOf([psvr, mine, mine], scenario, protocols).metrics).toEqual([
+      ...Object.keys(METRICS),
+      'healed_s',
+      'delivery_while_healing',
+      'count.grafts',
+    ])
   })
 
   test('varies the parameter that differs', () => {

@@ -3,7 +3,7 @@ import { minBy } from '../util/lists'
 import { andList, capitalise, count, durationText, momentText, percentOf, plural } from '../util/format'
 import { eventTitle } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
-import { formatMeasure, measureOf } from '../sweep/measures'
+import { DELIVERY_RATIO, formatMeasure, measureOf, type Measure } from '../sweep/measures'
 import { quantityText } from '../util/units'
 import type { Figures, HealingFigures } from '../wire/messages.gen'
 
@@ -40,7 +40,7 @@ interface Measured {
   label: string
   help: string
   /** By default, less is better. */
-  better?: 'more'
+  better?: Measure['better']
   value: (figures: Figures) => number | null
   /** By default, a plain number. */
   text?: (value: number, figures: Figures) => string
@@ -63,91 +63,47 @@ const reached = ({ delivered, expected }: Pick<Figures, 'delivered' | 'expected'
 const ofPublications = ({ kept, pending, publications }: Figures): FigureState =>
   kept || 2 * pending > publications ? 'pending' : 'final'
 
-const MEASURED: readonly Measured[] = [
-  {
-    key: 'reached',
-    label: 'Reachable subscribers served',
-    help: 'The share of the subscribers that were reachable at the time of publication.',
-    better: 'more',
+/** Returns a value with its unit. Delays are shown in seconds, and totals with a prefix that suits their size. */
+function textOf(value: number, { unit, of_delivered }: Measure): string {
+  if (!unit) return number(value)
+  return unit === 's' && of_delivered ? seconds(value) : quantityText(value, unit)
+}
+
+/** The rows that differ from the usual row, which shows a cost or a delay that depends on who is reached. */
+const SPECIAL: Readonly<Record<string, Partial<Measured>>> = {
+  [DELIVERY_RATIO]: {
     value: (f) => (f.awaited === f.expected ? null : reached(f)),
     state: (f) => (f.awaited ? 'pending' : 'final'),
     text: (_, { delivered, expected }) => percentOf(delivered, expected),
+    ofReached: false,
   },
-  {
-    key: 'publication',
-    label: 'Transmissions per publication',
-    help: 'The average number of transmissions that all nodes together need for one publication.',
-    value: (f) => f.messages_per_publication,
-    ofReached: true,
-  },
-  {
-    key: 'last',
-    label: 'Last delivery after',
-    help: 'The average time until a publication reaches its last subscriber.',
-    value: (f) => f.last_delivery_s,
-    text: seconds,
-    ofReached: true,
-  },
-  {
-    key: 'p95',
-    label: '95 % of deliveries within',
-    help: 'The 95th percentile of the time until delivery, over all deliveries of this run.',
-    value: (f) => f.delay_p95_s ?? null,
-    text: seconds,
-    ofReached: true,
-  },
-  {
-    key: 'duplicates',
-    label: 'Delivered twice',
-    help: 'Deliveries to a subscriber that already had the publication.',
-    value: (f) => (f.pending && f.pending === f.publications ? null : f.duplicates),
+  duplicates: {
+    value: (f) => (f.pending && f.pending === f.publications ? null : (f.metrics['duplicates'] ?? null)),
     state: ofPublications,
+    ofReached: false,
   },
-  {
-    key: 'upkeep',
-    label: 'Control overhead per second',
-    help: 'All messages except publications, from all nodes.',
-    value: (f) => f.upkeep_per_s,
-  },
-  {
-    key: 'subscription',
-    label: 'Subscription messages per second',
-    help: 'The part of the control overhead that is about subscriptions.',
-    value: (f) => f.subscription_upkeep_per_s,
-  },
-  {
-    key: 'bytes',
-    label: 'Total bytes',
-    help: 'Publications and control messages that all nodes have sent.',
-    value: (f) => f.bytes,
-    text: (x) => quantityText(x, 'B'),
+  upkeep_per_s: { ofReached: false },
+  subscription_upkeep_per_s: { ofReached: false },
+}
+
+/** Describes the row of a metric, with the words that a sweep uses for it. */
+function measuredOf(key: string): Measured {
+  const measure = measureOf(key)
+  return {
+    key,
+    label: capitalise(measure.title),
+    help: measure.help,
+    better: measure.better,
+    value: (f) => f.metrics[key] ?? null,
+    text: (value) => textOf(value, measure),
     ofReached: true,
-  },
-  {
-    key: 'busiest',
-    label: 'Bytes of the busiest node',
-    help: 'The most bytes that one node has sent.',
-    value: (f) => f.most_bytes,
-    text: (x) => quantityText(x, 'B'),
-    ofReached: true,
-  },
-  {
-    key: 'air time',
-    label: 'Air time',
-    help: 'How long all nodes together have been sending.',
-    value: (f) => f.air_time_s,
-    text: (x) => quantityText(x, 's'),
-    ofReached: true,
-  },
-  {
-    key: 'energy',
-    label: 'Energy, without listening',
-    help: 'The energy that all nodes use to send and receive, assuming a CC2420 radio.',
-    value: (f) => f.energy_j,
-    text: (x) => quantityText(x, 'J'),
-    ofReached: true,
-  },
-]
+    ...SPECIAL[key],
+  }
+}
+
+/** Returns the names of the metrics that the engine reports for a comparison, in the order of the table. */
+export const metricsOf = (runs: readonly ComparedFigures[]): string[] =>
+  Object.keys(runs[0]?.figures.metrics ?? {})
 
 /** Returns whether this run has stopped, which shows in a time earlier than that of another run. */
 const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): boolean =>
@@ -263,7 +219,7 @@ function ownRows(runs: readonly ComparedFigures[]): Row[] {
 export function rowsOf(runs: readonly ComparedFigures[], name: (id: string) => string = (id) => id): Row[] {
   const times = new Set(runs.flatMap(({ figures }) => figures.healings.map(({ t }) => t)))
   return [
-    ...MEASURED.map((measured) => rowOf(measured, runs)),
+    ...metricsOf(runs).map((key) => rowOf(measuredOf(key), runs)),
     ...ownRows(runs),
     ...[...times].toSorted((a, b) => b - a).flatMap((t) => healingRows(t, runs, name)),
   ]
@@ -290,8 +246,7 @@ interface Valued {
 
 /** Returns the values of a row by run, or null unless all are final. Every conclusion gets its values here. */
 function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | null {
-  const measured = MEASURED.find((row) => row.key === key)
-  const cells = measured ? rowOf(measured, runs).cells : []
+  const { cells } = rowOf(measuredOf(key), runs)
   if (cells.length < 2 || cells.some(({ state }) => state !== 'final')) return null
   return cells.map(({ value, best }, i) => ({ title: runs[i]?.title ?? '', value: Number(value), best }))
 }
@@ -309,7 +264,7 @@ function withoutFewInTransit({ figures: f, ...run }: ComparedFigures): ComparedF
  * publication." It is empty while the metrics are not final.
  */
 export function findingOf(runs: readonly ComparedFigures[]): string {
-  const shares = finalRow('reached', runs.map(withoutFewInTransit))
+  const shares = finalRow(DELIVERY_RATIO, runs.map(withoutFewInTransit))
   if (!shares) return ''
   const values = shares.map(({ value }) => value)
   const winners = shares.filter(({ best }) => best).map(({ title }) => title)
@@ -326,7 +281,8 @@ export function findingOf(runs: readonly ComparedFigures[]): string {
 
 /** Returns a sentence about the run that needs at most about half the transmissions of the next best, or ''. */
 function savingOf(runs: readonly ComparedFigures[]): string {
-  const [least, next] = finalRow('publication', runs)?.toSorted((a, b) => a.value - b.value) ?? []
+  const [least, next] =
+    finalRow('transmissions_per_publication', runs)?.toSorted((a, b) => a.value - b.value) ?? []
   const times = least?.value && next ? Math.floor(next.value / least.value + 0.25) : 0
   if (times < 2) return ''
   const part = PARTS[times] ?? (times === 10 ? 'a tenth' : 'less than a tenth')
@@ -335,7 +291,7 @@ function savingOf(runs: readonly ComparedFigures[]): string {
 
 /** Says which run sends the fewest bytes, including control overhead, in total and at the busiest node; '' if unclear. */
 export function totalsOf(runs: readonly ComparedFigures[]): string {
-  const [total, busiest] = ['bytes', 'busiest'].map((key) => {
+  const [total, busiest] = ['bytes', 'most_bytes'].map((key) => {
     const best = finalRow(key, runs)?.filter((cell) => cell.best) ?? []
     return best.length === 1 ? best[0] : undefined
   })
@@ -351,8 +307,8 @@ export function totalsOf(runs: readonly ComparedFigures[]): string {
  * Returns null if the run always or never saves messages, or if the metrics are not final.
  */
 export function worthFrom(runs: readonly ComparedFigures[]): { title: string; rate: number } | null {
-  const [a, b, third] = finalRow('publication', runs) ?? []
-  const [upkeepA, upkeepB] = finalRow('upkeep', runs) ?? []
+  const [a, b, third] = finalRow('transmissions_per_publication', runs) ?? []
+  const [upkeepA, upkeepB] = finalRow('upkeep_per_s', runs) ?? []
   if (!a || !b || third || !upkeepA || !upkeepB) return null
   const saved = b.value - a.value
   const rate = (upkeepA.value - upkeepB.value) / saved
@@ -370,7 +326,7 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
       ({ title, figures }) => `${title} has stopped at ${momentText(figures.t)}, and is not compared.`,
     ),
     ...(pending
-      ? [`Still on the way or kept: ${plural(pending, 'publication')}. The share served may still rise.`]
+      ? [`Still on the way or kept: ${plural(pending, 'publication')}. The delivery ratio may still rise.`]
       : []),
     ...others
       .filter(({ figures }) => figures.kept)

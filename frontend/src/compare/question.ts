@@ -4,22 +4,9 @@ import type { Scenario } from '../run/scenario'
 import { isSameValue } from '../sweep/compositeAxes'
 import { pathOf, type Axis, type PlainAxis, type SweepDocument, type Value } from '../sweep/document'
 import type { Param, Protocol } from '../wire/messages.gen'
-import type { ComparedFigures } from './figures'
+import { metricsOf, type ComparedFigures } from './figures'
 
 const SEEDS = 30
-/** The metrics that the comparison table shows. */
-const METRICS = [
-  'delivery_ratio',
-  'transmissions_per_delivery',
-  'last_delivery_s',
-  'duplicates',
-  'healed_s',
-  'upkeep.structure',
-  'bytes',
-  'most_bytes',
-  'air_time_s',
-  'energy_j',
-]
 
 /**
  * Returns a sweep with the same network, traffic and faults up to the present moment, and an axis for what differs
@@ -39,6 +26,7 @@ export function questionOf(
   const events = (base.events ?? []).filter(
     (event) => (event.t ?? 0) <= t && compared.every((protocol) => fits(event, protocol)),
   )
+  const own = runs.flatMap(({ figures }) => Object.keys(figures.own_metrics ?? {}))
   return {
     version: 1,
     name: `Is it always so? ${runs.map(({ title }) => title).join(', ')}`.slice(0, 200),
@@ -47,7 +35,7 @@ export function questionOf(
     repetitions: SEEDS,
     first_seed: 1,
     ...(axes[0] ? { compare: pathOf(axes[0]) } : {}),
-    metrics: METRICS,
+    metrics: [...metricsOf(runs), 'healed_s', 'delivery_while_healing', ...new Set(own)],
   }
 }
 

@@ -18,6 +18,8 @@ export interface Measure {
   help: string
   /** It looks better the fewer subscribers are reached. */
   of_delivered: boolean
+  /** False for an older name of another metric. */
+  is_offered: boolean
 }
 
 type Declared = Omit<Measure, 'name'> & { family: string }
@@ -31,6 +33,7 @@ const UNKNOWN: Declared = {
   help: '',
   family: 'other',
   of_delivered: false,
+  is_offered: true,
 }
 
 /** Describes the metrics in `names`, which the server offers. Until these are known, it uses defaults for the protocol. */

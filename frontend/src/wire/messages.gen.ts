@@ -539,7 +539,7 @@ export interface Figures {
   /** the radio of the run, as in its document */
   radio: Record<string, unknown>;
   publications: number;
-  /** publications that are still in flight or stored in some run; `messages_per_publication`, `last_delivery_s` and `duplicates` leave them out */
+  /** publications that are still in flight or stored in some run; `transmissions_per_publication`, the delays and `duplicates` leave them out */
   pending: number;
   /** pending publications that this run stores for a subscriber that was reachable */
   kept: number;
@@ -549,6 +549,9 @@ export interface Figures {
   delivered: number;
   /** for how many of these receivers a copy is on its way or kept */
   awaited: number;
+  /** the rows of the comparison's table, by the names that the metrics have in a sweep */
+  metrics: Record<string, number | null>;
+  /** the metric `transmissions_per_publication`, without control messages */
   messages_per_publication: number | null;
   /** messages per subscription and minute: an equal share of all subscription messages */
   messages_per_subscription: number | null;

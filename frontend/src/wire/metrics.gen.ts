@@ -10,7 +10,8 @@ export const METRICS = {
     "counted": false,
     "help": "The share of expected deliveries that took place. A delivery is expected if the subscriber was reachable.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "delivery_of_published": {
     "title": "delivery to all subscribers",
@@ -20,7 +21,8 @@ export const METRICS = {
     "counted": false,
     "help": "The share of all subscribers that were reached, counting unreachable subscribers too.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "delivery_of_routed": {
     "title": "delivery to known subscribers",
@@ -30,7 +32,8 @@ export const METRICS = {
     "counted": false,
     "help": "The share that was reached of the subscribers known to a broker on the publication's route.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "delay_s": {
     "title": "time until delivery",
@@ -40,7 +43,8 @@ export const METRICS = {
     "counted": false,
     "help": "From publication to subscriber, on average.",
     "family": "",
-    "of_delivered": true
+    "of_delivered": true,
+    "is_offered": true
   },
   "last_delivery_s": {
     "title": "time until the last delivery",
@@ -50,7 +54,8 @@ export const METRICS = {
     "counted": false,
     "help": "From publication to its last subscriber, on average.",
     "family": "",
-    "of_delivered": true
+    "of_delivered": true,
+    "is_offered": true
   },
   "late_ratio": {
     "title": "late deliveries",
@@ -60,7 +65,8 @@ export const METRICS = {
     "counted": false,
     "help": "More than 1 s after publication: a node stored the event until there was a route.",
     "family": "",
-    "of_delivered": true
+    "of_delivered": true,
+    "is_offered": true
   },
   "hops_per_delivery": {
     "title": "hops per delivery",
@@ -70,7 +76,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": true
+    "of_delivered": true,
+    "is_offered": true
   },
   "most_hops": {
     "title": "most hops of a delivery",
@@ -80,17 +87,41 @@ export const METRICS = {
     "counted": true,
     "help": "The longest route of any delivery.",
     "family": "",
-    "of_delivered": true
+    "of_delivered": true,
+    "is_offered": true
   },
-  "messages_per_publication": {
-    "title": "messages per publication",
+  "transmissions_per_publication": {
+    "title": "transmissions per publication",
     "group": "Cost",
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "The total number sent.",
+    "help": "How often all nodes together send one publication, on average. Control messages do not count.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
+  },
+  "all_messages_per_publication": {
+    "title": "messages of all kinds per publication",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "All messages, including control messages, divided by the publications.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true
+  },
+  "messages_per_publication": {
+    "title": "messages of all kinds per publication",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "All messages, including control messages, divided by the publications.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": false
   },
   "transmissions_per_delivery": {
     "title": "transmissions per delivery",
@@ -100,7 +131,8 @@ export const METRICS = {
     "counted": true,
     "help": "Only transmissions of publications count.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "messages": {
     "title": "messages",
@@ -110,7 +142,8 @@ export const METRICS = {
     "counted": true,
     "help": "All messages sent, of every kind.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "sent_by": {
     "title": "messages sent by a node ({})",
@@ -120,17 +153,52 @@ export const METRICS = {
     "counted": true,
     "help": "A multi-hop message counts at every hop. A broadcast counts once.",
     "family": "senders",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
+  },
+  "upkeep_per_s": {
+    "title": "control overhead per second",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": false,
+    "help": "The transmissions of all nodes that carry no publication.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true
+  },
+  "subscription_upkeep_per_s": {
+    "title": "subscription messages per second",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "The part of the control overhead that is about subscriptions.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true
+  },
+  "transmissions_per_subscription": {
+    "title": "transmissions per subscription and minute",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "An equal share of all messages about subscriptions.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true
   },
   "upkeep": {
-    "title": "transmissions for {}",
+    "title": "transmissions per node for {}",
     "group": "Cost",
     "better": "less",
     "unit": "a second",
     "counted": true,
     "help": "The average per node. A multi-hop message counts at every hop.",
     "family": "purpose",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "memory": {
     "title": "numbers kept for {}",
@@ -140,7 +208,8 @@ export const METRICS = {
     "counted": true,
     "help": "The average per node, at the end of the run.",
     "family": "purpose",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "bytes": {
     "title": "bytes sent",
@@ -150,7 +219,8 @@ export const METRICS = {
     "counted": true,
     "help": "By all nodes, with headers, retries and ACKs. A multi-hop message counts at every hop.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "bytes_for": {
     "title": "bytes sent for {}",
@@ -160,7 +230,8 @@ export const METRICS = {
     "counted": true,
     "help": "By all nodes.",
     "family": "traffic",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "air_time_s": {
     "title": "air time",
@@ -170,7 +241,8 @@ export const METRICS = {
     "counted": false,
     "help": "The total transmission time of all nodes.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "energy_j": {
     "title": "energy use",
@@ -180,7 +252,8 @@ export const METRICS = {
     "counted": false,
     "help": "Of all nodes, to send and receive with a CC2420. Overheard frames count.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "listening_j": {
     "title": "energy use for listening",
@@ -190,7 +263,8 @@ export const METRICS = {
     "counted": false,
     "help": "Of all nodes, while they neither send nor receive: radios never sleep.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "most_bytes": {
     "title": "bytes sent by the busiest node",
@@ -200,7 +274,8 @@ export const METRICS = {
     "counted": true,
     "help": "The most that one node has sent.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "most_air_time_s": {
     "title": "air time of the busiest node",
@@ -210,7 +285,8 @@ export const METRICS = {
     "counted": false,
     "help": "The longest that one node has sent.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "most_energy_j": {
     "title": "energy use of the busiest node",
@@ -220,7 +296,8 @@ export const METRICS = {
     "counted": false,
     "help": "The most that one node has used to send and receive.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "publications": {
     "title": "publications",
@@ -230,7 +307,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "unfinished": {
     "title": "unfinished publications",
@@ -240,7 +318,8 @@ export const METRICS = {
     "counted": true,
     "help": "Still on their way to a subscriber when the run ends. The simulation continues to find their outcome.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "kept": {
     "title": "kept deliveries",
@@ -250,7 +329,8 @@ export const METRICS = {
     "counted": true,
     "help": "Expected deliveries that a node still stores. The delivery ratio counts them as not delivered.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "missed": {
     "title": "missed deliveries",
@@ -260,7 +340,8 @@ export const METRICS = {
     "counted": true,
     "help": "Expected deliveries for which no copy of the publication is left.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "on_its_way": {
     "title": "deliveries still on their way",
@@ -270,7 +351,8 @@ export const METRICS = {
     "counted": true,
     "help": "Expected deliveries without an outcome, even after the simulation was continued.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "out_of_reach": {
     "title": "subscribers out of reach",
@@ -280,7 +362,8 @@ export const METRICS = {
     "counted": true,
     "help": "The sum over all publications of the subscribers that had failed or were in another partition.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "expected": {
     "title": "deliveries expected",
@@ -290,7 +373,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "delivered": {
     "title": "deliveries",
@@ -300,7 +384,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "subscribed": {
     "title": "subscribers of all publications",
@@ -310,7 +395,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "received": {
     "title": "deliveries to all subscribers",
@@ -320,7 +406,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "routed": {
     "title": "subscribers that brokers knew",
@@ -330,7 +417,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "duplicates": {
     "title": "duplicates",
@@ -340,7 +428,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "overflows": {
     "title": "overflows of tables",
@@ -350,7 +439,8 @@ export const METRICS = {
     "counted": true,
     "help": "The live entries and messages that bounded tables and rate limits have lost, also during a warm-up.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "transmissions": {
     "title": "transmissions of publications",
@@ -360,7 +450,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "hops": {
     "title": "hops of all deliveries",
@@ -370,7 +461,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "events": {
     "title": "engine events",
@@ -380,7 +472,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "end_s": {
     "title": "virtual time simulated",
@@ -390,7 +483,8 @@ export const METRICS = {
     "counted": false,
     "help": "",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "healed_s": {
     "title": "time to heal",
@@ -400,7 +494,19 @@ export const METRICS = {
     "counted": false,
     "help": "From the last fault until all layers are correct.",
     "family": "",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
+  },
+  "delivery_while_healing": {
+    "title": "delivery ratio while healing",
+    "group": "Healing",
+    "better": "more",
+    "unit": "%",
+    "counted": false,
+    "help": "Of the publications from the last fault until all layers are correct.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true
   },
   "stabilised_s": {
     "title": "time until the {} is stable",
@@ -410,7 +516,8 @@ export const METRICS = {
     "counted": false,
     "help": "After the last fault.",
     "family": "layer",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "stabilised_rounds": {
     "title": "rounds until the {} is stable",
@@ -420,7 +527,8 @@ export const METRICS = {
     "counted": true,
     "help": "After the last fault.",
     "family": "layer",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "legitimate_s": {
     "title": "time since when the {} is legitimate",
@@ -430,7 +538,8 @@ export const METRICS = {
     "counted": false,
     "help": "",
     "family": "layer",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "wrong": {
     "title": "wrong variables of the {}",
@@ -440,7 +549,8 @@ export const METRICS = {
     "counted": true,
     "help": "At the end.",
     "family": "layer",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "sent": {
     "title": "{} messages",
@@ -450,7 +560,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "message",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "records": {
     "title": "subscriptions kept by a node ({})",
@@ -460,7 +571,8 @@ export const METRICS = {
     "counted": true,
     "help": "Subscriptions stored for other nodes, at the end of the run.",
     "family": "nodes",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "count": {
     "title": "count of {}",
@@ -470,7 +582,8 @@ export const METRICS = {
     "counted": false,
     "help": "What the protocol itself counts, summed over all nodes.",
     "family": "counter",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "mean": {
     "title": "mean of {}",
@@ -480,7 +593,8 @@ export const METRICS = {
     "counted": false,
     "help": "The mean of the values that the protocol itself observes, at all nodes.",
     "family": "observed",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "travel": {
     "title": "{} messages",
@@ -490,7 +604,8 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "cost",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   },
   "dropped": {
     "title": "messages lost ({})",
@@ -500,6 +615,7 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "reason",
-    "of_delivered": false
+    "of_delivered": false,
+    "is_offered": true
   }
 } as const;

@@ -13,15 +13,17 @@ from backend.real.testbed import comparison
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.core.trace import DELIVER, DROP, REASONS, SEND
+from engine.run._columns import declaration, measure
 from engine.run._report_types import Report
-from engine.run._window import COVERS
+from engine.run._window import Window, read
 from engine.run.batch import play_one, results, run_batch
 from engine.run.figures import figures
-from engine.run.metrics import METRICS
+from engine.run.metrics import METRICS, Results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import as_document, load_scenario
 from engine.scenario.share_link import Shared, decode, encode
+from engine.sweeps.metrics import metrics_of
 from engine.sweeps.static_runs import play_routes
 from tests.engine.run.test_energy import BYTE_S, RECEIVE_W, size
 from tests.engine.support import document_of, play, publish, subscribe
@@ -49,7 +51,20 @@ def records(code, begin_s=WARMUP_S):
 
 
 def test_every_metric_declares_how_the_warmup_applies_to_it():
-    assert sorted(COVERS) == sorted(metric.name for metric in METRICS)
+    run = play(PLAIN)
+    names = metrics_of([run.protocol])
+    usual = measure(Results(run), names)
+
+    def changed_by(**selection):
+        values = measure(Results(run, **selection), names)
+        return {
+            declaration(name).covers
+            for name in names
+            if values[name] != usual[name] and not declaration(name).ratio
+        }
+
+    assert changed_by(published=[]) == {"publications"}
+    assert changed_by(window=Window(run, END_S, read(run))) == {"time"}
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -92,7 +107,8 @@ def test_a_warmup_changes_neither_the_digest_nor_node_state_metrics_nor_recovery
     plain, warm = (
         play_one(document, {"warmup_s": t}, "interpreted", metrics=["memory"]) for t in (0, 9.9995)
     )
-    same = ["digest", *(name for name in plain if COVERS.get(name.split(".")[0]) in ("state", "run"))]
+    unaffected = {metric.name for metric in METRICS if metric.covers in ("state", "run")}
+    same = ["digest", *(name for name in plain if name.split(".")[0] in unaffected)]
     assert {name: warm[name] for name in same} == {name: plain[name] for name in same}
     assert warm["bytes"] < plain["bytes"]
 

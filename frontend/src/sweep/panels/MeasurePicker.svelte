@@ -8,9 +8,12 @@
 
   let open = $state(false)
   const compared = $derived(protocolsOnAxes(draft.axes, draft.protocols))
-  const groups = $derived(
-    groupsOf(measuresOf(draft.protocol, draft.measurable, compared), ({ group }) => group),
+  const listed = $derived(
+    measuresOf(draft.protocol, draft.measurable, compared).filter(
+      ({ name, is_offered }) => is_offered || draft.measured.includes(name),
+    ),
   )
+  const groups = $derived(groupsOf(listed, ({ group }) => group))
   const glance = $derived.by(() => {
     const [first, ...others] = draft.measured
     const title = measureOf(first ?? '', draft.protocol, compared).title
