@@ -1,6 +1,6 @@
 """Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict
 from functools import cached_property
 from itertools import chain, groupby
