@@ -1,4 +1,4 @@
-"""Tests that the socket's `recovery` is the report's latest episode, with the command that the web UI names as its cause."""
+"""Tests that the socket's `recovery` is the report's latest episode, with the command that caused it."""
 
 from backend.live.run_messages import recovery
 from engine.run.report import run_report
