@@ -14,7 +14,7 @@ import sys
 import tempfile
 import threading
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from concurrent.futures import ProcessPoolExecutor, as_completed
 from contextlib import suppress
 from pathlib import Path
@@ -24,6 +24,7 @@ import psutil
 
 from tools import docs, install, selection, static_page
 from tools.checks import Check, environment_of
+from tools.ci_budget import slow_tests
 from tools.console import ROOT, Stop, say
 from tools.steps import LOGS
 from tools.suites import SUITES
@@ -98,11 +99,17 @@ def _cpu_s() -> float:
     return total
 
 
-def entries(seconds: Mapping[str, float], left_out: Iterable[str]) -> dict[str, float]:
-    """Add up the cheap cases of each test function. A case that CI leaves out keeps its own entry."""
-    sums, separate = defaultdict[str, float](float), set(left_out)
-    for test, test_s in seconds.items():
-        sums[test if test_s >= OWN_ENTRY_S or test in separate else selection.function_of(test)] += test_s
+def entries(seconds: Mapping[str, float], listed: Set[str], left_out: Set[str]) -> dict[str, float]:
+    """Add up the cheap cases of each test function. A case that CI leaves out keeps its own entry.
+
+    `listed` has the names of all slow tests.
+    """
+    sums = defaultdict[str, float](float)
+    for reported, test_s in seconds.items():
+        test = reported
+        while test not in listed and " @" in test:  # Playwright's reports append the tags that a title lacks
+            test = test.rpartition(" @")[0]
+        sums[test if test_s >= OWN_ENTRY_S or test in left_out else selection.function_of(test)] += test_s
     return sums
 
 
@@ -120,7 +127,7 @@ def main(argv: Sequence[str]) -> int:
     jobs = [(name, check) for name in names for check in checks[name].ci]
     jobs += [(name, check) for name in names for check in checks[name].rest]
     seconds: selection.Times = {name: {} for name in names}
-    failed = set()
+    listed, left_out, failed = slow_tests(), selection.left_out(), set()
     with tempfile.TemporaryDirectory() as compiled, ProcessPoolExecutor(2, max_tasks_per_child=1) as pool:
         running = {
             pool.submit(measure, check, LOGS / check.log_name, compiled): (name, check)
@@ -133,7 +140,7 @@ def main(argv: Sequence[str]) -> int:
             if code:
                 failed.add(name)
     # A test that fails ends early, so its time would be too low.
-    passed = {name: entries(seconds[name], selection.left_out()) for name in names if name not in failed}
+    passed = {name: entries(seconds[name], listed, left_out) for name in names if name not in failed}
     selection.write_times(selection.read_times() | passed)
     if failed:
         raise Stop(

@@ -82,9 +82,10 @@ def test_only_an_existing_test_outside_the_released_suite_can_be_left_out(name, 
 def test_cheap_cases_share_an_entry_unless_they_are_left_out(tmp_path, monkeypatch):
     cases = {f"tests/a.py::test_a[{k}]": seconds for k, seconds in enumerate([0.2, 0.3, 0.4, 2.0])}
     monkeypatch.setattr(selection, "TIMES", tmp_path / "times.tsv")
-    selection.write_times(
-        {"python": measure_tests.entries(cases | {BROWSER: 0.1}, ["tests/a.py::test_a[2]"])}
+    entries = measure_tests.entries(
+        cases | {f"{BROWSER} @static": 0.1}, {*cases, BROWSER}, {"tests/a.py::test_a[2]"}
     )
+    selection.write_times({"python": entries})
     assert selection.read_times() == {
         "python": {
             "tests/a.py::test_a": 0.5,
