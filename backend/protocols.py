@@ -104,8 +104,12 @@ class Protocol(Declared):
     by_content: bool = Field(
         description="whether subscriptions and publications may name attributes in place of a channel"
     )
-    losses: list[float] = Field(description="the loss rates at which to measure how loss affects delivery")
-    replaceable: bool = Field(description="whether a plug-in may take this name from a built-in protocol")
+    losses: list[float] = Field(
+        default=[], description="the loss rates at which to measure how loss affects delivery"
+    )
+    replaceable: bool = Field(
+        default=False, description="whether a plug-in may take this name from a built-in protocol"
+    )
     metrics: dict[str, OwnMetric] | None = Field(
         default=None,
         exclude_if=lambda metrics: metrics is None,

@@ -23,7 +23,8 @@ _NEW_FIELDS = {
     "StateTable": ("files",),
     "RuleCall": ("values", "lines_without_values"),
     "ReportedCounts": _NEW_COUNTS,
-    "ReportedFault": _NEW_COUNTS,
+    "ReportedFault": (*_NEW_COUNTS, "kind", "joined", "relapsed_s"),
+    "ReportedStabilisation": ("left_out",),
     "Figures": ("metrics",),
     "Report": ("overflows", "delay_s", "ignored_requests"),
 }

@@ -72,6 +72,10 @@ class Mpl(NamedTuple):
     lacking_count: Annotated[Column[int], Derived("size of the heap of lacking entries")]
 
 
+# Programs may construct the record without the index.
+Mpl.__new__.__defaults__ = (None,) * (len(Mpl._fields) - Mpl._fields.index("indexed"))
+
+
 class MplState(Protocol):
     """The complete state, as rules see it."""
 

@@ -157,7 +157,7 @@ class Column:
             return _range_value(self.steps, order[k + 1]) - _range_value(self.steps, order[k])
 
         # Gaps below 1 skip no number, so they repeat a number unless each gap advances by 1.
-        narrow_gaps = bisect_left(range(self.size - 1), 1, key=gap_after)
+        narrow_gaps = bisect_left(range(self.size - 1), 1.0, key=gap_after)
         if self.at(order[narrow_gaps]) - self.at(order[0]) < narrow_gaps:
             return True
         # A gap of exactly 1 can repeat a number too, because both 1.5 and 2.5 round to 2.

@@ -63,7 +63,11 @@ def test_released_websocket_messages_and_their_fields_still_exist(version):
 @each_version("report.json", slow="2.1.0")
 def test_the_run_report_keeps_its_released_keys(report_of, version):
     name = {"2.1.0": "ieee-psvr", "2.2.0": "schedule"}.get(version, "psvr")
-    assert paths(frozen(version, "report.json")) <= paths(report_of(version, name))
+    now = paths(report_of(version, name))
+    # A subscription that used to be the cause of an entry may now have joined the entry before it.
+    assert paths(frozen(version, "report.json")) <= now | {
+        path.replace(".joined.", ".caused_by.") for path in now
+    }
 
 
 @each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
