@@ -1,16 +1,22 @@
 """Tells from a sweep's document whether a subscription can change after the last fault of a run.
 
-Folder formats 1 to 4 measured the healing times from such a change. No network is built and no random number is drawn,
-so the answer is yes wherever it depends on either.
+Folder formats 1 to 4 measured the healing times from such a change, and also from a command without effect. No network
+is built and no random number is drawn, so the answer is yes wherever it depends on either.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import product
 from math import prod
+from operator import attrgetter
 
+from engine.commands.command import Command
+from engine.commands.fail_link import FailLink, RestoreLink
+from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.leave import Leave
+from engine.commands.partition import Partition, RestoreAll
 from engine.commands.registry import AnyCommand
+from engine.commands.reschedule import Reschedule
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.errors import ScenarioError
@@ -22,7 +28,7 @@ from engine.sweeps.grid import Sweep
 MAX_TIMELINES = 1_000
 """The largest number of timelines that are examined. A sweep with more timelines counts as affected."""
 _CHANGES_TIMELINE = re.compile(
-    r"duration_s|events(\.\d+(\.(t|do|duration_s|churn_per_s))?)?|workload(\.(subscribe_s|end_s|churn_per_s))?"
+    r"duration_s|events(\.\d+(\.(t|do|node|link|duration_s|churn_per_s))?)?|workload(\.(subscribe_s|end_s|churn_per_s))?"
 )
 
 
@@ -34,17 +40,18 @@ class _Timeline(Part):
     workload: Workload | None = None
 
     def subscribes_late(self) -> bool:
-        """Return whether a subscription can change after the start-up and after every fault that is certain to occur."""
-        # `leave` does nothing if its nodes are off. The faults that commands generate are not certain either.
-        faults_s = (
-            event.t
+        """Return whether a subscription can change, or a command can be without effect, after the last certain fault."""
+        commands = [
+            event
             for event in self.events
-            if event.t <= self.duration_s
-            and event.disturbs
-            and not (event.service or isinstance(event, Leave))
-        )
+            if event.t <= self.duration_s and event.disturbs and not event.service
+        ]
+        commands.sort(key=attrgetter("t"))
+        idle = set(_without_effect(commands))
+        # `leave` does nothing if its nodes are off. The faults that commands generate are not certain either.
+        faults_s = (c.t for k, c in enumerate(commands) if k not in idle and not isinstance(c, Leave))
         last_fault_s = max(faults_s, default=0.0)
-        return any(
+        return any(commands[k].t > last_fault_s for k in idle) or any(
             first_s <= self.duration_s and min(last_s, self.duration_s) > last_fault_s
             for first_s, last_s in self._changes()
         )
@@ -60,6 +67,24 @@ class _Timeline(Part):
             yield workload.subscribe_s, workload.subscribe_s
             if workload.churn_per_s:
                 yield workload.subscribe_s, self.duration_s if workload.end_s is None else workload.end_s
+
+
+def _without_effect(commands: Sequence[Command]) -> Iterator[int]:
+    """Yield the index of each command that may find no message, or its nodes or links already in the wanted state."""
+    latest: dict[str, str] = {}  # by target: the last command that named it
+    for k, command in enumerate(commands):
+        target = command.model_dump_json(exclude={"t", "do"})
+        if isinstance(command, RestoreAll):
+            is_idle = not k or commands[k - 1].do == command.do
+        elif isinstance(command, RestoreNode | RestoreLink):
+            is_idle = latest.get(target, command.do) == command.do
+        elif isinstance(command, FailNode | FailLink | Partition):
+            is_idle = latest.get(target) == command.do
+        else:
+            is_idle = isinstance(command, Reschedule)
+        latest[target] = command.do
+        if is_idle:
+            yield k
 
 
 def may_subscribe_late(sweep: Sweep) -> bool:

@@ -29,7 +29,7 @@ LEFT_OUT = (
 OLD_DEFINITIONS = {1: AS_LOST, 2: AS_LOST, 3: LEFT_OUT}
 """The flaw in the definition of the delivery ratio, by the format of the folder."""
 _FROM_SUBSCRIPTION = (
-    "Ringcast 2.3.0 and earlier measured them from the last subscribe or unsubscribe command, even an ignored command, "
+    "Ringcast 2.3.0 and earlier measured them from the last subscribe or unsubscribe command, or a command without effect, "
     "if it came after the last fault or the start-up, so they can be far too short."
 )
 _BY_MESSAGE_TYPE = (

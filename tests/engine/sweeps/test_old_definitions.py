@@ -20,7 +20,9 @@ METRICS = ["healed_s", "stabilised_s.tree", "stabilised_rounds.tree", "legitimat
 
 
 def at(t, do="subscribe"):
-    return {"t": t, "do": do, "node": "1"} | ({"channel": "a"} if do not in ("fail-node", "leave") else {})
+    return {"t": t, "do": do, "node": "1"} | (
+        {"channel": "a"} if do not in ("fail-node", "restore-node", "leave") else {}
+    )
 
 
 def storm(t, **rates):
@@ -47,6 +49,11 @@ FAULT = at(20, "fail-node")
         ({"events": [at(5), at(101, "fail-node")]}, [], True),
         ({"events": [at(0), at(20, "leave")]}, [], False),
         ({"events": [FAULT, at(30), at(40, "leave")]}, [], True),
+        ({"events": [FAULT, at(50, "fail-node")]}, [], True),
+        ({"events": [FAULT, at(50), at(60, "fail-node")]}, [], True),
+        ({"events": [at(50, "restore-node")]}, [], True),
+        ({"events": [FAULT, at(30, "restore-node"), at(50, "fail-node")]}, [], False),
+        ({"events": [at(10, "restore-node"), FAULT]}, [], False),
         ({"events": [storm(15, crashes_per_s=1)]}, [], False),
         ({"events": [at(5), storm(15, crashes_per_s=0.01)]}, [], True),
         ({"events": [at(0), storm(15, churn_per_s=1), FAULT]}, [], True),
