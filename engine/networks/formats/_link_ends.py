@@ -82,11 +82,13 @@ def _pairs_in(link: Fields) -> list[Pair]:
 def _fitting(users: dict[Pair, list[Fields]], draft: Draft) -> list[Pair]:
     """Return the pairs whose values name listed nodes in most links that have them, or else could be ids of new nodes."""
     values = {pair: [[link[key] for key in pair] for link in having] for pair, having in users.items()}
-    names = {*draft.nodes, *draft.addresses, *map(str, range(len(draft.ids)))}
-    named = {
-        pair: [[str(end_id(x)) in names for x in ends] for ends in rows] for pair, rows in values.items()
-    }
-    fitting = [pair for pair, rows in named.items() if 2 * sum(map(all, rows)) > len(rows)]
+    ids = {*draft.nodes, *draft.addresses}
+    # Small numbers may be indices, but they may as well be times, so a pair that gives ids comes first.
+    by_id, named = (
+        {pair: [[str(end_id(x)) in names for x in ends] for ends in rows] for pair, rows in values.items()}
+        for names in (ids, {*ids, *map(str, range(len(draft.ids)))})
+    )
+    fitting = _mostly_true(by_id) or _mostly_true(named)
     if fitting:
         # The list of nodes may be incomplete, so the most usual pair stays a rival if it names any listed node.
         usual = next(iter(named))
@@ -99,6 +101,11 @@ def _fitting(users: dict[Pair, list[Fields]], draft: Draft) -> list[Pair]:
         and (pair != _NEEDS_EVIDENCE or pair in partly or not draft.ids)
     ]
     return [pair for pair in possible if pair in partly] or possible
+
+
+def _mostly_true(named: dict[Pair, list[list[bool]]]) -> list[Pair]:
+    """Return the pairs for which both ends name a node in most links."""
+    return [pair for pair, rows in named.items() if 2 * sum(map(all, rows)) > len(rows)]
 
 
 def _may_be_id(value: Any) -> bool:

@@ -8,6 +8,7 @@ from engine.networks.formats.attributes import number_in, point_in
 LINK_LISTS = ("links", "edges")
 END_KEYS = (("source", "target"), ("from", "to"), ("a", "b"))
 """The pairs of keys that can hold the ends of a link."""
+_POSITION_KEYS = frozenset(("x", "lat", "latitude", "pos", "position", "location"))
 _WRAPPERS = ("batadv", "graph", "elements", "data", "network")
 """Fields that hold the graph: in Freifunk's graph.json, the JSON Graph Format, Cytoscape, and answers of servers."""
 
@@ -75,7 +76,9 @@ def _from_wrapper(tree: dict[str, Any]) -> JsonGraph | None:
 
 def _from_list(entries: list[Any]) -> JsonGraph | None:
     """Return the graph in a list of links, or in Cytoscape's mixed list of nodes and links."""
-    if entries and all(_is_link(entry, END_KEYS) for entry in entries):
+    # An entry with a position is a node, even if it has attributes such as `from` and `to`.
+    are_placed = any(isinstance(entry, dict) and not _POSITION_KEYS.isdisjoint(entry) for entry in entries)
+    if entries and all(_is_link(entry, END_KEYS[:1] if are_placed else END_KEYS) for entry in entries):
         return JsonGraph([], entries)
     links = [entry for entry in entries if _is_link(entry)]
     nodes = [entry for entry in entries if not _is_link(entry)]

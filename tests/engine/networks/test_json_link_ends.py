@@ -40,6 +40,19 @@ def test_links_need_no_list_of_nodes(keys):
         assert list(read(data).topology.links) == LINE
 
 
+@pytest.mark.parametrize("keys", PAIRS[1:])
+def test_small_numbers_are_attributes_beside_a_pair_that_gives_ids(keys):
+    links = links_with(PAIRS[0], **dict(zip(keys, (0, 2), strict=True)))
+    assert list(read(text_of(links)).topology.links) == LINE
+
+
+@pytest.mark.parametrize("keys", PAIRS[1:])
+@pytest.mark.parametrize("position", [{"x": 1, "y": 2}, {"lat": 51.3, "lon": 12.4}, {"pos": [1, 2]}])
+def test_a_list_of_nodes_with_positions_is_not_read_as_links(keys, position):
+    with pytest.raises(ScenarioError, match="no network"):
+        read(json.dumps(links_with(keys, id="n", **position)).encode())
+
+
 @pytest.mark.parametrize(("keys", "other"), list(permutations(PAIRS, 2)))
 def test_keys_whose_values_name_no_nodes_are_attributes(keys, other):
     for names in (other, other[:1], other[1:]):
