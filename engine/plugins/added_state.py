@@ -162,7 +162,9 @@ def _with_mpl_index(spec: ProtocolSpec) -> ProtocolSpec:
     }
     others = (f for f in functions if not is_built_in(f) or f.__module__.startswith("engine.compat."))
     own_names = {name for f in others for name in names(f.__code__)}
-    if own_names & {"seed", "sequence", "buffered_at"} and "store_message" not in own_names:
+    # Messages have fields of these names too, so only code that also names the layer's state can write the buffer.
+    may_write = layer.key in own_names and own_names & {"seed", "sequence", "buffered_at"}
+    if may_write and "store_message" not in own_names:
         fields["indexed"] = Annotated[Column[int], Derived(lo=-(1 << 62), start=-(1 << 62))]
     if not fields:
         return spec

@@ -13,7 +13,7 @@ from engine.core.declare import NONE, Derived, fields
 from engine.core.rng import Stream
 from engine.layers.mpl_sets import Mpl
 from engine.plugins.load import from_source
-from engine.protocols.mpl import MPL
+from engine.protocols.mpl import FORWARDING, MPL, Data, on_data
 from engine.registry import BUILT_IN, add, register
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -134,6 +134,16 @@ def test_a_plug_in_with_the_released_state_can_mix_its_own_rules_with_imported_r
         .replace("state=Mpl", "state=Own")
     )
     assert [digest("mine", seed) for seed in (2, 3, 5)] == [digest("mpl", seed) for seed in (2, 3, 5)]
+
+
+def test_a_plug_in_that_reads_only_the_fields_of_a_message_keeps_the_index():
+    def own_data(st, net, v, j, m):
+        if m.seed >= 0:
+            on_data(st, net, v, j, m)
+
+    layer = replace(FORWARDING, on={**FORWARDING.on, Data: own_data})
+    (spec,) = register(replace(MPL, name="mine", layers=(*MPL.layers[:-1], layer)))
+    assert spec.layers[-1].state is Mpl
 
 
 def test_a_plug_in_with_the_built_in_layer_keeps_the_hash_that_sweeps_and_nodes_of_2_3_0_know():
