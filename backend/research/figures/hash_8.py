@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import GAP_S, HASH, SPINE, Case, lattice, messages, play
-from backend.research.figures.result import Verdict, agreement
+from backend.research.figures.result import Verdict, agreement_over
 from engine.core.deprecation import keep_constants
 from engine.core.rng import Stream
 from engine.layers.zone_state import HANDOVER, needs_handover
@@ -17,6 +17,7 @@ from engine.layers.zone_state import HANDOVER, needs_handover
 PLANS = {"quick": Plan((0, 10), 2, 10), "full": Plan((0, 10, 20), 3, 50)}
 CLIENTS = 100
 THRESHOLD = HANDOVER.default  # of the side
+RARELY = 0.1  # zone changes per subscription: one client in ten moves once
 
 Walk = list[tuple[int, int]]
 """The zones of a client, one after the other."""
@@ -103,16 +104,19 @@ def verdicts(points: Points) -> list[Verdict]:
     lines = {name: [c.mean for c in points.line(name, "messages")] for name in ("hash", "spine")}
     # The messages that one zone change of every client adds, as a multiple of the messages without mobility.
     added = {name: (line[-1] / line[0] - 1) / points.x[-1] for name, line in lines.items()}
+    # The paper gives no scale for mobility, so the range is a setting: up to rare moves, or up to the last data point.
+    holds = (RARELY * max(added.values()) <= 0.5, all(max(line) <= 1.5 * line[0] for line in lines.values()))
     return [
         Verdict(
             "mobility of the clients does not affect the performance too much",
             "Hash §IV.B, Fig. 8",
             f"subscription messages of {CLIENTS} clients that each change their zone {points.places} times: "
             + points.in_words("messages", "hash", "spine"),
-            agreement(all(max(line) <= 1.5 * line[0] for line in lines.values())),
+            agreement_over(holds),
             "The claim agrees if mobility adds at most half to the subscription messages of either protocol, at "
-            'every data point. The paper\'s text says only "with the increasing degree of mobility", so its clients '
-            "may move less often than these clients. If SPINE moved a subscription at every zone change, it would "
+            'every data point. The paper\'s text says only "with the increasing degree of mobility", so the test covers '
+            f"two ranges: up to {RARELY:g} zone changes per subscription, which is calculated from the mean cost of a zone "
+            f"change, and up to {points.x[-1]:g}. If SPINE moved a subscription at every zone change, it would "
             f"need {points.last('spine, no threshold', 'messages'):,.0f} messages at the last data point.",
             cause=f"A client that moves subscribes again. Each zone change adds {100 * added['hash']:.0f} % to a "
             f"client's messages in Hash, and {100 * added['spine']:.0f} % in SPINE."
@@ -135,4 +139,4 @@ measure = Curves(
     unit="subscription messages",
 ).measure
 
-keep_constants(__name__, "the data in hash-8.csv", RARELY=0.1, RESUBSCRIPTION={"hash": 1, "spine": 2})
+keep_constants(__name__, "the data in hash-8.csv", RESUBSCRIPTION={"hash": 1, "spine": 2})
