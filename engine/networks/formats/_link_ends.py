@@ -80,7 +80,7 @@ def _pairs_in(link: Fields) -> list[Pair]:
 
 
 def _fitting(users: dict[Pair, list[Fields]], draft: Draft) -> list[Pair]:
-    """Return the pairs whose values name listed nodes in most links that have them, or else could be ids of new nodes."""
+    """Return the pairs whose values name listed nodes in at least half of their links, or else could be ids of new nodes."""
     values = {pair: [[link[key] for key in pair] for link in having] for pair, having in users.items()}
     ids = {*draft.nodes, *draft.addresses}
     # Small numbers may be indices, but they may as well be times, so a pair that gives ids comes first.
@@ -104,8 +104,8 @@ def _fitting(users: dict[Pair, list[Fields]], draft: Draft) -> list[Pair]:
 
 
 def _mostly_true(named: dict[Pair, list[list[bool]]]) -> list[Pair]:
-    """Return the pairs for which both ends name a node in most links."""
-    return [pair for pair, rows in named.items() if 2 * sum(map(all, rows)) > len(rows)]
+    """Return the pairs for which both ends name a node in at least half of the links."""
+    return [pair for pair, rows in named.items() if 2 * sum(map(all, rows)) >= len(rows)]
 
 
 def _may_be_id(value: Any) -> bool:

@@ -119,7 +119,12 @@ def _fields(entry: Any, where: str) -> dict[str, Any]:
         third_item = entry[2] if len(entry) == 3 else {}
         entry = third_item if isinstance(third_item, dict) else {"weight": third_item}
     if not isinstance(entry, dict):
-        raise ScenarioError(where, entry, 'an object with "source" and "target"', "not a link")
+        raise ScenarioError(
+            where,
+            entry,
+            'an object with "source" and "target", "from" and "to", or "a" and "b"',
+            "not a link",
+        )
     return fields_of(entry)
 
 

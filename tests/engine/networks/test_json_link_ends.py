@@ -40,6 +40,13 @@ def test_links_need_no_list_of_nodes(keys):
         assert list(read(data).topology.links) == LINE
 
 
+def test_a_mistyped_id_does_not_decide_between_two_pairs():
+    links = both(*PAIRS[:2])[:2]
+    links[1]["to"] = "typo"
+    with pytest.raises(Question):
+        read(text_of(links))
+
+
 @pytest.mark.parametrize("keys", PAIRS[1:])
 def test_small_numbers_are_attributes_beside_a_pair_that_gives_ids(keys):
     links = links_with(PAIRS[0], **dict(zip(keys, (0, 2), strict=True)))
