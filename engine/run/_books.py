@@ -117,12 +117,12 @@ class Books:
         chosen = self._chosen(publications)
         expected, out_of_reach, after_end = Counter[DeliveryState](), Counter[DeliveryState](), 0
         for p in chosen:
-            pending_states = self._pending.get(p.number, {})
             for state_counts, subscribers in ((expected, p.expected), (out_of_reach, p.out_of_reach)):
-                state_counts[DeliveryState.ARRIVED] += len(subscribers & p.delivered.keys())
-                state_counts.update(
-                    pending_states.get(v, DeliveryState.MISSED) for v in subscribers - p.delivered.keys()
-                )
+                if missing := subscribers - p.delivered.keys():
+                    pending_states = self._pending.get(p.number, {})
+                    state_counts.update(pending_states.get(v, DeliveryState.MISSED) for v in missing)
+                if arrived := len(subscribers) - len(missing):
+                    state_counts[DeliveryState.ARRIVED] += arrived
             after_end += sum(t > self._end_s and v in p.expected for v, (t, _) in p.delivered.items())
         return {
             "publications": len(chosen),

@@ -8,7 +8,7 @@ from typing import Any
 from engine.core._own_metrics import own_columns
 from engine.documents.field_types import Part
 from engine.run._books import books_of
-from engine.run._columns import measure
+from engine.run._columns import measure, with_ratios
 from engine.run._figure_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run._subscription_time import subscription_seconds as subscription_seconds
 from engine.run._window import after_warmup
@@ -53,10 +53,11 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> Figures:
     books, window = books_of(run, most_events=0), after_warmup(run)
     unfinished = [p for p in books.measured if (p.t, p.node) in pending]
     final = [p for p in books.measured if (p.t, p.node) not in pending]
-    of_all, of_final = (
-        Results(run, published=x, window=window, books=books) for x in (books.measured, final)
-    )
-    values = measure(of_final, _SHOWN) | measure(of_all, ["delivery_ratio", "transmissions_per_subscription"])
+    results, totals = Results(run, published=final, window=window, books=books), tally(books.measured)
+    values = measure(results, [*_SHOWN, "transmissions_per_subscription"])
+    values["delivery_ratio"] = with_ratios(totals)[
+        "delivery_ratio"
+    ]  # this covers the pending publications too
     metrics: Figures = {
         "t": run.now,
         "warmup_s": window.begin_s,
@@ -65,8 +66,8 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> Figures:
         "publications": len(books.measured),
         "pending": len(unfinished),
         "kept": sum(_is_kept(run, p) for p in unfinished),
-        "expected": of_all.tallies["expected"],
-        "delivered": of_all.tallies["delivered"],
+        "expected": totals["expected"],
+        "delivered": totals["delivered"],
         "awaited": sum(len(awaited(run, p)) for p in unfinished),
         "metrics": {name: values[name] for name in _SHOWN},
         # These fields repeat metrics, some under an older name.
@@ -81,7 +82,7 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> Figures:
         "most_bytes": values["most_bytes"],
         "air_time_s": values["air_time_s"],
         "energy_j": values["energy_j"],
-        "own_metrics": _own_metrics(of_all),
+        "own_metrics": _own_metrics(results),
         "healings": list(_healings(run, pending)),
     }
     if not window.begin_s:

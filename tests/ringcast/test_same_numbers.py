@@ -35,7 +35,7 @@ def close_to(values):
 
 @pytest.mark.parametrize("case", CASES, ids=str)
 def test_all_views_of_a_run_show_the_same_numbers(case):
-    scenario = document(*case) | {"warmup_s": 0}
+    scenario = document(*case) | {"warmup_s": END_S / 2 if case[1] % 2 else 0}
     publisher = next(event["node"] for event in scenario["events"] if event["do"] == "publish")
     scenario["events"].append(subscribe(publisher, t=FAULT_S + 2))
     run, simulated = ringcast.run(scenario, engine="interpreted"), play(scenario)
@@ -45,13 +45,17 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     def of_row(values):
         return {name: row[name] for name in values}
 
-    series = run.over_time(END_S, [name for name in names if declaration(name).covers != "run"])
+    # The last interval is the time after the warm-up.
+    series = run.over_time(
+        scenario["warmup_s"] or END_S, [name for name in names if declaration(name).covers != "run"]
+    )
     whole = series.drop(columns=["start_s", "end_s"], errors="ignore").astype(object)
-    (interval,) = whole.where(whole.notna(), None).to_dict("records")
+    *_, interval = whole.where(whole.notna(), None).to_dict("records")
     assert interval == of_row(interval)
 
     *_, fault = (entry for entry in report["stabilisation"]["faults"] if entry["kind"] == "fault")
     total, layers = report["radio_use"]["total"], fault["layers"]
+    measured = [p for p in report["publications"] if p["t"] >= scenario["warmup_s"]]
     reported = {
         **{
             name: report["delivery"][name]
@@ -64,8 +68,8 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
         "delivery_while_healing": fault["delivered"] / fault["expected"] if fault["expected"] else None,
         "delay_s": report["delay_s"]["mean"],
         "delay_s.p95": report["delay_s"]["p95"],
-        "transmissions": sum(p["messages"] for p in report["publications"]),
-        "duplicates": sum(p["duplicates"] for p in report["publications"]),
+        "transmissions": sum(p["messages"] for p in measured),
+        "duplicates": sum(p["duplicates"] for p in measured),
     }
     assert reported == close_to(of_row(reported))
 
