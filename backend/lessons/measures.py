@@ -94,7 +94,7 @@ def _late(now: Moment) -> int:
 def _healing_s(now: Moment) -> float:
     """Return the seconds from the latest change until all layers were legitimate, or until now."""
     last = now.run.recoveries.last
-    return (now.run.now if last.end is None else last.end) - last.t
+    return max(0.0, (now.run.now if last.end is None else last.end) - last.changed_s)
 
 
 def _early(now: Moment) -> int:

@@ -600,13 +600,16 @@ class Simulator(SimulatorState):
             for v in nodes:
                 self.inject(v, objects.at_corruption)
 
-    def corrupt_messages(self, stream: Stream, share: float) -> None:
-        """Give this share of the messages in flight random fields; a list keeps its length."""
+    def corrupt_messages(self, stream: Stream, share: float) -> int:
+        """Give this share of the messages in flight random fields, and return their number. A list keeps its length."""
+        count = 0
 
         def changed(v: int, kind: int, m: Any) -> Any:
             """Return a corrupted version of message m with probability `share`, and otherwise m itself."""
+            nonlocal count
             if stream.uniform() >= share:
                 return m
+            count += 1
             if isinstance(m, Packed):
                 return m.corrupted(stream, self.st.env)
             env, declared = self.st.env, fields(self.spec.messages[kind].type)
@@ -623,6 +626,7 @@ class Simulator(SimulatorState):
         if self.radio is not None:
             self.radio.rewrite(changed)
         self.delayed[:] = [c._replace(message=changed(c.sender, c.kind, c.message)) for c in self.delayed]
+        return count
 
 
 def _or_forward(rule: Callable[..., None]) -> Callable[..., None]:

@@ -328,7 +328,11 @@ class Environment(ABC):
 
     def corrupt_messages(self, stream: Stream, share: float) -> None:
         """Give this share of the messages in flight random fields."""
-        self.reshape(lambda sim: sim.corrupt_messages(stream, share))
+
+        def change(sim: Simulator) -> None:
+            self.interventions.corrupted_messages += sim.corrupt_messages(stream, share)
+
+        self.reshape(change)
 
     def inject(self, v: int, m: Any, sender: int) -> None:
         """Hand message m to node v as if its neighbour `sender` had sent it, unless v has no slot for that neighbour."""
@@ -379,6 +383,7 @@ class Environment(ABC):
     def set_timer(self, v: int, timer: int, in_s: float) -> None:
         """Let a periodic timer of node v fire next in so many seconds."""
         self.reshape(lambda sim: scheduling.set_timer(sim, v, timer, sim.now + in_s))
+        self.interventions.timers.setdefault(self.network.ids[v], {})[str(timer)] = self.sim.now + in_s
 
     def has_reordered(self, since: float = 0.0) -> bool:
         """Whether scheduling commands have changed the order of a layer's messages on a link, at this time or later.

@@ -13,6 +13,9 @@ class Interventions:
     layer_reordered_s: like `reordered_s`, but only the order among the messages of one layer counts.
     moved: for each command that found its message, the time, and the sequence number and receiver of the copy.
     ignored_requests: how many commands asked a failed node to publish, subscribe, unsubscribe or leave.
+    timers: by node id and timer number, when a timer that a command has set is due.
+    lost_s: when a command last dropped a message or changed a loss rate, or None if none has.
+    corrupted_messages: how many messages in flight were corrupted.
     """
 
     without_effect: list[int] = field(default_factory=list)
@@ -21,3 +24,6 @@ class Interventions:
     layer_reordered_s: float | None = None
     moved: list[tuple[float, int, int]] = field(default_factory=list)
     ignored_requests: int = 0
+    timers: dict[str, dict[str, float]] = field(default_factory=dict)
+    lost_s: float | None = None
+    corrupted_messages: int = 0

@@ -15,10 +15,10 @@ from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.commands.move_node import MoveNode
 from engine.commands.node_registry import NodeRegistry
-from engine.commands.set_timer import SetTimer
 from engine.core.declare import Role
 from engine.core.promises import CHECKED_NODES, Promise
 from engine.networks.network import components
+from engine.run._effects import postponed_until
 from engine.run.state import RunState
 from engine.scenario.schedule import Schedule
 
@@ -70,20 +70,10 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
     last_recovery, settle_s = run.recoveries.last, run.protocol.promised.settle_s
     is_calm = not run.simulation.losses.bursts and run.simulation.movement is None
     is_timed = is_calm and len(run.network.ids) <= CHECKED_NODES
-    is_late = run.now - max(last_recovery.changed_s, _postponed_until(run, commands)) > settle_s
+    is_late = run.now - max(last_recovery.changed_s, postponed_until(run.simulation)) > settle_s
     if is_timed and run.layers and last_recovery.changed_s <= until and last_recovery.end is None and is_late:
         return Outlook("overdue", f"With default parameters it promises to settle within {settle_s:g} s.")
     return Outlook("promised")
-
-
-def _postponed_until(run: RunState, commands: list[Command]) -> float:
-    """Return the latest due time of a message or timer that a command has rescheduled, or 0 if there is none.
-
-    The time that the protocol may take to recover counts from then.
-    """
-    timers = {(c.node, c.timer): c.t + c.in_s for c in commands if isinstance(c, SetTimer)}
-    messages = [copy.due for copy in run.simulation.sim.delayed[-1:]]
-    return max([run.simulation.interventions.released_s, *messages, *timers.values()])
 
 
 def _outside_promises(run: RunState) -> str:

@@ -6,7 +6,8 @@ The report, the metrics, the comparison and the web UI all read this list, and d
   command that may make variables wrong, except a change of subscriptions. Commands of one moment share an episode.
 - A change of subscriptions joins the latest episode while that episode is open, because the judges cannot tell whose
   errors they see. An episode is open until all layers are legitimate, and after a fault for at least a round, because a
-  fault may take that long to show. Otherwise the change opens an episode of its own, which leaves the fault's times alone.
+  fault may take that long to show. That round begins when no effect is pending any more, such as a postponed timer.
+  Otherwise the change opens an episode of its own, which leaves the fault's times alone.
 - A layer has recovered when it is legitimate and stays so. Errors that no subscription explains therefore reopen the
   episode of the last fault, and the episodes of subscriptions since then join it.
 
@@ -82,7 +83,7 @@ class Recovery:
     def publications(
         self, spec: ProtocolSpec, published: Sequence[Publication], following_s: float = inf
     ) -> list[Publication]:
-        """Return the publications that were made until the run recovered, or else until the next episode began."""
+        """Return the publications that were made until the run recovered, or else until the next fault."""
         until_s = self.end if self.end is not None and self.is_judged(spec) else following_s
         return _made_between(published, self.t, until_s)
 
@@ -118,13 +119,16 @@ class Recoveries:
         """The episode of the last fault, or else the start-up. The healing time of a run refers to it."""
         return next(recovery for recovery in reversed(self.all) if recovery.kind != "subscription")
 
-    def fault(self, t: float, do: str, counts: Sequence[int], index: int | None = None) -> None:
+    def fault(
+        self, t: float, do: str, counts: Sequence[int], index: int | None = None, pending_s: float = 0.0
+    ) -> None:
         """Record that the command `do`, a fault or a change of subscriptions, took effect at time t.
 
         `counts` has the messages sent so far, by kind. `index` identifies the command, as in `Run.event`.
+        Earlier faults may cause new errors until the time `pending_s`.
         """
         last, is_subscription = self.last, do in _SUBSCRIPTIONS
-        if is_subscription and (not t or (last.t < t and self._is_open(last, t))):
+        if is_subscription and (not t or (last.t < t and self._is_open(last, t, pending_s))):
             last._join(t, {do: 1})
             return
         if last.t < t:
@@ -137,9 +141,10 @@ class Recoveries:
             del self.all[self.all[1].kind == "subscription"]
             self.left_out += 1
 
-    def _is_open(self, recovery: Recovery, t: float) -> bool:
+    def _is_open(self, recovery: Recovery, t: float, pending_s: float) -> bool:
         """Return whether a change of subscriptions at time t joins this episode."""
-        return recovery.end is None or (recovery.kind != "subscription" and t < recovery.t + self._round_s)
+        may_show = recovery.kind != "subscription" and t < max(recovery.t, pending_s) + self._round_s
+        return recovery.end is None or may_show
 
     def note(self, t: float, wrong: Sequence[int], counts: Sequence[int]) -> None:
         """Update the latest episode with a sample: the wrong variables by layer, and the messages sent so far by kind."""

@@ -236,9 +236,8 @@ def _recoveries(
         # The period ends when all layers are legitimate, or else at the next fault, or else at the end of the run.
         counts_at_end = recovery.after or (simulation.sim.counts if following is None else following.before)
         sent = zip(simulation.spec.messages, recovery.before, counts_at_end, strict=True)
-        published_during = recovery.publications(
-            simulation.spec, published, following.t if following else inf
-        )
+        next_fault_s = next((r.t for r in all_recoveries[k + 1 :] if r.kind != "subscription"), inf)
+        published_during = recovery.publications(simulation.spec, published, next_fault_s)
         seconds_by_layer = {
             **dict(zip(names, recovery.seconds(), strict=True)),
             "all": recovery.healed_s(simulation.spec),

@@ -25,7 +25,7 @@ from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import COMMAND, Record
 from engine.registry import digest_of, protocol
 from engine.run import setup, snapshot, views
-from engine.run._effects import takes_effect
+from engine.run._effects import pending_until, takes_effect
 from engine.run._window import just_before, read
 from engine.run.checks import check_channels, check_later_events
 from engine.run.checks import checked as checked
@@ -266,7 +266,8 @@ class Run(DeprecatedMembers):
             self._next_check = (self.now // CHECK_S + 1) * CHECK_S
         is_sampled = has_effect and self.sample_s < inf and not self._joins_changes(event)
         if has_effect and self.schedule.disturbs(index, event):
-            self.recoveries.fault(self.now, event.do, self.simulation.sim.counts, index)
+            pending_s = pending_until(self.simulation) if isinstance(event, Request) else 0.0
+            self.recoveries.fault(self.now, event.do, self.simulation.sim.counts, index, pending_s)
         self._collecting(self.simulation.run, self.now)  # what the command started at this very moment
         if is_sampled:
             self._sample()

@@ -1,13 +1,15 @@
 """Tests the measurement of recoveries: the seconds, rounds, messages and deliveries from each fault to legitimacy."""
 
 import json
+from math import inf
 from typing import Any
 
 import pytest
 
+from backend.lessons.measures import Moment, measure
 from engine.run.batch import results
 from engine.run.figures import figures
-from engine.run.recoveries import KEPT, Recoveries, rounds
+from engine.run.recoveries import KEPT, Recoveries, Recovery, rounds
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.support import play, publish, scenario, subscribe
@@ -187,21 +189,112 @@ def test_all_views_give_the_healing_time_that_the_samples_show(engine, t):
     assert resumed.recoveries.all == paused.recoveries.all
 
 
+IDLE = [
+    {"do": "subscribe", "node": "2", "channel": "c"},
+    {"do": "unsubscribe", "node": "2", "channel": "c"},
+    {"do": "publish", "node": "2", "channel": "c"},
+    {"do": "leave", "node": "2"},
+    {"do": "fail-node", "node": "2"},
+    {"do": "restore-node", "node": "1"},
+    {"do": "corrupt", "node": "2", "layer": "*"},
+    {"do": "set-timer", "node": "2", "timer": "hello", "in_s": 1},
+    {"do": "inject", "from": "1", "to": "2", "message": "HELLO"},
+    {"do": "plant", "fault": "silent-node", "where": ["2"]},
+    {"do": "move-node", "node": "2", "x": 5, "y": 5},
+    {"do": "move-node", "node": "0", "x": 0, "y": 0},
+    {"do": "fail-link", "link": ["1", "2"]},
+    {"do": "restore-link", "link": ["0", "1"]},
+    {"do": "partition", "nodes": ["2"]},
+    {"do": "restore-all"},
+    {"do": "set-loss", "loss": 0},
+    {"do": "set-loss", "loss": 0.5, "link": ["1", "2"]},
+    {"do": "loss-burst", "loss": 0, "duration_s": 1},
+    {"do": "loss-burst", "loss": 1, "duration_s": 1, "nodes": ["2"]},
+    {"do": "corrupt-messages", "share": 0},
+    {"do": "drop-message", "from": "2", "to": "1", "message": "HELLO"},
+    {"do": "deliver-message", "from": "2", "to": "1", "message": "HELLO"},
+    {"do": "delay-message", "from": "2", "to": "1", "message": "HELLO", "by_s": 1},
+]
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "idle",
-    [
-        {"do": "subscribe", "node": "2", "channel": "c"},
-        {"do": "unsubscribe", "node": "2", "channel": "c"},
-        {"do": "leave", "node": "2"},
-        {"do": "fail-node", "node": "2"},
-        {"do": "restore-node", "node": "1"},
-        {"do": "restore-link", "link": ["0", "1"]},
-        {"do": "restore-all"},
-        {"do": "drop-message", "from": "2", "to": "1", "message": "HELLO"},
-    ],
-    ids=lambda command: command["do"],
-)
+@pytest.mark.parametrize("idle", IDLE, ids=lambda command: command["do"])
 def test_a_command_without_effect_begins_no_episode(idle):
     events = [*CRASH, {"t": 13.03, **idle}, {"t": 28, **idle}]
     assert faults(scenario(SHORT, events, 30)) == faults(scenario(SHORT, CRASH, 30))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "edit",
+    [
+        {"do": "remove-node", "node": "2"},
+        {"do": "remove-link", "link": ["1", "2"]},
+        {"do": "add-link", "link": ["0", "2"]},
+    ],
+    ids=lambda command: command["do"],
+)
+def test_editing_a_failed_node_begins_no_episode(edit):
+    assert faults(scenario(SHORT, [*CRASH, {"t": 28, **edit}], 30)) == faults(scenario(SHORT, CRASH, 30))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("t", [13, 14])
+def test_the_lesson_measure_healing_counts_from_a_subscription_that_joins_an_episode(t):
+    run = play(scenario(SHORT, [*CRASH, subscribe("1", t=t)], 40))
+    last_wrong = max(k for k, (_, wrong) in enumerate(run.samples) if any(wrong))
+    assert measure("healing", Moment(run, 0, 0, {})) == pytest.approx(run.samples[last_wrong + 1][0] - t)
+
+
+SQUARE = {"kind": "grid", "rows": 2, "cols": 2}
+LATE = {
+    "timer": [{"t": 10, "do": "set-timer", "node": "3", "timer": "renew_when_due", "in_s": 20}],
+    # The subscription arrives long after it has ended.
+    "message": [
+        subscribe("3", "late", 10),
+        {"t": 10, "do": "delay-message", "from": "3", "to": "1", "message": "SUB", "by_s": 25},
+        subscribe("3", "late", 10.5) | {"do": "unsubscribe"},
+    ],
+    "burst": [{"t": 10, "do": "loss-burst", "loss": 0.1, "duration_s": 100}],
+    "loss": [{"t": 10, "do": "set-loss", "loss": 0.1}],
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", LATE)
+def test_a_subscription_never_shortens_the_healing_after_a_fault_that_shows_late(fault):
+    def run_with(*changes):
+        events = [subscribe("3", "a"), subscribe("2", "b"), *LATE[fault], *changes]
+        return play(scenario(SQUARE, sorted(events, key=lambda event: event["t"]), 55))
+
+    def healed_s(run):
+        return inf if (seconds := results(run)["healed_s"]) is None else seconds
+
+    alone_s = healed_s(run_with())
+    assert alone_s > 10
+    for t in range(12, 37, 3):
+        for change in (subscribe("0", "b", t), subscribe("2", "b", t) | {"do": "unsubscribe"}):
+            run = run_with(change)
+            if "loss" in LATE[fault][0]:
+                # Other messages get lost in this run, so only its own samples can tell how long it took.
+                assert healed_s(run) > max(when for when, wrong in run.samples if any(wrong)) - 10, change
+            else:
+                assert healed_s(run) >= alone_s - run.sample_s, change
+
+
+@pytest.mark.slow
+def test_a_snapshot_remembers_that_an_effect_is_pending():
+    document = scenario(SQUARE, [*LATE["timer"], subscribe("0", t=20)], 22)
+    run = Run.resume(json.loads(json.dumps(play(document, 15).snapshot())))
+    run.advance(22)
+    assert (run.recoveries.last.t, run.recoveries.last.joined) == (10, {"subscribe": 1})
+
+
+def test_a_subscription_does_not_end_the_publications_of_a_fault_that_is_not_judged(monkeypatch):
+    # The judges cannot see the corrupted attributes of a protocol that is written as a class.
+    monkeypatch.setattr(Recovery, "is_judged", lambda self, spec: "corrupt" not in self.caused_by)
+    corrupt = {"t": 8, "do": "corrupt", "node": "0", "layer": "tree", "field": "dist", "value": 0}
+    run = play(scenario(SHORT, [corrupt, subscribe("1", t=12), publish("0", 14)], 15))
+    _, fault, subscription = run_report(run)["stabilisation"]["faults"]
+    assert (subscription["kind"], fault["publications"]) == ("subscription", 1)
+    assert fault["delivered"] / fault["expected"] == results(run)["delivery_while_healing"]

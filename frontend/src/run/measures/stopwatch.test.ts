@@ -39,9 +39,28 @@ describe('the stopwatch', () => {
       expect(read(episode, { measuredAt: 25 })).toMatchObject({ phase: 'growing', cause: null, start: 0 })
   })
 
-  it('blames no command for a relapse', () => {
-    for (const episode of [{}, FAULT])
-      expect(read({ ...episode, relapsed_s: 70 })).toMatchObject({ phase: 'healing', cause: null, start: 70 })
+  it('blames no command for a relapse in a run without faults', () => {
+    expect(read({ relapsed_s: 70 })).toMatchObject({ phase: 'healing', cause: null, start: 70 })
+  })
+
+  it.each([
+    [{ do: 'delay-message', by_s: 1 }, 26.4],
+    [{ do: 'delay-message', by_s: 60 }, 85.4],
+    [{ do: 'deliver-message' }, 27],
+    [{ do: 'drop-message' }, 27],
+  ] as const)('blames %o for errors that begin when a message is due', (command, due) => {
+    const event = { ...command, t: 25, from: 'B', to: 'A', message: 'UNSUB' }
+    const episode = { t: 25, cause: 0, relapsed_s: due > 35 ? due : null, seconds: [0, due + 2 - 25] }
+    const reading = read(episode, { events: [event] })
+    expect(reading).toMatchObject({ cause: { subject: 'UNSUB from B to A' }, more: 0, start: 25 })
+    expect(reading.stop).toBeCloseTo(due + 2)
+  })
+
+  it.each([null, 37.6])('blames a loss burst for errors during it (relapse at %s s)', (relapsed_s) => {
+    const burst = { t: 20, do: 'loss-burst', loss: 0.25, duration_s: 40 } as const
+    const reading = read({ t: 20, cause: 0, relapsed_s, seconds: [2, 31.5] }, { events: [burst] })
+    expect(reading.cause?.subject).toContain('burst')
+    expect([countedFrom(reading), reading.stop]).toEqual([20, 51.5])
   })
 
   it('measures nothing while nodes move, and measures the healing once they halt', () => {

@@ -1,5 +1,5 @@
 /**
- * Turns the server's latest episode of recovery into the reading that the panels word. The times are those of the report.
+ * Turns the server's latest episode of recovery into the reading that the panels word. A fault has the times of the report.
  *
  * While nodes move, the ground truth changes all the time, so nothing is shown until all nodes have stopped.
  */
@@ -57,7 +57,8 @@ export function readingOf(recovery: Recovery | undefined, run: Circumstances): R
     stop: stop === null ? null : Math.max(start, stop),
   })
   const { measuredAt = 0 } = run
-  if (relapsed && relapsed > Math.max(rest?.t ?? 0, t ? 0 : measuredAt + LINKING_S))
+  // Errors that return in a run without faults have no known cause, and are no part of the start-up.
+  if (!t && relapsed && relapsed > Math.max(rest?.t ?? 0, measuredAt + LINKING_S))
     return since(relapsed, null)
   const event =
     typeof recovery.cause === 'number'
