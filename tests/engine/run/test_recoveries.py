@@ -6,13 +6,13 @@ from typing import Any
 
 import pytest
 
-from backend.lessons.measures import Moment, measure
 from engine.run.batch import results
 from engine.run.figures import figures
 from engine.run.recoveries import KEPT, Recoveries, Recovery, rounds
 from engine.run.report import run_report
 from engine.run.run import Run
-from tests.engine.support import play, publish, scenario, subscribe
+from tests.engine.run.metric_cases import row_of
+from tests.engine.support import THREE_BROKERS, play, publish, scenario, subscribe, walkers
 
 LINE = {"kind": "line", "n": 8}
 
@@ -238,12 +238,20 @@ def test_editing_a_failed_node_begins_no_episode(edit):
     assert faults(scenario(SHORT, [*CRASH, {"t": 28, **edit}], 30)) == faults(scenario(SHORT, CRASH, 30))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("t", [13, 14])
-def test_the_lesson_measure_healing_counts_from_a_subscription_that_joins_an_episode(t):
-    run = play(scenario(SHORT, [*CRASH, subscribe("1", t=t)], 40))
-    last_wrong = max(k for k, (_, wrong) in enumerate(run.samples) if any(wrong))
-    assert measure("healing", Moment(run, 0, 0, {})) == pytest.approx(run.samples[last_wrong + 1][0] - t)
+def test_repeating_halt_or_go_begins_no_episode():
+    moves = [{"t": t, "do": do} for t, do in enumerate(["go", "halt", "halt", "go"], 1)]
+    run = play(walkers(THREE_BROKERS, {"s": [[20, -5, 0]]}, "mft", events=moves), 5)
+    assert [r.t for r in run.recoveries.all] == [0, 2, 4]
+
+
+def test_attaching_a_client_to_its_own_router_begins_no_episode():
+    run = play(scenario({"kind": "zones", "Z": 2, "clients": 1}, [], 2))
+    ids, home = run.network.ids, run.network.home
+    v = next(v for v, router in enumerate(home) if router != v)
+    run.command({"do": "attach", "node": ids[v], "to": ids[home[v]]})
+    assert run.recoveries.last.t == 0
+    run.command({"do": "attach", "node": ids[v], "to": ids[home[v] - 1 if home[v] else 1]})
+    assert run.recoveries.last.t == 2
 
 
 SQUARE = {"kind": "grid", "rows": 2, "cols": 2}
@@ -297,4 +305,4 @@ def test_a_subscription_does_not_end_the_publications_of_a_fault_that_is_not_jud
     run = play(scenario(SHORT, [corrupt, subscribe("1", t=12), publish("0", 14)], 15))
     _, fault, subscription = run_report(run)["stabilisation"]["faults"]
     assert (subscription["kind"], fault["publications"]) == ("subscription", 1)
-    assert fault["delivered"] / fault["expected"] == results(run)["delivery_while_healing"]
+    assert fault["delivered"] / fault["expected"] == row_of(run)["delivery_while_healing"]
