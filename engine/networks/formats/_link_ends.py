@@ -80,7 +80,7 @@ def _pairs_in(link: Fields) -> list[Pair]:
 
 
 def _fitting(users: dict[Pair, list[Fields]], draft: Draft) -> list[Pair]:
-    """Return the pairs whose values name listed nodes in at least half of their links, or else could be ids of new nodes."""
+    """Return the pairs that name listed nodes in at least half of their links, or else could give ids of new nodes."""
     values = {pair: [[link[key] for key in pair] for link in having] for pair, having in users.items()}
     ids = {*draft.nodes, *draft.addresses}
     # Small numbers may be indices, but they may as well be times, so a pair that gives ids comes first.
