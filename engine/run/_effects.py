@@ -4,7 +4,6 @@ A command without effect begins no recovery, and a subscription joins a recovery
 """
 
 from collections.abc import Iterable
-from math import inf
 
 from engine.commands.add_link import AddLink, RemoveLink
 from engine.commands.attach import Attach
@@ -72,8 +71,12 @@ def _state(command: Command, simulation: Simulation) -> object:
                 return _losses(simulation, network.links)
             # Mobile nodes have too many links to compare, so the settings are compared instead.
             losses = simulation.losses
-            bursts = [burst for burst in losses.bursts.values() if burst.loss]
-            return len(simulation.cut), losses.base, dict(losses.by_link), bursts
+            is_alive = simulation.is_alive
+            bursts = [
+                b for b in losses.bursts.values() if b.loss and (not b.nodes or any(map(is_alive, b.nodes)))
+            ]
+            cut = sum(is_alive(v) and is_alive(w) for v, w in simulation.cut)
+            return cut, losses.base, dict(losses.by_link), bursts
         case MoveNode() | Attach():
             v = network.index(command.node)
             links = [(v, w) for w in simulation.peers(v)]
@@ -114,10 +117,10 @@ def postponed_until(simulation: Simulation) -> float:
 
 
 def pending_until(simulation: Simulation) -> float:
-    """Return until when a rescheduled message or timer, or a loss that a command has caused, may cause new errors."""
-    losses, lost_s = simulation.losses, simulation.interventions.lost_s
-    rates = losses.base, *losses.by_link.values(), *(burst.loss for burst in losses.bursts.values())
-    if max(rates) > simulation.radio.loss:
-        return inf
+    """Return until when a rescheduled message or timer, or a change of a loss, may cause new errors.
+
+    A lasting loss is treated like the loss of the radio. Otherwise every later subscription would join its episode.
+    """
+    lost_s = simulation.interventions.lost_s
     # A lost message may show only when the state that it should have renewed expires.
     return max(postponed_until(simulation), 0.0 if lost_s is None else lost_s + _RELAPSE_S)

@@ -238,6 +238,23 @@ def test_editing_a_failed_node_begins_no_episode(edit):
     assert faults(scenario(SHORT, [*CRASH, {"t": 28, **edit}], 30)) == faults(scenario(SHORT, CRASH, 30))
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "loss", [{"t": 0, "loss": 1e-9}, {"t": 20, "loss": 0.5, "link": ["1", "2"]}], ids=["everywhere", "unused"]
+)
+def test_a_lasting_loss_does_not_let_a_late_subscription_prolong_a_finished_healing(loss):
+    events = sorted([*CRASH, {"do": "set-loss", **loss}], key=lambda event: event["t"])
+    alone, late = (play(scenario(SHORT, [*events, *more], 50)) for more in ([], [subscribe("0", "late", 45)]))
+    assert results(late)["healed_s"] == results(alone)["healed_s"] > 0
+
+
+@pytest.mark.parametrize("idle", [{"do": "partition"}, {"do": "loss-burst", "loss": 1, "duration_s": 1}])
+def test_a_command_to_a_failed_node_begins_no_episode_among_mobile_nodes(idle):
+    events = [{"t": 1, "do": "fail-node", "node": "p"}, {"t": 2, "nodes": ["p"], **idle}]
+    run = play(walkers(THREE_BROKERS, {"s": [[20, -5, 0]]}, "mft", events=events), 4)
+    assert [r.t for r in run.recoveries.all] == [0, 1]
+
+
 def test_repeating_halt_or_go_begins_no_episode():
     moves = [{"t": t, "do": do} for t, do in enumerate(["go", "halt", "halt", "go"], 1)]
     run = play(walkers(THREE_BROKERS, {"s": [[20, -5, 0]]}, "mft", events=moves), 5)
@@ -285,7 +302,9 @@ def test_a_subscription_never_shortens_the_healing_after_a_fault_that_shows_late
             run = run_with(change)
             if "loss" in LATE[fault][0]:
                 # Other messages get lost in this run, so only its own samples can tell how long it took.
-                assert healed_s(run) > max(when for when, wrong in run.samples if any(wrong)) - 10, change
+                # The subscription explains no error before its own time, and no error below the top layer.
+                errors = [when for when, wrong in run.samples if any(wrong if when < t else wrong[:-1])]
+                assert healed_s(run) > max(errors) - 10, change
             else:
                 assert healed_s(run) >= alone_s - run.sample_s, change
 
