@@ -103,6 +103,8 @@ describe('the comparison table', () => {
     expect(row(runs, 'delay_s.p95')).toEqual(['1.32 s', '1.10 s best'])
     expect(row(runs, 'duplicates')).toEqual(['0', '0'])
     expect(row(runs, 'upkeep_per_s')).toEqual(['1,801', '209 best'])
+    const rare = { title: 'Rare', figures: having({ upkeep_per_s: 0.024 }) }
+    expect(row([psvr, rare], 'upkeep_per_s')).toEqual(['1,801', '0.02 best'])
     expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB best'])
     expect(row(runs, 'energy_j')).toEqual(['58.2 J', '950 mJ best'])
     expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s best'])

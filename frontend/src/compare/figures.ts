@@ -50,7 +50,8 @@ interface Measured {
   state?: (figures: Figures) => FigureState
 }
 
-const number = (x: number): string => (x < 10 && !Number.isInteger(x) ? x.toFixed(1) : count(x))
+const number = (x: number): string =>
+  x >= 10 || Number.isInteger(x) ? count(x) : x < 0.1 ? x.toPrecision(1) : x.toFixed(1)
 const seconds = (x: number): string => (x < 10 ? `${x.toFixed(2)} s` : durationText(x))
 
 const reached = ({ delivered, expected }: Pick<Figures, 'delivered' | 'expected'>): number | null =>
