@@ -1,6 +1,7 @@
 """Tests that the database keeps sessions and short links for their retention period, and survives damaged files."""
 
 import sqlite3
+import time
 from pathlib import Path
 
 import pytest
@@ -8,6 +9,7 @@ import pytest
 from backend.errors import Refusal
 from backend.store import DAY, Parked, Progress, Store, pack
 from engine.core.errors import ScenarioError
+from tests.backend.support import wait_for
 
 
 def parked(id: str = "s", **changes: object) -> Parked:
@@ -133,6 +135,16 @@ def test_equal_share_links_get_the_same_short_id_and_only_unused_short_links_are
     assert store.open_link(first) == "s1.abc"
     assert store.open_link(second) is None
     store.close()
+
+
+def test_the_server_prunes_links_and_sessions_by_their_own_settings(own_server, tmp_path: Path) -> None:
+    store = Store(tmp_path / "data", clock=lambda: time.time() - 10 * DAY)
+    link = store.keep_link("s1.abc", 12)
+    store.save(parked())
+    store.close()
+    store = own_server(keep_links_days=20, keep_sessions_days=5).sessions.store
+    wait_for(lambda: store.load("s") is None, "the old session to be deleted")
+    assert store.open_link(link) == "s1.abc"
 
 
 def test_pruning_deletes_expired_sessions_and_the_oldest_beyond_the_limit(tmp_path: Path) -> None:
