@@ -1,7 +1,9 @@
 """Adds up how long the subscriptions of a run have lasted."""
 
+from math import fsum
+
 from engine.commands.node_registry import NodeRegistry
-from engine.commands.publish import Publish
+from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.run.state import RunState
 
 
@@ -11,13 +13,16 @@ def subscription_seconds(run: RunState, begin_s: float | None = None) -> float:
     Nodes renew the subscriptions of many others in one message. So each subscription gets an equal share of all
     messages about subscriptions, for as long as it lasts.
     """
-    registry, total, subscriptions = NodeRegistry(run.schedule.registry.network), 0.0, 0
-    counted_s = run.scenario.warmup_s if begin_s is None else begin_s
+    begin_s = run.scenario.warmup_s if begin_s is None else begin_s
+    registry, changes_s = NodeRegistry(run.schedule.registry.network), []
     for index in run.applied:
-        _, command = run.event(index)
-        if not isinstance(command, Publish):
-            total += subscriptions * max(0.0, command.t - counted_s)
-            counted_s = max(counted_s, command.t)
+        # The schedule has the document's commands with the nodes that their selections have chosen.
+        command = run.schedule.played[index] if index >= 0 else run.event(index)[1]
+        if isinstance(command, Subscribe | Unsubscribe):
+            subscribers = registry.subscribers.setdefault(command.subject, {})
+            before = len(subscribers)
             command.follow(registry)
-            subscriptions = sum(map(len, registry.subscribers.values()))
-    return total + subscriptions * max(0.0, run.now - counted_s)
+            changes_s.append((len(subscribers) - before) * max(0.0, run.now - max(command.t, begin_s)))
+        else:
+            command.follow(registry)  # a failed node ignores requests
+    return fsum(changes_s)

@@ -247,13 +247,14 @@ def _recoveries(
             "kind": recovery.kind,
             "caused_by": dict(recovery.caused_by),
             "joined": dict(recovery.joined),
-            "relapsed_s": None if recovery.relapsed_s is None else round(recovery.relapsed_s, 9),
             "layers": {
                 name: {"seconds": None if s is None else round(s, 9), "rounds": rounds(s, round_s)}
                 for name, s in seconds_by_layer.items()
             },
             "messages": {m.name: after - before for m, before, after in sent if m.shape != "local"},
         }
+        if recovery.relapsed_s is not None:
+            entry["relapsed_s"] = round(recovery.relapsed_s, 9)
         yield entry, published_during
 
 

@@ -7,7 +7,7 @@ from pydantic import TypeAdapter
 
 from engine.core.trace import DELIVER, SEND
 from engine.run._figure_types import Figures
-from engine.run.figures import figures
+from engine.run.figures import figures, subscription_seconds
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -134,3 +134,15 @@ def test_rates_and_averages_are_none_before_the_run_starts() -> None:
     assert found["upkeep_per_s"] is found["messages_per_publication"] is None
     assert found["messages_per_subscription"] is None
     assert [(healing["healed"], healing["seconds"]) for healing in found["healings"]] == [(False, 0)]
+
+
+def test_the_time_of_subscriptions_leaves_out_the_requests_to_nodes_that_a_selection_has_failed() -> None:
+    events = [
+        {"t": 1, "do": "subscribe", "node": "3", "channel": "c"},
+        {"t": 2, "do": "fail-node", "nodes": 12},
+        {"t": 3, "do": "subscribe", "node": "7", "channel": "c"},
+        {"t": 4, "do": "unsubscribe", "node": "3", "channel": "c"},
+    ]
+    run = Run(load_scenario(document("flooding") | {"events": events}))
+    run.advance(6)
+    assert subscription_seconds(run) == subscription_seconds(Run.resume(run.snapshot())) == 5
