@@ -23,6 +23,13 @@ def calm(topology: dict[str, Any] = LINE, **more: Any) -> Run:
     return run
 
 
+@pytest.mark.parametrize(("link", "still_cut"), [(["0", "1"], {(1, 0)}), (["1", "0"], {(0, 1)})])
+def test_restoring_a_link_in_one_direction_leaves_the_other_direction_cut(link, still_cut) -> None:
+    run = play(scenario(LINE, [{"t": 0, "do": "fail-link", "link": ["0", "1"]}]), 0.1)
+    run.command({"do": "restore-link", "link": link, "oneway": True})
+    assert run.simulation.cut == still_cut
+
+
 @pytest.mark.slow
 def test_a_failed_node_receives_nothing_and_restarts_with_only_its_subscriptions() -> None:
     run = calm()

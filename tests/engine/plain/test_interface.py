@@ -283,6 +283,16 @@ def test_annotated_class_attributes_with_a_default_become_protocol_parameters():
         simulate(Tuned, params={"wait_s": 3})
 
 
+def test_a_parameter_without_a_range_can_be_negative_only_if_its_default_is():
+    class Signed(Logging):
+        offset: int = -1
+        count_of_tries: int = 0
+
+    assert nodes(simulate(Signed, params={"offset": -7}))[0].offset == -7
+    with pytest.raises(ringcast.ScenarioError, match="count_of_tries"):
+        simulate(Signed, params={"count_of_tries": -1})
+
+
 WORDS = {"pear", "apple", "fig", "lime"}
 
 
