@@ -11,7 +11,7 @@ from backend import cli, lessons
 from backend.research.figures import FIGURES
 from docs_site import docstring, figures, links, promises, redirects
 from docs_site.markup import plain
-from engine.core.declare import fields
+from engine.core.declare import Derived, fields
 from engine.core.promises import Promise
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
@@ -32,7 +32,9 @@ def site() -> Path:
 def test_each_protocol_has_a_page_with_its_declaration_and_a_demo_run(site: Path, name: str) -> None:
     spec, page = PROTOCOLS[name], (site / "systems" / f"{name}.html").read_text("utf-8")
     declared = {p.name for p in spec.all_params()} | {m.name for m in spec.messages if m.shape != "local"}
-    declared |= {field.name for layer in spec.layers for field in fields(layer.state)}
+    declared |= {
+        f.name for layer in spec.layers for f in fields(layer.state) if not isinstance(f.kind, Derived)
+    }
     assert declared <= set(re.findall(r"<td><code>([^<]+)</code>", page))
     fragment = re.findall(r'href="../../index.html#([^"]+)"', page)[0]
     assert share_link.decode(fragment).scenario.protocol.name == name

@@ -11,6 +11,7 @@ from pydantic import TypeAdapter
 
 from backend import examples
 from engine.core import storage
+from engine.core.declare import Derived
 from engine.core.errors import ScenarioError
 from engine.core.long_row import LongRows
 from engine.core.trace import SEND
@@ -274,7 +275,7 @@ def test_a_step_trace_detects_changes_in_the_sparsely_stored_rows_of_a_dense_net
 
 
 def entries(run):
-    """The whole state by (name, node, further indices), from a snapshot's columns."""
+    """The whole state by (name, node, further indices), from a snapshot's columns. An index is no part of the state."""
 
     def flat(value, path):
         """Yield (path of indices, value) for each number in a nested list."""
@@ -285,9 +286,13 @@ def entries(run):
             yield path, value
 
     sim = run.simulation.sim
+    derived = {
+        f"{key}.{field.name}" for key, field in storage.columns(sim.spec) if isinstance(field.kind, Derived)
+    }
     return {
         path: x
         for name, column in storage.save(sim.spec, sim.st).items()
+        if name not in derived
         for path, x in flat(column, (name,))
     }
 
