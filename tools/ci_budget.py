@@ -52,8 +52,13 @@ def problems(tests: Set[str], left_out: Set[str], times: selection.Times) -> Ite
     """Yield a message for each rule that the selection breaks. `tests` are all slow tests."""
     list_file, times_file = (path.relative_to(ROOT) for path in (selection.LEFT_OUT, selection.TIMES))
     for name in sorted(left_out - tests):
-        yield f"{list_file} names a slow test that does not exist. Correct or remove the line: {name}"
-    for name in sorted(name for name in left_out if name.startswith("tests/released/")):
+        if cases := sorted(test for test in tests if selection.function_of(test) == name):
+            yield f"{list_file} must name each case of a function, such as {cases[0]}, instead of: {name}"
+        else:
+            yield f"{list_file} names a slow test that does not exist. Correct or remove the line: {name}"
+    for name in sorted(
+        name for name in left_out if name.startswith("tests/released/") or " › released-" in name
+    ):
         yield f"CI runs all tests of released versions. Remove this line from {list_file}: {name}"
     total_s, unmeasured = cost(tests - left_out, times)
     if total_s > BUDGET_S:
@@ -64,7 +69,7 @@ def problems(tests: Set[str], left_out: Set[str], times: selection.Times) -> Ite
     if len(unmeasured) > MOST_UNMEASURED:
         yield (
             f"{len(unmeasured)} slow test functions have no recorded time, and at most {MOST_UNMEASURED} may lack it. "
-            "Run `python -m tools.measure_tests SUITE ...` for their suites:\n  "
+            "Run `python -m tools.measure_tests SUITE ...` for their suites, which `./test --help` describes:\n  "
             + "\n  ".join(sorted(unmeasured))
         )
 
@@ -73,9 +78,8 @@ def main() -> int:
     """Print the cost of the selection and its problems, and return the exit code."""
     tests, left_out, times = slow_tests(), selection.left_out(), selection.read_times()
     total_s, unmeasured = cost(tests - left_out, times)
-    print(
-        f"CI runs {len(tests - left_out):,} of {len(tests):,} slow tests in {total_s:,.0f} of {BUDGET_S:,} CPU seconds."
-    )
+    print(f"CI runs {len(tests - left_out):,} of {len(tests):,} slow tests.")
+    print(f"It needs {total_s:,.0f} s of CPU time, and its budget is {BUDGET_S:,} s.")
     print(f"Slow test functions without a recorded time: {len(unmeasured)}")
     found = list(problems(tests, left_out, times))
     for problem in found:

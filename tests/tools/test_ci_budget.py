@@ -69,12 +69,19 @@ def test_more_than_20_unmeasured_functions_need_a_measurement():
     assert "python -m tools.measure_tests" in problem
 
 
+RELEASED = ["tests/released/a.py::test_a", "[server] › released-link.spec.ts › a"]
+
+
 @pytest.mark.parametrize(
     ("name", "reason"),
-    [("tests/a.py::test_a", "does not exist"), ("tests/released/a.py::test_a", "released")],
+    [
+        ("tests/a.py::test_b", "does not exist"),
+        ("tests/a.py::test_a", f"each case of a function, such as {DEAR}"),
+        *((name, "released versions") for name in RELEASED),
+    ],
 )
 def test_only_an_existing_test_outside_the_released_suite_can_be_left_out(name, reason):
-    (problem,) = problems({DEAR, "tests/released/a.py::test_a"}, {name}, TIMES)
+    (problem,) = problems({DEAR, *RELEASED}, {name}, TIMES)
     assert reason in problem
     assert problem.endswith(name)
 
