@@ -156,6 +156,13 @@ def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_regi
         assert report_type.dump_python(report_type.validate_python(report)) == report
         assert ("travel" in report) == PROTOCOLS[name].by_content
         found |= set(reported(report))
+    # A postponed renewal lets a lease expire long after the fault, which gives `relapsed_s`.
+    events = [
+        {"t": 0, "do": "subscribe", "node": "1", "channel": "a"},
+        {"t": 10, "do": "set-timer", "node": "1", "timer": "renew_when_due", "in_s": 60},
+    ]
+    late = {"topology": {"kind": "line", "n": 2}, "protocol": {"name": "psvr"}, "events": events}
+    found |= set(reported(play({"version": 1, "duration_s": 50, **late})))
     listed = {
         (heading, key): cells[-1]
         for heading, text in REPORT.items()
