@@ -55,9 +55,8 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> Figures:
     final = [p for p in books.measured if (p.t, p.node) not in pending]
     results, totals = Results(run, published=final, window=window, books=books), tally(books.measured)
     values = measure(results, [*_SHOWN, "transmissions_per_subscription"])
-    values["delivery_ratio"] = with_ratios(totals)[
-        "delivery_ratio"
-    ]  # this covers the pending publications too
+    # Unlike the costs and delays, the delivery ratio also covers the pending publications.
+    values["delivery_ratio"] = with_ratios(totals)["delivery_ratio"]
     metrics: Figures = {
         "t": run.now,
         "warmup_s": window.begin_s,
