@@ -134,7 +134,11 @@ def _respelt(choice: Mapping[str, Any]) -> dict[str, Any]:
 
 def _bools_as_numbers(spec: ProtocolSpec, params: Mapping[str, Any]) -> dict[str, Any]:
     """Convert Booleans to 0 or 1, because a `bool` parameter of a protocol class is declared as such an integer."""
-    flags = {p.name for p in spec.all_params() if spec.objects and (p.kind, p.lo, p.hi) == ("int", 0, 1)}
+    flags = {
+        p.name
+        for p in spec.all_params()
+        if spec.nodes.takes_booleans and (p.kind, p.lo, p.hi) == ("int", 0, 1)
+    }
     return {name: int(x) if name in flags and isinstance(x, bool) else x for name, x in params.items()}
 
 
@@ -193,9 +197,7 @@ def check_names(plugins: list[ProtocolSpec]) -> None:
     for spec in plugins:
         assert spec.origin is not None
         if spec.name in BUILT_IN.keys() - REPLACEABLE or names.count(spec.name) > 1:
-            remedy = f'Give the protocol its own name, such as "my-{spec.name}"'
-            if spec.objects is not None:
-                remedy = f'Rename the class, or write name = "my-{spec.name}" in it'
+            remedy = spec.nodes.wording.rename.format(name=spec.name)
             raise PluginError(spec.origin.file, spec.origin.line, f"the name {spec.name} is taken", remedy)
 
 
@@ -339,7 +341,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "weaknesses": {str(promise): reason for promise, reason in spec.promised.weaknesses.items()},
         "stabilises": spec.stabilises,
         "compiled": spec.compiled,
-        "corruptible": spec.objects is None or spec.objects.at_corruption is not None,
+        "corruptible": spec.nodes.can_corrupt,
         "services": list(spec.services),
         "has_table": any(layer.table is not None for layer in spec.layers),
         "timers": timer_names(spec),

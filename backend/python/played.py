@@ -81,11 +81,11 @@ class Played:
 
     def objects(self) -> dict[Hashable, Any]:
         """Return the declared fields of each node, or the protocol object of each node that has started, by label."""
-        spec = self.run.protocol
-        if spec.objects is None:
+        nodes = self.run.protocol.nodes
+        if nodes.declares_state:
             return declared_states(self.run.simulation, self.nodes)
         pairs = zip(self.nodes, self.run.simulation.state().own.node, strict=True)
-        return {label: node for label, node in pairs if isinstance(node, spec.objects.cls)}
+        return {label: node for label, node in pairs if nodes.is_object(node)}
 
     def over_time(self, interval_s: float, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""

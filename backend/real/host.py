@@ -154,9 +154,8 @@ class Host:
         """Start the link and the timers. `epoch`: the time of the context at which `net.now()` was 0."""
         self._epoch = self._context.time() if epoch is None else epoch
         self._link.start()
-        # A protocol that is written as a Python class learns of the start from a message.
-        if self._spec.objects is not None:
-            self._handle_own(self._spec.objects.at_start)
+        if (at_start := self._spec.nodes.at_start) is not None:
+            self._handle_own(at_start)
         for layer in self._spec.layers:
             for rule, name in layer.every.items():
                 period_s = getattr(self.st.par, name)
@@ -242,9 +241,7 @@ class Host:
 
     def _still_held(self) -> dict[int, bytes]:
         """Return up to `PAYLOADS` of the older payloads whose publications the node's Python object still refers to."""
-        if self._spec.objects is None:
-            return {}
-        held = set(self._spec.objects.publications(self.st, self.v))
+        held = set(self._spec.nodes.publications(self.st, self.v))
         return dict([entry for entry in self._older_payloads.items() if entry[0] in held][-PAYLOADS:])
 
     def _payload(self, publication: int) -> bytes | None:
@@ -253,7 +250,7 @@ class Host:
     def _needed_payload(self, publication: int) -> bytes | None:
         """Return the payload of a publication; for a protocol in ordinary Python, warn if it is missing."""
         payload = self._payload(publication)
-        if payload is None and self._spec.objects is not None:
+        if payload is None and self._spec.nodes.packs_messages:
             text = "a publication has no payload, because the payload was lost on the way or is too old"
             self._context.warn("payload missing", text)
         return payload
@@ -331,7 +328,7 @@ class Host:
         """
         kind, values, payload, trace_id = _decode_item(item)
         # The kind after the last message type marks a bare payload, whose only value is its publication's number.
-        if kind == len(self._wires) and payload and self._spec.objects is not None:
+        if kind == len(self._wires) and payload and self._spec.nodes.packs_messages:
             self._keep(_decode_number(values), payload)
             return kind, None, trace_id
         wire = self._wires[kind]
@@ -532,7 +529,7 @@ def _decoder(program: Program, message: Any) -> Callable[[Raw], Any]:
     # A protocol that is written as a Python class packs its messages into words, which have their own decoder.
     if issubclass(message, Packed):
         return packed.decoder(message, program.env.channels, IDS)
-    if program.spec.objects is not None and message in program.spec.layers[-1].on:
+    if program.spec.nodes.packs_messages and message in program.spec.layers[-1].on:
         return _refuse  # a neighbour must not restart the node, fire its timers or act as its application
     bounds = (wire_bounds(program, f) for f in fields(message))
     types: list[Any] = [Annotated[int, Meta(ge=lo, le=hi)] for lo, hi in bounds]

@@ -28,7 +28,7 @@ from backend.real.frames import KEY_BYTES
 from backend.real.watched import FAILED_LINK, Briefing, Report, columns_of, plain
 from engine.core import storage
 from engine.core.contents import publications_in
-from engine.core.declare import NONE, Content, Count, Field, Mean, Overflows
+from engine.core.declare import NONE, Content, Count, Mean, Overflows
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator
@@ -245,8 +245,8 @@ class Mirror(Simulator):
         for column_index, data in report.rows.items():
             row = marshal.loads(data)
             # The Python object of a node arrives serialised as text.
-            if self.spec.objects is not None and isinstance(row, str):
-                row = self.spec.objects.restored(row, self.st, self.net)
+            if isinstance(row, str):
+                row = self.spec.nodes.restored(row, self.st, self.net)
             self._columns[column_index][v] = row
         for record in report.records:
             # A SEND record has its time at index 1, and ends in the message's kind and field values. Rebuild the message.
@@ -294,7 +294,7 @@ class Mirror(Simulator):
         """Forward a publish, subscribe or unsubscribe request, or a memory fault, to the process of node v if it runs."""
         if not self.alive[v]:
             return
-        if self.spec.objects is not None and m is self.spec.objects.at_corruption:
+        if m is self.spec.nodes.at_corruption:
             self.processes[v].tell("corrupt_object")
             return
         # A request may refer to a filter or event that the processes do not know yet, so changed tables are sent first.
@@ -356,7 +356,9 @@ class Mirror(Simulator):
         self._read_reports()
         declared = enumerate(storage.columns(self.spec))
         columns = {
-            index: self._columns[index] for index, (_, field) in declared if not self._is_object(field)
+            index: self._columns[index]
+            for index, (key, field) in declared
+            if f"{key}.{field.name}" not in self.spec.nodes.object_fields
         }
         # Serialise the rows before the fault, so that only the rows that it changes are sent.
         before = {v: {index: plain(column[v]) for index, column in columns.items()} for v in nodes}
@@ -371,10 +373,6 @@ class Mirror(Simulator):
             }
             if self.alive[v]:
                 self.processes[v].tell("set_rows", rows)
-
-    def _is_object(self, field: Field) -> bool:
-        """Whether the field holds the object of a protocol in ordinary Python."""
-        return self.spec.objects is not None and field.name == "node"
 
     def set_parameter(self, name: str, value: int) -> None:
         super().set_parameter(name, value)

@@ -25,7 +25,7 @@ from backend.real.udp import Datagrams
 from engine.core import storage
 from engine.core.contents import Packed
 from engine.core.declare import Env, ProtocolSpec
-from engine.core.errors import ProtocolBug
+from engine.core.errors import PluginError
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, SEND, Record
 
 PAYLOAD = bytes(20)
@@ -112,8 +112,7 @@ class Watched(Host):
 
     def corrupt_object(self) -> None:
         """Call the method `corrupt` of the node's object."""
-        assert self._spec.objects is not None
-        self._handle_own(self._spec.objects.at_corruption)
+        self._handle_own(self._spec.nodes.at_corruption)
 
     def set_losses(self, losses: dict[int, float]) -> None:
         """Drop this share of the frames from each listed neighbour. The senders do not learn of the loss."""
@@ -158,13 +157,13 @@ class Watched(Host):
 
     def _as_data(self, row: Any) -> Any:
         """Prepare a row for `plain`. The node's object becomes text, which is empty if it cannot be saved."""
-        objects = self._spec.objects
-        if objects is None or not isinstance(row, objects.cls):
+        nodes = self._spec.nodes
+        if not nodes.is_object(row):
             return row
         try:
-            return objects.saved(row)
-        except ProtocolBug as error:
-            self._context.warn("not reported", f"the node's state is not shown, because {error.args[0]}")
+            return nodes.saved(row)
+        except PluginError as error:
+            self._context.warn("not reported", f"the node's state is not shown, because {error.problem}")
             return ""
 
     def node_name(self, w: int) -> str:

@@ -34,7 +34,7 @@ PLAIN = (Kind, Slot, Seconds, Stopwatch)
 
 def spared(spec: ProtocolSpec) -> str:
     """Return an error message about the first declaration that hides a variable from corruption, or "" if none does."""
-    if spec.objects is not None:
+    if not spec.nodes.declares_state:
         return (
             "This exercise corrupts every variable, but a class decides itself what a fault writes. "
             "Declare the state in a Layer, as the starting code does."

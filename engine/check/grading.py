@@ -50,7 +50,7 @@ class Grading:
             if failure := checker.examine(case)[0]:
                 return Counterexample(checker.protocol, case, failure)
         # The attributes of a protocol written as a class can grow, so its memory is measured during long runs.
-        if spec.objects is not None and (max_entries := task.limits.memory) is not None:
+        if not spec.nodes.declares_state and (max_entries := task.limits.memory) is not None:
             for case, watch in self._series(max_entries):
                 yield counting
                 if failure := checker.examine(case, on_second=watch.on_second)[0]:

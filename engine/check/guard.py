@@ -166,8 +166,8 @@ class Guard(Port):
 
     def stop(self, breach: NotLocal) -> NoReturn:
         """Raise the error. If a plug-in's rule catches it, it is raised again when that rule ends."""
-        if self._sim.spec.objects is not None and not isinstance(breach, SharedWrite):
-            breach = NotLocal("the object")  # its author knows neither `st` nor `net`
+        if (name := self._sim.spec.nodes.wording.foreign_state) and not isinstance(breach, SharedWrite):
+            breach = NotLocal(name)  # the author of a class knows neither `st` nor `net`
         self._breach = breach
         raise breach
 
@@ -212,7 +212,7 @@ class Guard(Port):
             return rule
         sim = self._sim
         shared = self._shared or SharedValues(declared, sim.spec)
-        if sim.spec.objects is not None:  # any method can call any other
+        if sim.spec.nodes.functions:  # any of these can call any other
             self._shared = shared
 
         def call(*arguments: Any) -> None:

@@ -27,7 +27,7 @@ def declared_entries(spec: ProtocolSpec) -> int:
 
 def caches(spec: ProtocolSpec) -> Iterator[str]:
     """Yield the names of the functions in a class's code that use `functools.cache`, which is memory outside the nodes."""
-    classes, functions = (spec.objects.classes, spec.objects.functions) if spec.objects else ((), ())
+    classes, functions = spec.nodes.classes, spec.nodes.functions
     # Collect (name, value) for the attributes of the classes, and for the globals that their code uses.
     named = [item for cls in classes for item in vars(cls).items()]
     named += [(x, f.__globals__.get(x)) for f in functions for x in sorted(global_names(f.__code__))]
@@ -61,12 +61,12 @@ class MemoryWatch:
         if (run := self._run) is None or self.failure is not None:
             return
         sim = run.simulation.interpreted().sim
-        objects = sim.spec.objects
+        nodes = sim.spec.nodes
         for v, node in enumerate(run.network.ids):
             entry_counts = (
-                objects.entries(sim.st, v, self.most)
-                if objects
-                else {"its tables": declared_entries(sim.spec)}
+                {"its tables": declared_entries(sim.spec)}
+                if nodes.declares_state
+                else nodes.entries(sim.st, v, self.most)
             )
             if (total := sum(entry_counts.values())) > self.peak:
                 self.peak, self.fullest = total, node

@@ -97,7 +97,7 @@ def play(  # noqa: C901
     if judged:
         run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
-    net, is_class = sim.net, sim.spec.objects is not None
+    net, nodes = sim.net, sim.spec.nodes
     guard, seen = Guard(sim, check_time), Observed()
     if as_shown and isinstance(net, CheckedPort):
         net.end_storms_in_editor()
@@ -109,11 +109,11 @@ def play(  # noqa: C901
     except GivenUp:
         raise
     except TimeStands:
-        cause = "timers without a delay start each other" if is_class else "nodes send messages to themselves"
+        cause = nodes.wording.endless_instant
         kind, text = Kind.STORM, f"{cause} endlessly, so virtual time does not advance"
     except NotLocal as error:
         kind, text = Kind.NOT_LOCAL, error.clause(_place(error))
-        if is_class and isinstance(error, SharedWrite):
+        if nodes.functions and isinstance(error, SharedWrite):
             text = _traced(document, run.now) or text
     except PluginError as error:
         kind, text = Kind.RAISES, f"a rule fails in {str(error).removesuffix('.')}"

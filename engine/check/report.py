@@ -21,6 +21,7 @@ from engine.check.model import Model
 from engine.check.search import Checker
 from engine.check.task import Task
 from engine.core.declare import ProtocolSpec
+from engine.core.deprecation import keep_names
 from engine.core.promises import TITLES, Promise
 
 S = TypeVar("S")
@@ -33,13 +34,12 @@ MOST_TO_SHRINK_STORM = 60_000
 """An exercise stops shrinking a message storm after so many messages, because each attempt may simulate another storm.
 A count, unlike a time limit, gives the same counterexample on every machine."""
 PARTLY_SHRUNK = " Simplifying this message storm was stopped early, so a smaller case may also fail."
-DECLARE_FIFO = (
+_DECLARE_FIFO = (
     "In this run, a message overtakes another message on the same link. If the protocol is meant for links "
-    "that keep the order, import Assumption and Promises from ringcast.declare, and declare that: "
-    'Promises(assumptions={Assumption.FIFO: "the reason"}). '
+    "that keep the order, import Assumption and Promises from ringcast.declare, and {}"
+    'Promises(assumptions={{Assumption.FIFO: "the reason"}}). '
     "Make sure first that the delay alone is not the cause, because that declaration also ends the search of late messages."
 )
-DECLARE_FIFO_IN_CLASS = DECLARE_FIFO.replace("declare that: ", "write this in the class: promises = ")
 COSTLY_ROUTES = (
     " Make sure that publications follow only the routes, and that a route ends soon after its last renewal. "
     "Frequent renewals also cost messages."
@@ -244,7 +244,7 @@ def _note_failure(
         broken, report.failure = tally.last.promise, failing_run(found)
         report.failure.search = tally.last.family
         if tally.searched[-1].needs_reordering:
-            report.failure.advice = DECLARE_FIFO if checker.spec.objects is None else DECLARE_FIFO_IN_CLASS
+            report.failure.advice = _DECLARE_FIFO.format(checker.spec.nodes.wording.declare_promises)
     else:
         progress = tally.progress("shrinking")
         yield progress
@@ -434,3 +434,6 @@ def _untested() -> list[PromiseResult]:
         PromiseResult(promise=p, title=TITLES[p], state="not tested", cases=0, deliveries=0, reason="")
         for p in Promise
     ]
+
+
+keep_names(__name__, "engine.compat.sentences", "DECLARE_FIFO", "DECLARE_FIFO_IN_CLASS")

@@ -44,7 +44,7 @@ class SharedValues:
         # Each entry is (name, container, copy of the container).
         self._copies: list[tuple[str, Any, Any]] = []
         queue: deque[tuple[str, Any]] = deque([("", rule), *((c.__name__, c) for c in own_classes(spec))])
-        methods, classes = (spec.objects.functions, spec.objects.classes) if spec.objects else ((), ())
+        methods, classes = spec.nodes.functions, spec.nodes.classes
         queue += [("", f) for f in methods]
         self._files = {f.__code__.co_filename for f in methods}
         # Each entry is (class, live view of its attributes, copy of its attributes).

@@ -88,7 +88,7 @@ class Limits:
             if self.line is not None:
                 publishers = (nodes * LARGEST_BURST)[:LARGEST_BURST] if has_bursts else ends
                 yield self._slow(spec, replace(line, events=_events(nodes, publishers, begin, 0)))
-        if self.memory is not None and spec.objects is None:
+        if self.memory is not None and spec.nodes.declares_state:
             yield self.overflow(spec, promises, seed, declared_entries(spec), trees=trees)
 
     def overflow(

@@ -147,7 +147,7 @@ class _Targeted(Story):
             self._subscribe_all()
         self.t = 13
         # A protocol written as a class declares no variables, so its own method `corrupt` is called instead.
-        if fault is Promise.CORRUPTION and self.spec.objects is not None:
+        if fault is Promise.CORRUPTION and not self.spec.nodes.declares_state:
             for _ in range(4):
                 self._corrupt_objects()
                 self._publish_at_once()
@@ -227,7 +227,7 @@ class _Targeted(Story):
         self.t += 12
         self.publish(dice.between(0, 3))
         self.t += 1
-        if self.spec.objects is not None:
+        if not self.spec.nodes.declares_state:
             self._corrupt_objects()
         elif numbers and variables:
             if dice.chance(0.3):
@@ -326,7 +326,7 @@ class _Targeted(Story):
 
         A class has none. Its cases aim at its method `corrupt`, and not at the built-in layer below.
         """
-        if self.spec.objects is not None:
+        if not self.spec.nodes.declares_state:
             return []
         # Optional variables are left out: `kind.needs` is CROWDED, or names a parameter that is 0 by default.
         declared = [(layer.name, field) for layer in self.spec.layers for field in fields(layer.state)]

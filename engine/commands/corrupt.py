@@ -19,7 +19,7 @@ DEFINE_CORRUPT = "a class with a method corrupt(self) that gives its attributes 
 
 def why_not_corruptible(spec: ProtocolSpec) -> str:
     """Return the reason why the protocol's state cannot be corrupted, for an error message, or "" if it can be."""
-    if spec.objects is None or spec.objects.at_corruption is not None:
+    if spec.nodes.can_corrupt:
         return ""
     return (
         f"{spec.title} cannot be corrupted, because its class has no method corrupt, and Ringcast does not know "
@@ -74,7 +74,7 @@ class Corrupt(NodeCommand):
         if self.layer == ANY:
             problem = "a field needs its layer"
             raise ScenarioError(f"{path}.layer", ANY, "a single layer together with `field`", problem)
-        if spec.layer(self.layer).objects is not None:
+        if not spec.layer(self.layer).nodes.declares_state:
             problem = f"the method corrupt of {spec.title} decides which attributes change"
             raise ScenarioError(f"{path}.field", self.field, "this command without `field`", problem)
         declared = fields(spec.layer(self.layer).state)

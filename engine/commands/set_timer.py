@@ -30,17 +30,10 @@ class SetTimer(Command):
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         """Raise ScenarioError unless the protocol has a periodic timer with this name."""
         names = timer_names(spec)
-        # A protocol that is written as a Python class (`spec.objects`) gets a message that explains its unnamed timers.
-        if self.timer not in names and spec.objects is not None:
-            allowed = ", ".join(names) or "a protocol whose layers declare periodic timers"
-            problem = (
-                f"{spec.title} has no periodic timer of this name. The timers of self.every and self.after have no "
-                "names, and cannot be set"
-            )
-            raise ScenarioError(f"{path}.timer", self.timer, allowed, problem)
         if self.timer not in names:
-            allowed = ", ".join(names) or f"another protocol; {spec.title} has no periodic timers"
-            raise ScenarioError(f"{path}.timer", self.timer, allowed, "unknown timer")
+            allowed = ", ".join(names) or f"another protocol; {spec.title} declares no periodic timers"
+            problem = spec.nodes.wording.unknown_timer.format(title=spec.title)
+            raise ScenarioError(f"{path}.timer", self.timer, allowed, problem)
 
     def apply(self, simulation: World, index: int) -> None:
         timer = timer_names(simulation.spec).index(self.timer)

@@ -24,11 +24,11 @@ def observe(entry: Any, value: float) -> None:
 
 def new_totals(spec: ProtocolSpec) -> dict[str, float]:
     """Return the totals of a protocol's class at power-on. The result is empty for a declared protocol."""
-    totals: dict[str, float] = {}
-    if spec.objects is not None:
-        totals |= {f"count.{name}": 0 for name in spec.own_names(Count)}
-        totals |= {f"{part}.{name}": 0 for name in spec.own_names(Mean) for part in ("sum", "observations")}
-    return totals
+    counts = [f"count.{name}" for name, kind in spec.nodes.metrics if isinstance(kind, Count)]
+    means = [name for name, kind in spec.nodes.metrics if isinstance(kind, Mean)]
+    return dict.fromkeys(
+        [*counts, *(f"{part}.{name}" for name in means for part in ("sum", "observations"))], 0
+    )
 
 
 def add_to_total(totals: dict[str, float], part: str, name: object, amount: object) -> None:

@@ -2,9 +2,10 @@
 
 from collections import Counter
 from numbers import Integral
-from typing import Any, NamedTuple
+from typing import Any
 
 from engine.core.contents import Packed, without_hops
+from engine.core.deprecation import keep_names
 from engine.core.errors import ProtocolBug
 from engine.core.port import Port
 from engine.core.simulator_state import SimulatorState
@@ -19,29 +20,6 @@ The starting code of the exercise on the forwarding rule repeats a PUB 128 times
 ECHO_S = 10
 """The window in which `_Echoes` counts. A shared medium carries only about 100 frames per second."""
 STORM = "message storm"  # the web UI looks for these words
-_SMALLEST = "`ringcast check` shows the smallest network on which this happens"
-ONCE = f"Pass each message on only once, and not back through the slot j that it came from. {_SMALLEST}"
-
-
-class _Remedies(NamedTuple):
-    """The advice for three errors: a message storm, timers that keep time from advancing, and timers that multiply."""
-
-    storm: str
-    standstill: str
-    timers: str
-
-
-_DECLARED = _Remedies(
-    ONCE,
-    "Give net.after a delay above 0, or a condition that ends the repetition",
-    "Let a timer's rule set at most one new timer, or repeat a rule with every={rule: period}",
-)
-_IN_CLASS = _Remedies(
-    "Pass each message on only once: create self.seen = set() in `start`, and send only if p.id is not yet in that "
-    f"set. Do not answer a message with the same message. {_SMALLEST}",
-    "Give self.after a time above 0, or a condition that ends the repetition",
-    "Let a timer's function set at most one new timer. self.every repeats by itself, so call it once, as in `start`",
-)
 
 
 class MessageStorm(ProtocolBug):
@@ -96,8 +74,8 @@ class CheckedPort(Port):
 
     def __init__(self, sim: SimulatorState) -> None:
         super().__init__(sim)
-        self._is_made_by_ringcast = sim.spec.objects is not None  # then its messages need no check
-        self._remedies = _DECLARED if sim.spec.objects is None else _IN_CLASS
+        self._is_made_by_ringcast = sim.spec.nodes.packs_messages  # then its messages need no check
+        self._remedies = sim.spec.nodes.wording
         self._timers = 0  # calls of `after`
         self._latest, self._at_once = 0.0, 0  # the time of the latest call, and the calls at that time
         self.repeats: Counter[Any] | None = None
@@ -194,7 +172,9 @@ class CheckedPort(Port):
             remedy = self._remedies.standstill
             raise ProtocolBug(f"time stands still: {most:,} timers are set at {sim.now:g} s", remedy=remedy)
         if self._timers % MAX_IN_FLIGHT == 0 and (waiting := len(sim.event_queue)) > most:  # `len` is slow
-            raise ProtocolBug(f"timers multiply: {waiting:,} are waiting", remedy=self._remedies.timers)
+            raise ProtocolBug(
+                f"timers multiply: {waiting:,} are waiting", remedy=self._remedies.multiplying_timers
+            )
         super().after(v, delay, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
@@ -243,3 +223,6 @@ def _no_message(m: Any) -> ProtocolBug:
     if hasattr(m, "_fields"):
         remedy = f"Give its class a rule in the Layer: on={{{type(m).__name__}: rule}}"
     return ProtocolBug(f"{m!r:.60} is not a message of this protocol", remedy=remedy)
+
+
+keep_names(__name__, "engine.compat.sentences", "ONCE")

@@ -5,12 +5,12 @@ engine can hash, save and send it, but its numbers encode other values. Tools th
 which kind they have.
 """
 
-from collections.abc import Callable, Mapping, Sequence, Set
+from collections.abc import Callable, Sequence
 from enum import Enum, auto
-from types import FunctionType
-from typing import Any, NamedTuple, Protocol
+from typing import Any
 
-from engine.core.value_text import text_of
+from engine.core._nodes import Call as Call
+from engine.core._nodes import DeclaredNodes
 
 
 class Packed:
@@ -102,68 +102,7 @@ def is_node_object(value: Any) -> bool:
     return any("_ringcast_id" in vars(base) for base in type(value).__mro__)
 
 
-class Call(NamedTuple):
-    """The call that a node's timer is going to make, such as `self.retry(p)`. `period_s` is None if it fires only once."""
+class NodeObjects(DeclaredNodes):
+    """The nodes of a protocol in ordinary Python, each of which is an object of the author's class `cls`."""
 
-    number: int
-    name: str
-    arguments: dict[str, Any]
-    period_s: float | None
-
-    def __str__(self) -> str:
-        return f"{self.name}({', '.join(text_of(value, 40) for value in self.arguments.values())})"
-
-
-class NodeObjects(Protocol):
-    """The interface to a protocol in ordinary Python, whose state is one object per node in the layer's field `node`.
-
-    `cls` is the author's class. `functions` and `classes` are all code of the author that the layer's rules can run.
-    `metrics` has the name and the `Count` or `Mean` of each metric that this code defines.
-    `at_start` is the message that a node gets when it is switched on, and `at_corruption` is the message for a memory
-    fault, or None if the layer cannot be corrupted. `timer_type` is the type of the message for an expired timer.
-    """
-
-    @property
-    def cls(self) -> type: ...
-    @property
-    def functions(self) -> Sequence[FunctionType]: ...
-    @property
-    def classes(self) -> Sequence[type]: ...
-    @property
-    def metrics(self) -> Sequence[tuple[str, Any]]: ...
-    @property
-    def at_start(self) -> Any: ...
-    @property
-    def at_corruption(self) -> Any: ...
-    @property
-    def timer_type(self) -> type: ...
-
-    def variables(self, st: Any, v: int, *, copied: bool = False) -> Mapping[str, Any]:
-        """Return node v's attributes by name. With `copied`, return copies of the values, provided they can be saved."""
-
-    def neighbours(self, st: Any, v: int, name_of: Callable[[int], str]) -> Set[int] | None:
-        """Return the value of `self.neighbours` at node v, or None if the class does not use it."""
-
-    def why_not_delivered(self, st: Any, node: Any, p: Any) -> str | None:
-        """Return why `node.deliver(p)` does nothing; None if it delivers, or if the class has replaced that method."""
-
-    def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
-        """Return the pending timers of node v, keyed by the message that the node gets when the timer expires."""
-
-    def is_cancelled(self, st: Any, v: int, m: Any) -> bool:
-        """Whether this pending message of node v belongs to a cancelled timer, so that it will have no effect."""
-
-    def publications(self, st: Any, v: int) -> Sequence[int]:
-        """The numbers of the publications in the attributes and pending timers of node v, each once."""
-
-    def count_values(self, st: Any, v: int) -> int:
-        """Count the scalar values in the attributes of node v. A publication counts as three."""
-
-    def entries(self, st: Any, v: int, most: int) -> dict[str, int]:
-        """Return node v's memory use per attribute, in entries of a declared table. Counting stops above `most`."""
-
-    def saved(self, node: Any) -> str:
-        """Serialise a node's object, an entry of the field `node`, as text. Raises ProtocolBug."""
-
-    def restored(self, saved: str, st: Any, net: Any) -> Any:
-        """Rebuild a node's object from the result of `saved`, for a run with this state and `net`."""
+    cls: type = object

@@ -35,6 +35,7 @@ from typing import (
     get_type_hints,
 )
 
+from engine.core._nodes import DECLARED_NODES, DeclaredNodes
 from engine.core.contents import NodeObjects
 from engine.core.demand import Size
 from engine.core.deprecation import takes_old_arguments
@@ -500,7 +501,7 @@ class Layer:
     - `rows`, each with three items: the node's own position or slot, or a node, in order; the ring position or node that a
       publication leaves from or goes to when it uses the entry; and the cells, where None or NONE is an empty cell.
 
-    `objects` is set only by `engine.plain`, for a protocol in ordinary Python.
+    `objects` is set only by `engine.plain`, for a protocol in ordinary Python. Tools read `nodes` instead.
     """
 
     name: str
@@ -529,6 +530,11 @@ class Layer:
         """Fill in an empty `key` and `title` from the name, and an empty `summary` from the docstring of the state."""
         key, title = self.name.replace("-", "_"), self.name.capitalize()
         _fill(self, key=key, title=title, summary=_summary_of(self.state))
+
+    @property
+    def nodes(self) -> DeclaredNodes:
+        """What the nodes can do and what they hold in this layer."""
+        return self.objects or DECLARED_NODES
 
 
 def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]:
@@ -683,16 +689,19 @@ class ProtocolSpec:
 
     @property
     def objects(self) -> NodeObjects | None:
-        """The nodes' objects, if the protocol is written in ordinary Python."""
+        """The nodes' objects, if the protocol is written in ordinary Python. Tools read `nodes` instead."""
         return self.layers[-1].objects if self.layers else None
+
+    @property
+    def nodes(self) -> DeclaredNodes:
+        """What the nodes can do and what they hold, in whichever style the protocol is written."""
+        return self.objects or DECLARED_NODES
 
     @cached_property
     def own_metrics(self) -> tuple[tuple[str, _OwnMetric], ...]:
         """The name and the declaration of each metric that the protocol defines."""
-        if self.objects is not None:
-            return tuple(self.objects.metrics)
         declared = (f for layer in self.layers for f in fields(layer.state))
-        return tuple((f.name, f.kind) for f in declared if isinstance(f.kind, _OwnMetric))
+        return *self.nodes.metrics, *((f.name, f.kind) for f in declared if isinstance(f.kind, _OwnMetric))
 
     def own_names(self, kind: type) -> list[str]:
         """Return the names of the protocol's own metrics of the kind `Count` or `Mean`."""

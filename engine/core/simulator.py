@@ -149,8 +149,8 @@ class Simulator(SimulatorState):
 
     def _start_object(self, v: int) -> None:
         """Send node v the message that creates its object, if the protocol is written in ordinary Python."""
-        if self.spec.objects is not None:
-            self.inject(v, self.spec.objects.at_start)
+        if (at_start := self.spec.nodes.at_start) is not None:
+            self.inject(v, at_start)
 
     def _start_timers(self, v: int) -> None:
         """Start node v: create its object if any, and schedule each periodic timer at a random time in its first period."""
@@ -594,11 +594,11 @@ class Simulator(SimulatorState):
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
         """Corrupt the memory of these nodes, and call the method `corrupt` of a protocol's class if it has one."""
         storage.corrupt(self.spec, self.st, stream, nodes, self.peers, now=self.now, **which)
-        objects, top = self.spec.objects, self.spec.layers[-1].name
+        at_corruption, top = self.spec.nodes.at_corruption, self.spec.layers[-1].name
         # The class is the top layer, so its method is called only if the fault hits that layer or all layers.
-        if objects is not None and objects.at_corruption is not None and which.get("layer") in (None, top):
+        if at_corruption is not None and which.get("layer") in (None, top):
             for v in nodes:
-                self.inject(v, objects.at_corruption)
+                self.inject(v, at_corruption)
 
     def corrupt_messages(self, stream: Stream, share: float) -> int:
         """Give this share of the messages in flight random fields, and return their number. A list keeps its length."""

@@ -68,7 +68,7 @@ class SimulatorState:
         self.traffic, self.radio_s = Meter.starting(0.0, self.alive)
         self.travel = [[0, 0, 0] for _ in spec.messages]
         self.dropped = [0] * len(REASONS)
-        own_timers = 0 if spec.objects is None else 1  # a guess, which affects only the speed
+        own_timers = 0 if spec.nodes.declares_timers else 1  # a guess, which affects only the speed
         self.event_queue = EventQueue(self.n * (own_timers + sum(1 / period for period in self.periods)))
         self.frames_in_flight: deque[Event] = deque()
         self.transmit: Callable[[Event], None] = self.frames_in_flight.append

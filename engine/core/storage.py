@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
 from math import prod
+from operator import attrgetter
 from types import FunctionType
 from typing import Any
 
@@ -411,9 +412,8 @@ def save(spec: ProtocolSpec, st: Any) -> dict[str, list[Any]]:
     saved = plain(st)
     for path in _with_long_rows(spec):
         saved[path] = [rows.as_plain() if isinstance(rows, LongRows) else rows for rows in saved[path]]
-    if (objects := spec.objects) is not None:
-        path = f"{spec.layers[-1].key}.node"
-        saved[path] = list(map(objects.saved, saved[path]))
+    for path in spec.nodes.object_fields:
+        saved[path] = list(map(spec.nodes.saved, saved[path]))
     return saved
 
 
@@ -427,9 +427,9 @@ def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]], net: Any = 
         column = getattr(getattr(st, key), name)
         # Saved `LongRows` begin with None, which distinguishes them from an ordinary list of rows.
         column[:] = [LongRows.from_plain(rows) if rows[:1] == [None] else rows for rows in column]
-    if (objects := spec.objects) is not None:
-        column = getattr(st, spec.layers[-1].key).node
-        column[:] = [objects.restored(node, st, net) for node in column]
+    for path in spec.nodes.object_fields:
+        column = attrgetter(path)(st)
+        column[:] = [spec.nodes.restored(node, st, net) for node in column]
 
 
 def _with_long_rows(spec: ProtocolSpec) -> list[str]:

@@ -5,9 +5,11 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
-from engine.core.contents import Call
+from engine.core._wording import IN_CLASS
+from engine.core.contents import Call, NodeObjects
 from engine.core.declare import NONE, Column, Count, Handler, Input, Layer, Mean, Message
 from engine.core.errors import ProtocolBug
+from engine.core.source import names
 from engine.core.value_text import text_of
 from engine.layers import neighbourhood
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
@@ -39,8 +41,13 @@ class Corrupt(NamedTuple):
     """A memory fault hits the node."""
 
 
-class Objects:
-    """Creates, inspects and saves the node objects of a protocol's class. It implements `contents.NodeObjects`."""
+class Objects(NodeObjects):
+    """Creates, inspects and saves the node objects of a protocol's class, and states what a class cannot do."""
+
+    cls: type[Protocol]
+    wording, object_fields = IN_CLASS, ("own.node",)
+    can_compile = declares_state = sees_corruption = knows_purposes = declares_timers = sees_slots = False
+    packs_messages = takes_booleans = True
 
     def __init__(
         self, cls: type[Protocol], signatures: Sequence[Signature], own: OwnCode, parameters: Parameters
@@ -50,6 +57,8 @@ class Objects:
         self.metrics = _metrics_of(cls, own)
         # The engine sends a node these messages at power-on and at a memory fault. The second needs a `corrupt` method.
         self.at_start, self.at_corruption = Start(), Corrupt() if hasattr(cls, "corrupt") else None
+        self.can_corrupt = self.at_corruption is not None
+        self.may_postpone = any({"after", "every"} & names(f.__code__) for f in own.functions)
         self.timer_type, self._parameters = Fire, parameters
         self._arguments = {x.method.__name__: x.names for x in signatures}
         # `self.all` and `self.to(node)` are instances of a generated class that has a sending method for each message.
@@ -133,6 +142,9 @@ class Objects:
         """
         node = st.own.node[v]
         return {} if node == 0 else entries_of(node, self._names.union(dir(self.cls)), most)
+
+    def is_object(self, row: Any) -> bool:
+        return isinstance(row, self.cls)
 
     def saved(self, node: Any) -> str:
         """Serialise a node's object as text for a snapshot. A node that has not started gives ""."""

@@ -93,7 +93,7 @@ class Books:
         commands = (run.event(index)[1] for index in run.applied if self._ignored and not self.measured)
         self._ignored_all = any(isinstance(c, Publish) and c.t >= self._warmup_s for c in commands)
         self._unknown = unknown_metrics(after_warmup(run).counters) if run.protocol.own_metrics else []
-        if run.protocol.objects is not None:  # a copy in an attribute shows only when it is delivered
+        if run.protocol.nodes.object_fields:  # a copy in an attribute shows only when it is delivered
             late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
             self._unfinished.update(p.number for p in late)
         self._pending = {

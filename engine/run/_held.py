@@ -20,16 +20,20 @@ class HeldPublications:
     def waiting(self, run: RunState, publications: Sequence[Publication]) -> int:
         """Return how many of these publications are undelivered, held by a node, and may still be sent by a timer.
 
-        The answer is 0 unless the protocol is written in ordinary Python (`objects`) and its nodes are simulated.
+        The answer is 0 unless the nodes hold objects and are simulated.
         """
-        simulation, objects = run.simulation, run.protocol.objects
-        if objects is None or simulation.is_real or not (missing := [p for p in publications if p.missing()]):
+        simulation, nodes = run.simulation, run.protocol.nodes
+        if (
+            not nodes.object_fields
+            or simulation.is_real
+            or not (missing := [p for p in publications if p.missing()])
+        ):
             return 0
         st, live_nodes = (
             simulation.state(),
             [v for v, is_alive in enumerate(simulation.sim.alive) if is_alive],
         )
-        held_numbers = {number for v in live_nodes for number in objects.publications(st, v)}
+        held_numbers = {number for v in live_nodes for number in nodes.publications(st, v)}
         held = [p for p in missing if p.number in held_numbers]
         # After each further transmission or delivery, wait until all timers that are pending at that point have fired.
         if (last_activity_s := max((p.last for p in held), default=-1.0)) > self._last_s:

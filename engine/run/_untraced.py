@@ -37,7 +37,7 @@ def _sends_only_unseen(spec: ProtocolSpec) -> bool:
     shapes = {m.type: m.shape for m in spec.messages}
     publishing = [layer for layer in spec.layers if spec.services.get("publish") in layer.on]
     return (
-        spec.objects is None
+        not spec.nodes.packs_messages
         and "publication" not in shapes.values()
         and any(shapes[m] != "local" for layer in publishing for m in layer.on)
     )
@@ -63,14 +63,6 @@ def why_untraced(spec: ProtocolSpec, publications: Sequence[Publication]) -> str
         or _sends_only_unseen(spec)
         or any(hops is None for p in publications for _, hops in p.delivered.values())
     ):
-        if spec.objects is not None:
-            return (
-                f"{_UNKNOWN}, because publications reach nodes outside the messages that Ringcast follows. Send the "
-                "publication itself, in an argument whose annotation names Publication."
-            )
-        return (
-            f"{_UNKNOWN}, because publications reach nodes outside the messages that Ringcast follows, such as in batches "
-            'or in copies that a command has forged. Ringcast follows messages with the field and the shape "publication". '
-            "The total bytes include one payload for each message of that shape, and no other payloads."
-        )
+        cause = "publications reach nodes outside the messages that Ringcast follows"
+        return f"{_UNKNOWN}, because {cause}{spec.nodes.wording.untraced}"
     return ""

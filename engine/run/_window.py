@@ -31,9 +31,8 @@ def counters(simulation: Simulation) -> dict[str, float]:
     See `engine.core._own_metrics`.
     """
     sim, spec = simulation.sim, simulation.spec
-    if spec.own_metrics and spec.objects is None:
-        return totals_in_state(spec, sim.st, range(sim.n))
-    return dict(sim.own_counters) if isinstance(sim, Simulator) else {}
+    in_state = totals_in_state(spec, sim.st, range(sim.n)) if spec.own_metrics else {}
+    return in_state | sim.own_counters if isinstance(sim, Simulator) else in_state
 
 
 def read(run: RunState) -> Reading:

@@ -102,8 +102,8 @@ def values_in_use(layer: Layer, st: Any) -> int:
     power-on, the row is free. The fields for crowded networks count only at the nodes that have set the first of them.
     Of objects, the values in their attributes count.
     """
-    if layer.objects is not None:
-        return sum(layer.objects.count_values(st, v) for v in range(st.env.n))
+    if not layer.nodes.declares_state:
+        return sum(layer.nodes.count_values(st, v) for v in range(st.env.n))
     state, nodes = getattr(st, layer.key), range(st.env.n)
     stored_fields = [field for field in fields(layer.state) if not isinstance(field.kind, Input)]
     total = _values_in_tables([f for f in stored_fields if f.kind.needs != CROWDED], state, st.env, nodes)

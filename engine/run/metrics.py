@@ -108,7 +108,7 @@ class Results:
         """Whether it is known which messages are about subscriptions. An ordinary-Python protocol does not declare that."""
         spec = self.run.protocol
         # The messages of such a protocol, in its top layer, have the shape "structure" unless they carry a publication.
-        return spec.objects is None or not (
+        return spec.nodes.knows_purposes or not (
             self.window.empty_frames or any(m.shape == "structure" for m in spec.layers[-1].messages)
         )
 

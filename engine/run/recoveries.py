@@ -74,7 +74,7 @@ class Recovery:
 
     def is_judged(self, spec: ProtocolSpec) -> bool:
         """Return whether the judges can see the damage. They cannot see corrupted attributes of ordinary-Python nodes."""
-        return spec.objects is None or "corrupt" not in self.caused_by
+        return spec.nodes.sees_corruption or "corrupt" not in self.caused_by
 
     def healed_s(self, spec: ProtocolSpec) -> float | None:
         """Return the seconds from the fault to `end`, or None if the run has not recovered or that is unknown."""

@@ -169,7 +169,7 @@ class Setup:
         if not isinstance(engine, str):
             self.check_memory(compiled=False)
             return engine(model)
-        if engine == "compiled" and spec.objects is not None:
+        if engine == "compiled" and not spec.nodes.can_compile:
             reason = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
             raise OutsideSubset(spec.name, [reason])
         code = Code.of(spec, self.scenario.radio)

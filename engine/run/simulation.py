@@ -340,10 +340,8 @@ class InterpretedSimulation(Simulation):
         sim = self.sim
         # In an event tuple, item 1 is the sequence number, 2 the node, 4 the message kind, and 5 the message.
         queued = (event for event in sim.event_queue if event[1] >= sim.crash_seq[event[2]])
-        if (objects := self.spec.objects) is not None:
-            queued = (event for event in queued if not objects.is_cancelled(sim.st, event[2], event[5]))
-        events = chain(sim.frames_in_flight, queued)
-        messages = [event[5] for event in events if event[5] is not None and event[4] in kinds]
+        events = (e for e in chain(sim.frames_in_flight, queued) if e[5] is not None and e[4] in kinds)
+        messages = [e[5] for e in events if not self.spec.nodes.is_cancelled(sim.st, e[2], e[5])]
         messages += [copy.message for copy in sim.delayed if copy.kind in kinds]
         if sim.radio is not None:
             messages += [m for m in sim.radio.messages if m is not None and sim.kinds[type(m)] in kinds]

@@ -153,20 +153,16 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
     if layer.facts is None:
         return _declared(simulation, layer, v)
     found = layer.facts(simulation.state(), v, lambda w: node_name(simulation, w))
-    return found if layer.objects is None else found + _timer_facts(simulation, v)
+    return found if layer.nodes.declares_timers else found + _timer_facts(simulation, v)
 
 
 def due_timers(simulation: Simulation) -> Iterator[tuple[float, int, Any]]:
     """Yield the time, node and message of each pending timer of an ordinary-Python protocol."""
-    if (objects := simulation.spec.objects) is None:
+    if (nodes := simulation.spec.nodes).declares_timers:
         return
     sim = simulation.readable()
     for t, seq, v, _, _, m in sim.event_queue:
-        if (
-            type(m) is objects.timer_type
-            and seq >= sim.crash_seq[v]
-            and not objects.is_cancelled(sim.st, v, m)
-        ):
+        if type(m) is nodes.timer_type and seq >= sim.crash_seq[v] and not nodes.is_cancelled(sim.st, v, m):
             yield t, v, m
 
 
@@ -175,8 +171,7 @@ def pending_timers(simulation: Simulation, v: int) -> list[tuple[Call, str]]:
 
     A failed node has no timers.
     """
-    objects = simulation.spec.objects
-    if objects is None or not simulation.sim.alive[v] or not (calls := objects.timers(simulation.state(), v)):
+    if not simulation.sim.alive[v] or not (calls := simulation.spec.nodes.timers(simulation.state(), v)):
         return []
     due = {m: t for t, w, m in due_timers(simulation) if w == v}
 

@@ -121,7 +121,7 @@ class _SearchSpace:
         `layer` is the only layer whose recovery counts, or None for all. Raises ScenarioError if no search is possible.
         """
         run = Run(scenario, trace="none", drawn=False)
-        if run.protocol.objects is not None and layer not in run.layers:
+        if not run.protocol.nodes.declares_state and layer not in run.layers:
             raise _without_domains(run)
         self.t = run.last_fault_s(scenario.duration_s)
         if self.t >= scenario.duration_s:

@@ -97,7 +97,7 @@ def _check(sweep: Sweep, document: SweepDocument) -> None:
         raise ScenarioError("compare", document.compare, one_of(document.compare, paths), "not an axis")
     checks.check(sweep)
     for spec in sweep.protocols:
-        if sweep.method == "compiled" and spec.objects is not None:
+        if sweep.method == "compiled" and not spec.nodes.can_compile:
             problem = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
             raise ScenarioError("method", sweep.method, "auto or interpreted", problem)
     metrics.check(document.metrics, sweep.protocols, routes=sweep.method == "routes")

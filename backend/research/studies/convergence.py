@@ -41,10 +41,9 @@ def study(
 
     `names` selects the protocols; by default all self-stabilising protocols that can be judged. Raises ScenarioError.
     """
-    specs = select_protocols(names, (), lambda spec: spec.stabilises and spec.objects is None)
+    specs = select_protocols(names, (), lambda spec: spec.stabilises and spec.nodes.sees_corruption)
     for spec in specs:
-        # Such a protocol keeps its state in ordinary Python objects, which no judge can check.
-        if spec.objects is not None:
+        if not spec.nodes.sees_corruption:
             problem = "no judge tells when the attributes of its class are correct"
             raise ScenarioError("--protocol", spec.name, "a protocol with declared state and judges", problem)
     for protocols_done, spec in enumerate(specs):

@@ -23,14 +23,11 @@ from engine.core import scheduling, storage
 from engine.core.checked_port import CheckedPort
 from engine.core.contents import publications_in
 from engine.core.declare import Count, Mean
-from engine.core.errors import PluginError, ProtocolBug
 from engine.core.event_queue import Event as EngineEvent
 from engine.core.message_copy import MessageCopy
 from engine.core.port import LOCAL, Port
 from engine.core.rng import P_PROTOCOL, P_TIMER
 from engine.core.simulator_state import SimulatorState
-from engine.core.source import names
-from engine.plugins.classes import place_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -114,14 +111,14 @@ class Bench:
         self._filters = [topics.filter(wanted) for wanted in filters] if setting.publishes else []
         self._contents = [topics.event(content) for content in contents] if setting.publishes else []
         sim.observing, sim.traced = False, [False] * len(sim.traced)
-        # `spec.objects` is set for a protocol written as a class, and `spec.origin` for any plug-in.
+        # `spec.origin` is set for any plug-in.
         # Each replacement of `net` records the deliveries in `sim.trace`.
-        self._objects, self._counting = spec.objects, None if spec.objects is None else _Counting(sim)
+        self._counting = _Counting(sim) if spec.nodes.packs_messages else None
         sim.net = self._counting or (_Listening(sim) if spec.origin is None else _CheckedListening(sim))
         self._guard = None if spec.origin is None else Guard(sim)
         # A column is one variable of all nodes. The column of node objects is kept apart, since it is saved as text.
         columns = storage.plain(sim.st)
-        self._nodes = [] if self._objects is None else columns.pop(f"{spec.layers[-1].key}.node")
+        self._nodes = next(map(columns.pop, spec.nodes.object_fields), [])
         # States that differ only in the protocol's own metrics have the same future, so the metrics are not saved.
         metrics = {f"{key}.{f.name}" for key, f in storage.columns(spec) if isinstance(f.kind, Count | Mean)}
         self.columns = [column for name, column in columns.items() if name not in metrics]
@@ -187,7 +184,7 @@ class Bench:
     def has_own_timers(self, until: float = inf) -> bool:
         """Return whether a protocol written as a class has a timer due by `until`. The bench cannot fire it early."""
         # An event is (time, sequence number, node, slot, ...), and such a timer has the slot LOCAL.
-        return self._objects is not None and any(
+        return not self.sim.spec.nodes.declares_timers and any(
             e[3] == LOCAL and e[0] <= until for e in self.sim.event_queue
         )
 
@@ -348,18 +345,12 @@ class Bench:
 
     def _texts(self, nodes: Sequence[Any]) -> list[str]:
         """Serialise the node objects of a protocol's class. Raises PluginError if an attribute cannot be saved."""
-        if self._objects is None:
-            return []
-        try:
-            return list(map(self._objects.saved, nodes))
-        except ProtocolBug as error:
-            problem, attribute = error.args
-            raise PluginError(*place_of(self._objects.cls, attribute), problem, error.remedy) from None
+        return list(map(self.sim.spec.nodes.saved, nodes))
 
     def _restored(self, texts: Sequence[str]) -> list[Any]:
         """Rebuild the node objects from the result of `_texts`."""
-        objects, sim = self._objects, self.sim
-        return [] if objects is None else [objects.restored(text, sim.st, sim.net) for text in texts]
+        sim = self.sim
+        return [sim.spec.nodes.restored(text, sim.st, sim.net) for text in texts]
 
     def save(self) -> Saved:
         """Return a snapshot of the present state. Raises PluginError."""
@@ -400,7 +391,7 @@ def top_timers(setting: Setting) -> range:
 
     The range is empty for a class, because the timer of the neighbourhood layer below it is not the class's own.
     """
-    if setting.spec.objects is not None:
+    if not setting.spec.nodes.declares_timers:
         return range(0)
     # Timers are numbered consecutively through the layers, from the lowest layer up.
     counts = [len(layer.every) for layer in setting.spec.layers if layer.every]
@@ -409,5 +400,4 @@ def top_timers(setting: Setting) -> range:
 
 def sets_own_timers(setting: Setting) -> bool:
     """Whether the protocol is a class whose code may call `self.after` or `self.every`."""
-    objects = setting.spec.objects
-    return objects is not None and any({"after", "every"} & names(f.__code__) for f in objects.functions)
+    return setting.spec.nodes.may_postpone and not setting.spec.nodes.declares_timers

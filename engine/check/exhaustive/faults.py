@@ -5,13 +5,11 @@ from itertools import permutations
 from typing import NamedTuple, TypeAlias
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import sets_own_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import (
     LINE,
     MOST_CASES,
-    OWN_TIMERS,
     PAIR,
     TRIANGLE,
     X,
@@ -124,10 +122,9 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"first and the last node are already subscribers, it adds a second subscription{or_ends}. The middle node and "
         "a node that joins never subscribe, so a fault that harms only their own deliveries is not found."
     ) * setting.publishes
-    timer_note = "Messages that a rule postpones with net.after are not interleaved. "
-    if setting.spec.objects is not None:
-        timer_note = f"{OWN_TIMERS} " * sets_own_timers(setting)
-        corruption_note = corruption_note and " Each corruption of a node calls its method corrupt once."
+    nodes = setting.spec.nodes
+    timer_note = f"{nodes.wording.postponed} " * nodes.may_postpone
+    corruption_note = corruption_note and (nodes.wording.corruption or corruption_note)
     return Scope(
         TITLE,
         f"up to {max(len(part.plan.script.start.routers) for part in parts)} routers, 1 fault",

@@ -54,15 +54,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """Return the report's description of what this search varies and holds fixed."""
     test = ", and a subscriber publishes: first A, then C" if setting.publishes else ""
-    rounds = (
-        "Timers of layers that handle subscriptions or publications count towards a round only if no other layer has "
-        "timers."
-    )
-    if setting.spec.objects is not None:
-        rounds = (
-            f"Timers of self.every count towards a round only up to {LONGEST_S:g} s, and only if the class does not use "
-            "its neighbours. Timers of self.after never count."
-        )
+    rounds = setting.spec.nodes.wording.round.format(seconds=LONGEST_S)
     return Scope(
         TITLE,
         "3 nodes, 1 late message",

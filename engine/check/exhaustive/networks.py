@@ -77,18 +77,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         "subscriptions have spread, so the expiry of entries is not tested here. They publish in the order of their "
         "numbers, each in the state that the earlier publications have left. A publication is watched until it is "
     )
-    if setting.spec.objects is None:
-        timing += (
-            "delivered, or until its deadline if a rule calls net.after. After the deadline, the search waits "
-            f"only for net.after messages that have the number in a field named publication, for up to {WATCH_S} s in all."
-        )
-    elif sets_own_timers(setting):
-        timing += (
-            "delivered, or until its deadline if a timer is pending. After the deadline, the search waits only for "
-            f"timers of self.after that have it as their first publication, for up to {WATCH_S} s in all."
-        )
-    else:
-        timing += "delivered."
+    nodes = setting.spec.nodes
+    timing += nodes.wording.watched.format(seconds=WATCH_S) if nodes.may_postpone else "delivered."
     if setting.promised.subscribe_s is not None:
         timing += " The deadline subscribe_s is not tested here, but the random cases test it."
     if top_timers(setting) or sets_own_timers(setting):

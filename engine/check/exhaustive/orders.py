@@ -5,18 +5,17 @@ from dataclasses import replace
 from math import ceil
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, sets_own_timers, top_timers
+from engine.check.exhaustive.bench import Bench, top_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
+from engine.core._wording import DECLARED
+from engine.core.deprecation import keep_names
 from engine.core.promises import Promise
 
 MOST_CASES = 600
 BACK_OFF_S = 0.1  # the longest timer whose messages are reordered
-NO_TIMERS = "the protocol has no periodic timers"
-OWN_TIMERS = (
-    "A timer of self.after or self.every fires after its ordinary delay, so its messages are not interleaved."
-)
+NO_TIMERS = DECLARED.no_timers
 PAIR, LINE, TRIANGLE = ("AB",), ("AB", "BC"), ("AB", "AC", "BC")
 X = CHANNELS[:1]
 FILTERS: tuple[Event, ...] = ({"temp": [10, 30]}, {"temp": [20, 25]})  # the first covers the second
@@ -123,12 +122,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f" On 2 nodes, if that delay is at most {BACK_OFF_S:g} s, each message of that time is also delayed past "
         "the others, one message at a time."
     ) * any(script.follows_timers for script in scripts)
-    delay_note = "If a rule calls net.after with a delay, the resulting messages are sent later and are not interleaved."
-    if setting.spec.objects is not None:
-        delay_note, back_off_note = (
-            OWN_TIMERS * sets_own_timers(setting),
-            back_off_note * sets_own_timers(setting),
-        )
+    nodes = setting.spec.nodes
+    delay_note = f"{nodes.wording.postponed}{back_off_note}" * nodes.may_postpone
     return Scope(
         "All orders of messages",
         f"up to {max_routers} routers, {'FIFO links' if setting.is_fifo else 'any order'}",
@@ -137,7 +132,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         "settling time, and is then tested.",
         f"The steps happen at one instant in a settled network, and nothing fails.{timer_note} The earlier subscriptions, "
         "the root, the random numbers and the schedule after the interleaving are fixed. "
-        f"{delay_note}{back_off_note}".rstrip(),
+        f"{delay_note}".rstrip(),
     )
 
 
@@ -218,3 +213,6 @@ def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> I
             nth = sum(other[2:5] == copy[2:5] for other in copies[: position + 1])
             delay = {"t": t, "do": "delay-message", **bench.about(copy, nth), "by_s": by_s}
             yield from referee.examine(setting.tested(extended(case, [delay]), script.contents))
+
+
+keep_names(__name__, "engine.compat.sentences", "OWN_TIMERS")

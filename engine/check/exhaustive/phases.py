@@ -17,7 +17,7 @@ from typing import NamedTuple
 from engine.check.case import Case, Event
 from engine.check.exhaustive.bench import Bench, Saved, sets_own_timers, top_timers
 from engine.check.exhaustive.job import Part, Scope
-from engine.check.exhaustive.orders import NO_TIMERS, X, subscribed
+from engine.check.exhaustive.orders import X, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.core.promises import Promise
 from engine.core.simulator import JITTER
@@ -60,7 +60,7 @@ def obstacle(setting: Setting) -> str:
     if sets_own_timers(setting):
         return "no command can make a timer of self.after or self.every fire at a chosen moment"
     if not top_timers(setting):
-        return NO_TIMERS if setting.spec.objects is None else "the class sets no timers"
+        return setting.spec.nodes.wording.no_timers
     return "" if setting.unsubscribes else "the protocol has no unsubscriptions"
 
 

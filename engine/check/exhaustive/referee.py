@@ -113,7 +113,7 @@ class Referee:
         yield from self.examine(case)
         yield from self.examine(self.setting.prolonged(case, suspicion.t))
         network = ", ".join("–".join(link) for link in case.links)
-        state = "its declared state" if self.setting.spec.objects is None else "the attributes of self"
+        state = self.setting.spec.nodes.wording.state
         self.result.unconfirmed = (
             f"In the network {network}, the search saw that {suspicion}, but the simulation of that schedule does not "
             f"fail, so there is no verdict. One possible cause is data that the protocol keeps outside {state}."

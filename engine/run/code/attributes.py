@@ -4,6 +4,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from engine.core._nodes import DeclaredNodes
 from engine.core.contents import Call
 from engine.core.value_text import attributes_of, text_of
 from engine.run import views
@@ -27,16 +28,16 @@ class ObjectState:
 
     def _read(self, *, copied: bool) -> tuple[dict[str, Any], Mapping[Any, Call]]:
         """Return the node's current attributes, keyed as `self.name`, and its pending timers."""
-        simulation, v = self._simulation, self._v
-        if (objects := simulation.spec.objects) is None:
+        simulation, v, nodes = self._simulation, self._v, self._simulation.spec.nodes
+        if not nodes.object_fields:
             return {}, {}
         st, wants = simulation.sim.st, (simulation.overlay("subscriptions", "wants") or [])[v]
         # `wants` is a bit mask, in which bit c is set if the node subscribes to channel c.
         channels = {c for c in range(wants.bit_length()) if wants >> c & 1}
-        attributes = {**objects.variables(st, v, copied=copied), "subscriptions": channels}
-        if (neighbours := objects.neighbours(st, v, lambda w: views.node_name(simulation, w))) is not None:
+        attributes = {**nodes.variables(st, v, copied=copied), "subscriptions": channels}
+        if (neighbours := nodes.neighbours(st, v, lambda w: views.node_name(simulation, w))) is not None:
             attributes["neighbours"] = neighbours
-        return {f"self.{name}": value for name, value in attributes.items()}, objects.timers(st, v)
+        return {f"self.{name}": value for name, value in attributes.items()}, nodes.timers(st, v)
 
     def effects(self, handled: Any) -> tuple[list[VariableChange], list[StateTable]]:
         """Return the changes since the snapshot, and the tables of attributes and timers, as JSON data.
@@ -44,12 +45,13 @@ class ObjectState:
         `handled` is the message that the rule handled. If it belongs to a one-shot timer, that timer has fired, and is
         not reported as cancelled.
         """
-        if (objects := self._simulation.spec.objects) is None:
+        nodes = self._simulation.spec.nodes
+        if not nodes.object_fields:
             return [], []
         (new, timers), old = self._read(copied=False), self._old
         old_and_new = {name: (old.get(name, _MISSING), new.get(name, _MISSING)) for name in new | old}
         changes_by_name = {
-            name: list(_differences(name, *pair, 0, objects.cls)) for name, pair in old_and_new.items()
+            name: list(_differences(name, *pair, 0, nodes)) for name, pair in old_and_new.items()
         }
         changes = [change for attribute_changes in changes_by_name.values() for change in attribute_changes]
         # A timer that is no longer pending was cancelled, unless it is the one-shot timer that has just fired.
@@ -101,17 +103,22 @@ def _text(value: Any, room: int) -> str:
     return "not set" if value is _MISSING else text_of(value, room)
 
 
-def _differences(name: str, old: Any, new: Any, depth: int, node: type) -> Iterator[VariableChange]:
+def _differences(name: str, old: Any, new: Any, depth: int, nodes: DeclaredNodes) -> Iterator[VariableChange]:
     """Yield one change for each dictionary entry, list entry or attribute that differs between `old` and `new`.
 
-    A helper object may refer back to its node, whose class is `node`. That reference is not followed.
+    A helper object may refer back to its node. That reference is not followed.
     """
     if _is_equal(old, new):
         return
     # Values of the same type are compared part by part. All other values are compared as a whole.
-    if depth < DEEPEST and type(old) is type(new) is not node and (parts := _parts(old, new)) is not None:
+    if (
+        depth < DEEPEST
+        and type(old) is type(new)
+        and not nodes.is_object(new)
+        and (parts := _parts(old, new)) is not None
+    ):
         for selector, pair in parts.items():
-            yield from _differences(name + selector, *pair, depth + 1, node)
+            yield from _differences(name + selector, *pair, depth + 1, nodes)
     elif (label := _membership(old, new)) or _text(old, _WHOLE) != _text(new, _WHOLE):
         yield {
             "name": name,

@@ -84,7 +84,7 @@ class Files:
         }
         state_path = getattr(sys.modules.get(layer.state.__module__), "__file__", None)
         # The plug-in's file also counts if the layer is a protocol's class, or if the file defines the layer's state.
-        if self._plugin is not None and (layer.objects is not None or state_path == self._plugin.path):
+        if self._plugin is not None and (layer.nodes.classes or state_path == self._plugin.path):
             layer_files.add(self._plugin.file)
         return [file for file in self.texts if file in layer_files]
 

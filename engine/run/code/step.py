@@ -151,10 +151,9 @@ class _Calls:
         spec = run.protocol
         # A message type may also stand for a command, a node's start or a timer, and not for a received message.
         causes: dict[type, Cause] = {m.type: "command" for m in spec.requests}
-        self._for_object = {m for layer in spec.layers if layer.objects is not None for m in layer.on}
-        if (objects := spec.objects) is not None:
-            causes |= {type(objects.at_start): "start", type(objects.at_corruption): "command"}
-            causes[objects.timer_type] = "timer"
+        causes |= {type(spec.nodes.at_start): "start", type(spec.nodes.at_corruption): "command"}
+        causes[spec.nodes.timer_type] = "timer"
+        self._for_object = {m for layer in spec.layers if not layer.nodes.sees_slots for m in layer.on}
         for kind, message in enumerate(spec.message_types):
             # The kinds after the declared messages are those of messages that are returned to their sender.
             cause: Cause = "returned" if kind >= len(spec.messages) else causes.get(message, "message")
@@ -163,9 +162,8 @@ class _Calls:
 
     def _call_of(self, v: int, m: Any) -> Call | None:
         """Return the call that timer message m triggers at node v, or None unless m belongs to a pending timer."""
-        objects = self.sim.spec.objects
-        is_timer = objects is not None and type(m) is objects.timer_type
-        return objects.timers(self.sim.st, v).get(m) if objects and is_timer else None
+        nodes = self.sim.spec.nodes
+        return nodes.timers(self.sim.st, v).get(m) if type(m) is nodes.timer_type else None
 
     def _note(self, output: Output) -> None:
         """Record a call to `net`. A timer is looked up at once, because the same rule may cancel it."""

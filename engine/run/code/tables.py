@@ -33,7 +33,7 @@ def tables(
     for layer in reversed(simulation.spec.layers):
         # Variables with the same axes share a table. An axis of length 1 does not count.
         groups: defaultdict[tuple[str, ...], list[Field]] = defaultdict(list)
-        for field in fields(layer.state) if layer.objects is None else ():
+        for field in fields(layer.state) if layer.nodes.declares_state else ():
             if not (field.kind.is_dormant(simulation.sim.st.env) or isinstance(field.kind, Derived)):
                 groups[tuple(axis for axis in field.axes if axis != "1")].append(field)
         layer_changes = [change for change in changes if change.key == layer.key]

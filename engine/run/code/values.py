@@ -242,11 +242,9 @@ class LineValues:
         """Return the reason why a statement `self.deliver(p)` delivered nothing, or None for any other statement."""
         match node:
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(name), "deliver"), [argument])):
-                st = self._simulation.sim.st
-                if (objects := self._simulation.spec.objects) is not None:
-                    return objects.why_not_delivered(
-                        st, variables.get(name), look_up(argument, variables, [])
-                    )
+                st, nodes = self._simulation.sim.st, self._simulation.spec.nodes
+                if nodes.object_fields:
+                    return nodes.why_not_delivered(st, variables.get(name), look_up(argument, variables, []))
         return None
 
     def _read(

@@ -25,7 +25,7 @@ class NodeState:
 
     def __init__(self, sim: Simulator, v: int) -> None:
         self._sim, self._v = sim, v
-        keys = {layer.key for layer in sim.spec.layers if layer.objects is None}
+        keys = {layer.key for layer in sim.spec.layers if layer.nodes.declares_state}
         declared = [
             (key, field)
             for key, field in columns(sim.spec)

@@ -58,11 +58,9 @@ class Memories:
         self._columns = [
             getattr(getattr(simulation.sim.st, key), f.name) for key, f in columns(simulation.spec)
         ]
-        objects = simulation.spec.objects
-        # The column with the nodes' objects is copied by `objects.saved`. Other columns have None here, and use `deepcopy`.
-        self._objects = [
-            objects if (key, f.name) == (simulation.spec.layers[-1].key, "node") else None
-            for key, f in columns(simulation.spec)
+        self._nodes = simulation.spec.nodes
+        self._holds_objects = [
+            f"{key}.{f.name}" in self._nodes.object_fields for key, f in columns(simulation.spec)
         ]
         self._by_timer: dict[Any, Memory] = {}
 
@@ -108,13 +106,13 @@ class Memories:
 
     def _rows(self) -> list[Any]:
         """Return a copy of all the node's variables."""
-        pairs = zip(self._columns, self._objects, strict=True)
+        pairs = zip(self._columns, self._holds_objects, strict=True)
         return [
-            (deepcopy if objects is None else objects.saved)(column[self._v]) for column, objects in pairs
+            (self._nodes.saved if is_object else deepcopy)(column[self._v]) for column, is_object in pairs
         ]
 
     def _restore(self, rows: list[Any]) -> None:
         """Set the node's variables to a copy that `_rows` has returned."""
         sim = self._simulation.sim
-        for column, objects, row in zip(self._columns, self._objects, rows, strict=True):
-            column[self._v] = row if objects is None else objects.restored(row, sim.st, sim.net)
+        for column, is_object, row in zip(self._columns, self._holds_objects, rows, strict=True):
+            column[self._v] = self._nodes.restored(row, sim.st, sim.net) if is_object else row
