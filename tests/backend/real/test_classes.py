@@ -287,3 +287,24 @@ def test_real_node_processes_count_empty_batches_as_control_overhead(tmp_path, m
     report = testbed.real_report(run)
     total = report["radio_use"]["total"]
     assert (total["publication_bytes"], total["upkeep_bytes"]) == (0, (17 + 2) * report["messages"]["BATCH"])
+
+
+@pytest.mark.slow
+def test_a_node_process_whose_object_cannot_be_saved_goes_on_without_reporting_its_state(
+    tmp_path, monkeypatch
+):
+    monkeypatch.setenv(VARIABLE, "")  # so that the testbed's value is removed afterwards
+    (tmp_path / "unsaved.py").write_text(
+        "from ringcast import Protocol, Publication, message\n"
+        "class Unsaved(Protocol):\n"
+        "    def start(self):\n"
+        "        self.numbers = (k for k in range(9))\n"
+        "        self.every(0.1, self.all.ping)\n"
+        "    def publish(self, p: Publication): pass\n"
+        "    @message\n"
+        "    def ping(self, sender): pass\n"
+    )
+    protocol = {"name": register(tmp_path / "unsaved.py")[0].name}
+    with testbed.real_run(load_scenario(on_a_line(publications=0, protocol=protocol, duration_s=120))) as run:
+        until(run, lambda: run.counts["PING"] > 5)
+        assert testbed.mirror_of(run).counters["not reported"] > 0
