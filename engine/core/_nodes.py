@@ -9,15 +9,20 @@ from engine.core.value_text import text_of
 
 
 class Call(NamedTuple):
-    """The call that a node's timer is going to make, such as `self.retry(p)`. `period_s` is None if it fires only once."""
+    """The call that a node's timer is going to make, such as `self.retry(p)`. `period_s` is None if it fires only once.
+
+    `keywords` names the `arguments` that are passed by keyword.
+    """
 
     number: int
     name: str
     arguments: dict[str, Any]
     period_s: float | None
+    keywords: tuple[str, ...] = ()
 
     def __str__(self) -> str:
-        return f"{self.name}({', '.join(text_of(value, 40) for value in self.arguments.values())})"
+        shown = (f"{key}=" * (key in self.keywords) + text_of(x, 40) for key, x in self.arguments.items())
+        return f"{self.name}({', '.join(shown)})"
 
 
 class _NoMessage:

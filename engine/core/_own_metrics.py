@@ -9,9 +9,9 @@ of the simulator or the real node. No total enters the digest.
 
 from collections.abc import Iterable, Mapping
 from math import fsum, isfinite, nan, ulp
-from numbers import Integral, Real
 from typing import Any
 
+from engine.core._numbers import python_number
 from engine.core.declare import Count, Mean, ProtocolSpec, fields
 from engine.core.errors import ProtocolBug
 
@@ -43,10 +43,7 @@ def add_to_total(totals: dict[str, float], part: str, name: object, amount: obje
             f'or declare it in the class: metrics = {{"retries": {kind}()}}'
         )
         raise ProtocolBug(f"{name!r:.60} is not among the names that the class {call}s", remedy=remedy)
-    if type(amount) not in (int, float) and isinstance(
-        amount, Real
-    ):  # a snapshot cannot hold NumPy's numbers
-        amount = int(amount) if isinstance(amount, Integral) else float(amount)
+    amount = python_number(amount)
     # The comparison is also false for NaN.
     if not (isinstance(amount, int | float) and abs(amount) < 1e300):
         raise ProtocolBug(f"{amount!r:.60} cannot be added to {name}", remedy="Give a finite number")

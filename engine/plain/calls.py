@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from engine.core.contents import Call
-from engine.plain.protocol import Protocol, Recipients, Timer
+from engine.plain.protocol import Protocol, Recipients, Timer, _WithKeywords
 
 
 def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> Call:
@@ -12,6 +12,9 @@ def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> 
     `arguments_of_message` maps the name of each `@message` method to the names of its arguments.
     """
     function, node = timer._function, timer._node
+    values, keywords = timer._arguments, {}
+    if isinstance(function, _WithKeywords):
+        function, values, keywords = function.func, (*function.args, *values), function.keywords
     name, owner = getattr(function, "__name__", type(function).__name__), getattr(function, "__self__", None)
     code = getattr(function, "__code__", None)
     # Read the parameter names from the function's code. A bound method has an `owner`, and its `self` is skipped.
@@ -25,8 +28,5 @@ def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> 
         # The method belongs to another object, as in `self.seen.clear`. Find the node's attribute that holds the object.
         attribute = next((key for key, value in vars(node).items() if value is owner), None)
         name = name if attribute is None else f"self.{attribute}.{name}"
-    numbered_arguments = enumerate(timer._arguments)
-    arguments = {
-        names[k] if k < len(names) else f"argument {k + 1}": value for k, value in numbered_arguments
-    }
-    return Call(timer._fire.timer, name.strip("<>"), arguments, timer._period_s)
+    arguments = {names[k] if k < len(names) else f"argument {k + 1}": x for k, x in enumerate(values)}
+    return Call(timer._fire.timer, name.strip("<>"), arguments | keywords, timer._period_s, tuple(keywords))

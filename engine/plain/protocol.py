@@ -5,10 +5,13 @@ from __future__ import annotations
 import reprlib
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from datetime import timedelta
+from functools import partial
 from math import inf
 from operator import attrgetter
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
+from engine.core._numbers import in_seconds, python_number
 from engine.core.contents import Given
 from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug
@@ -35,6 +38,14 @@ class Fire(NamedTuple):
 
     timer: int
     publication: int
+
+
+class _WithKeywords(partial[object]):
+    """A timer's function with its keyword arguments. Other timers thus need no field for them, and stay as fast."""
+
+    @property
+    def __name__(self) -> str:
+        return getattr(self.func, "__name__", "a function")
 
 
 @dataclass(eq=False, slots=True)
@@ -184,10 +195,13 @@ class Protocol:
         """`self.to(node).name(…)` sends the message `name` to a neighbour."""
         given: object = node
         if not isinstance(given, int) or isinstance(given, bool):
-            remedy = "Pass a single node, such as `sender`" + (
-                ", and test for None first" if given is None else ""
-            )
-            raise ProtocolBug(f"self.to() got {reprlib.repr(given)}, which is not a node", remedy=remedy)
+            # NumPy turns nodes into its own integers, as in `np.array(nodes)[k]`.
+            if type(number := python_number(given)) is not int:
+                remedy = "Pass a single node, such as `sender`" + (
+                    ", and test for None first" if given is None else ""
+                )
+                raise ProtocolBug(f"self.to() got {reprlib.repr(given)}, which is not a node", remedy=remedy)
+            node = node_id(number, self._ringcast_net.node_name(number))
         return type(self._ringcast_all)(self, node)
 
     def deliver(self, p: Publication) -> None:
@@ -198,21 +212,28 @@ class Protocol:
             raise ProtocolBug(
                 f"self.deliver() got {reprlib.repr(given)}, which is not a publication", remedy=remedy
             )
-        v = self._ringcast_id
-        if p.publisher != v and self._ringcast_st.own.wants[v] >> p.channel & 1:
-            self._ringcast_net.note_hops(v, p.id, p._hops)
-            self._ringcast_net.deliver(v, p.channel, p.id)
+        v, channel = self._ringcast_id, p.channel
+        if type(channel) is not int:  # the class may have built the publication itself
+            channel = python_number(channel)
+        if p.publisher != v and self._ringcast_st.own.wants[v] >> channel & 1:
+            number = python_number(p.id)
+            self._ringcast_net.note_hops(v, number, p._hops)
+            self._ringcast_net.deliver(v, channel, number)
 
-    def after(self, seconds: float, function: Callable[..., object], *arguments: Any) -> Timer:
-        """Call `function(*arguments)` once, so many seconds from now."""
-        _check_timer("after", seconds, 0.0, function)
-        return _start_timer(self, seconds, function, arguments, None)
+    def after(
+        self, seconds: float | timedelta, function: Callable[..., object], *arguments: Any, **keywords: Any
+    ) -> Timer:
+        """Call `function(*arguments, **keywords)` once, so many seconds from now."""
+        delay_s = _check_timer("after", seconds, 0.0, function)
+        return _start_timer(self, delay_s, function, arguments, keywords, None)
 
-    def every(self, seconds: float, function: Callable[..., object], *arguments: Any) -> Timer:
-        """Call `function(*arguments)` with this period, first at a random moment within the first period."""
-        _check_timer("every", seconds, SHORTEST_PERIOD_S, function)
-        first_s = seconds * self._ringcast_net.uniform(self._ringcast_id)  # or all nodes would send at once
-        return _start_timer(self, first_s, function, arguments, seconds)
+    def every(
+        self, seconds: float | timedelta, function: Callable[..., object], *arguments: Any, **keywords: Any
+    ) -> Timer:
+        """Call `function(*arguments, **keywords)` with this period, first at a random moment within the first period."""
+        period_s = _check_timer("every", seconds, SHORTEST_PERIOD_S, function)
+        first_s = period_s * self._ringcast_net.uniform(self._ringcast_id)  # or all nodes would send at once
+        return _start_timer(self, first_s, function, arguments, keywords, period_s)
 
     def count(self, name: str, amount: float = 1) -> None:
         """Add to the metric `count.NAME`, which sums over all nodes."""
@@ -234,9 +255,13 @@ for _name in GIVEN:
         setattr(Protocol, _name, _attribute.setter(_Given(_name)))
 
 
-def _check_timer(name: str, seconds: object, least_s: float, function: object) -> None:
-    """Raise ProtocolBug unless the timer method `name` got a finite time of at least `least_s`, and a callable."""
-    if not (isinstance(seconds, int | float) and least_s <= seconds < inf):
+def _check_timer(name: str, seconds: Any, least_s: float, function: object) -> float:
+    """Return the time that the timer method `name` got, as Python's own number of seconds.
+
+    Raises ProtocolBug unless the time is finite and at least `least_s`, and the function is callable.
+    """
+    time_s: float = seconds if type(seconds) is float else in_seconds(seconds)
+    if not (isinstance(time_s, int | float) and least_s <= time_s < inf):
         remedy = f"Give a number of seconds from {least_s:g} on, as in self.{name}(1.0, self.tick)"
         raise ProtocolBug(f"self.{name}() got {reprlib.repr(seconds)} as its time", remedy=remedy)
     if not callable(function):
@@ -246,6 +271,7 @@ def _check_timer(name: str, seconds: object, least_s: float, function: object) -
         raise ProtocolBug(
             f"self.{name}() got {reprlib.repr(function)}, which is not a function", remedy=remedy
         )
+    return time_s
 
 
 def _start_timer(
@@ -253,16 +279,21 @@ def _start_timer(
     first_s: float,
     function: Callable[..., object],
     arguments: tuple[Any, ...],
+    keywords: dict[str, Any],
     period_s: float | None,
 ) -> Timer:
-    """Create a timer that calls `function(*arguments)` in `first_s` seconds, and then every `period_s` unless that is None.
+    """Create a timer that calls the function in `first_s` seconds, and then every `period_s` unless that is None.
 
     The expiry message of a one-shot timer names the first publication among the arguments, which is thus in transit.
     """
     node._ringcast_last_timer = number = node._ringcast_last_timer + 1
-    publication_id = (
-        next((x.id for x in arguments if type(x) is Publication), NONE) if period_s is None else NONE
-    )
+    values, publication_id = arguments, NONE
+    if keywords:
+        function, values = _WithKeywords(function, **keywords), (*arguments, *keywords.values())
+    for value in values if period_s is None else ():
+        if type(value) is Publication:
+            publication_id = python_number(value.id)
+            break
     timer = Timer(_new_tuple(Fire, (number, publication_id)), node, function, arguments, period_s)
     node._ringcast_timers[number] = timer
     node._ringcast_net.after(node._ringcast_id, first_s, timer._fire)

@@ -3,6 +3,7 @@
 import ast
 from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import timedelta
 from pathlib import PurePath
 from types import FunctionType, ModuleType
 from typing import Any, NamedTuple
@@ -94,7 +95,7 @@ def _faults(
 
     `layer` is the layer that uses f, or None for a protocol in ordinary Python.
     """
-    style, harmless = (_IN_CLASS, _harmless(tree)) if layer is None else (_DECLARED, set())
+    style, harmless = (_IN_CLASS, _harmless(tree) | _durations(tree, scope)) if layer is None else (_DECLARED, set())
     for node in ast.walk(tree):
         if node in harmless:
             continue
@@ -137,6 +138,21 @@ def _harmless(tree: ast.AST) -> set[ast.AST]:
         if isinstance(x, ast.Call) and x.args and ast.unparse(x.func).rpartition(".")[2] in _SEEDED:
             parts.append(x.func)
     return {x for part in parts if part is not None for x in ast.walk(part)}
+
+
+def _durations(tree: ast.AST, scope: Scope) -> set[ast.AST]:
+    """Return the syntax nodes that name or import only `datetime.timedelta`, which reads no clock."""
+    nodes = list(ast.walk(tree))
+    named = (x for x in nodes if scope.value_of(x) is timedelta or getattr(x, "attr", "") == "timedelta")
+    found = {part for x in named for part in ast.walk(x)}
+    other_names = {x.id for x in nodes if isinstance(x, ast.Name) and x not in found}
+    for x in nodes:
+        match x:
+            case ast.ImportFrom("datetime", [ast.alias("timedelta")]):
+                found.add(x)
+            case ast.Import([ast.alias("datetime", alias)]) if (alias or "datetime") not in other_names:
+                found.add(x)
+    return found
 
 
 def _remedy(value: Any, style: _Style) -> str:
