@@ -24,7 +24,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         t, seq, v, slot, kind, m = e
         # In an event for the next step of a radio frame, `kind` holds the frame's index, which must be renumbered.
         is_due = slot == FRAME_DUE and m is None  # a message to a client may have the same slot
-        return [t, seq, v, slot, numbers[kind] if is_due else kind, m and storage.listed(m)]
+        return [t, seq, v, slot, numbers[kind] if is_due else kind, None if m is None else storage.listed(m)]
 
     return {
         "n": sim.n,
