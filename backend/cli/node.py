@@ -95,6 +95,12 @@ def add_to(commands: Any) -> None:
         metavar="N",
         help="an upper bound for the number of nodes, the same on all nodes (default: %(default)s)",
     )
+    add(
+        "--position",
+        type=_position,
+        metavar="X,Y",
+        help="the coordinates of this node, for a protocol that reads self.position; write --position=-3,4 if X < 0",
+    )
     node.set_defaults(run=_node)
 
     key = add_command(commands, "key")
@@ -111,6 +117,15 @@ def _parameter(text: str) -> tuple[str, Any]:
         return name, json.loads(value)
     except ValueError:
         return name, value
+
+
+def _position(text: str) -> tuple[float, float]:
+    """Parse X,Y."""
+    try:
+        x, y = map(float, text.split(","))
+    except ValueError:
+        raise argparse.ArgumentTypeError(f"{text!r} is not X,Y, such as 12.5,40") from None
+    return x, y
 
 
 def _key(args: argparse.Namespace) -> int:
@@ -148,6 +163,7 @@ def _node(args: argparse.Namespace) -> int:
         protocol=args.protocol,
         params=dict(args.param),
         nodes=args.nodes,
+        position=args.position,
     )
     node.confirm_s = LINGER_S  # the command ends only when the user stops it
     # Windows' default loop cannot watch a socket. What a plug-in prints is not a message.

@@ -19,7 +19,7 @@ from msgspec import DecodeError, Meta, Raw, msgpack
 from backend.real import packed
 from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
-from backend.real.link import Link
+from backend.real.link import ACK_WAITS_S, Link
 from engine.core import storage
 from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
@@ -145,6 +145,8 @@ class Host:
         self._to_itself: deque[Any] = deque()
         self._epoch, self._now, self._cause = context.time(), 0.0, 0
         self._is_receiving = False
+        self._addressee = NONE  # of the message that has returned last
+        self.coordinates: tuple[float, float] | None = None
         self.counters = new_totals(spec)  # behind the metrics of a protocol's class
         self.on_deliver: Callable[[int, int, bytes], None] = lambda channel, publication, payload: None
         self.has_application_data: Callable[[bytes], object] = lambda payload: False
@@ -318,8 +320,13 @@ class Host:
                 "malformed", f"this node sends messages that do not fit their declaration: {error}"
             )
             return
-        if message is not None and (failure_kind := self._spec.returned[kind]) != NONE:
-            self._act(trace_id, self._spec.handler(failure_kind), self.peers.index(w), message)
+        if message is not None and self._spec.returned[kind] != NONE:
+            self._return(trace_id, w, self.peers.index(w), message)
+
+    def _return(self, cause: int, w: int, slot: int, m: Any) -> None:
+        """Run the rule in `Layer.back` for message m, which was meant for node w in this slot."""
+        self._addressee = w
+        self._act(cause, self._spec.handler(self._spec.returned[self._wire_of[type(m)].kind]), slot, m)
 
     def _unpack(self, item: Raw) -> tuple[int, Any, int]:
         """Decode an item from the link, store its payload, and return the message's kind, the message and its trace id.
@@ -476,6 +483,28 @@ class Host:
             return self.peers.index(w)
         self._context.counters["not a neighbour"] += 1
         return None
+
+    def give_up(self, w: int, m: Any) -> None:
+        """Let message m return as unacknowledged, because node w is not a neighbour."""
+        if self._spec.returned[self._wire_of[type(m)].kind] != NONE:
+            self._context.later(ACK_WAITS_S[0], self._return, 0, w, NONE, m)
+
+    def addressee(self, v: int, j: int) -> int:
+        """Return the node for which the message was meant that has just returned."""
+        return self._addressee
+
+    def position(self, v: int) -> tuple[float, float]:
+        """Return the coordinates that this node was given. Raises ProtocolBug if it has none."""
+        if self.coordinates is None:
+            remedy = "Start it with --position X,Y, or with position=(x, y) in Python"
+            raise ProtocolBug("this node does not know its position", remedy=remedy)
+        return self.coordinates
+
+    def snr_db(self, v: int, w: int | None) -> None:
+        """Return None, because a socket tells nothing about the signal."""
+
+    def channel_busy(self, v: int) -> bool:
+        return False
 
     def note_hops(self, v: int, publication: int, hops: int) -> None:
         # Do nothing, because only the simulator collects hop counts.

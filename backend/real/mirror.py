@@ -169,6 +169,7 @@ class Mirror(Simulator):
             self._key,
             self._spawned * MARKS_PER_PROCESS,
             list(self.names),
+            self.net.position(v),
         )
         self.processes[v] = Process(briefing, self._sockets[v])
 

@@ -6,6 +6,7 @@ import secrets
 import socket
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
+from math import isfinite
 from typing import Any, Self
 
 from backend.real._inbox import Delivery, Inbox
@@ -47,6 +48,7 @@ class Node:
     key_file: the file with the shared key, which is required beyond loopback.
     name: unique in the network; by default the machine's name with a random suffix.
     protocol, params, nodes: the same on all nodes. `nodes` is an upper bound for their number.
+    position: the node's x and y, for a protocol that reads `self.position`.
 
     The attribute `confirm_s` limits how long the node waits at its end for subscribers to confirm messages with QoS 1.
 
@@ -64,7 +66,9 @@ class Node:
         protocol: str | ProtocolSpec | type[Protocol] = "psvr2",
         params: Mapping[str, Any] | None = None,
         nodes: int = 64,
+        position: Sequence[float] | None = None,
     ) -> None:
+        self._position = None if position is None else _coordinates(position)
         if isinstance(protocol, ProtocolSpec) or is_protocol_class(protocol):
             protocol = register(protocol)[0].name
         if not isinstance(protocol, str):
@@ -119,6 +123,7 @@ class Node:
         # On a real network, a parameter that selects nodes always selects all of them, and thus this node.
         chosen = {p.name: 1 for p in spec.all_params() if p.chooses_nodes}
         self._host = host = Host(context, self._program, self._id, link, chosen)
+        host.coordinates = self._position
         self._datagrams.listen(link.receive)
         if endpoint.interface is not None:
             self._datagrams.follow_interface(endpoint)
@@ -257,6 +262,15 @@ class Node:
                 raise StopAsyncIteration
             self._has_mail.clear()
             await self._has_mail.wait()
+
+
+def _coordinates(position: Any) -> tuple[float, float]:
+    """Return a position as two floats. Raises ScenarioError."""
+    with suppress(TypeError, ValueError, OverflowError):
+        x, y = position
+        if isfinite(x) and isfinite(y):
+            return float(x), float(y)
+    raise ScenarioError("position", repr(position), "x and y as two finite numbers", "not a position")
 
 
 def _has_names(params: object) -> bool:

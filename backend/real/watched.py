@@ -52,6 +52,7 @@ class Briefing(NamedTuple):
     key: bytes
     marks: int
     names: Sequence[str] = ()  # of all nodes
+    position: tuple[float, float] | None = None
 
 
 class Report(NamedTuple):
@@ -91,7 +92,7 @@ class Watched(Host):
         par = namedtuple("Par", list(briefing.par))(**briefing.par)
         program = Program(spec, Env(*briefing.env), par, CONTENTS)
         super().__init__(context, program, briefing.v, link, briefing.inputs, briefing.peers)
-        self._columns = columns_of(spec, self.st)
+        self._columns, self.coordinates = columns_of(spec, self.st), briefing.position
         self._reported: dict[int, bytes] = {}
         self._records: list[Record] = []
         # For each kind of message, these lists count the sent messages, their list entries and their payloads.

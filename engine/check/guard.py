@@ -159,6 +159,30 @@ class Guard(Port):
             self._refuse("net.slot_of")
         return self._net.slot_of(v, w)
 
+    def addressee(self, v: int, j: int) -> int:
+        """Return the result of the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
+        if v != self.acting:
+            self._refuse("net.addressee")
+        return self._net.addressee(v, j)
+
+    def position(self, v: int) -> tuple[float, float]:
+        """Return the result of the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
+        if v != self.acting:
+            self._refuse("net.position")
+        return self._net.position(v)
+
+    def snr_db(self, v: int, w: int | None) -> float | None:
+        """Return the result of the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
+        if v != self.acting:
+            self._refuse("net.snr_db")
+        return self._net.snr_db(v, w)
+
+    def channel_busy(self, v: int) -> bool:
+        """Return the result of the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
+        if v != self.acting:
+            self._refuse("net.channel_busy")
+        return self._net.channel_busy(v)
+
     def _refuse(self, name: str) -> None:
         """Raise NotLocal for the method `name` of `net`, unless the call comes from outside a rule."""
         if self.acting != NONE:

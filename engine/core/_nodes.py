@@ -54,6 +54,8 @@ class DeclaredNodes:
     """Whether Ringcast builds the top layer's messages. They are then well formed, and name all their publications."""
     sees_slots = True
     """Whether the protocol's code knows its neighbours by their slots."""
+    reads_positions = False
+    """Whether the nodes ask `net` for their positions, besides any inputs that their layers declare."""
     takes_booleans = False
     """Whether a parameter from 0 to 1 may be given as true or false."""
 

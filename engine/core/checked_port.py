@@ -67,6 +67,8 @@ class CheckedPort(Port):
         "_is_made_by_ringcast",
         "_latest",
         "_remedies",
+        "_returned_s",
+        "_returns",
         "_second",
         "_timers",
         "repeats",
@@ -78,6 +80,7 @@ class CheckedPort(Port):
         self._remedies = sim.spec.nodes.wording
         self._timers = 0  # calls of `after`
         self._latest, self._at_once = 0.0, 0  # the time of the latest call, and the calls at that time
+        self._returned_s, self._returns = 0.0, 0  # the same for `addressee`
         self.repeats: Counter[Any] | None = None
         self._second, self._echoes = 0, _Echoes()
         self.end_storms_in_editor()
@@ -176,6 +179,18 @@ class CheckedPort(Port):
                 f"timers multiply: {waiting:,} are waiting", remedy=self._remedies.multiplying_timers
             )
         super().after(v, delay, m)
+
+    def addressee(self, v: int, j: int) -> int:
+        """Return the node for which a returned message was meant. Raises ProtocolBug if messages return without end."""
+        sim = self._sim
+        self._returned_s, self._returns = sim.now, self._returns + 1 if sim.now == self._returned_s else 1
+        if self._returns > (most := MAX_IN_FLIGHT * (sim.n + 100)):
+            problem = f"time stands still: send_failed is called {most:,} times at {sim.now:g} s"
+            remedy = (
+                "A full queue refuses a message at once. Limit the attempts, or send again with self.after"
+            )
+            raise ProtocolBug(problem, remedy=remedy)
+        return super().addressee(v, j)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
         """Deliver a publication to node v's application. Raises ProtocolBug for a non-integer or an unknown channel."""

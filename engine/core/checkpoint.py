@@ -55,6 +55,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         "radio": radio,
         "columns": storage.save(sim.spec, sim.st),
         **({"empty_frames": sim.empty_frames} if sim.empty_frames else {}),
+        **({"addressees": sorted(map(list, sim.addressees.items()))} if sim.addressees else {}),
         **({"counters": sim.own_counters} if sim.own_counters else {}),
     }
 
@@ -90,6 +91,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.frames_in_flight.extend(event(e) for e in saved["frames_in_flight"])
     sim.held.replace(MessageCopy.from_plain(sim.spec, copy) for copy in saved.get("delayed", ()))
     sim.split = set(saved.get("split", ()))
+    sim.addressees = dict(saved.get("addressees", ()))
     if sim.radio is not None:
         sim.radio.load(saved["radio"])
     sim.pending_receivers = (

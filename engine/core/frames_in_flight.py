@@ -30,6 +30,7 @@ from engine.core.medium import (
     Medium,
 )
 from engine.core.meter import BUSY_UNTIL, BYTE, PAUSE_BEGIN, PAUSE_END, UPKEEP, occupy
+from engine.core.portable_math import LN10, log
 from engine.core.reach import SlotChange
 from engine.core.rng import GOLD, MASK, P_LOSS, mix, stream_base
 from engine.core.simulator_state import SimulatorState
@@ -54,7 +55,8 @@ class FramesInFlight:
         self.rules = ieee802154 if given.mac.standard else medium
         self.alive = sim.alive
         self.bit_hazards, self.ratio_index = given.bit_hazards, given.ratio_index
-        self.decay, self.fades = medium.DECAY, given.fades
+        self.decay, self.fades, self._has_powers = medium.DECAY, given.fades, given.has_powers
+        self._arrived = NONE, NONE  # the sequence number and the sender of the latest frame that has ended
         self.fade_base = stream_base(sim.seed, "fading")
         self.chance = sim.streams[P_LOSS].next
         """The next random number of a node's radio, in [0, 1)."""
@@ -209,7 +211,31 @@ class FramesInFlight:
         for slot in sim.in_reach[v] if j == NONE else (j,):
             sim.record_drop(sim.now, frame[M_SEQ], v, frame[M_KIND], sim.peers[v][slot], reason)
         if j != NONE:
-            sim.return_message(v, j, frame[M_KIND], self.messages[x])
+            sim.return_message(v, j, frame[M_KIND], self.messages[x], frame[M_SEQ])
+
+    # --- what a node can measure. Measuring draws no random number, and changes no result.
+
+    def snr_db(self, v: int, w: int | None) -> float | None:
+        """Return the faded power over the noise of the frame from node w that node v is handling, in dB.
+
+        The result is None if v is handling anything else, or if the radio has no powers.
+        """
+        sim, (seq, sender) = self.sim, self._arrived
+        if not self._has_powers or sim.cause != seq or w != sender:
+            return None
+        mean_mw = self.signal_mw[self.signal_index(sender, v)]
+        mw = mean_mw * medium.fading(self, sender, v, medium.fading_period(self, sim.now))
+        return 10.0 * log(mw / self.radio[medium.NOISE]) / LN10
+
+    def channel_busy(self, v: int) -> bool:
+        """Whether node v is sending or senses a carrier at this instant.
+
+        The assessment of IEEE 802.15.4 looks back 128 µs, so it would always find the frame that is being handled. Here
+        that MAC only adds its rule that a radio is busy while it follows a frame or turns around.
+        """
+        if self.mac[STANDARD] and vars(self)["transceiver"][v][ieee802154.IDLE_AT] > self.sim.now:
+            return True
+        return medium.channel_busy(self, v, self.sim.now)
 
     # --- for the simulator
 
@@ -270,7 +296,7 @@ class FramesInFlight:
         # The transmission has ended. Find the receivers, let the MAC finish the frame, and call the handlers.
         sim, frame = self.sim, self.frames[x]
         v, j, kind, seq, m = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ], self.messages[x]
-        sim.cause = seq
+        sim.cause, self._arrived = seq, (seq, v)
         slots = sim.in_reach[v] if j == NONE else (j,)
         # `clear`: a broadcast whose links all work. Without interference, it can take the fast path.
         clear = j == NONE and not (sim.lossy or sim.unreachable[v])
@@ -322,7 +348,7 @@ class FramesInFlight:
             else:
                 sim.record_drop(t, seq, v, kind, w, reason)
                 if delayed and reason != FILTERED:
-                    sim.return_message(v, slot, kind, self.messages[x])
+                    sim.return_message(v, slot, kind, self.messages[x], seq)
         return reached, heard
 
     def _receivers_undisturbed(self, x: int, t: float) -> list[tuple[int, int]]:

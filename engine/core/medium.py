@@ -100,6 +100,7 @@ class Medium(NamedTuple):
     `bit_hazards[k]` belongs to signal to noise ratios from `ratios[k-1]` up to `ratios[k]`. `fades` has 256 equally likely
     factors of power, or only one. `gain[v]` lists (receiver, mW) for every node that v's frames may reach, however weakly.
     `qualities` maps mean powers to the shares of frames that arrive without interference. If it is None, all frames arrive.
+    `has_powers` is false if the powers are only placeholders, so that a node cannot measure a signal-to-noise ratio.
     """
 
     radio: Physical
@@ -109,6 +110,7 @@ class Medium(NamedTuple):
     fades: Sequence[float] = (1.0,)
     gain: Sequence[Sequence[tuple[int, float]]] = ()
     qualities: Callable[[Sequence[float]], list[float]] | None = None
+    has_powers: bool = False
 
     def ratio_index(self, ratio: float) -> int:
         """Return the index in `bit_hazards` for this signal to noise ratio."""

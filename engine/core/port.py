@@ -152,16 +152,38 @@ class Port:
     def slot_of(self, v: int, w: int) -> int | None:
         """Return the neighbour slot through which node v sends to node w. Raises ProtocolBug if w is not a neighbour.
 
-        A real node's port may instead return None, which means that the message is lost and has been counted.
+        A real node's port may instead return None. The loss has then been counted, and the caller calls `give_up`.
         """
         peers = self._sim.peers[v]
+        if (
+            w != v and peers and peers[-1] == v
+        ):  # mobile nodes reuse slots, and the last slot loses every frame
+            if self._sim.spec.layers[-1].back:
+                self._sim.addressees[self._sim.seq] = int(w)  # the caller sends at once, under this number
+            return peers.index(w) if w in peers else len(peers) - 1
         if w != v and w in peers:
             return peers.index(w)
-        if w != v and peers[-1:] == [v]:  # mobile nodes reuse slots, and the last slot loses every frame
-            return len(peers) - 1
         whom = "itself" if w == v else f"{self.node_name(w)}, which is not its neighbour"
         remedy = "self.to() reaches only a neighbour, such as `sender` or a node in self.neighbours"
         raise ProtocolBug(f"node {self.node_name(v)} sends to {whom}", remedy=remedy)
+
+    def addressee(self, v: int, j: int) -> int:
+        """Return the node for which the message was meant that has just returned to node v from slot j."""
+        return self._sim.addressees.get(self._sim.cause, self.sender(v, j))
+
+    def position(self, v: int) -> tuple[float, float]:
+        """Return the current x and y of node v."""
+        return self._sim.position_of(v)
+
+    def snr_db(self, v: int, w: int | None) -> float | None:
+        """Return the signal-to-noise ratio of the frame from node w that node v is handling; None if there is none."""
+        radio = self._sim.radio
+        found: float | None = None if radio is None else radio.snr_db(v, w)
+        return found
+
+    def channel_busy(self, v: int) -> bool:
+        """Whether node v senses a carrier now. Without a shared medium it never does."""
+        return self._sim.shares_medium and bool(self._sim.radio.channel_busy(v))
 
     def note_hops(self, v: int, publication: int, hops: int) -> None:
         """Record the hop count of the copy of a publication that node v is about to deliver."""

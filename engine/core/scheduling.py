@@ -83,7 +83,7 @@ def release(sim: Simulator) -> int:
         # A lost unicast returns to its sender, under the last slot, which stands for a neighbour that has gone.
         # A copy that was split from a broadcast does not return.
         if seq not in sim.split:
-            sim.return_message(v, len(sim.peers[v]) - 1, kind, m)
+            sim.return_message(v, len(sim.peers[v]) - 1, kind, m, seq)
         return IN_ORDER
     # The copy is out of order if it overtakes older frames on its hop, or was itself overtaken while it was delayed.
     overtakes = [disorder(sim.spec, kind, other.kind) for other in _not_delayed(sim, v, w) if other.seq < seq]

@@ -30,7 +30,7 @@ from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields
 from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
-from engine.core.medium import FRAME_DUE, Medium
+from engine.core.medium import FRAME_DUE, M_SEQ, Medium
 from engine.core.meter import frame_sizes, is_shared, part_sizes, switch
 from engine.core.port import LOCAL, Port
 from engine.core.reach import Reach, SlotChange
@@ -92,7 +92,9 @@ class Simulator(SimulatorState):
         self.fused: dict[Any, Fused | None] = {h: None if self.guarded else fuse(h) for h in self.handlers}
         # The receivers that the first frame in flight has yet to reach, while `step` serves them one by one.
         self.pending_receivers: list[tuple[int, int]] | None = None
-        self.radio = None if medium is None else FramesInFlight(self, medium, self.hand_over)
+        self.radio: FramesInFlight | None = (
+            None if medium is None else FramesInFlight(self, medium, self.hand_over)
+        )
         if self.radio is not None:
             self.transmit = self.radio.send
         # Only a plug-in has an origin, and only its calls of `net` are checked.
@@ -326,7 +328,7 @@ class Simulator(SimulatorState):
             if reason != NONE:
                 self.record_drop(t, seq, v, kind, w, reason)
                 if j != NONE and reason != FILTERED and seq not in self.split:
-                    self.return_message(v, j, kind, m)
+                    self.return_message(v, j, kind, m, seq)
                 continue
             reached.append((w, i))
             if observing:
@@ -555,6 +557,16 @@ class Simulator(SimulatorState):
             self.update_receivers(v)
         if self.radio is not None:
             self.radio.set_powers(reach.mean_mw.tolist(), reach.signal_mw.tolist())
+        if self.addressees:
+            self._forget_addressees()
+
+    def _forget_addressees(self) -> None:
+        """Keep only the addressees of the unicasts that are still under way or on their way back."""
+        pending = {event[1] for event in (*self.event_queue, *self.frames_in_flight, *self.delayed)}
+        if self.radio is not None:
+            frames = zip(self.radio.frames, self.radio.messages, strict=True)
+            pending.update(frame[M_SEQ] for frame, m in frames if m is not None)
+        self.addressees = {seq: w for seq, w in self.addressees.items() if seq in pending}
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
         """Assign slots to new neighbours, and redirect the frames for the old neighbours to the last slot."""

@@ -26,6 +26,7 @@ class SimulatorState:
     shares_medium: bool  # see engine.core.meter.is_shared
     sizes: list[tuple[int, int, int]]  # see engine.core.meter.frame_sizes
     payload_bytes: int
+    radio: Any  # a `FramesInFlight`, or None
 
     def __init__(
         self,
@@ -41,6 +42,7 @@ class SimulatorState:
         self.spec, self.st, self.seed, self.delay_s = spec, st, seed, delay_s
         self.n, self.peers = len(peers), peers
         self.names: Sequence[str] = ()  # of the nodes, for a plug-in's output and errors
+        self.position_of: Callable[[int], tuple[float, float]] = lambda v: (0.0, 0.0)  # a run replaces it
         self.reverse_slots = [[peers[w].index(v) for w in row] for v, row in enumerate(peers)]
         self.alive = [True] * self.n
         self.works = [[True] * len(row) for row in peers]
@@ -75,6 +77,8 @@ class SimulatorState:
         self.held = HeldCopies(spec)  # this, `delayed` and `split`: see engine.core.scheduling
         self.delayed = self.held.copies
         self.split: set[int] = set()
+        # By sequence number: the addressee of a unicast that may return, if its slot may be given to another node.
+        self.addressees: dict[int, int] = {}
         self.streams = [Streams(seed, purpose, self.n) for purpose in PURPOSES]
         self.observing = True
         self.trace: list[Record] = []
@@ -129,9 +133,11 @@ class SimulatorState:
         """Return the row of `traffic` in which the frame with message m counts, with its retries and ACKs."""
         return PUBLISHED if self.sizes[kind][0] == PUBLISHED and _carries_publication(m) else UPKEEP
 
-    def return_message(self, v: int, j: int, kind: int, m: Any) -> None:
-        """Return an unacknowledged message for slot j to its sender v, if the message has a rule in `Layer.back`."""
+    def return_message(self, v: int, j: int, kind: int, m: Any, seq: int = NONE) -> None:
+        """Return the unacknowledged message `seq` for slot j to its sender v, if it has a rule in `Layer.back`."""
         if self.spec.returned[kind] != NONE:
+            if seq in self.addressees:
+                self.addressees[self.seq] = self.addressees.pop(seq)
             self.event_queue.push((self.now, self.seq, v, j, self.spec.returned[kind], m))
             self.seq += 1
 

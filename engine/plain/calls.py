@@ -14,7 +14,8 @@ def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> 
     function, node = timer._function, timer._node
     values, keywords = timer._arguments, {}
     if isinstance(function, _WithKeywords):
-        function, values, keywords = function.func, (*function.args, *values), function.keywords
+        values, keywords = (*function.args, *values), function.keywords
+        function = function.func
     name, owner = getattr(function, "__name__", type(function).__name__), getattr(function, "__self__", None)
     code = getattr(function, "__code__", None)
     # Read the parameter names from the function's code. A bound method has an `owner`, and its `self` is skipped.

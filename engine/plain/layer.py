@@ -10,10 +10,12 @@ from engine.core.contents import Call, NodeObjects
 from engine.core.declare import NONE, Column, Count, Handler, Input, Layer, Mean, Message
 from engine.core.errors import ProtocolBug
 from engine.core.source import names
+from engine.core.trace import UNTRACED
 from engine.core.value_text import text_of
 from engine.layers import neighbourhood
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
+from engine.plain._device import Device
 from engine.plain.calls import call_of
 from engine.plain.entries import entries_of
 from engine.plain.held import count_values, publications_held
@@ -64,7 +66,9 @@ class Objects(NodeObjects):
         # `self.all` and `self.to(node)` are instances of a generated class that has a sending method for each message.
         senders = {x.method.__name__: _sender(x) for x in signatures}
         self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
-        self._saver = Saver(own, [self._recipients])
+        self._device = Device(cls, own)
+        self.reads_positions = "position" in self._device.readings
+        self._saver = Saver(own, [self._recipients], [self._device.node_class])
         # These are the attribute names and global names that occur in the author's code.
         self._names = {name for code in own.codes for name in code.co_names}
 
@@ -73,7 +77,7 @@ class Objects(NodeObjects):
 
         The object gets its links to the engine and the parameters. Then `subscribe` is called for each subscribed channel.
         """
-        node = st.own.node[v] = object.__new__(self.cls)
+        node = st.own.node[v] = object.__new__(self._device.node_class)
         node._ringcast_st, node._ringcast_net, node._ringcast_id = st, net, v
         node._ringcast_node, node._ringcast_known = node_id(v, net.node_name(v)), ()
         node._ringcast_all = self._recipients(node, None)
@@ -178,7 +182,7 @@ def layers_of(
     name: str, title: str, objects: Objects, signatures: Sequence[Signature], own: OwnCode
 ) -> tuple[Layer, ...]:
     """The layers of the protocol, from the bottom up. The neighbourhood is included only if the class uses it."""
-    cls = objects.cls
+    cls, device = objects.cls, objects._device
 
     def on_start(st: Any, net: Any, v: int, j: int, m: Start) -> None:
         objects.on_start(st, net, v, j, m)
@@ -195,10 +199,12 @@ def layers_of(
         summary=" ".join((vars(cls).get("__doc__") or title).partition("\n\n")[0].split()),
         state=Own,
         on=rules,
+        back={x.type: _returned(x, device.hook) for x in signatures} if device.hook else {},
         messages=(*(x.message for x in signatures), *local),
         params=(CHANNELS,),
         overlays={"subscriptions": {"wants": "wants"}},
         facts=objects.facts,
+        check=(lambda parameters: device.warnings) if device.warnings else None,
         requests=REQUESTS,
         objects=objects,
     )
@@ -234,6 +240,8 @@ def _sender(signature: Signature) -> Callable[..., None]:
         # The slot NONE means a broadcast. On a real node `slot_of` may return None: the message is lost, and was counted.
         if (j := NONE if self._to is None else net.slot_of(v, self._to)) is not None:
             net.unicast(v, j, m)
+        else:
+            net.give_up(self._to, m)
 
     send.__name__ = signature.method.__name__  # a snapshot finds a bound method by its name
     return send
@@ -271,6 +279,22 @@ def _receiver(signature: Signature) -> Handler:
     # The simulator calls `fused` once for a whole broadcast, instead of `receive` for each receiver.
     vars(receive).update(method=method, fused=receive_all)
     return receive
+
+
+def _returned(signature: Signature, hook: Callable[..., None]) -> Handler:
+    """Build the rule for a unicast of this message that the radio has given up. It calls the hook `send_failed`."""
+    name = signature.method.__name__
+
+    def send_failed(st: Any, net: Any, v: int, j: int, m: Any) -> None:
+        """Call the hook of node v with the addressee, who was in slot j, and the name and the arguments of m."""
+        # The last words are the publications' hop counts on arrival, but this hop has not happened.
+        end = len(m.words) - m.payloads
+        unsent = m._replace(words=(*m.words[:end], *(hops - (hops < UNTRACED) for hops in m.words[end:])))
+        w, arguments = net.addressee(v, j), tuple(signature.unpack(unsent, net.node_name))
+        hook(_node(st, net, v), node_id(w, net.node_name(w)), name, arguments)
+
+    vars(send_failed).update(method=hook)
+    return send_failed
 
 
 # --- requests, timers and faults

@@ -9,7 +9,7 @@ from datetime import timedelta
 from functools import partial
 from math import inf
 from operator import attrgetter
-from typing import Any, NamedTuple, NoReturn, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn, TypeVar
 
 from engine.core._numbers import in_seconds, python_number
 from engine.core.contents import Given
@@ -187,6 +187,21 @@ class Protocol:
         wants = self._ringcast_st.own.wants[self._ringcast_id]
         return GivenSet([channel for channel in range(wants.bit_length()) if wants >> channel & 1])
 
+    if TYPE_CHECKING:  # `engine.plain._device` adds these to the nodes of a class that uses them
+
+        @property
+        def position(self) -> tuple[float, float]:
+            """The node's current x and y."""
+
+        def snr_db(self, sender: NodeId | None) -> float | None:
+            """The signal-to-noise ratio of the frame from `sender` that is being handled, if the radio has one."""
+
+        def channel_busy(self) -> bool:
+            """Whether the radio senses a carrier now."""
+
+        def send_failed(self, node: NodeId, name: str, arguments: tuple[Any, ...]) -> None:
+            """Called when the radio has given up `self.to(node).name(*arguments)`."""
+
     # --- what a node does
 
     all: Any = property(attrgetter("_ringcast_all"), doc="`self.all.name(…)` broadcasts the message `name`.")
@@ -260,7 +275,7 @@ def _check_timer(name: str, seconds: Any, least_s: float, function: object) -> f
 
     Raises ProtocolBug unless the time is finite and at least `least_s`, and the function is callable.
     """
-    time_s: float = seconds if type(seconds) is float else in_seconds(seconds)
+    time_s = seconds if type(seconds) is float else in_seconds(seconds)
     if not (isinstance(time_s, int | float) and least_s <= time_s < inf):
         remedy = f"Give a number of seconds from {least_s:g} on, as in self.{name}(1.0, self.tick)"
         raise ProtocolBug(f"self.{name}() got {reprlib.repr(seconds)} as its time", remedy=remedy)

@@ -95,7 +95,9 @@ def _faults(
 
     `layer` is the layer that uses f, or None for a protocol in ordinary Python.
     """
-    style, harmless = (_IN_CLASS, _harmless(tree) | _durations(tree, scope)) if layer is None else (_DECLARED, set())
+    style, harmless = (
+        (_IN_CLASS, _harmless(tree) | _durations(tree, scope)) if layer is None else (_DECLARED, set())
+    )
     for node in ast.walk(tree):
         if node in harmless:
             continue

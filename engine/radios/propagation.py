@@ -129,9 +129,8 @@ class Propagation(SharedMedium):
         ratios, bit_hazards = self.error_curve
         fades = _fades(self.fading_db)
         gain = self.gain(seed, positions)
-        return self.shared(
-            physical, gain, ratios=ratios, bit_hazards=bit_hazards, fades=fades, qualities=self.qualities
-        )
+        tables = {"ratios": ratios, "bit_hazards": bit_hazards, "fades": fades}
+        return self.shared(physical, gain, **tables, qualities=self.qualities, has_powers=True)
 
     def check_network(self, network: Network) -> None:
         """Raise ScenarioError unless the network has positions in metres."""

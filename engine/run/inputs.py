@@ -43,7 +43,7 @@ def _chosen(field: Field) -> Value:
 def knows_places(spec: ProtocolSpec) -> bool:
     """Return whether the protocol reads node positions, so that the results of a run depend on them."""
     known = (f for layer in spec.layers for f in fields(layer.state) if _is_input(f))
-    return any(f.name in PLACES for f in known)
+    return spec.nodes.reads_positions or any(f.name in PLACES for f in known)
 
 
 class Inputs:

@@ -49,6 +49,7 @@ class LiveNetwork:
         self.columns = columns
         self.routers = sum(v == w for v, w in enumerate(self.home)) if routers is None else routers
         self.epoch = 1
+        self.unit_m = 1.0  # of x and y
         self.moved: set[int] = set()  # only the links of these nodes can be out of range
         self.cables: set[tuple[int, int]] = set()  # links that hold at any distance
         self.removed: set[tuple[int, int]] = set()  # links that a command has removed
@@ -72,7 +73,7 @@ class LiveNetwork:
         made = cls(
             *columns, list(network.links), network.range_m, z, link_quality, home, columns=network.columns
         )
-        made.ratios = network.first_ratios()
+        made.ratios, made.unit_m = network.first_ratios(), network.unit_m
         return made
 
     def index(self, node_id: str) -> int:
@@ -217,6 +218,10 @@ class LiveNetwork:
         """Where node v is, in metres if the network is in metres."""
         return self.x[v], self.y[v], 0.0 if self.z is None else self.z[v]
 
+    def _x_and_y(self, v: int) -> tuple[float, float]:
+        """Where node v is in the plane, in metres if the network has any unit."""
+        return float(self.x[v]) * self.unit_m, float(self.y[v]) * self.unit_m
+
     def positions(self) -> list[Position]:
         """Where all nodes are."""
         return [self.position(v) for v in range(len(self.ids))]
@@ -241,6 +246,7 @@ class LiveNetwork:
             "columns": self.columns,
             "routers": self.routers,
             "square": self.square,
+            **({} if self.unit_m == 1 else {"unit_m": self.unit_m}),
         }
 
     @classmethod
@@ -256,6 +262,7 @@ class LiveNetwork:
         }
         made = cls(*columns, links, saved["range_m"], saved["z"], **more)
         made.epoch, made.moved = saved["epoch"], set(saved["moved"])
+        made.unit_m = saved.get("unit_m", 1.0)
         made.cables = {(a, b) for a, b in saved["cables"]}
         made.removed = {(a, b) for a, b in saved["removed"]}
         made.removed_nodes = set(saved["removed_nodes"])

@@ -12,23 +12,31 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from engine.core.declare import NONE
+from engine.core.port import Port
 from engine.core.storage import columns
 from engine.run.simulation import InterpretedSimulation
 
 
 @dataclass
 class Memory:
-    """A node's state after a timer last fired, and the rule calls since then, as (event, time, rule, arguments)."""
+    """A node's state after a timer last fired, and the rule calls since then, as (event, net, rule, arguments)."""
 
     rows: list[Any]
-    since: list[tuple[int, float, Callable[..., None], tuple[Any, ...]]] = field(default_factory=list)
+    since: list[tuple[int, Silence, Callable[..., None], tuple[Any, ...]]] = field(default_factory=list)
 
 
 class Silence:
-    """A stand-in for `net` that sends nothing, and has a fixed time and a fixed random number."""
+    """A stand-in for `net` that sends nothing, and has a fixed time and a fixed random number.
 
-    def __init__(self, simulation: InterpretedSimulation, now: float) -> None:
+    It keeps what node v can measure now, while it handles a message from slot j, because a replay comes later.
+    """
+
+    def __init__(self, simulation: InterpretedSimulation, now: float, v: int = 0, j: int = NONE) -> None:
         self._now, net = now, simulation.sim.net
+        port = Port(simulation.sim)  # `net` may count or report its calls
+        self._position, self._is_busy = port.position(v), port.channel_busy(v)
+        self._sender, self._addressee = port.sender(v, j), port.addressee(v, j)
+        self._snr_db = port.snr_db(v, self._sender)
         self.distance, self.sender, self.node_name, self.slot_of = (
             net.distance,
             net.sender,
@@ -39,6 +47,18 @@ class Silence:
     def now(self) -> float:
         return self._now
 
+    def position(self, v: int) -> tuple[float, float]:
+        return self._position
+
+    def snr_db(self, v: int, w: int | None) -> float | None:
+        return self._snr_db if w == self._sender else None
+
+    def channel_busy(self, v: int) -> bool:
+        return self._is_busy
+
+    def addressee(self, v: int, j: int) -> int:
+        return self._addressee
+
     def uniform(self, v: int) -> float:
         """Return a constant instead of a random number, so that a replay does not consume the run's random stream."""
         return 0.5
@@ -47,7 +67,9 @@ class Silence:
         # Discard the output, so that replaying a rule does not affect the simulation.
         pass
 
-    broadcast = unicast = after = deliver = count_routed = forward = repeat = add_to_counter = send
+    broadcast = unicast = after = deliver = count_routed = forward = repeat = add_to_counter = note_hops = (
+        send
+    )
 
 
 class Memories:
@@ -66,8 +88,9 @@ class Memories:
 
     def note(self, event: int, rule: Callable[..., None], *rest: Any) -> None:
         """Record that the node calls a rule with these arguments."""
+        net = Silence(self._simulation, self._simulation.sim.now, self._v, *rest[:1])
         for memory in self._by_timer.values():
-            memory.since.append((event, self._simulation.sim.now, rule, rest))
+            memory.since.append((event, net, rule, rest))
 
     def timer_ran(self, rule: Callable[..., None]) -> None:
         """Save the node's state after this timer has fired, as the start of the timer's next replay."""
@@ -97,9 +120,9 @@ class Memories:
         """Replay the recorded rule calls without the event `left_out`, and return the result of `read` or the exception."""
         self._restore(deepcopy(memory.rows))
         try:
-            for event, t, rule, rest in memory.since:
+            for event, net, rule, rest in memory.since:
                 if event != left_out:
-                    rule(self._simulation.sim.st, Silence(self._simulation, t), self._v, *rest)
+                    rule(self._simulation.sim.st, net, self._v, *rest)
         except Exception as error:  # a plug-in may rely on the event that was left out
             return error
         return read()

@@ -1,0 +1,154 @@
+"""Gives the nodes of a protocol's class `position`, `snr_db`, `channel_busy` and the hook `send_failed`.
+
+Theory of operation. Classes written for 2.3.0 may use these names for their own purposes, and may test whether they exist.
+So `Protocol` does not have them. Instead, the code of each class is read once. If it uses any of these names without giving
+it a meaning of its own, its nodes are objects of a generated subclass that has just those names. All other classes run
+exactly as they are written.
+"""
+
+import dis
+import inspect
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from itertools import pairwise
+from types import CodeType, FunctionType, MethodType
+from typing import Any
+
+from engine.plain.own_code import OwnCode, _loaded_name
+from engine.plain.protocol import Protocol
+
+HOOK = "send_failed"
+_LOADS = ("LOAD_ATTR", "LOAD_METHOD")
+
+
+def position(node: Protocol) -> tuple[float, float]:
+    """The node's current x and y."""
+    found: tuple[float, float] = node._ringcast_net.position(node._ringcast_id)
+    return found
+
+
+def snr_db(node: Protocol, sender: int | None) -> float | None:
+    """The signal-to-noise ratio of the frame from `sender` that is being handled, or None if there is no such value."""
+    found: float | None = node._ringcast_net.snr_db(node._ringcast_id, sender)
+    return found
+
+
+def channel_busy(node: Protocol) -> bool:
+    """Whether the radio senses a carrier now."""
+    found: bool = node._ringcast_net.channel_busy(node._ringcast_id)
+    return found
+
+
+def _ignore_failure(self: Protocol, node: int, name: str, arguments: tuple[Any, ...]) -> None:
+    """Do nothing. This is what `super().send_failed(…)` calls."""
+
+
+_READINGS: dict[str, Any] = {
+    "position": position,
+    "snr_db": lambda node: MethodType(snr_db, node),
+    "channel_busy": lambda node: MethodType(channel_busy, node),
+}
+"""For each name, a function that gives the value of that attribute of a node."""
+
+
+class _Provided:
+    """An attribute that yields to any attribute of the same name that the node has itself."""
+
+    def __init__(self, name: str, read: Callable[[Protocol], Any]) -> None:
+        self._name, self._read = name, read
+
+    def __get__(self, node: Any, cls: Any) -> Any:
+        # Only `x.name` finds the attribute. Code that asks `hasattr` or `getattr` is looking for its own attribute.
+        caller = sys._getframe(1)
+        if node is None or dis.opname[caller.f_code.co_code[caller.f_lasti]] not in _LOADS:
+            raise AttributeError(
+                f"{cls.__name__!r} object has no attribute {self._name!r}", name=self._name, obj=node
+            )
+        if hasattr(cls, "__getattr__"):
+            with suppress(AttributeError):
+                return cls.__getattr__(node, self._name)
+        return self._read(node)
+
+
+class Device:
+    """Finds out which of the names a class uses with Ringcast's meaning.
+
+    `readings` are the attributes that Ringcast provides. `hook` is the class's `send_failed`, or None if the class has no
+    such hook. `node_class` is the class of the nodes' objects. `warnings` are about a hook that would not be called.
+    """
+
+    def __init__(self, cls: type[Protocol], own: OwnCode) -> None:
+        self._cls, self._codes = cls, own.codes
+        self._helpers = [x for x in own.classes if x not in cls.__mro__]
+        self.readings = [name for name in _READINGS if self._is_read(name) and not self._is_own(name)]
+        self.hook, self.warnings = self._find_hook()
+        members: dict[str, Any] = {name: _Provided(name, _READINGS[name]) for name in self.readings}
+        if self.hook is not None:
+            members[HOOK] = _ignore_failure
+        self.node_class = cls
+        if members:
+            names = {"__module__": cls.__module__, "__qualname__": cls.__qualname__, "__doc__": cls.__doc__}
+            # The new base comes last, so that `super().send_failed` reaches it. `type` uses the metaclass of `cls`.
+            base = type("Device", (), {"__slots__": (), **members})
+            self.node_class = type(cls.__name__, (cls, base), {"__slots__": (), **names})
+
+    def _accesses(self, name: str) -> Iterator[tuple[CodeType, bool, str]]:
+        """Yield for each `x.name` in the author's code: that code, whether it assigns, and what x is.
+
+        The last item is "self" in a method of the protocol, "node" for `node` or `self.node`, and otherwise "".
+        """
+        scopes = tuple(f"{base.__qualname__}." for base in self._cls.__mro__)
+        helper_scopes = tuple(f"{x.__qualname__}." for x in self._helpers)
+        for code in (code for code in self._codes if name in code.co_names):
+            is_method = code.co_qualname.startswith(scopes) and not code.co_qualname.startswith(helper_scopes)
+            steps = (step for step in dis.get_instructions(code) if step.opname != "EXTENDED_ARG")
+            for load, step in pairwise(steps):
+                if step.argval == name and step.opname in (*_LOADS, "STORE_ATTR"):
+                    owner = str(_loaded_name(load))
+                    is_node = owner == "node" or (owner == "self" and is_method)
+                    yield code, step.opname == "STORE_ATTR", owner if is_node else ""
+
+    def _is_read(self, name: str) -> bool:
+        """Whether the code reads this attribute of an object that may be a node.
+
+        Any `x.name` counts, unless other objects have that attribute too, such as the entries of a table of neighbours.
+        Then x must be a method's `self`, or be named `node`. A wrong guess would lay out each network, which is slow.
+        """
+        accesses = list(self._accesses(name))
+        is_taken = any(assigns for _, assigns, _ in accesses) or any(
+            hasattr(x, name) or name in getattr(x, "__dataclass_fields__", ()) for x in self._helpers
+        )
+        return any(not assigns and (owner or not is_taken) for _, assigns, owner in accesses)
+
+    def _is_own(self, name: str) -> bool:
+        """Whether the class defines or assigns an attribute of this name."""
+        is_defined = any(name in vars(base) for base in self._cls.__mro__)
+        return is_defined or any(assigns and owner == "self" for _, assigns, owner in self._accesses(name))
+
+    def _find_hook(self) -> tuple[FunctionType | None, list[str]]:
+        """Return the hook or None, and warnings. The hook has the documented arguments, and the class never calls it."""
+        method = inspect.getattr_static(self._cls, HOOK, None)
+        if not isinstance(method, FunctionType) or hasattr(method, "is_message"):
+            return None, []
+        parameters = list(inspect.signature(method).parameters)
+        fits = [name.strip("_") for name in parameters[2:]] in (["name", "arguments"], ["name", "args"])
+        # The method itself may call that of a base class.
+        is_called = any(code.co_name != HOOK for code, *_ in self._accesses(HOOK)) or any(
+            HOOK in code.co_consts and "getattr" in code.co_names and code.co_name != HOOK
+            for code in self._codes
+        )
+        if not fits:
+            reason = (
+                "" if is_called else f"it has other arguments. Write def {HOOK}(self, node, name, arguments)"
+            )
+        elif is_called:
+            reason = "the class calls it itself. Move the shared code into a method with another name"
+        elif inspect.isgeneratorfunction(method):
+            reason = "it has `yield`. End the method, and continue with self.after(seconds, …)"
+        else:
+            return method, []
+        where = f"{self._cls.__name__}.{HOOK} (line {inspect.unwrap(method).__code__.co_firstlineno})"
+        return None, [
+            f"Ringcast does not report failed unicasts to {where}, because {reason}"
+        ] if reason else []
