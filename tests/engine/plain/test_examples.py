@@ -1,12 +1,15 @@
 """Tests the protocols in `examples/` against counts from graph theory, and against MPL in the declared style."""
 
 import ast
+import math
+from itertools import pairwise
 from pathlib import Path
 
 import networkx as nx
 import pytest
 
 import ringcast
+from engine.check.search import Checker
 from tests.engine.support import document_of, play, publish, subscribe
 
 EXAMPLES = Path(__file__).parents[3] / "examples"
@@ -92,6 +95,77 @@ def test_dvmrp_prunes_its_reverse_path_tree_and_grafts_it_again():
     ]
     reached = [{v: hops for v, (_, hops) in found.items()} for found in arrivals(run)]
     assert reached == [{first: distance[first]}] * 8 + [{first: distance[first], last: distance[last]}] * 2
+
+
+@pytest.mark.parametrize("name", ["geographic", "collection"])
+def test_the_examples_that_use_the_device_have_at_most_70_lines(name):
+    assert len((EXAMPLES / f"{name}.py").read_text("utf-8").splitlines()) <= 70
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["geographic", "collection"])
+def test_the_examples_that_use_the_device_keep_each_of_their_promises(name):
+    (spec,) = ringcast.register(EXAMPLES / f"{name}.py")
+    checker = Checker(spec.name)
+    assert checker.search(range(len(checker.promises))) is None
+    assert checker.deliveries.total() > 0
+
+
+@pytest.mark.slow
+def test_geographic_forwarding_takes_the_greedy_route_and_floods_only_at_a_void():
+    graph = nx.random_geometric_graph(30, 0.27, seed=9)
+    at, sink = {v: (100 * x, 100 * y) for v, (x, y) in graph.nodes(data="pos")}, 0
+    assert nx.is_connected(graph)
+
+    def greedy_route(v):
+        best = min([v, *graph[v]], key=lambda w: math.dist(at[w], at[sink]))
+        return [v] if best == v else [v, *greedy_route(best)]
+
+    routes = [greedy_route(v) for v in range(1, 30)]
+    voids = sum(route[-1] != sink for route in routes)
+    assert 0 < voids < 15
+    (spec,) = ringcast.register(EXAMPLES / "geographic.py")
+    places = [{"id": str(v), "x": x, "y": y} for v, (x, y) in at.items()]
+    events = [subscribe(str(sink)), *(publish(str(route[0]), 12) for route in routes)]
+    run = play(document_of(spec.name, {"kind": "explicit", "nodes": places, "range_m": 27}, events, 13))
+    for route, p in zip(routes, run.publications, strict=True):
+        assert [(v, w) for _, v, w, _ in p.sends if w >= 0] == list(pairwise(route))
+        assert p.delivered[sink][1] == len(route) - 1 + nx.shortest_path_length(graph, route[-1], sink)
+    assert run.simulation.sim.own_counters == {"count.voids": voids}
+
+
+@pytest.mark.slow
+def test_the_collection_tree_has_the_least_etx_and_repeats_what_is_lost():
+    graph = nx.Graph()
+    # Each link has its share of arriving frames. Nodes 2, 4 and 5 do better with more hops.
+    shares = [
+        (0, 1, 0.9),
+        (1, 2, 0.8),
+        (0, 2, 0.25),
+        (0, 3, 0.6),
+        (3, 4, 1),
+        (0, 4, 0.25),
+        (2, 5, 0.7),
+        (1, 5, 0.22),
+    ]
+    graph.add_weighted_edges_from(shares, "share")
+    etx, routes = nx.single_source_dijkstra(graph, 0, weight=lambda a, b, link: 1 / link["share"])
+    assert [v for v in graph if len(routes[v]) > len(nx.shortest_path(graph, 0, v))] == [2, 4, 5]
+    (spec,) = ringcast.register(EXAMPLES / "collection.py")
+    topology = {
+        "kind": "explicit",
+        "nodes": [{"id": str(v)} for v in range(6)],
+        "links": [[str(a), str(b)] for a, b, _ in shares],
+        "quality": [[share, share] for _, _, share in shares],
+    }
+    events = [subscribe("0"), *(publish("5", 1000 + k / 2) for k in range(200))]
+    settings = {"radio": {"kind": "measured", "retries": 0}, "params": {"gain": 0.01}}
+    run = play(document_of(spec.name, topology, events, 1102, **settings))
+    nodes = run.simulation.sim.st.own.node
+    assert {v: nodes[v].parent[0] for v in range(1, 6)} == {v: routes[v][-2] for v in range(1, 6)}
+    assert {v: nodes[v].routes[0][0] for v in graph} == pytest.approx(etx, rel=0.12)
+    assert [p.delivered[0][1] for p in run.publications] == [len(routes[5]) - 1] * 200
+    assert run.counts["DATA"] / 200 == pytest.approx(etx[5], rel=0.05)
 
 
 @pytest.mark.slow
