@@ -22,21 +22,21 @@ HOOK = "send_failed"
 _LOADS = ("LOAD_ATTR", "LOAD_METHOD")
 
 
-def position(node: Protocol) -> tuple[float, float]:
+def position(self: Protocol) -> tuple[float, float]:
     """The node's current x and y."""
-    found: tuple[float, float] = node._ringcast_net.position(node._ringcast_id)
+    found: tuple[float, float] = self._ringcast_net.position(self._ringcast_id)
     return found
 
 
-def snr_db(node: Protocol, sender: int | None) -> float | None:
+def snr_db(self: Protocol, sender: int | None) -> float | None:
     """The signal-to-noise ratio of the frame from `sender` that is being handled, or None if there is no such value."""
-    found: float | None = node._ringcast_net.snr_db(node._ringcast_id, sender)
+    found: float | None = self._ringcast_net.snr_db(self._ringcast_id, sender)
     return found
 
 
-def channel_busy(node: Protocol) -> bool:
+def channel_busy(self: Protocol) -> bool:
     """Whether the radio senses a carrier now."""
-    found: bool = node._ringcast_net.channel_busy(node._ringcast_id)
+    found: bool = self._ringcast_net.channel_busy(self._ringcast_id)
     return found
 
 

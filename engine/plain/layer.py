@@ -68,7 +68,7 @@ class Objects(NodeObjects):
         self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
         self._device = Device(cls, own)
         self.reads_positions = "position" in self._device.readings
-        self._saver = Saver(own, [self._recipients], [self._device.node_class])
+        self._saver = Saver(own, [self._recipients, self._device.node_class])
         # These are the attribute names and global names that occur in the author's code.
         self._names = {name for code in own.codes for name in code.co_names}
 

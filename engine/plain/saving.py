@@ -28,16 +28,12 @@ _SAVED_SLOTS = (
 
 
 class Saver:
-    """Pickles and restores the nodes of one protocol. `more` lists the classes that Ringcast has generated for it.
+    """Pickles and restores the nodes of one protocol. `more` lists the classes that Ringcast has generated for it."""
 
-    `last` has further such classes. They follow all else, so that the indices in the snapshots of 2.3.0 stay valid.
-    """
-
-    def __init__(self, own: OwnCode, more: Sequence[type], last: Sequence[type] = ()) -> None:
+    def __init__(self, own: OwnCode, more: Sequence[type]) -> None:
         # A pickle refers to these objects by their index. Code is paired with its globals, which rebuilding a lambda needs.
         self._things: list[Any] = [*more, *own.classes, *own.functions, *own.markers]
         self._things += [(code, f.__globals__) for f in own.functions for code in nested_codes(f.__code__)]
-        self._things += [x for x in last if x not in own.classes]
         # This maps the identity of each object, or of the code in a pair, to its index.
         self._places = {id(x[0] if isinstance(x, tuple) else x): k for k, x in enumerate(self._things)}
 
