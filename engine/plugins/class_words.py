@@ -286,7 +286,8 @@ def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
     if missing_self := _lacks_self(called):
         return missing_self
     parameters = [
-        "*" * (p.kind is p.VAR_POSITIONAL) + p.name for p in inspect.signature(called).parameters.values()
+        str(p.replace(annotation=p.empty, default=p.empty))
+        for p in inspect.signature(called).parameters.values()
     ]
     remedy = f"Write {written}({', '.join(parameters)})"
     if hasattr(called, "is_message"):
