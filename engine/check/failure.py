@@ -21,6 +21,8 @@ class Kind(StrEnum):
     STALE = "stale route"
     MEMORY = "too much memory"
     COSTLY = "too many messages"
+    SPOILT = "spoilt by early publications"
+    DIVERGES = "differs after a snapshot"
 
     @property
     def rank(self) -> int:
@@ -41,6 +43,8 @@ EXPECTED: dict[Kind, Expected] = {
     Kind.STALE: "no-route",
     Kind.MEMORY: "memory",
     Kind.COSTLY: "budget",
+    Kind.SPOILT: "delivery",
+    Kind.DIVERGES: "resumable",
 }
 """What a counterexample of each kind expects of a correct protocol."""
 

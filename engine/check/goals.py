@@ -5,6 +5,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
+from engine.check import _converging, _resuming
 from engine.check.budget import Cost
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Kind
@@ -15,6 +16,7 @@ from engine.scenario.share_link import decode
 DELIVERY, BUDGET, MEMORY, LEASES = "delivery", "budget", "memory", "leases"
 _WITHOUT_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
 _MOST_NAMED_FAULTS = 3
+_ADVICE = {Kind.SPOILT: _converging.ADVICE, Kind.DIVERGES: _resuming.ADVICE}
 _MUST_END = " This goal also requires that the network becomes quiet, even if no node subscribes."
 
 
@@ -30,7 +32,8 @@ class FailingRun(BaseModel):
         default=None, description="the family of the search that found it; null: a random case"
     )
     advice: str = Field(
-        default="", description="what to declare if the run is outside the protocol's assumptions"
+        default="",
+        description="what to change, or what to declare if the run is outside the protocol's assumptions",
     )
 
 
@@ -63,6 +66,7 @@ def failing_run(found: Counterexample) -> FailingRun:
         from_s=max(0.0, until_s - (shared.lead_s or 0.0)),
         until_s=until_s,
         link=link,
+        advice=_ADVICE.get(found.failure.kind, ""),
     )
 
 

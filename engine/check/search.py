@@ -11,13 +11,15 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from engine.check._converging import GRACE_S, converging_cases, spoilt
+from engine.check._resuming import difference
 from engine.check.case import Case, InvalidCase
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
 from engine.check.findings import Findings, settling_since
 from engine.check.generate import CHANNELS, generate
 from engine.check.model import Model
-from engine.check.networks import Dice, size_of, tree
+from engine.check.networks import ROUND, Dice, size_of, tree
 from engine.check.play import Interim, Observed, play
 from engine.check.shrink import shrinking, with_only
 from engine.check.stated_limits import channel_names
@@ -28,9 +30,11 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.registry import protocol
 from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
 
 AFTERMATH_S = 1.0  # how long a brief case goes on after its last event
 OVERDUE_S = 30.0  # how long after its deadline a missed publication is still looked for
+_RESUMED = range(1, 70, 7)  # the cases of each series that are also resumed from snapshots
 
 
 class Checker:
@@ -104,6 +108,10 @@ class Checker:
         failure, required_deliveries = self.examine(case)
         if failure is not None:
             return Counterexample(self.protocol, case, failure)
+        for further_case, kind in self._further_cases(case, seed, number):
+            if failure := self.examine(further_case, kind)[0]:
+                return Counterexample(self.protocol, further_case, failure)
+            self.short_cases += 1
         # The case above has validated the parameters. An exercise states its own limits.
         channels = channel_names(self.spec, self.protocol.get("params", {})) if self._is_judged else ()
         for case in settled_cases(
@@ -122,6 +130,14 @@ class Checker:
         self.passed[promise] += 1
         self.deliveries[promise] += required_deliveries
         return None
+
+    def _further_cases(self, case: Case, seed: int, number: int) -> Iterator[tuple[Case, Kind]]:
+        """Yield the cases that compare several runs, each with the kind of failure to seek. An exercise has none."""
+        if self._is_judged:
+            if number % ROUND in _RESUMED:
+                yield replace(case, guarded=False), Kind.DIVERGES
+            for early_case in converging_cases(self.spec, self.promises, seed, number):
+                yield early_case, Kind.SPOILT
 
     def _is_excused(self, case: Case, failure: Failure) -> bool:
         """Return whether to ignore this failure, because it is a message storm after corruption in an exercise.
@@ -147,6 +163,7 @@ class Checker:
         """Simulate a case, and return its most serious failure and the number of deliveries that it required.
 
         sought: only a failure of this kind is of interest. The case is given up as soon as it cannot have such a failure.
+        The kinds SPOILT and DIVERGES need further simulations, so they are found only if they are sought.
         on_second: called before each second of the run.
         Raises InvalidCase, ScenarioError.
         """
@@ -185,7 +202,25 @@ class Checker:
             return seen.failure, 0
         found = findings(seen)
         self.excused = self.excused or found.excused
-        return _gravest(found.failures), found.owed
+        failure = _gravest(found.failures)
+        if failure is None and sought is Kind.DIVERGES:
+            failure = difference(load_scenario(document))
+        elif failure is None and sought is Kind.SPOILT:
+            failure = spoilt(case, self._wrong_deliveries(model, seen, GRACE_S), self._has_converged)
+        return failure, found.owed
+
+    def _wrong_deliveries(self, model: Model, seen: Observed, settle_s: float) -> list[Failure]:
+        """Return the missed and repeated deliveries of a run, as if the protocol promised this settling time."""
+        promises = replace(self.spec.promised, settle_s=settle_s, subscribe_s=None, stores=0)
+        failures = self._findings(replace(self.spec, promises=promises), model, seen).failures
+        return [failure for failure in failures if failure.kind in (Kind.MISSED, Kind.TWICE)]
+
+    def _has_converged(self, case: Case, settle_s: float) -> bool:
+        """Simulate a case, and return whether it has no wrong delivery from `settle_s` after each change on."""
+        end_s = case.events[-1]["t"] + self.spec.promised.deliver_s
+        seen = play(case.document(self.protocol, end_s), guarded=False, judged=False)
+        self.sent += seen.sent
+        return seen.failure is None and not self._wrong_deliveries(Model(case), seen, settle_s)
 
     def _spec_for(self, case: Case) -> ProtocolSpec:
         """Return the protocol's declaration, with the delivery deadline of the case if the case sets its own."""
@@ -261,7 +296,7 @@ class Checker:
         case, failure = found.case, found.failure
         publication_times = (e["t"] for e in case.events if e["do"] == "publish" and e["t"] <= failure.t)
         deadline = max(publication_times, default=0) + self._spec_for(case).promised.deliver_s
-        return failure.kind not in (Kind.MISSED, Kind.MISJUDGED) and failure.end_s > deadline
+        return failure.kind not in (Kind.MISSED, Kind.MISJUDGED, Kind.DIVERGES) and failure.end_s > deadline
 
 
 def unusable(params: object, consequence: str, error: ScenarioError) -> ScenarioError:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from math import inf
 
+from engine.check._resuming import difference
 from engine.check.budget import cost_from
 from engine.check.failure import EXPECTED, Kind
 from engine.check.findings import CALM_S, wrongly
@@ -136,6 +137,7 @@ def _in_general(expect: Expectation) -> str:
         "no-error": "The run should have no error and no message storm.",
         "memory": "The memory of a node should be limited.",
         "budget": "The nodes should send few messages.",
+        "resumable": "A run that is resumed from a snapshot should equal the uninterrupted run.",
     }[expect.what]
 
 
@@ -151,6 +153,9 @@ def _verdicts(  # noqa: C901
         yield from _stale(expect, run)
     elif expect.what == "budget":
         yield from _costly(expect, run, check_time)
+    elif expect.what == "resumable":
+        if failure := difference(run.scenario, check_time):
+            yield Verdict(True, failure.t, None, _in_general(expect), f"A{failure.text[1:]}.")
     elif expect.what in ("delivery", "judged-delivery"):
         arrivals: defaultdict[tuple[str, int], list[Delivery]] = defaultdict(list)
         for delivery in seen.deliveries:

@@ -517,7 +517,7 @@ export interface FailingRun {
   link: string;
   /** the family of the search that found it; null: a random case */
   search: string | null;
-  /** what to declare if the run is outside the protocol's assumptions */
+  /** what to change, or what to declare if the run is outside the protocol's assumptions */
   advice: string;
 }
 
