@@ -288,6 +288,7 @@ class Broadcast:
             scheduling_count,
             events_reached,
             self.run.overflows(),
+            len(self.run._code_warnings),
         )
         if cache_key != self._warned_of:
             self._warned_of, self._warnings = cache_key, self.run.warnings(horizon_s)

@@ -179,9 +179,8 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     computed_metrics = [m for m in METRICS if m.name in requested_names or not m.on_request]
     table_warnings = (*run._overflow_warnings().values(), *run.sizes.warnings())
     too_early = early_warnings(run._setup, run.scenario)
-    warnings = [f"{text}." for text in (*table_warnings, *run._of_clients(), *too_early)] + books_of(
-        run
-    ).warnings()
+    of_run = (*run._code_warnings.texts(), *table_warnings, *run._of_clients(), *too_early)
+    warnings = [f"{text}." for text in of_run] + books_of(run).warnings()
     return {
         "method": run.engine,
         "digest": run.digest,

@@ -366,7 +366,7 @@ class Run(DeprecatedMembers):
     def _collecting(self, play: Callable[..., T], *arguments: float | None) -> T:
         """Call `play` to simulate, and then collect the new samples and trace records, even if a rule raises an error."""
         try:
-            return play(*arguments)
+            return self._code_warnings.during(play, *arguments)
         finally:
             self._collect()
 
@@ -436,6 +436,7 @@ class Run(DeprecatedMembers):
             "recoveries": self.recoveries.as_plain(),
             "recoveries_left_out": self.recoveries.left_out,
             **({"warmup": self._warmup_reading} if self._warmup_reading else {}),
+            **({"warnings": list(map(list, self._code_warnings.values()))} if self._code_warnings else {}),
         }
         return marshal.dumps(state)
 
@@ -479,6 +480,8 @@ class Run(DeprecatedMembers):
         self.since = list(saved["since"])
         if "warmup" in saved:
             self._warmup_reading, self._warmup_end = saved["warmup"], inf
+        for warning in saved.get("warnings", ()):
+            self._code_warnings.add(*warning)
         self.recoveries.fill(saved["recoveries"])
         self.recoveries.left_out = saved.get("recoveries_left_out", 0)
         self.simulation.last_send = dict(saved["last_send"])

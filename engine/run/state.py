@@ -10,6 +10,7 @@ from typing import Any
 
 from engine.commands.command import Command
 from engine.commands.reschedule import Reschedule
+from engine.core._code_warnings import CodeWarnings
 from engine.core.declare import Overflows
 from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
@@ -48,6 +49,7 @@ class RunState:
         )
         self.applied: list[int] = []  # commands that have taken effect, in order: see `event`
         self._warmup_reading: dict[str, Any] | None = None  # the counters at the end of the warm-up
+        self._code_warnings = CodeWarnings()
         self._disturbances: list[Command] = []
         self._filtered = 0  # of `applied`, for `disturbances`
         self._copies: tuple[tuple[int, int, float], dict[int, Copies]] = (-1, 0, 0.0), {}
@@ -223,7 +225,8 @@ class RunState:
         of_parameters += early_warnings(self._setup, self.scenario)
         of_order = [broken] if (broken := self.broken_assumption()) else []
         of_tables = list(self._overflow_warnings().values())
-        return of_document + of_parameters + of_tables + of_network + of_order + self._without_effect()
+        of_run = of_tables + of_network + of_order + self._without_effect()
+        return self._code_warnings.texts() + of_document + of_parameters + of_run
 
     @property
     def selected(self) -> dict[str, Any]:
