@@ -33,10 +33,10 @@ def converging_cases(
 ) -> Iterator[Case]:
     """Yield the case, if any, that accompanies this random case, and publishes from the start or from a fault on."""
     is_tested = spec.stabilises and spec.layers[-1].judge is None and spec.promised.settle_s > GRACE_S
-    if not is_tested or "publish" not in spec.services or number % 5 != 1:
+    if not is_tested or "publish" not in spec.services or number % 8 != 1:
         return
     dice, faults = Dice(seed, "converging", number), [p for p in promises if p not in NO_FAULTS]
-    fault, n = dice.one(faults) if faults and number % 10 > 5 else None, dice.between(4, 6)
+    fault, n = dice.one(faults) if faults and number % 16 > 8 else None, dice.between(4, 6)
     # In a tree, most publications need relays.
     start = tree(dice, n)
     if fault is not None:

@@ -13,6 +13,7 @@ class Kind(StrEnum):
     RAISES = "raises"
     STOPS = "stops"
     STORM = "storm of messages"
+    WARNED = "causes a warning"
     MISSED = "missed"
     TWICE = "twice"
     UNWANTED = "delivered without a subscription"
@@ -35,6 +36,7 @@ EXPECTED: dict[Kind, Expected] = {
     Kind.RAISES: "no-error",
     Kind.STOPS: "no-error",
     Kind.STORM: "no-error",
+    Kind.WARNED: "no-warning",
     Kind.MISSED: "delivery",
     Kind.TWICE: "delivery",
     Kind.UNWANTED: "no-delivery",

@@ -14,6 +14,7 @@ from engine.core.checked_port import CheckedPort, MessageStorm
 from engine.core.contents import publications_in
 from engine.core.errors import Interruption, PluginError, ScenarioError
 from engine.core.trace import DELIVER, SEND
+from engine.plugins._class_warnings import FAILING
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -51,6 +52,7 @@ class Observed:
     stray: a sentence about the first value that was seen outside its domain.
     altered: the deliveries that were made on another channel, or with other content, than their publication.
     sent: the number of messages, which measures the work of the simulation.
+    warned: the first warning about the protocol's code that fails a check. The run continues after it.
     """
 
     deliveries: list[Delivery] = field(default_factory=list)
@@ -59,6 +61,7 @@ class Observed:
     stray: str = ""
     altered: set[Delivery] = field(default_factory=set)
     sent: int = 0
+    warned: Failure | None = None
 
 
 class Interim(NamedTuple):
@@ -183,6 +186,7 @@ def _advance(  # noqa: C901
             interim = None
         sent_before, ids = sum(run.simulation.sim.counts), run.network.ids
         is_within_limit = run.advance(min(run.now + 1, run.scenario.duration_s), most_events(len(ids)))
+        seen.warned = seen.warned or _warned(run)
         if domains and not seen.stray:
             seen.stray = stray_value(run.simulation.interpreted().sim)
         sent, pairs = sum(run.simulation.sim.counts) - sent_before, len(ids) ** 2
@@ -206,6 +210,14 @@ def _advance(  # noqa: C901
         if (max_copies := max(copies.values(), default=0)) > most_copies(len(ids)):
             return f"one publication has been sent {max_copies:,} times"
     return ""
+
+
+def _warned(run: Run) -> Failure | None:
+    """Return the run's first warning that fails a check, if any. Call this after each second."""
+    warning = next((x for x in run._code_warnings.values() if x.remedy in FAILING), None)
+    return warning and Failure(
+        Kind.WARNED, f"the run gives a warning. {warning}", max(0, run.now - 1), run.now
+    )
 
 
 def _place(error: Exception) -> str:

@@ -34,7 +34,7 @@ from engine.scenario.scenario import load_scenario
 
 AFTERMATH_S = 1.0  # how long a brief case goes on after its last event
 OVERDUE_S = 30.0  # how long after its deadline a missed publication is still looked for
-_RESUMED = range(1, 70, 7)  # the cases of each series that are also resumed from snapshots
+_RESUMED = range(1, 43, 7)  # the cases of each series that are also resumed from snapshots
 
 
 class Checker:
@@ -105,12 +105,14 @@ class Checker:
         """Simulate one random case and its targeted cases, and return the first counterexample, if any."""
         tree_network = tree(Dice(seed, "tree", number), size_of(number)) if self._trees else None
         case = generate(self.spec, self.promises, seed, number, tree_network)
-        failure, required_deliveries = self.examine(case)
+        # An exercise is graded without the comparisons of runs.
+        is_resumed = self._is_judged and number % ROUND in _RESUMED
+        failure, required_deliveries = self.examine(case, Kind.DIVERGES if is_resumed else None)
         if failure is not None:
             return Counterexample(self.protocol, case, failure)
-        for further_case, kind in self._further_cases(case, seed, number):
-            if failure := self.examine(further_case, kind)[0]:
-                return Counterexample(self.protocol, further_case, failure)
+        for case in converging_cases(self.spec, self.promises, seed, number) if self._is_judged else ():
+            if failure := self.examine(case, Kind.SPOILT)[0]:
+                return Counterexample(self.protocol, case, failure)
             self.short_cases += 1
         # The case above has validated the parameters. An exercise states its own limits.
         channels = channel_names(self.spec, self.protocol.get("params", {})) if self._is_judged else ()
@@ -131,14 +133,6 @@ class Checker:
         self.deliveries[promise] += required_deliveries
         return None
 
-    def _further_cases(self, case: Case, seed: int, number: int) -> Iterator[tuple[Case, Kind]]:
-        """Yield the cases that compare several runs, each with the kind of failure to seek. An exercise has none."""
-        if self._is_judged:
-            if number % ROUND in _RESUMED:
-                yield replace(case, guarded=False), Kind.DIVERGES
-            for early_case in converging_cases(self.spec, self.promises, seed, number):
-                yield early_case, Kind.SPOILT
-
     def _is_excused(self, case: Case, failure: Failure) -> bool:
         """Return whether to ignore this failure, because it is a message storm after corruption in an exercise.
 
@@ -152,8 +146,8 @@ class Checker:
         model = Model(case)
         seen = play(case.document(self.protocol, until_s), guarded=case.guarded, judged=False)
         self.sent += seen.sent
-        if seen.failure is not None:
-            return seen.failure
+        if failure := self._failure_in(seen):
+            return failure
         found = Findings(_without_judges(self.spec), {Promise.QUIET, *self.promises}, model, seen)
         return _gravest(f for f in found.failures if f.kind is Kind.UNWANTED)
 
@@ -198,8 +192,8 @@ class Checker:
         )
         self.sent += seen.sent
         self.stray = self.stray or seen.stray
-        if seen.failure is not None:
-            return seen.failure, 0
+        if failure := self._failure_in(seen):
+            return failure, 0
         found = findings(seen)
         self.excused = self.excused or found.excused
         failure = _gravest(found.failures)
@@ -208,6 +202,10 @@ class Checker:
         elif failure is None and sought is Kind.SPOILT:
             failure = spoilt(case, self._wrong_deliveries(model, seen, GRACE_S), self._has_converged)
         return failure, found.owed
+
+    def _failure_in(self, seen: Observed) -> Failure | None:
+        """Return the failure that has ended a run, or else its warning. Warnings do not affect the grade of an exercise."""
+        return seen.failure or (seen.warned if self._is_judged else None)
 
     def _wrong_deliveries(self, model: Model, seen: Observed, settle_s: float) -> list[Failure]:
         """Return the missed and repeated deliveries of a run, as if the protocol promised this settling time."""

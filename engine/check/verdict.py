@@ -137,6 +137,7 @@ def _in_general(expect: Expectation) -> str:
         "no-error": "The run should have no error and no message storm.",
         "memory": "The memory of a node should be limited.",
         "budget": "The nodes should send few messages.",
+        "no-warning": "The protocol's code should cause no warning.",
         "resumable": "A run that is resumed from a snapshot should equal the uninterrupted run.",
     }[expect.what]
 
@@ -153,6 +154,9 @@ def _verdicts(  # noqa: C901
         yield from _stale(expect, run)
     elif expect.what == "budget":
         yield from _costly(expect, run, check_time)
+    elif expect.what == "no-warning":
+        if failure := seen.warned:
+            yield Verdict(True, failure.end_s, None, _in_general(expect), f"T{failure.text[1:]}.")
     elif expect.what == "resumable":
         if failure := difference(run.scenario, check_time):
             yield Verdict(True, failure.t, None, _in_general(expect), f"A{failure.text[1:]}.")

@@ -5,12 +5,13 @@ import inspect
 import linecache
 import re
 import typing
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 from types import FunctionType
 from typing import Any
 
+from engine.core._code_warnings import CodeWarning, warn_at
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.promises import Promise, Promises, undeclared
@@ -21,6 +22,8 @@ from engine.plain.own_code import OwnCode
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Protocol
 from engine.plugins import blame, places
+from engine.plugins._class_warnings import warnings_about
+from engine.plugins._set_order import watch_sets
 from engine.plugins.class_members import is_message, mistakes_in
 from engine.plugins.class_source import check_statements, place_of_unsaved
 from engine.plugins.rewriting import rewrite
@@ -93,6 +96,8 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
     without_source = [] if rewrite(code) else [_WITHOUT_SOURCE.format(cls.__name__)]
     name, title = name_of(cls), vars(cls).get("title", cls.__name__)
     objects = _Objects(cls, signatures, code, parameters)
+    objects.code_warnings = warnings_about(cls, code)
+    watch_sets(code.classes)
     layers = layers_of(name, title, objects, signatures, code)
     # A second layer is the neighbourhood layer, whose own message would clash with a message named `hello`.
     if len(layers) > 1 and is_message(own.get("hello")):
@@ -113,7 +118,15 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
 
 
 class _Objects(Objects):
-    """Adds a source line to errors in saving a node. Saving happens outside any rule, so the traceback has none."""
+    """Adds what needs the class's source: its warnings, and the line of an error in saving a node outside any rule."""
+
+    code_warnings: Sequence[CodeWarning] = ()
+
+    def on_start(self, st: Any, net: Any, v: int, j: int, m: Any) -> None:
+        """Give the run the warnings about the class's code, and start node v."""
+        for warning in self.code_warnings:
+            warn_at(*warning)
+        super().on_start(st, net, v, j, m)
 
     def saved(self, node: Any) -> str:
         """Serialise a node. If that fails, raise a PluginError at the line that probably stored the offending value."""

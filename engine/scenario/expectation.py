@@ -19,6 +19,7 @@ Expected = Literal[
     "memory",
     "budget",
     "resumable",
+    "no-warning",
 ]
 
 
@@ -32,7 +33,8 @@ class Expectation(Part):
         "`correct`: every layer is correct; `locality`: "
         "rules use only their own node's state; `no-error`: no rule fails, and there is no message storm; "
         "`memory`: no node holds more than `at_most` entries; `budget`: the nodes send at most `at_most` messages "
-        "from the first publication on; `resumable`: a run that is resumed from snapshots equals the uninterrupted run"
+        "from the first publication on; `resumable`: a run that is resumed from snapshots equals the uninterrupted run; "
+        "`no-warning`: a class causes no warning about a generator, a cache or a subclass of `set`"
     )
     by_s: Time = Field(description="the virtual time by which the outcome is known")
     node: NodeId | None = Field(default=None, description="the receiver's id; default: every receiver")

@@ -139,7 +139,7 @@ def test_publications_after_a_fault_must_not_spoil_later_publications():
     source = changed(muted(30, "0 < self.born > self.now - 3"), START, f"{START}; self.born = self.now")
     checker = Checker(loaded(source), [Promise.REBOOT])
     assert checker.search([1]) is None
-    assert checker.search([6, 16]).failure.kind is Kind.SPOILT
+    assert checker.search([9, 25]).failure.kind is Kind.SPOILT
 
 
 @pytest.mark.parametrize("source", [IN_SLOTS, muted(30)], ids=["snapshots", "early publications"])
@@ -156,7 +156,7 @@ def test_the_check_catches_dvmrp_without_late_grafts_and_the_example_passes_its_
     assert verdict(scenario).fails
     ringcast.register(DVMRP)
     assert not verdict(scenario).fails
-    assert Checker("dvmrp").search([1, 6]) is None
+    assert Checker("dvmrp").search([1, 9]) is None
 
 
 @pytest.mark.parametrize(("file", "expected"), [(OLD_DVMRP, range(4)), (DVMRP, [100])], ids=["old", "new"])
