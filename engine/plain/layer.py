@@ -16,6 +16,7 @@ from engine.layers import neighbourhood
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
 from engine.plain._device import Device
+from engine.plain._generators import warn_of_result
 from engine.plain.calls import call_of
 from engine.plain.entries import entries_of
 from engine.plain.held import count_values, publications_held
@@ -332,7 +333,8 @@ def on_timer(st: Any, net: Any, v: int, j: int, m: Fire) -> None:
             del node._ringcast_timers[m[0]]
         else:
             net.repeat(v, timer._period_s, m)
-        timer._function(*timer._arguments)
+        if (result := timer._function(*timer._arguments)) is not None:
+            warn_of_result(result)
 
 
 def on_corrupt(st: Any, net: Any, v: int, j: int, m: Corrupt) -> None:
