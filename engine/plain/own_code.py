@@ -1,4 +1,4 @@
-"""Finds the author's functions and classes that a protocol's class can reach within its own modules."""
+"""Finds the author's functions and classes that a protocol's class can reach within the author's modules."""
 
 import builtins
 import dis
@@ -7,10 +7,12 @@ from contextlib import suppress
 from enum import Enum
 from functools import cached_property, partial
 from itertools import pairwise
-from types import CodeType, FunctionType
+from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core.source import global_names
+from engine.plain import _own_modules
+from engine.plain._own_modules import nested_codes as nested_codes
 from engine.plain.protocol import Protocol
 
 
@@ -18,15 +20,17 @@ class OwnCode:
     """The author's `functions` and `classes` that are reachable from a protocol's class, or from the classes in `more`.
 
     `markers` are sentinel constants that equal only themselves, such as `NOBODY = object()`. The order of all three lists
-    is the same in every process.
+    is the same in every process. `uses` has the attributes that the code reads from the author's modules.
     """
 
     def __init__(self, cls: type[Protocol], more: Iterable[type] = ()) -> None:
-        # The author's modules are those that define the protocol's class and its bases, apart from `Protocol` itself.
+        # The modules that define the protocol's class and its bases count as the author's even if they are installed.
         self._modules = {base.__module__ for base in cls.__mro__ if issubclass(base, Protocol)} - {
             Protocol.__module__
         }
         self._bases = cls.__mro__
+        self._is_file = cls.__module__.startswith(_own_modules.PRIVATE) or cls in _own_modules.CONFINED
+        self.uses: list[_own_modules.Use] = []
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
         self.markers: list[object] = []
@@ -38,23 +42,26 @@ class OwnCode:
                 seen.add(id(thing))
                 queue += self._enter(thing)
 
+    def _is_own(self, module: str) -> bool:
+        """Return whether the module with this name is the author's."""
+        return module in self._modules or _own_modules.is_own(str(module), is_file=self._is_file)
+
+    def _used(self, uses: list[_own_modules.Use]) -> list[Any]:
+        """Record these attributes of modules, and return their values."""
+        self.uses += uses
+        return _own_modules.values(uses)
+
     def _enter(self, thing: Any) -> list[Any]:
         """Record the value if it is a function, class or marker of the author, and return the values that it refers to."""
         if isinstance(thing, type):
-            if thing.__module__ not in self._modules or getattr(builtins, thing.__name__, None) is thing:
+            if not self._is_own(thing.__module__) or getattr(builtins, thing.__name__, None) is thing:
                 return []
             self.classes.append(thing)
             return [*vars(thing).values(), *thing.__bases__]
         if isinstance(thing, FunctionType):
-            if thing.__name__ == "__annotate__":  # Python 3.14 makes this of a class's annotations
-                return []
-            referenced = [*_held_by(thing), getattr(thing, "__wrapped__", None)]
-            is_generated = "__create_fn__" in thing.__code__.co_qualname  # by `dataclass`
-            if thing.__globals__.get("__name__", "builtins") not in self._modules or is_generated:
-                # Of a library's function, follow only the function that it wraps, which is the last item.
-                return referenced if is_generated else referenced[-1:]
-            self.functions.append(thing)
-            return referenced + [thing.__globals__.get(name) for name in sorted(global_names(thing.__code__))]
+            return self._enter_function(thing)
+        if isinstance(thing, ModuleType):
+            return self._used(_own_modules.contents(thing, is_file=self._is_file))
         if isinstance(thing, property):
             return [thing.fget, thing.fset, thing.fdel]
         if isinstance(thing, cached_property | partial):
@@ -62,12 +69,27 @@ class OwnCode:
         if isinstance(thing, dict | list | tuple):  # such as a table of handlers
             return [x for x in (thing.values() if isinstance(thing, dict) else thing) if callable(x)]
         kind: Any = type(thing)
-        is_own = kind is object or kind.__module__ in self._modules - {"builtins"}
+        is_own = kind is object or (kind.__module__ != "builtins" and self._is_own(kind.__module__))
         if is_own and not isinstance(thing, Protocol | Enum):
             # An instance that compares by identity, such as `object()`, is a marker: a copy would not be equal to it.
             self.markers += [thing] * (kind.__eq__ is object.__eq__)
             return [kind, getattr(thing, "__dict__", {}).get("__wrapped__")]
         return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else _method_of(thing)
+
+    def _enter_function(self, f: FunctionType) -> list[Any]:
+        """Record the function if it is the author's, and return the values that it refers to."""
+        if f.__name__ == "__annotate__":  # Python 3.14 makes this of a class's annotations
+            return []
+        referenced = [*_held_by(f), getattr(f, "__wrapped__", None)]
+        is_generated = "__create_fn__" in f.__code__.co_qualname  # by `dataclass`
+        module = f.__globals__.get("__name__", "builtins")
+        if not self._is_own(module) or module.startswith("namedtuple_") or is_generated:
+            # Of a library's function, follow only the function that it wraps, which is the last item.
+            return referenced if is_generated else referenced[-1:]
+        self.functions.append(f)
+        variables = (f.__globals__.get(name) for name in sorted(global_names(f.__code__)))
+        referenced += [x for x in variables if not isinstance(x, ModuleType)]
+        return referenced + self._used(_own_modules.uses(f, is_file=self._is_file))
 
     @property
     def codes(self) -> list[CodeType]:
@@ -122,14 +144,6 @@ class OwnCode:
                 ):
                     names.update(_strings_of_call(steps[k + 1 :], step))
         return sorted(names)
-
-
-def nested_codes(code: CodeType) -> Iterator[CodeType]:
-    """This code, and all code that is defined in it."""
-    yield code
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from nested_codes(constant)
 
 
 def _held_by(function: FunctionType) -> Iterator[Any]:

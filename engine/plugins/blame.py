@@ -9,6 +9,7 @@ from types import TracebackType
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
+from engine.plain._own_modules import PRIVATE
 from engine.plugins import class_words, places
 from engine.plugins.class_source import place_of_timer
 from engine.plugins.editor_advice import for_editor
@@ -18,7 +19,7 @@ from engine.plugins.plain_words import about_net, in_plain_words
 
 REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (SyntaxError, "Correct the syntax of this line, or of the one before"),
-    (ModuleNotFoundError, "A plug-in is one file: install that package, or move its code into this file"),
+    (ModuleNotFoundError, "Install that package, or put the module into the plug-in's folder"),
     (ImportError, "Import only names that the module has; ringcast.declare lists its own in __all__"),
     (
         UnboundLocalError,
@@ -42,15 +43,19 @@ LISTENERS: list[Callable[[PluginError], None]] = []
 """Callbacks that receive every plug-in error of a run, whichever code simulates it."""
 
 
-def while_loading(error: BaseException, path: str, text: str = "") -> PluginError:
-    """Return the PluginError for an exception that was raised while loading the file `path`, which has this text."""
-    innermost_call = _innermost(error, {path})
-    # A syntax error in the file carries its own line. Any other error takes the line from its traceback.
-    line = (
-        error.lineno
-        if isinstance(error, SyntaxError) and error.filename == path
-        else innermost_call and innermost_call.tb_lineno
-    )
+def while_loading(
+    error: BaseException, path: str, text: str = "", *, others: Collection[str] = ()
+) -> PluginError:
+    """Return the PluginError for an exception that was raised while loading the file `path`, which has this text.
+
+    others: the paths of the plug-in's other modules.
+    """
+    innermost_call, line = _innermost(error, {path, *others}), None
+    # A syntax error in a file carries its own line. Any other error takes the line from its traceback.
+    if isinstance(error, SyntaxError) and error.filename in (path, *others):
+        path, line = error.filename, error.lineno
+    elif innermost_call is not None:
+        path, line = innermost_call.tb_frame.f_code.co_filename, innermost_call.tb_lineno
     # The file did not load, so its text must show whether it declares layers or defines the protocol as a class.
     is_declared = re.search(r"ProtocolSpec|psvr_with|Layer\(", text) or not re.search(r"\bself\b", text)
     return _explained(error, (PurePath(path).name, line or 1), at=innermost_call, is_class=not is_declared)
@@ -77,7 +82,7 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
 def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
     """Return the PluginError for an exception from the code or a timer of one of these plug-ins, or else None."""
     plugins = [spec for spec in specs if spec.origin]
-    spec_by_path = {f.__code__.co_filename: spec for spec in plugins for f in own_functions(spec)}
+    spec_by_path = {path: spec for spec in plugins for path in _paths(spec)}
     if (call := _innermost(error, spec_by_path)) is None:
         return _in_timer(error, plugins)
     path = call.tb_frame.f_code.co_filename
@@ -86,6 +91,12 @@ def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError |
     return told(
         _explained(error, (PurePath(path).name, call.tb_lineno or 1), at=call, spec=spec_by_path[path])
     )
+
+
+def _paths(spec: ProtocolSpec) -> set[str]:
+    """Return the paths of the files that have a plug-in's code."""
+    modules = spec.origin.texts if spec.origin and spec.origin.modules else ()
+    return {*modules, *(f.__code__.co_filename for f in own_functions(spec))}
 
 
 def _in_timer(error: BaseException, specs: list[ProtocolSpec]) -> PluginError | None:
@@ -172,7 +183,7 @@ def _explained(
         remedy = remedy or explanation.remedy or default_remedy
     if spec is not None and spec.origin is not None and spec.origin.in_editor:
         remedy = for_editor(remedy)
+    # The author knows a module of the plug-in without its private prefix.
+    problem, plain = (re.sub(rf"{PRIVATE}\w+\.", "", x) for x in (problem, explanation.problem))
     where = f" (at node {name})" if (name := acting_node(error.__traceback__)) else ""
-    return PluginError(
-        *place, problem.removesuffix(".") + where, remedy, explanation.problem and explanation.problem + where
-    )
+    return PluginError(*place, problem.removesuffix(".") + where, remedy, plain and plain + where)

@@ -2,7 +2,7 @@
 
 IN_EDITOR = {
     "`ringcast check` shows": "Press Check to see",
-    "A plug-in is one file: install that package, or move its code into this file": (
+    "Install that package, or put the module into the plug-in's folder": (
         "The editor has one file and cannot install packages. Copy the code that you need into this file"
     ),
     "Put other code below `if __name__ == '__main__':`": "Remove the call that exits",

@@ -39,7 +39,8 @@ def installed(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
 
 def hand_down(specs: Iterable[ProtocolSpec]) -> None:
     """Pass the sources of these plug-ins to child processes in a temporary file, so later edits do not affect them."""
-    sources = {spec.origin.path: spec.origin.text for spec in specs if spec.origin and spec.origin.text}
+    origins = (spec.origin for spec in specs if spec.origin and spec.origin.text)
+    sources = {origin.path: (origin.text, dict(origin.modules)) for origin in origins}
     if sources:
         handle, name = tempfile.mkstemp(prefix="ringcast-plugins-", suffix=".json.z")
         atexit.register(Path(name).unlink, missing_ok=True)
@@ -57,5 +58,5 @@ def inherited(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
             problem = f"the plug-ins are left out, because their temporary copy {name} is missing or damaged"
             warnings.warn(f"{problem}. Start Ringcast again", stacklevel=1)
             return
-        for path, text in sources.items():
-            yield from load.from_source(path, text, built_in)
+        for path, (text, modules) in sources.items():
+            yield from load.from_source(path, text, built_in, modules=modules)

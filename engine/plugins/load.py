@@ -3,51 +3,33 @@
 This executes arbitrary code, so it is only for sources from the person who starts the program.
 """
 
-import ast
-import linecache
-import sys
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from dataclasses import replace
-from hashlib import blake2b
-from importlib.util import decode_source
 from pathlib import Path
 from traceback import walk_tb
 from types import ModuleType
 
 from engine.core.declare import ProtocolSpec
 from engine.core.deprecation import keep_names
-from engine.core.errors import PluginError, ScenarioError
+from engine.core.errors import PluginError
 from engine.core.origin import Origin
 from engine.layers.routing import routed
 from engine.layers.subscriptions import sharing_requests
+from engine.plain._own_modules import PRIVATE
 from engine.plain.protocol import Protocol
-from engine.plugins import blame, classes, loops, node_names, places
+from engine.plugins import blame, classes, places
+from engine.plugins._folder import Folder
+from engine.plugins._folder import decoded as decoded
+from engine.plugins._folder import read as read
+from engine.plugins._folder import remember_source as remember_source
 from engine.plugins.added_state import completed
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
 from engine.plugins.misuse import check_use, with_warning
 from engine.plugins.parts import digest_of, own_functions
 
-MODULE = "ringcast_plugin_"
-
-
-def read(path: Path) -> str:
-    """Read a plug-in's source from a file, with line endings as on Linux. Raises ScenarioError."""
-    try:
-        return decoded(path.read_bytes(), path.name)
-    except OSError as error:
-        problem = "there is no such file" if isinstance(error, FileNotFoundError) else str(error.strerror)
-        raise ScenarioError(
-            "plug-in", str(path), "a Python file; `ringcast new NAME` writes one", problem
-        ) from None
-
-
-def decoded(data: bytes, file: str) -> str:
-    """The source in the bytes of a file, with line ends as on Linux. Raises PluginError."""
-    try:
-        return decode_source(data)
-    except (SyntaxError, ValueError, LookupError):
-        raise PluginError(file, 1, "this is not text in UTF-8", "Save the file as UTF-8") from None
+MODULE = PRIVATE
 
 
 def reserved_names(built_in: Collection[ProtocolSpec]) -> set[str]:
@@ -56,7 +38,12 @@ def reserved_names(built_in: Collection[ProtocolSpec]) -> set[str]:
 
 
 def load_answer(
-    path: str, text: str, imported: Collection[ProtocolSpec], given: Mapping[str, object] | None = None
+    path: str,
+    text: str,
+    imported: Collection[ProtocolSpec],
+    given: Mapping[str, object] | None = None,
+    *,
+    modules: Mapping[str, str] | None = None,
 ) -> list[ProtocolSpec]:
     """Load a file for the editor or for a check. The protocol to check is the last of the list. Raises PluginError.
 
@@ -64,7 +51,7 @@ def load_answer(
     protocol may have a name that is taken, and is then left out. The arguments are those of `from_source`.
     """
     *earlier, last = from_source(
-        path, text, imported, stop_loops=True, given={"input": _no_input, **(given or {})}
+        path, text, imported, stop_loops=True, given={"input": _no_input, **(given or {})}, modules=modules
     )
     check_use(last)
     taken = {last.name} | reserved_names(imported)
@@ -83,38 +70,37 @@ def from_source(
     *,
     stop_loops: bool = False,
     given: Mapping[str, object] | None = None,
+    modules: Mapping[str, str] | None = None,
 ) -> list[ProtocolSpec]:
     """Run a plug-in's source, and return its checked protocols. The file `path` need not exist. Raises PluginError.
 
     imported: protocols that the source may have imported.
     stop_loops: an endless loop raises an error. Such a protocol is for the interpreted engine only.
     given: names that the source finds in place of Python's own, such as `print`.
+    modules: the sources of its other modules, as in `Origin`. By default, they are read beside an absolute `path`.
     """
-    # numba's cache finds classes by their module, so equal sources get equal names on every machine.
-    module = ModuleType(f"{MODULE}{blake2b(text.encode(), digest_size=8).hexdigest()}")
-    module.__file__ = path
-    sys.modules[module.__name__] = module
-    remember_source(path, text)
+    folder = Folder(path, text, modules, given or {}, stop_loops=stop_loops)
+    module = folder.main
     try:
-        # Rewrite the source so that `print` shows nodes by name and, if requested, so that loops count their iterations.
-        source = node_names.naming(ast.parse(text, path))
-        vars(module)[node_names.NAMED] = node_names.name_in_print
-        if stop_loops:
-            source = loops.counted(source, text)
-            vars(module)[loops.COUNTER] = vars(module)[loops.FOR_CALLER] = loops.counter()
-        vars(module).update(given or {})
-        exec(compile(source, path, "exec", dont_inherit=True), vars(module))
+        folder.run()
     except (Exception, SystemExit) as error:
-        raise blame.while_loading(error, path, text) from error
+        raise _while_loading(error, folder) from error
     try:
+        protocols = protocols_in(module, imported)
+        for spec in protocols.values():
+            with suppress(TypeError, AttributeError):  # `with_origin` explains a malformed declaration
+                own_functions(spec)  # this executes the imports within its functions
+        folder.close()
         specs = [
-            with_origin(spec, Origin(path, _line_of(spec, text, name), "", text))
-            for name, spec in protocols_in(module, imported).items()
+            with_origin(spec, replace(folder.origin, line=_line_of(spec, text, name)))
+            for name, spec in protocols.items()
         ]
-    except Exception as error:  # Python 3.14, as in the browser, evaluates an annotation only when it is read
-        if not any(frame.f_code.co_name == "__annotate__" for frame, _ in walk_tb(error.__traceback__)):
+    except (Exception, SystemExit) as error:
+        # The plug-in's code runs here for such an import, and because Python 3.14 evaluates annotations when they are read.
+        codes = (frame.f_code for frame, _ in walk_tb(error.__traceback__))
+        if not any(code is Folder._execute.__code__ or code.co_name == "__annotate__" for code in codes):
             raise
-        raise blame.while_loading(error, path, text) from error
+        raise _while_loading(error, folder) from error
     if not specs:
         # A class that was probably meant as a protocol gets a more specific error.
         for value in vars(module).values():
@@ -128,6 +114,14 @@ def from_source(
     return specs if stop_loops else list(map(with_warning, specs))
 
 
+def _while_loading(error: BaseException, folder: Folder) -> PluginError:
+    """Return the PluginError for an exception in one of the plug-in's files."""
+    origin = folder.origin
+    if isinstance(error, PluginError) and error.file != origin.file:  # a module cannot be decoded
+        return error
+    return blame.while_loading(error, origin.path, origin.text, others=origin.texts)
+
+
 def _line_of(spec: ProtocolSpec, text: str, variable: str) -> int:
     """Return the source line that defines a protocol: its class, or the assignment to `variable`."""
     return (
@@ -135,11 +129,6 @@ def _line_of(spec: ProtocolSpec, text: str, variable: str) -> int:
         if spec.objects is None
         else classes.source_place(spec.objects.cls)[1]
     )
-
-
-def remember_source(path: str, text: str) -> None:
-    """Cache the source so that `inspect` finds it even if the file changes. Both engines read the source of rules."""
-    linecache.cache[path] = (len(text), None, [line + "\n" for line in text.split("\n")], path)
 
 
 def protocols_in(module: ModuleType, imported: Collection[ProtocolSpec]) -> dict[str, ProtocolSpec]:
@@ -185,7 +174,8 @@ def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
     spec = sharing_requests(spec)
     check_declaration(spec, origin)
     check_determinism(spec)
-    return replace(routed(completed(spec)), origin=replace(origin, digest=digest_of(spec, origin.text)))
+    digest = digest_of(spec, origin.text, modules=origin.modules)
+    return replace(routed(completed(spec)), origin=replace(origin, digest=digest))
 
 
 keep_names(__name__, "engine.registry", "REPLACEABLE")

@@ -9,6 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import product
+from pathlib import PurePath
 
 from engine.core.declare import Field, ProtocolSpec, fields
 from engine.core.errors import PluginError
@@ -40,11 +41,12 @@ def check_use(spec: ProtocolSpec) -> None:
     if spec.objects is not None:  # a class has neither rows nor slots
         return
     declared = {(layer.key, f.name): f for layer in spec.layers for f in fields(layer.state)}
-    nodes = list(ast.walk(ast.parse(spec.origin.text)))
-    shrinks = any(map(_may_shorten, nodes))
-    functions = _functions(nodes, declared)
-    if first_mistake := min((x for f in functions for x in f.mistakes(shrinks=shrinks)), default=None):
-        raise PluginError(spec.origin.file, *first_mistake)
+    files = {path: list(ast.walk(ast.parse(text))) for path, text in spec.origin.texts.items()}
+    shrinks = any(_may_shorten(x) for nodes in files.values() for x in nodes)
+    for path, nodes in files.items():
+        functions = _functions(nodes, declared)
+        if first_mistake := min((x for f in functions for x in f.mistakes(shrinks=shrinks)), default=None):
+            raise PluginError(PurePath(path).name, *first_mistake)
 
 
 def with_warning(spec: ProtocolSpec) -> ProtocolSpec:

@@ -1,17 +1,16 @@
 """Finds the functions and classes that belong to a plug-in, and computes its hash."""
 
 import inspect
-import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from hashlib import blake2b
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core.declare import Derived, Layer, ProtocolSpec, fields
 from engine.core.source import names, reachable
-from engine.plugins.class_hash import describe_classes
-
-NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
+from engine.plain import _own_modules
+from engine.plain._own_modules import NOT_PLUGINS as NOT_PLUGINS
+from engine.plugins.class_hash import _Description
 
 
 def is_foreign(thing: Any) -> bool:
@@ -34,7 +33,13 @@ def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
     for layer in spec.layers:
         entry_points += [layer.place, layer.facts, layer.table, layer.check]
         entry_points += vars(layer.judge).values() if layer.judge else ()
-    return [f for f in reachable(entry_points[::-1]) if is_foreign(f)]
+    functions = [f for f in reachable(entry_points[::-1]) if is_foreign(f)]
+    if spec.objects is None:  # the functions of a class already include what it uses from other modules
+        is_file = any(str(f.__module__).startswith(_own_modules.PRIVATE) for f in functions)
+        for f in functions:  # the list grows while the loop runs
+            called = reachable(_own_modules.values(_own_modules.uses(f, is_file=is_file)))
+            functions += [x for x in called if is_foreign(x) and x not in functions]
+    return functions
 
 
 def layer_of(code: CodeType, spec: ProtocolSpec) -> Layer:
@@ -59,16 +64,23 @@ def own_classes(spec: ProtocolSpec) -> list[type]:
     return [c for c in declared if is_foreign(c)]
 
 
-def digest_of(spec: ProtocolSpec, text: str) -> str:
+def digest_of(
+    spec: ProtocolSpec, text: str, *, modules: Sequence[tuple[str, str]] = (), classes: Sequence[type] = ()
+) -> str:
     """Return a hash, of 16 hexadecimal digits, of everything that determines the plug-in's behaviour in a run.
 
-    text: the source of its file. Without a file, as in a notebook, the declaration is hashed instead.
+    text, modules: its sources, as in `Origin`. Without a file, as in a notebook, the declaration is hashed instead.
+    classes: for a copy of a protocol's class, the copies of the original's classes, in the original's order.
     """
-    parts = [text or _declaration(spec)]
+    parts = [text or _declaration(spec), *map(repr, modules)]
     if spec.objects is not None and not text:
-        parts += describe_classes(spec.objects, is_foreign)
+        classes = list(classes or spec.objects.classes)
+        parts += _Description(spec.objects.functions, classes).of(classes)
     else:
-        parts += (line for f in own_functions(spec) for line in _function(f))
+        functions = own_functions(spec)
+        parts += (line for f in functions for line in _function(f))
+        for module, name in (use for f in functions if not text for use in _own_modules.uses(f)):
+            parts += name, _plain(vars(module)[name])
     return blake2b("\n".join(parts).encode(), digest_size=8).hexdigest()
 
 
@@ -88,10 +100,11 @@ def _function(f: FunctionType) -> Iterator[str]:
             yield _plain(value)
 
 
-def _plain(value: object) -> str:
+def _plain(value: object, enclosing: tuple[int, ...] = ()) -> str:
     """Format numbers and strings, also within tuples and lists. Other objects have no stable text, and give ""."""
-    if isinstance(value, tuple | list):
-        return f"({', '.join(map(_plain, value))})"
+    if isinstance(value, tuple | list) and id(value) not in enclosing:  # a list may hold itself
+        enclosing += (id(value),)
+        return f"({', '.join(_plain(x, enclosing) for x in value)})"
     return repr(value) if isinstance(value, int | float | str) else ""
 
 

@@ -1,6 +1,7 @@
 """Finds the file and source line of a plug-in's definitions, for error messages."""
 
 import ast
+import sys
 import traceback
 from pathlib import Path, PurePath
 from typing import Any
@@ -37,16 +38,26 @@ def of(origin: Origin, thing: Any = None, field: str = "") -> tuple[str, int]:
     """
     if code := getattr(thing, "__code__", None):
         return PurePath(code.co_filename).name, code.co_firstlineno
-    nodes = list(ast.walk(ast.parse(origin.text)))
+    # A class is looked for in its own file first, because another file may have a class of the same name.
+    home = getattr(sys.modules.get(getattr(thing, "__module__", "")), "__file__", None)
+    for path, text in sorted(origin.texts.items(), key=lambda entry: entry[0] != home):
+        if line := _line_in(text, thing, field):
+            return PurePath(path).name, line
+    return origin.file, origin.line
+
+
+def _line_in(text: str, thing: Any, field: str) -> int | None:
+    """Return the line of this source that `of` looks for, or None."""
+    nodes = list(ast.walk(ast.parse(text)))
     # A name is declared by the call whose first argument it is, as in Param("buffer", 16).
     for node in [*(x.args[0] for x in nodes if isinstance(x, ast.Call) and x.args), *nodes]:
         if isinstance(thing, type) and isinstance(node, ast.ClassDef) and node.name == thing.__name__:
             field_definitions = (
                 x for x in node.body if isinstance(x, ast.AnnAssign) and ast.unparse(x.target) == field
             )
-            return origin.file, next(field_definitions, node).lineno
+            return next(field_definitions, node).lineno
         if isinstance(thing, str) and isinstance(node, ast.Constant) and node.value == thing:
-            return origin.file, node.lineno
+            return node.lineno
         if thing is None and isinstance(node, ast.keyword) and node.arg == field:
-            return origin.file, node.lineno
-    return origin.file, origin.line
+            return node.lineno
+    return None

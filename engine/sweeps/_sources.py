@@ -58,7 +58,8 @@ def _is_entry(entry: Any) -> bool:
     # A plug-in from a file is stored as text. A plug-in from a script or a notebook is a pickle with its sources.
     match entry:
         case {"name": str(), "digest": str(), "path": str(), "text": str(), "is_answer": bool()}:
-            return True
+            modules = entry.get("modules", {})
+            return isinstance(modules, dict) and all(isinstance(text, str) for text in modules.values())
         case {"name": str(), "digest": str(), "pickle": str(), "sources": dict(sources), "python": str()}:
             return "text" not in entry and all(isinstance(text, str) for text in sources.values())
     return False
@@ -67,7 +68,8 @@ def _is_entry(entry: Any) -> bool:
 def text_of(entry: Mapping[str, Any]) -> str:
     """Return the source of a stored plug-in for a person to read."""
     if "text" in entry:
-        return str(entry["text"])
+        modules = (f"\n\n# --- {file}\n{text}" for file, text in entry.get("modules", {}).items())
+        return str(entry["text"]) + "".join(modules)
     return "\n".join(text.strip("\n") + "\n" for text in entry["sources"].values())
 
 

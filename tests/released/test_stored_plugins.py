@@ -43,6 +43,16 @@ def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_re
     assert [run.digest for run in again] == results.rows["digest"].tolist()
 
 
+@pytest.mark.slow
+@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11")
+@each_version("modules-sweep")
+def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_its_rows(version):
+    """The class has its own `position` and `snr_db`, and depends on the unsorted order of a set in its second module."""
+    results = read_sweep(HERE / version / "modules-sweep")
+    again = [results.reproduce(run, trust_plugins=True) for run in (0, 1)]
+    assert [run.digest for run in again] == results.rows["digest"].tolist()
+
+
 @pytest.mark.parametrize("has_chunk", [False, True])
 @each_version("extending-sweep")
 def test_a_sweep_whose_extension_was_interrupted_keeps_its_earlier_rows(tmp_path, version, has_chunk):

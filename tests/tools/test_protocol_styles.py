@@ -4,7 +4,7 @@ import ast
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-ALLOWED = ("engine/plain/", "engine/plugins/", "engine/plugin_transfer.py", "engine/core/declare.py")
+ALLOWED = ("engine/plain/", "engine/plugins/", "engine/core/declare.py")
 
 
 def test_no_tool_reads_the_objects_of_a_protocol():

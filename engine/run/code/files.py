@@ -31,7 +31,7 @@ def _code_place(place: Place | None) -> CodePlace | None:
 
 
 class Files:
-    """The source files of a protocol that may be shown. `plugin` says whether a plug-in's own file is included.
+    """The source files of a protocol that may be shown. `plugin` says whether a plug-in's own files are included.
 
     `texts` maps file names to source text: the protocol's file first, then its layers from the top, then their helpers.
     """
@@ -40,8 +40,10 @@ class Files:
         self.texts: dict[str, str] = {}
         self._modules: dict[str, str] = {}
         self._plugin = spec.origin if plugin and spec.origin and spec.origin.text else None
+        self._plugin_files: dict[str, str] = {}  # by their full paths
         if self._plugin is not None:
-            self.texts[self._plugin.file] = self._plugin.text
+            self.texts = {self._plugin.file: self._plugin.text, **dict(self._plugin.modules)}
+            self._plugin_files = dict(zip(self._plugin.texts, self.texts, strict=False))
         # Show each built-in module that defines the protocol, or a rule, state class, helper or message type of it.
         rules = [rule for rule in reversed(spec.rules) if isinstance(rule, FunctionType)]
         definitions: list[Any] = [*rules, *(layer.state for layer in reversed(spec.layers))]
@@ -53,9 +55,7 @@ class Files:
 
     def _file(self, code: CodeType, namespace: dict[str, Any]) -> str | None:
         """Return the name of the file that defines this code object, or None if that file is not shown."""
-        if self._plugin is not None and code.co_filename == self._plugin.path:
-            return self._plugin.file
-        return self._modules.get(namespace.get("__name__", ""))
+        return self._plugin_files.get(code.co_filename) or self._modules.get(namespace.get("__name__", ""))
 
     def of_frame(self, frame: FrameType) -> str | None:
         """Return the name of the file that a stack frame executes, or None if that file is not shown."""
@@ -83,9 +83,10 @@ class Files:
             self._modules.get(layer.state.__module__)
         }
         state_path = getattr(sys.modules.get(layer.state.__module__), "__file__", None)
-        # The plug-in's file also counts if the layer is a protocol's class, or if the file defines the layer's state.
-        if self._plugin is not None and (layer.nodes.classes or state_path == self._plugin.path):
-            layer_files.add(self._plugin.file)
+        # A plug-in's file also counts if the layer is a protocol's class, or if the file defines the layer's state.
+        layer_files |= {
+            file for path, file in self._plugin_files.items() if layer.nodes.classes or path == state_path
+        }
         return [file for file in self.texts if file in layer_files]
 
 

@@ -23,7 +23,12 @@ MISTAKES = [
     ("v, j, m):  # node v gets", "v, j, m)  # node v gets", "def on_pub(", "SyntaxError"),
     ("    k = m.pub", "  k = m.pub", "if st.flood", "IndentationError"),
     ("NONE, SUBS", "NOTHING, SUBS", "from ringcast", "cannot import name 'NOTHING'"),
-    ("class Flood", "import helper\nclass Flood", "import helper", "A plug-in is one file"),
+    (
+        "class Flood",
+        "import helper\nclass Flood",
+        "import helper",
+        "put the module into the plug-in's folder",
+    ),
     ("class Flood", "raise SystemExit(3)\nclass Flood", "raise SystemExit", "only declares"),
     ("Pub: on_pub}", "Pub: onpub}", "FLOOD =", "NameError"),
     ("state=Flood", "states=Flood", "FLOOD =", "states"),

@@ -1,0 +1,194 @@
+"""Tells the modules of a protocol's author from libraries, and finds what a function uses of these modules.
+
+A plug-in file has private copies of the modules in its folder, whose names begin with `PRIVATE`. For a protocol from a
+script or a notebook, every Python module counts that is neither installed nor part of Python or Ringcast.
+"""
+
+import builtins
+import dis
+import sys
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from importlib.util import find_spec
+from types import CodeType, FunctionType, ModuleType
+from typing import Any
+from weakref import WeakSet
+
+PRIVATE = "ringcast_plugin_"
+NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
+CONFINED: WeakSet[type] = WeakSet()
+"""The classes that 2.3.0 has pickled. It left their other modules as they were, and their rows depend on that."""
+Use = tuple[ModuleType, str]
+"""A module of the author, and the name of one of its attributes."""
+
+
+def is_installed(path: str) -> bool:
+    """Return whether a path is in a folder of installed libraries: site-packages or dist-packages."""
+    return "site-packages" in path or "dist-packages" in path
+
+
+def is_own(module: ModuleType | str, *, is_file: bool = False) -> bool:
+    """Return whether a module, or the module with this name, is the author's. `is_file` means a plug-in file."""
+    name = module if isinstance(module, str) else module.__name__
+    if is_file or name.startswith(PRIVATE):
+        return name.startswith(PRIVATE)
+    package = name.partition(".")[0]
+    if package in NOT_PLUGINS:
+        return False
+    # A process that has received a pickled protocol does not have its modules.
+    loaded = sys.modules.get(name, sys.modules.get(package)) if isinstance(module, str) else module
+    namespace = getattr(loaded, "__dict__", {})
+    return _are_own([namespace["__file__"]] if namespace.get("__file__") else namespace.get("__path__", ()))
+
+
+def _are_own(paths: Sequence[str]) -> bool:
+    """Return whether these files or folders of a module are neither installed nor machine code."""
+    return not any(is_installed(path) or path.endswith((".so", ".pyd")) for path in paths)
+
+
+class Importer:
+    """Replaces `__import__` in a plug-in's code, so that it gets its own `modules` and no others of the same names."""
+
+    def __init__(self) -> None:
+        self.modules: dict[str, ModuleType] = {}
+        self.builtins = {**vars(builtins), "__import__": self}
+
+    def has(self, package: str) -> bool:
+        """Return whether the plug-in has a module or package of this name at its top level."""
+        return any(name.partition(".")[0] == package for name in self.modules)
+
+    def module(self, name: str) -> ModuleType | None:
+        """Return the plug-in's module with this full name, or None."""
+        return self.modules.get(name)
+
+    def __call__(
+        self,
+        name: str,
+        globals: Mapping[str, Any] | None = None,
+        locals: Mapping[str, Any] | None = None,
+        fromlist: Sequence[str] | None = (),
+        level: int = 0,
+    ) -> ModuleType:
+        """Import as `__import__` does."""
+        full_name = _absolute(name, globals or {}, level)
+        package = full_name.partition(".")[0]
+        if not self.has(package) and not (level and self.has("")):
+            return builtins.__import__(name, globals, locals, fromlist or (), level)
+        if (module := self.module(full_name)) is None:
+            raise ModuleNotFoundError(f"No module named {full_name!r}", name=full_name)
+        for attribute in vars(module).get("__all__", ()) if fromlist == ("*",) else fromlist or ():
+            if attribute not in vars(module):  # it may be a module of a package
+                self.module(f"{full_name}.{attribute}".lstrip("."))
+        return module if fromlist else self.modules[package]
+
+
+def _absolute(name: str, namespace: Mapping[str, Any], level: int) -> str:
+    """Return the full name of a module that is imported with `level` leading dots. The plug-in's folder has the name ""."""
+    if not level:
+        return name
+    packages = (namespace.get("__package__") or "").split(".")
+    if level - 1 > len(list(filter(None, packages))):
+        raise ImportError("attempted relative import beyond the folder of the plug-in")
+    return ".".join(filter(None, [*packages[: len(packages) - level + 1], name]))
+
+
+def nested_codes(code: CodeType) -> Iterator[CodeType]:
+    """This code, and all code that is defined in it."""
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from nested_codes(constant)
+
+
+def uses(function: FunctionType, *, is_file: bool = False) -> list[Use]:
+    """Return what a function reads from the author's modules, as in `common.LIMIT`, or imports from them in its body.
+
+    These imports are executed now. A module counts whole if the bytecode does not show which attributes are read.
+    """
+    found = _Uses(is_file=is_file)
+    for code in nested_codes(function.__code__):
+        has_import = dis.opmap["IMPORT_NAME"] in code.co_code[::2]
+        if not has_import and not any(found.is_own(function.__globals__.get(x)) for x in code.co_names):
+            continue
+        steps = [step for step in dis.get_instructions(code) if step.opname != "EXTENDED_ARG"]
+        for k, step in enumerate(steps):
+            if step.opname in ("LOAD_GLOBAL", "LOAD_NAME"):
+                found.read(function.__globals__.get(step.argval), steps[k + 1 :])
+            elif step.opname == "IMPORT_NAME":
+                # The two instructions before load the number of dots and the names after `import`.
+                with suppress(ImportError):  # the function may expect this, and otherwise fails when it runs
+                    found.imported(function, step.argval, steps[k - 1].argval, steps[k - 2].argval)
+    return list(found.uses)
+
+
+def contents(module: ModuleType, *, is_file: bool = False) -> list[Use]:
+    """Return all that a module offers, if it is the author's. This is for a module that is passed around as a value."""
+    found = _Uses(is_file=is_file)
+    found.read(module, ())
+    return list(found.uses)
+
+
+def values(used: Sequence[Use]) -> list[Any]:
+    """Return the values of these attributes, without modules, whose used attributes are listed themselves."""
+    return [value for module, name in used if not isinstance(value := vars(module)[name], ModuleType)]
+
+
+class _Uses:
+    """Collects attributes of the author's modules in `uses`, in a fixed order. Each module has at least `__name__`."""
+
+    def __init__(self, *, is_file: bool) -> None:
+        self.uses: dict[Use, None] = {}
+        self._is_file, self._whole = is_file, set[ModuleType]()
+
+    def is_own(self, value: object) -> bool:
+        return isinstance(value, ModuleType) and is_own(value, is_file=self._is_file)
+
+    def _attribute(self, module: ModuleType, name: str) -> Any:
+        """Record and return an attribute of a module, or return None if there is no such attribute."""
+        self.uses |= {(module, x): None for x in ("__name__", name) if x in vars(module)}
+        return vars(module).get(name)
+
+    def read(self, value: Any, following: Sequence[dis.Instruction]) -> None:
+        """If the value is a module of the author, record the attributes that the following instructions read from it."""
+        for step in following:
+            if not self.is_own(value) or step.opname not in ("LOAD_ATTR", "LOAD_METHOD"):
+                break
+            value = self._attribute(value, step.argval)
+        if self.is_own(value) and value not in self._whole:
+            self._whole.add(value)
+            self._attribute(value, "__name__")
+            for name, member in sorted(vars(value).items()):
+                # Which modules a package holds depends on what else the process has imported.
+                is_submodule = (
+                    isinstance(member, ModuleType) and member.__name__ == f"{value.__name__}.{name}"
+                )
+                if name.isidentifier() and not name.startswith("__") and not is_submodule:
+                    self.read(self._attribute(value, name), ())
+
+    def imported(self, function: FunctionType, name: str, names: Sequence[str] | None, level: int) -> None:
+        """Execute an import statement of a function if it concerns the author's modules, and record what it gives."""
+        load = function.__builtins__["__import__"]
+        package, *parts = _absolute(name, function.__globals__, level).split(".")
+        if not (isinstance(load, Importer) and load.has(package)) and (
+            self._is_file or not _can_import_own(package)
+        ):
+            return
+        module = load(name, function.__globals__, None, names, level)
+        if names:
+            for attribute in names:
+                self.read(self._attribute(module, attribute), ())
+            return
+        for part in parts:  # `import a.b` gives a
+            self.read(module, ())
+            module = self._attribute(module, part)
+        self.read(module, ())
+
+
+def _can_import_own(package: str) -> bool:
+    """Return whether `import package` would give a module of the author, without importing it."""
+    if package in sys.modules:
+        return is_own(package)
+    spec = find_spec(package) if package and package not in NOT_PLUGINS else None
+    return spec is not None and _are_own(
+        [spec.origin] if spec.origin else spec.submodule_search_locations or ()
+    )

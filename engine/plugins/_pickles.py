@@ -1,0 +1,221 @@
+"""Pickles a protocol that Python code has registered, with all its own code, and rebuilds it in another process.
+
+The author's functions and classes are copied. So are the author's modules, but only with the attributes that the code
+uses. The copies are private to the protocol, and pickling changes nothing in the originals.
+
+The data is a series of pickles that share their objects: the protocol, lists of the attributes of modules, and last the
+`Importer` of the copied functions. Release 2.3.0 wrote only the first pickle. Stored sweeps refer to the functions at the
+end of this module, and to `Importer`, by name.
+"""
+
+import dataclasses
+import io
+import pickle
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from enum import Enum
+from functools import _lru_cache_wrapper, cached_property, lru_cache, partial, singledispatch
+from inspect import get_annotations, ismemberdescriptor
+from types import FunctionType, ModuleType
+from typing import Any, NewType, TypeVar
+
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
+from engine.core.source import global_names
+from engine.plain import _own_modules
+from engine.plain._own_modules import Importer, Use
+from engine.plugins import load, loops, parts
+from engine.plugins.class_hash import _Annotations, _is_dispatcher
+
+
+class Pickled:
+    """The pickles of a protocol in `data`, and the author's `functions` and `classes` in them. Raises ScenarioError."""
+
+    def __init__(self, spec: ProtocolSpec, cloudpickle: Any) -> None:
+        self.functions: list[FunctionType] = []
+        self.classes: list[type] = []
+        functions, classes = parts.own_functions(spec), parts.own_classes(spec)
+        self._cloudpickle, self._annotations = cloudpickle, _Annotations(functions, classes)
+        self._names = {thing.__module__ for thing in (*functions, *classes)}  # they may be installed
+        self._registered: list[ModuleType] = []
+        self._used: dict[Use, None] = {}
+        self._builtins: dict[str, Any] = {}  # the receiver fills it
+        try:
+            self.data = self._dumps(spec)
+        except Exception as error:  # an object can raise any error when it is pickled
+            problem = f"it cannot be sent to workers{self._culprit()}: {error}"
+            allowed = "global variables and class attributes that pickle can save; or a plug-in file"
+            raise ScenarioError("protocol", spec.name, allowed, problem) from None
+        finally:
+            for module in self._registered:
+                cloudpickle.unregister_pickle_by_value(module)
+
+    def _dumps(self, spec: ProtocolSpec) -> bytes:
+        """Pickle the protocol, and then the attributes of modules, which may in turn use further attributes."""
+
+        def reducer_override(pickler: Any, value: object) -> Any:
+            return self._reduce(pickler, value)
+
+        data, base = io.BytesIO(), self._cloudpickle.CloudPickler
+        pickler = type("Pickler", (base,), {"reducer_override": reducer_override})(data)
+        # A protocol written as a class is sent as that class and its members, and any other as a copy of its declaration.
+        if (objects := spec.objects) is None:
+            pickler.dump(dataclasses.replace(spec))
+        else:
+            pickler.dump((objects.cls, list(_members(objects.classes)), list(objects.classes)))
+        done = 0
+        while used := list(self._used)[done:]:
+            done += len(used)
+            pickler.dump([(module, name, vars(module)[name]) for module, name in used])
+        pickler.dump(self._builtins)
+        return data.getvalue()
+
+    def _is_own(self, thing: object) -> bool:
+        name = str(getattr(thing, "__module__", None))
+        return name in self._names or _own_modules.is_own(name)
+
+    def _reduce(self, pickler: Any, value: Any) -> Any:
+        """Tell pickle how to rebuild a value, in the format of `__reduce__`."""
+        if isinstance(value, ModuleType) and _own_modules.is_own(value):
+            if (value, "__name__") not in self._used:
+                self._used |= dict.fromkeys(_own_modules.contents(value))
+            return ModuleType, (value.__name__,)
+        is_own = isinstance(
+            value, type | FunctionType | TypeVar | NewType | _lru_cache_wrapper
+        ) and self._is_own(value)
+        if reduced := _special(value, is_own=is_own):
+            return reduced
+        # cloudpickle refers to importable modules by name, unless they are registered.
+        module = sys.modules.get(value.__module__) if is_own else None
+        if module is not None and module.__name__ not in self._cloudpickle.list_registry_pickle_by_value():
+            self._cloudpickle.register_pickle_by_value(module)
+            self._registered.append(module)
+        reduced = self._cloudpickle.CloudPickler.reducer_override(pickler, value)
+        if reduced is not NotImplemented and isinstance(value, FunctionType):
+            return self._function(value, *reduced)
+        # cloudpickle gives a state only for a class that it copies.
+        return self._class(value, *reduced) if reduced is not NotImplemented and reduced[2:] else reduced
+
+    def _function(self, f: FunctionType, _make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
+        """Change how cloudpickle rebuilds a function: with evaluated annotations, and with the copied modules."""
+        home = str(f.__globals__.get("__name__"))
+        if home in self._names or _own_modules.is_own(home):
+            self.functions.append(f)
+            self._used |= dict.fromkeys(_own_modules.uses(f))
+        state[1]["__annotations__"] = self._annotations.evaluated(f)
+        arguments[1]["__builtins__"] = self._builtins  # these are the globals of the copy
+        return FunctionType, arguments, state, None, None, partial(_set_function, rest[-1])
+
+    def _class(self, cls: type, make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
+        """Change how cloudpickle rebuilds a class: with evaluated annotations, its slots and its qualified name."""
+        self.classes += [cls] if self._is_own(cls) else []
+        if get_annotations(cls):
+            state[0]["__annotations__"] = self._annotations.evaluated(cls)
+        if not issubclass(cls, Enum):
+            body = arguments[3]
+            body["__qualname__"] = cls.__qualname__
+            if "__slots__" in vars(cls) and not issubclass(cls, tuple):  # NamedTuple sets them itself
+                body["__slots__"] = vars(cls)["__slots__"]
+        # With its tracking id, the last argument but one, unpickling would overwrite an earlier copy or the original.
+        return make, (*arguments[:-2], None, arguments[-1]), state, *rest
+
+    def _culprit(self) -> str:
+        """Name the variable that cannot be pickled, for an error message. Return "" if none is found."""
+        variables = [
+            (f"{name} in {f.__qualname__}", f.__globals__.get(name))
+            for f in self.functions
+            for name in sorted(filter(str.isidentifier, global_names(f.__code__)))
+        ]
+        variables += [(f"{module.__name__}.{name}", vars(module)[name]) for module, name in self._used]
+        variables += [(f"{cls.__name__}.{name}", x) for cls, name, x in _members(self.classes)]
+        for name, value in variables:
+            try:
+                if not callable(value) and not hasattr(value, "__get__"):
+                    self._cloudpickle.dumps(value)
+            except Exception:
+                return f" because of {name}"
+        return ""
+
+
+def _special(value: Any, *, is_own: bool) -> Any:
+    """Tell pickle how to rebuild the values that cloudpickle cannot copy. Return None for all others."""
+    if isinstance(value, FunctionType) and value.__code__ is _COUNT:  # a loop counter refers to a stack frame
+        return loops.counter, ()
+    if isinstance(value, cached_property):  # it has a lock before Python 3.12
+        return cached_property, (value.func,), {"attrname": value.attrname}
+    if value is dataclasses.MISSING:
+        return getattr, (dataclasses, "MISSING")
+    if is_own and isinstance(value, _lru_cache_wrapper):  # pickle would store only its name
+        return _cached, (value.__wrapped__, value.cache_parameters())
+    if is_own and isinstance(value, NewType):
+        return NewType, (vars(value)["__name__"], value.__supertype__), vars(value)
+    if is_own and _is_dispatcher(value):
+        return _dispatcher, (dict(value.registry),)
+    return None
+
+
+_COUNT = loops.counter().__code__
+
+
+def _members(classes: Any) -> Iterator[tuple[type, str, Any]]:
+    """Yield (class, name, member) for the members of these classes, in order of definition.
+
+    cloudpickle sorts the attributes of a class, but the order of the methods decides the numbers of the messages.
+    """
+    # Keep all methods, and the other attributes except those that Python or Enum creates itself.
+    for cls in classes:
+        for name, member in list(vars(cls).items()):
+            if isinstance(member, FunctionType) or not (
+                name.endswith("_")
+                or name == "_abc_impl"
+                or ismemberdescriptor(member)
+                or issubclass(cls, Enum)
+            ):
+                yield cls, name, member
+
+
+def restored(data: bytes, digest: str) -> ProtocolSpec:
+    """Rebuild a protocol from `Pickled.data`. `digest` is the hash of the original. Raises PluginError."""
+    unpickler, importer = pickle.Unpickler(io.BytesIO(data)), Importer()  # noqa: S301 (from the process that started the work)
+    sent, following = unpickler.load(), None
+    with suppress(EOFError):
+        while isinstance(following := unpickler.load(), list):
+            for module, name, value in following:
+                importer.modules[module.__name__] = module
+                setattr(module, name, value)
+        following |= importer.builtins
+    if isinstance(sent, ProtocolSpec):
+        return sent
+    cls, members, *classes = sent
+    for holder, name, member in members:
+        if name in vars(holder):
+            delattr(holder, name)
+        setattr(holder, name, member)
+    if not classes:
+        _own_modules.CONFINED.add(cls)
+    spec = load.from_object(cls)
+    assert spec.origin is not None
+    # The copy has evaluated annotations, so its classes are found in another order. The hash needs the original order.
+    # A pickle of 2.3.0 lacks that order, so its hash cannot be computed again.
+    digest = parts.digest_of(spec, "", classes=classes[0]) if classes else digest
+    return dataclasses.replace(spec, origin=dataclasses.replace(spec.origin, digest=digest))
+
+
+def _set_function(set_state: Callable[[Any, Any], None], function: FunctionType, state: Any) -> None:
+    """Complete an unpickled function, and undo cloudpickle's replacement of the built-in names in its globals."""
+    set_state(function, state)
+    function.__globals__["__builtins__"] = function.__builtins__
+
+
+def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
+    """Wrap a function in a new `lru_cache` with these parameters, when it is unpickled."""
+    return lru_cache(**parameters)(function)
+
+
+def _dispatcher(functions: dict[type, FunctionType]) -> Any:
+    """Rebuild a function with `singledispatch` from its variants, when it is unpickled."""
+    dispatcher = singledispatch(functions[object])
+    for kind, function in functions.items():
+        dispatcher.register(kind, function)
+    return dispatcher
