@@ -26,6 +26,7 @@ from spark_batch.chunks import read_runs
 from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job, _extend_folder, reason
 from spark_batch.masters import is_local
+from spark_batch.plugins import _check_transfer
 from spark_batch.progress_bar import ProgressBar
 from spark_batch.session import DEFAULT_MASTER, Session, borrow, check_version, connect
 from spark_batch.summary import is_readable, read_rows
@@ -40,6 +41,7 @@ _started: list[Session] = []
 
 def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
     """Run the sweep into the folder `out`, and return its rows in the order of the runs. See `ringcast.sweep`."""
+    _check_transfer(sweep)
     folder = _folder(out)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         folder.check_engine()

@@ -66,7 +66,7 @@ def program_for(document: str) -> Program:
     For an empty `document`, pack only the sources.
     """
     from engine.compiled.cache import home
-    from spark_batch.plugins import pack
+    from spark_batch.plugins import _cause, pack
 
     sources = pack_sources()
     folder = unpack(sources)
@@ -75,13 +75,17 @@ def program_for(document: str) -> Program:
     # Load the code in a separate process that runs the unpacked sources, as a worker will. Its last line of output
     # lists the folders of compiled code that it has used.
     env = {"PYTHONPATH": str(folder), "PYTHONUTF8": "1", "RINGCAST_CACHE": str(home().resolve())}
-    output = subprocess.check_output(
+    process = subprocess.run(
         [sys.executable, "-c", COMPILE],
         input=f"{pack(document)}\n{document}".encode(),
         env=os.environ | env,
         cwd=folder,
+        capture_output=True,
+        check=False,
     )
-    cache_folders = map(Path, json.loads(output.splitlines()[-1]))
+    if process.returncode:
+        raise RuntimeError(f"the code for the workers cannot be loaded: {_cause(process)}")
+    cache_folders = map(Path, json.loads(process.stdout.splitlines()[-1]))
     return Program(sources, {cache_folder.name: _zip(cache_folder) for cache_folder in cache_folders})
 
 

@@ -21,6 +21,7 @@ from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
 from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job, _extend_folder, check_disk, reason
+from spark_batch.plugins import _check_transfer
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar, duration
 from spark_batch.summary import rehearse
@@ -58,6 +59,7 @@ def run(args: Namespace) -> int:
         return 0
     if not args.out:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
+    _check_transfer(sweep)
     folder = open_folder(args.out)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         return _play(sweep, folder, args)
