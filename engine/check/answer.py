@@ -33,7 +33,9 @@ def under_check(protocol: object) -> Iterator[str]:
         loop_limited = spec = registry.protocol(protocol) if isinstance(protocol, str) else protocol
         # A registered plug-in with source code is loaded a second time, with a limit on the iterations of its loops.
         if spec.origin and spec.origin.text and registry.PROTOCOLS.get(spec.name) is spec:
-            loaded = load.load_answer(spec.origin.path, spec.origin.text, built_in)
+            loaded = load.load_answer(
+                spec.origin.path, spec.origin.text, built_in, modules=dict(spec.origin.modules)
+            )
             loop_limited = next((x for x in loaded if x.name == spec.name), spec)
         elif isinstance(protocol, ProtocolSpec):
             loop_limited = spec = registry.register(protocol)[0]

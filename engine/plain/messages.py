@@ -144,6 +144,7 @@ def _hints(method: FunctionType, names: Sequence[str]) -> dict[str, Any]:
     holder = type(
         "Holder", (), {"__annotations__": {k: x for k, x in method.__annotations__.items() if k in names}}
     )
+    method = inspect.unwrap(method)  # a decorator may come from another module
     return get_type_hints(holder, method.__globals__, dict(inspect.getclosurevars(method).nonlocals))
 
 

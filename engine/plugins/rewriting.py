@@ -30,6 +30,9 @@ def rewrite(own: OwnCode) -> bool:
         if _REWRITTEN not in function.__code__.co_consts:
             by_file[function.__code__.co_filename].append(function)
     _sort_constants(own)
+    counter = loops.counter()  # the modules share it, so that it finds the outermost endless loop among them
+    for function in own.functions:
+        function.__globals__.setdefault(loops.COUNTER, counter)
     missing = [f for path, functions in by_file.items() for f in _rewrite_file(path, functions)]
     return not missing
 
@@ -69,7 +72,6 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
         # The marker constant prevents a second rewriting. The rewritten code needs the globals that are added here.
         function.__code__ = new_code.replace(co_consts=(*new_code.co_consts, _REWRITTEN))
         namespace |= _GLOBALS
-        namespace.setdefault(loops.COUNTER, loops.counter())
     return missing
 
 
@@ -112,6 +114,8 @@ def _sort_constants(own: OwnCode) -> None:
         function.__defaults__, function.__kwdefaults__ = _sorted(
             (function.__defaults__, function.__kwdefaults__)
         )
+    for module, name in own.uses:
+        setattr(module, name, _sorted(getattr(module, name)))
     for cls in own.classes:
         for name, value in list(vars(cls).items()):
             # Python's own attributes, such as `__slots__`, and the members of an Enum must not be replaced.
