@@ -7,7 +7,7 @@ from typing import Annotated, Any, NamedTuple
 
 from engine.core._wording import IN_CLASS
 from engine.core.contents import Call, NodeObjects
-from engine.core.declare import NONE, Column, Count, Handler, Input, Layer, Mean, Message
+from engine.core.declare import Column, Count, Handler, Input, Layer, Mean, Message
 from engine.core.errors import ProtocolBug
 from engine.core.source import names
 from engine.core.trace import UNTRACED
@@ -17,6 +17,7 @@ from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Un
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
 from engine.plain._device import Device
 from engine.plain._generators import warn_of_result
+from engine.plain._messaging import receiving_rule, sending_method
 from engine.plain.calls import call_of
 from engine.plain.entries import entries_of
 from engine.plain.held import count_values, publications_held
@@ -65,7 +66,7 @@ class Objects(NodeObjects):
         self.timer_type, self._parameters = Fire, parameters
         self._arguments = {x.method.__name__: x.names for x in signatures}
         # `self.all` and `self.to(node)` are instances of a generated class that has a sending method for each message.
-        senders = {x.method.__name__: _sender(x) for x in signatures}
+        senders = {x.method.__name__: sending_method(x) for x in signatures}
         self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
         self._device = Device(cls, own)
         self.reads_positions = "position" in self._device.readings
@@ -189,7 +190,7 @@ def layers_of(
         objects.on_start(st, net, v, j, m)
 
     # The engine calls a rule for each message type: the author's messages, the application's requests, and local events.
-    rules: dict[type, Handler] = {x.type: _receiver(x) for x in signatures}
+    rules: dict[type, Handler] = {x.type: receiving_rule(x) for x in signatures}
     rules |= {Publish: on_publish, Subscribe: on_subscribe, Unsubscribe: on_unsubscribe}
     rules |= {Start: on_start, Fire: on_timer, Corrupt: on_corrupt}
     local = [Message(kind, word, "local", kind.__doc__ or "") for kind, word in _LOCAL.items()]
@@ -226,60 +227,6 @@ def _node(st: Any, net: Any, v: int) -> Any:
 
 
 # --- messages
-
-
-def _sender(signature: Signature) -> Callable[..., None]:
-    """Build the method of `self.all` and `self.to(node)` that sends this message."""
-    pack, count = signature.pack, len(signature.names)
-
-    def send(self: Recipients, /, *values: Any, **named: Any) -> None:
-        """Encode the arguments as a message, and broadcast it (`self.all`) or send it to one neighbour (`self.to`)."""
-        node = self._node
-        # Keyword arguments and defaults are resolved only if the call needs that, because it is slow.
-        m = pack(signature.bound(values, named) if named or len(values) != count else values)
-        v, net = node._ringcast_id, node._ringcast_net
-        # The slot NONE means a broadcast. On a real node `slot_of` may return None: the message is lost, and was counted.
-        if (j := NONE if self._to is None else net.slot_of(v, self._to)) is not None:
-            net.unicast(v, j, m)
-        else:
-            net.give_up(self._to, m)
-
-    send.__name__ = signature.method.__name__  # a snapshot finds a bound method by its name
-    return send
-
-
-def _receiver(signature: Signature) -> Handler:
-    """Build the rule that decodes this message and calls its `@message` method."""
-    method, unpack = signature.method, signature.unpack
-
-    def receive(st: Any, net: Any, v: int, j: int, m: Any) -> None:
-        """Call the `@message` method of node v with the sender, who is in slot j, and the decoded arguments of m."""
-        # Immutable arguments come with the message as `shared_values`. Otherwise each receiver decodes its own copy.
-        w, values = net.sender(v, j), m.shared_values or unpack(m, net.node_name)
-        method(_node(st, net, v), node_id(w, net.node_name(w)), *values)
-
-    def receive_all(st: Any, net: Any, receivers: list[tuple[int, int]], m: Any) -> None:
-        """Call the method at all receivers of a broadcast. One or two arguments are spelt out, as `*` is slow."""
-        if not receivers:
-            return
-        # A receiver is a node and its slot for the sender. `values` is None if each node must decode its own copy.
-        nodes, values = st.own.node, m.shared_values
-        v, j = receivers[0]
-        sender, count = nodes[net.sender(v, j)].id, -1 if values is None else len(values)
-        for v, _ in receivers:
-            node = nodes[v]
-            node._ringcast_net = net
-            if count == 1:
-                method(node, sender, values[0])
-            elif count == 2:
-                method(node, sender, values[0], values[1])
-            else:
-                method(node, sender, *(values or unpack(m, net.node_name)))
-
-    receive.__name__ = method.__name__
-    # The simulator calls `fused` once for a whole broadcast, instead of `receive` for each receiver.
-    vars(receive).update(method=method, fused=receive_all)
-    return receive
 
 
 def _returned(signature: Signature, hook: Callable[..., None]) -> Handler:
