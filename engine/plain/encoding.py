@@ -3,27 +3,36 @@
 The engine's messages consist of whole numbers, which it can hash, save and send to a real node. Each value is written as a
 tag, which chooses among the types that its annotation allows, and then its content. Reading therefore never creates a type
 that is not declared. The size on the air is counted separately, in fields: tags and the width of a word cost nothing.
+
+Writing also returns the value as it arrives: what reading the words would give, with no mutable part in common with the
+original. A simulated receiver gets that value, and only a real node, a restored snapshot or a tool has to read the words.
 """
 
-import struct
 from collections import Counter, OrderedDict, abc, defaultdict, deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import fields, is_dataclass
+from datetime import timedelta
 from enum import Enum, Flag
+from functools import partial
 from inspect import formatannotation
 from itertools import islice
+from operator import attrgetter
 from types import NoneType, UnionType
-from typing import Any, Literal, NamedTuple, Union, get_args, get_origin, get_type_hints
+from typing import Any, Literal, NamedTuple, NoReturn, TypeVar, Union, get_args, get_origin
 
 from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
+from engine.plain._copies import new_dataclass
+from engine.plain._generics import field_types, filled_in
+from engine.plain._numpy import python_type, python_value
+from engine.plain._unrolled import DOUBLE, HALVES, IN_LINE, entries_writer, fields_writer, items_writer
+from engine.plain._unrolled import FIELD_BITS as FIELD_BITS
+from engine.plain._unrolled import SMALL as SMALL
 from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
 from engine.plain.values import NodeId, Publication, copy_after, node_id
 
-FIELD_BITS = 16
-SMALL = 1 << FIELD_BITS
 _LONG = -(1 << 62)  # marks an integer that does not fit into a word
-_DOUBLE, _HALVES = struct.Struct("<d"), struct.Struct("<II")
+_MICROSECOND = timedelta(microseconds=1)
 _ANYTHING = (NoneType, int, float, str, bytes, list, tuple, set, frozenset, deque, dict)
 _ABSTRACT: dict[Any, tuple[type, ...]] = {
     abc.Sequence: (list, tuple, deque),
@@ -39,13 +48,18 @@ _COLLECTIONS: dict[Any, tuple[tuple[type, ...], Callable[..., Any]]] = {
     frozenset: ((frozenset, SortedFrozenSet), SortedFrozenSet),
 }
 """By annotation: the types that may be sent, and the type that arrives."""
+_UNSORTED = {set, frozenset}
 _DICTIONARIES = (dict, defaultdict, OrderedDict, Counter)
 _FACTORIES = (None, int, float, bool, str, list, tuple, dict, SortedSet, Counter, deque)
 """The factories that a sent `defaultdict` may have. Like a deque's `maxlen`, they cost nothing on the air."""
 
 
 class CannotSend(Exception):
-    """Raised if an annotation names a type that no message can carry."""
+    """Raised if an annotation names a type that no message can carry. `hint` is that type."""
+
+    def __init__(self, *text: str, hint: Any = None) -> None:
+        super().__init__(*text)
+        self.hint = hint
 
 
 class Unfit(Exception):
@@ -59,15 +73,15 @@ class Unfit(Exception):
 class Writer:
     """Collects encoded values: the integers `words`, their size on the air in `fields`, and the receiver's `publications`.
 
-    `has_containers` says whether each receiver needs its own copy of the values.
+    `has_containers` says whether each receiver needs its own copy of the values. `name_of` gives the name of a node.
     """
 
-    __slots__ = ("fields", "has_containers", "publications", "words")
+    __slots__ = ("fields", "has_containers", "name_of", "publications", "words")
 
-    def __init__(self) -> None:
+    def __init__(self, name_of: Callable[[int], str] = str) -> None:
         self.words: list[int] = []
         self.publications: list[Publication] = []
-        self.fields, self.has_containers = 0, False
+        self.fields, self.has_containers, self.name_of = 0, False, name_of
 
 
 class Reader:
@@ -83,8 +97,25 @@ class Form(NamedTuple):
     """The encoder `write` and the decoder `read` for values of exactly these types."""
 
     types: tuple[type, ...]
-    write: Callable[[Any, Writer], None]
+    write: Callable[[Any, Writer], Any]
     read: Callable[[Reader], Any]
+
+
+class _Writers(dict[type, tuple[int, Callable[[Any, Writer], Any]]]):
+    """The tag and the encoder for each type that the annotation `text` allows."""
+
+    def __init__(self, text: str) -> None:
+        self._text = text
+
+    def __missing__(self, kind: type) -> tuple[int, Callable[[Any, Writer], Any]]:
+        """Encode a scalar of NumPy as Python's equivalent. The encoder for any other type raises Unfit."""
+        if (equivalent := python_type(kind)) is None:
+            return 0, self._refuse
+        tag, write = self[equivalent]
+        return tag, lambda value, out: write(equivalent(value), out)
+
+    def _refuse(self, value: Any, out: Writer) -> NoReturn:
+        raise Unfit(value, self._text)
 
 
 class Declared:
@@ -92,7 +123,7 @@ class Declared:
 
     def __init__(self, hint: Any) -> None:
         self.text = _as_written(hint)
-        self.writers: dict[type, tuple[int, Callable[[Any, Writer], None]]] = {}
+        self.writers = _Writers(self.text)
         self.readers: dict[int, Callable[[Reader], Any]] = {}
 
     def allow(self, form: Form) -> None:
@@ -108,18 +139,14 @@ class Declared:
         self.readers[tag] = form.read
 
     def small_tags(self) -> dict[type, int]:
-        """Return the type tag for each of None, bool, int and NodeId that this annotation allows.
+        """Return the tags of the allowed types whose common values are encoded without a call (see `_unrolled`)."""
+        return {kind: tag for kind, (tag, _) in self.writers.items() if kind in IN_LINE}
 
-        A value of these types below `SMALL` takes one word, so `Signature.pack` encodes it on a fast path. None is 0.
-        """
-        return {kind: self.writers[kind][0] for kind in (NoneType, bool, int, NodeId) if kind in self.writers}
-
-    def write(self, value: Any, out: Writer) -> None:
-        """Encode a value as its tag and its content. Raises Unfit if the annotation does not allow its type."""
-        if (tag_and_writer := self.writers.get(type(value))) is None:
-            raise Unfit(value, self.text)
-        out.words.append(tag_and_writer[0])
-        tag_and_writer[1](value, out)
+    def write(self, value: Any, out: Writer) -> Any:
+        """Encode a value, and return it as it arrives. Raises Unfit if the annotation does not allow its type."""
+        tag, write = self.writers[type(value)]
+        out.words.append(tag)
+        return write(value, out)
 
     def read(self, source: Reader) -> Any:
         """Decode the next value. Words that do not come from `write` may raise any Exception."""
@@ -152,10 +179,8 @@ class Types:
                 dict.fromkeys(map(type, type_arguments)) if origin is Literal else type_arguments or _ANYTHING
             )
             yield from (form for choice in choices for form in self._forms(choice))
-        elif hasattr(hint, "__supertype__"):  # a NewType
-            yield from self._forms(hint.__supertype__)
-        elif hasattr(hint, "__value__"):  # from a `type` statement
-            yield from self._forms(hint.__value__)
+        elif (meaning := _meaning(hint)) is not hint:
+            yield from self._forms(meaning)
         elif hint in _SIMPLE:
             yield from _SIMPLE[hint]
         elif origin is tuple and type_arguments and type_arguments[-1] is not ...:
@@ -172,37 +197,52 @@ class Types:
         else:
             yield self._own_form(hint)
 
-    def _own_form(self, kind: Any) -> Form:
+    def _own_form(self, hint: Any) -> Form:
         """Return the encoder and decoder for a named tuple, dataclass or enum. Raises CannotSend for any other type."""
+        kind = get_origin(hint) or hint
         is_tuple = isinstance(kind, type) and issubclass(kind, tuple) and hasattr(kind, "_fields")
         if not (isinstance(kind, type) and (is_tuple or is_dataclass(kind) or issubclass(kind, Enum))):
-            raise CannotSend(_as_written(kind))
+            raise CannotSend(_as_written(hint), hint=kind)
         self.records.append(kind)
         if issubclass(kind, Enum):
             return _enumeration(kind)
         record_class: Any = kind
         names = record_class._fields if is_tuple else [field.name for field in fields(record_class)]
-        hints = get_type_hints(kind, localns={kind.__name__: kind})
+        hints = field_types(hint)
         field_codecs = [self.declared(hints.get(name, Any)) for name in names]
+        expected = {*names, "__orig_class__"}  # a call such as `Box[int](1)` adds this attribute
+        values_of: Any = (
+            attrgetter(*names) if len(names) > 1 else lambda x: [getattr(x, name) for name in names]
+        )
 
-        def build(values: Sequence[Any]) -> Any:
-            """Create an object of the dataclass from the values of its fields."""
-            made = object.__new__(kind)  # a copy does not run __post_init__ again
-            for name, value in zip(names, values, strict=True):
-                object.__setattr__(made, name, value)
-            return made
-
-        def split(record: Any) -> list[Any]:
+        def split(record: Any) -> Any:
             """Return the values of a record's fields. Raises ProtocolBug if it has an attribute that is not a field."""
             for name in getattr(record, "__dict__", ()):
-                if name not in names and not hasattr(kind, name):  # the class has a cached property
+                if name not in expected and not hasattr(kind, name):  # the class has a cached property
                     remedy = f"Declare {name} as a field of {kind.__name__}"
                     raise ProtocolBug(
                         f"the attribute {name} of this {kind.__name__} would not be sent", remedy=remedy
                     )
-            return [getattr(record, name) for name in names]
+            return values_of(record)
 
-        return _record(kind, field_codecs, split, record_class._make if is_tuple else build)
+        if is_tuple and "_fields" in vars(
+            kind
+        ):  # only a subclass of a named tuple can have further attributes
+            return _record(kind, field_codecs, iter, partial(tuple.__new__, record_class))
+        build = record_class._make if is_tuple else partial(new_dataclass, kind, names)
+        return _record(kind, field_codecs, split, build)
+
+
+def _meaning(hint: Any) -> Any:
+    """Return the annotation for which an alias, a type variable or a scalar type of NumPy stands, or else `hint`."""
+    if hasattr(hint, "__supertype__"):  # a NewType
+        return hint.__supertype__
+    if hasattr(hint, "__value__"):  # from a `type` statement
+        return filled_in(hint.__value__, hint)
+    if isinstance(hint, TypeVar):  # no annotation has given it a type
+        return Union[hint.__constraints__ or hint.__bound__ or Any]  # noqa: UP007
+    origin = get_origin(hint) or hint
+    return (isinstance(origin, type) and python_type(origin)) or hint
 
 
 def _as_written(hint: Any) -> str:
@@ -225,15 +265,19 @@ def _classes_in(hint: Any) -> list[type]:
 
 def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Declared) -> Form:
     """Return the form for lists, tuples, deques or sets of `item`. Values of `types` are decoded as `arrives`."""
+    write_items = items_writer(item)
 
-    def write(values: Any, out: Writer) -> None:
+    def write(values: Any, out: Writer) -> Any:
         """Encode a collection as its length and then its items. A deque's `maxlen` comes first, and sets are sorted."""
         out.has_containers = True
         if arrives is deque:
             out.words.append(-1 if values.maxlen is None else values.maxlen)
-        _write_word(len(values), out)
-        for value in in_order(values) if type(values) in (set, frozenset) else values:
-            item.write(value, out)
+        out.words.append(len(values))
+        out.fields += 1
+        items = write_items(in_order(values) if type(values) in _UNSORTED else values, out) if values else []
+        return (
+            items if arrives is list else deque(items, values.maxlen) if arrives is deque else arrives(items)
+        )
 
     def read(source: Reader) -> Any:
         """Decode a collection: a deque's `maxlen` (-1 for none), then the length, then the items."""
@@ -245,22 +289,23 @@ def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Decl
 
 def _dictionary(kind: type, keys: Declared, values: Declared) -> Form:
     """Return the form for dictionaries of the class `kind` with these codecs for keys and values."""
+    write_entries = entries_writer(keys, values)
 
-    def write(entries: Any, out: Writer) -> None:
+    def write(entries: Any, out: Writer) -> Any:
         """Encode a dictionary as its length and its keys and values. The index of a defaultdict's factory comes first."""
         out.has_containers = True
+        factory = []
         if kind is defaultdict:
-            factory = SortedSet if entries.default_factory is set else entries.default_factory
-            if factory not in _FACTORIES:
+            factory.append(SortedSet if entries.default_factory is set else entries.default_factory)
+            if factory[0] not in _FACTORIES:
                 remedy = "Send dict(…) of it, or use a built-in type such as int or list as its factory"
                 raise ProtocolBug(
                     "a message cannot carry the function that fills this defaultdict", remedy=remedy
                 )
-            out.words.append(_FACTORIES.index(factory))
+            out.words.append(_FACTORIES.index(factory[0]))
         _write_word(len(entries), out)
-        for key, value in entries.items():
-            keys.write(key, out)
-            values.write(value, out)
+        arriving = write_entries(entries, out)
+        return arriving if kind is dict else kind(*factory, arriving)
 
     def read(source: Reader) -> Any:
         """Decode a dictionary: the index of a defaultdict's factory, then the length, then the keys and values."""
@@ -274,14 +319,14 @@ def _record(
     kind: type, parts: list[Declared], split: Callable[[Any], Iterable[Any]], build: Callable[..., Any]
 ) -> Form:
     """Return the form for a value with fixed fields. `split` gives its fields' values, and `build` is the reverse."""
+    write_fields = fields_writer(parts)
 
-    def write(record: Any, out: Writer) -> None:
+    def write(record: Any, out: Writer) -> Any:
         """Encode the fields of a record in order. Raises Unfit if a tuple has another length than its annotation."""
         out.has_containers = True
         if kind is tuple and len(record) != len(parts):
             raise Unfit(record, f"tuple[{', '.join(part.text for part in parts)}]")
-        for part, value in zip(parts, split(record), strict=True):
-            part.write(value, out)
+        return build(write_fields(split(record), out))
 
     def read(source: Reader) -> Any:
         """Decode the fields of a record in order, and build the record from them."""
@@ -293,23 +338,28 @@ def _record(
 def _enumeration(kind: type[Enum]) -> Form:
     """Return the form for an enumeration, whose members are encoded by their index, or for a `Flag` by their value."""
     if issubclass(kind, Flag):  # its members can be combined
-        return Form((kind,), lambda x, out: _write_int(x.value, out), lambda source: kind(_read_int(source)))
+        return Form(
+            (kind,), lambda x, out: kind(_write_int(x.value, out)), lambda source: kind(_read_int(source))
+        )
     members = list(kind)
     return Form(
-        (kind,), lambda x, out: _write_word(members.index(x), out), lambda source: members[next(source.words)]
+        (kind,),
+        lambda x, out: members[_write_word(members.index(x), out)],
+        lambda source: members[next(source.words)],
     )
 
 
 # --- single values
 
 
-def _write_word(value: int, out: Writer) -> None:
-    """Encode a small integer as one word, which counts as one field on the air."""
-    out.words.append(int(value))
+def _write_word(value: int | None, out: Writer) -> Any:
+    """Encode a small integer, a bool or None (as 0) in one word, which counts as one field on the air."""
+    out.words.append(+value if value else 0)  # the unary plus turns a bool into an int
     out.fields += 1
+    return value
 
 
-def _write_int(value: int, out: Writer) -> None:
+def _write_int(value: int, out: Writer) -> int:
     """Encode an integer of any size. It counts as one field for every 16 bits."""
     bits = value.bit_length()
     out.fields += (bits + FIELD_BITS - 1) // FIELD_BITS or 1
@@ -319,6 +369,7 @@ def _write_int(value: int, out: Writer) -> None:
         # A large integer is written as the marker `_LONG`, the number of its bytes, and one word per byte.
         data = value.to_bytes(bits // 8 + 1, "little", signed=True)
         out.words += (_LONG, len(data), *data)
+    return value
 
 
 def _read_int(source: Reader) -> int:
@@ -327,21 +378,24 @@ def _read_int(source: Reader) -> int:
     return word if word != _LONG else int.from_bytes(_read_bytes(source), "little", signed=True)
 
 
-def _write_float(value: float, out: Writer) -> None:
+def _write_float(value: float, out: Writer) -> Any:
     """Encode a float exactly, as the two 32-bit halves of its IEEE 754 form, and add its size on the air."""
-    out.words += _HALVES.unpack(_DOUBLE.pack(value))
+    out.words += HALVES.unpack(DOUBLE.pack(value))
     out.fields += 64 // FIELD_BITS
+    # NaN arrives as a new object, because a container finds it by identity, which the words do not preserve.
+    return value if value == value else DOUBLE.unpack(DOUBLE.pack(value))[0]
 
 
 def _read_float(source: Reader) -> Any:
     """Decode a float from two words, which are the 32-bit halves of its IEEE 754 form."""
-    return _DOUBLE.unpack(_HALVES.pack(next(source.words), next(source.words)))[0]
+    return DOUBLE.unpack(HALVES.pack(next(source.words), next(source.words)))[0]
 
 
-def _write_bytes(data: bytes, out: Writer) -> None:
+def _write_bytes(data: bytes, out: Writer) -> bytes:
     """Encode bytes as their length and one word per byte. On the air, the length takes a field and two bytes share one."""
     out.words += (len(data), *data)
     out.fields += 1 + (8 * len(data) + FIELD_BITS - 1) // FIELD_BITS
+    return data
 
 
 def _read_bytes(source: Reader) -> bytes:
@@ -354,23 +408,37 @@ def _read_none(source: Reader) -> None:
     next(source.words)
 
 
+def _write_node(node: NodeId, out: Writer) -> NodeId:
+    """Encode a node as its number. It arrives with its name even if the protocol has created it, as in NodeId(0)."""
+    out.words.append(number := +node)
+    out.fields += 1
+    return node_id(number, out.name_of(number))
+
+
 def _read_node(source: Reader) -> NodeId:
     """Decode a node from its number, and look up its name."""
     number = next(source.words)
     return node_id(number, source.name_of(number))
 
 
-def _write_publication(p: Publication, out: Writer) -> None:
+def _write_publication(p: Publication, out: Writer) -> Publication:
     """Encode a publication's id, channel and publisher, and list the receiver's copy, which has one more hop, in `out`.
 
     Raises Unfit if one of the three is not a non-negative 63-bit integer.
     """
-    parts: tuple[object, ...] = p.id, p.channel, p.publisher
-    if not all(isinstance(x, int) and 0 <= x < 1 << 63 for x in parts):
+    publisher: int
+    number, channel, publisher = p.id, p.channel, p.publisher
+    if not (type(number) is type(channel) is int and type(publisher) is NodeId):  # the protocol has made it
+        number, channel, publisher = (
+            int(x) if isinstance(x, int) else -1 for x in map(python_value, (number, channel, publisher))
+        )
+    if not 0 <= number | channel | publisher < 1 << 63:
         raise Unfit(p, "a publication that `publish` or a message has given")
-    out.words += (int(p.id), int(p.channel), int(p.publisher))
-    out.publications.append(copy_after(min(p._hops + 1, UNTRACED), int(p.id), p.channel, p.publisher))
+    out.words += (number, channel, publisher := +publisher)
     out.fields += 3
+    copy = copy_after(min(p._hops + 1, UNTRACED), number, channel, node_id(publisher, out.name_of(publisher)))
+    out.publications.append(copy)
+    return copy
 
 
 def _read_publication(source: Reader) -> Publication:
@@ -379,18 +447,24 @@ def _read_publication(source: Reader) -> Publication:
 
 
 _BOOL = Form((bool,), _write_word, lambda source: bool(next(source.words)))
-_NODE = Form((NodeId,), _write_word, _read_node)
+_NODE = Form((NodeId,), _write_node, _read_node)
 _INT = Form((int,), _write_int, _read_int)
 _TEXT = Form(
-    (str,), lambda x, out: _write_bytes(x.encode(), out), lambda source: _read_bytes(source).decode()
+    (str,), lambda x, out: _write_bytes(x.encode(), out).decode(), lambda source: _read_bytes(source).decode()
+)
+_DURATION = Form(
+    (timedelta,),
+    lambda x, out: _write_int(x // _MICROSECOND, out) * _MICROSECOND,
+    lambda source: _read_int(source) * _MICROSECOND,
 )
 _SIMPLE: dict[Any, tuple[Form, ...]] = {
-    NoneType: (Form((NoneType,), lambda _, out: _write_word(0, out), _read_none),),
+    NoneType: (Form((NoneType,), _write_word, _read_none),),
     bool: (_BOOL,),
     NodeId: (_NODE,),
     int: (_INT, _NODE, _BOOL),
     float: (Form((float,), _write_float, _read_float), _INT, _NODE, _BOOL),
     str: (_TEXT,),
     bytes: (Form((bytes,), _write_bytes, _read_bytes),),
+    timedelta: (_DURATION,),
     Publication: (Form((Publication,), _write_publication, _read_publication),),
 }

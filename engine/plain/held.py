@@ -2,30 +2,33 @@
 
 from collections import deque
 from collections.abc import Iterable, Iterator
+from datetime import timedelta
 from enum import Enum
-from functools import partial
+from functools import lru_cache, partial
 from types import FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
 
 from engine.plain.protocol import Protocol, Recipients, Timer
 from engine.plain.values import Publication
 
-_SINGLE = (int, float, str, bytes, type(None), Enum, Publication, Timer)
+_SINGLE = (int, float, str, bytes, type(None), timedelta, Enum, Publication, Timer)
 _COLLECTIONS: tuple[Any, ...] = (list, tuple, set, frozenset, deque)
 _NO_DATA = (Protocol, Recipients, ModuleType, type)
 
 
 def values_in(roots: Iterable[Any]) -> Iterator[tuple[Any, int]]:
     """Yield the roots and all values nested in them, each with its depth. A mutable object is expanded only once."""
-    queue = deque((root, 0) for root in roots)
+    level, depth = list(roots), 0
     expanded: dict[int, object] = {}
-    while queue:
-        value, depth = queue.popleft()
-        yield value, depth
-        if not (isinstance(value, _SINGLE) or id(value) in expanded):
-            if not isinstance(value, tuple | frozenset):  # whether Python shares these is an accident
-                expanded[id(value)] = value
-            queue.extend((part, depth + 1) for part in _parts(value))
+    while level:
+        deeper: list[Any] = []
+        for value in level:
+            yield value, depth
+            if not (isinstance(value, _SINGLE) or id(value) in expanded):
+                if not isinstance(value, tuple | frozenset):  # whether Python shares these is an accident
+                    expanded[id(value)] = value
+                deeper += _parts(value)
+        level, depth = deeper, depth + 1
 
 
 def _parts(value: Any) -> Iterable[Any]:
@@ -44,12 +47,15 @@ def _parts(value: Any) -> Iterable[Any]:
     if isinstance(value, _NO_DATA) or callable(value):
         return ()
     # Any other object holds its attributes, in `__dict__` or in the `__slots__` of its classes.
-    members = (x for base in type(value).__mro__ for x in vars(base).values())
-    slots = [x.__name__ for x in members if isinstance(x, MemberDescriptorType)]
-    return (
-        *getattr(value, "__dict__", {}).values(),
-        *(getattr(value, x) for x in slots if hasattr(value, x)),
-    )
+    slots = [getattr(value, x) for x in _slots_of(value.__class__) if hasattr(value, x)]
+    return (*getattr(value, "__dict__", {}).values(), *slots)
+
+
+@lru_cache(maxsize=256)
+def _slots_of(kind: type) -> list[str]:
+    """Return the names of the slots of a class and its bases."""
+    members = (x for base in kind.__mro__ for x in vars(base).values())
+    return [x.__name__ for x in members if isinstance(x, MemberDescriptorType)]
 
 
 def count_values(roots: Iterable[Any]) -> int:

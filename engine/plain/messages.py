@@ -1,10 +1,11 @@
 """Builds the engine's message type for a method with `@message`, and packs and unpacks its arguments."""
 
 import inspect
-import reprlib
 from collections import namedtuple
-from collections.abc import Callable, Iterator, Mapping, MappingView, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import fields, is_dataclass
+from datetime import timedelta
+from operator import attrgetter
 from types import FunctionType
 from typing import Any, get_type_hints
 
@@ -13,15 +14,16 @@ from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
 from engine.core.trace import UNTRACED
-from engine.plain.encoding import SMALL, Declared, Reader, Types, Unfit, Writer
+from engine.plain._refusals import SENDABLE as SENDABLE
+from engine.plain._refusals import wrong_argument
+from engine.plain._unrolled import fields_writer
+from engine.plain.encoding import Declared, Reader, Types, Unfit, Writer
 from engine.plain.held import values_in
 from engine.plain.values import NodeId, Publication, node_id
 
-SENDABLE = (
-    "numbers, strings, nodes, publications, dataclasses, and lists, tuples, sets and dictionaries of these"
-)
 DEEPEST = 16
 """The deepest nesting of containers that is accepted in a message from a real network."""
+_ID, _HOPS = attrgetter("id"), attrgetter("_hops")
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
 
 
@@ -38,6 +40,7 @@ class Signature:
         self._signature = inspect.Signature([p.replace(annotation=p.empty) for p in parameters])
         hints = _hints(method, [p.name for p in parameters])
         self.names = tuple(p.name for p in parameters)
+        self.keywords = tuple(p.name for p in parameters if p.kind is p.KEYWORD_ONLY)
         # Each argument gets a codec. The default None also allows None, and an argument without an annotation is Any.
         self.declared: list[Declared] = [
             self.types.declared(
@@ -46,8 +49,7 @@ class Signature:
             for p in parameters
         ]
         self.carries = self.types.has_publications
-        # These are the type tags for the fast path of `pack`, which a message that can carry publications does not take.
-        self._small_tags = [{} if self.carries else declared.small_tags() for declared in self.declared]
+        self._write = fields_writer(self.declared)
         self.type = self._message_type()
         summary = " ".join((inspect.getdoc(method) or "").partition("\n\n")[0].split())
         shape = "publication" if self.carries else "structure"
@@ -60,7 +62,7 @@ class Signature:
         numbers = ["publication"] * self.carries + ["payloads", "fields", "size"]
         hints = {**dict.fromkeys(numbers, int), "words": Ints}
         name, make = self.method.__name__, namedtuple
-        body = {"__annotations__": hints, "__module__": __name__, "shared_values": None, "signature": self}
+        body = {"__annotations__": hints, "__module__": __name__, "arriving": None, "signature": self}
         return type(name, (_Arguments, make("Words", list(hints))), body)
 
     def bound(self, values: Sequence[Any], named: Mapping[str, Any]) -> Sequence[Any]:
@@ -69,47 +71,40 @@ class Signature:
             call = self._signature.bind(*values, **named)
         except TypeError as error:
             name = self.method.__name__
-            remedy = f"Send it as .{name}({', '.join(self.names)}). Ringcast fills in `sender` itself"
+            arguments = ", ".join(f"{x}=…" if x in self.keywords else x for x in self.names)
+            remedy = f"Send it as .{name}({arguments}). Ringcast fills in `sender` itself"
             raise ProtocolBug(f"the message {name} cannot be sent: {error}", remedy=remedy) from None
         call.apply_defaults()
-        return call.args
+        return tuple(call.arguments.values())
 
-    def pack(self, values: Sequence[Any]) -> Any:
+    def pack(self, values: Sequence[Any], name_of: Callable[[int], str] = str) -> Any:
         """Encode all arguments as a message. Raises ProtocolBug if a value does not match its annotation.
 
-        If all arguments are immutable, the message's `shared_values` has them, so receivers need not decode the words.
+        The message's `arriving` has the arguments as `unpack` would return them. It is a tuple if all receivers may share
+        them, and a list if they have containers, which only one receiver may get.
         """
-        words: tuple[int, ...] = ()
-        for k, value in enumerate(values):  # most control messages have only small numbers and nodes
-            tag = self._small_tags[k].get(type(value))
-            # The fast path writes a type tag and one word per value. The unary plus turns a bool or a node into an int.
-            if tag is None or not 0 <= (word := 0 if value is None else +value) < SMALL:
-                return self._pack_any(values)
-            words += (tag, word)
-        # The fields are the number of publications, the size on the air, the number of words, and the words.
-        m = _new_tuple(self.type, (0, len(values), len(words), words))
-        m.shared_values = values
+        out = Writer(name_of)
+        try:
+            arriving = self._write(values, out)
+        except Unfit:
+            self._refuse(values)
+            raise
+        words, publications = out.words, out.publications
+        # The words are the publications' ids, then the encoded arguments, and then the publications' hop counts.
+        if publications:
+            words = [*map(_ID, publications), *words, *map(_HOPS, publications)]
+        numbers = len(publications), out.fields, len(words), tuple(words)
+        m = _new_tuple(self.type, (words[0] if publications else NONE, *numbers) if self.carries else numbers)
+        m.arriving = arriving if out.has_containers else tuple(arriving)
         return m
 
-    def _pack_any(self, values: Sequence[Any]) -> Any:
-        """Encode arguments of any type. This is the general, slower path of `pack`."""
-        out = Writer()
-        for k, value in enumerate(values):
+    def _refuse(self, values: Sequence[Any]) -> None:
+        """Raise ProtocolBug for the first argument whose value does not match its annotation."""
+        for name, declared, value in zip(self.names, self.declared, values, strict=True):
             try:
-                self.declared[k].write(value, out)
+                declared.write(value, Writer())
             except Unfit as error:
-                raise self._wrong_argument(k, error) from None
-        publication_ids = [p.id for p in out.publications]
-        # The words are the publications' ids, then the encoded arguments, and then the publications' hop counts.
-        words = (*publication_ids, *out.words, *[p._hops for p in out.publications])
-        publication_field = (publication_ids[0] if publication_ids else NONE,) if self.carries else ()
-        m = _new_tuple(self.type, (*publication_field, len(publication_ids), out.fields, len(words), words))
-        # Without containers, all receivers share the values. Each publication is replaced by its copy with one more hop.
-        copies = iter(out.publications)
-        m.shared_values = (
-            None if out.has_containers else [next(copies) if type(x) is Publication else x for x in values]
-        )
-        return m
+                raise wrong_argument(self.method.__name__, name, error) from None
 
     def unpack(self, m: Any, name_of: Callable[[int], str]) -> list[Any]:
         """Decode a message into new copies of its arguments."""
@@ -117,25 +112,6 @@ class Signature:
         end = len(m.words) - m.payloads
         source = Reader(m.words[m.payloads : end], m.words[end:], name_of)
         return [declared.read(source) for declared in self.declared]
-
-    def _wrong_argument(self, k: int, error: Unfit) -> ProtocolBug:
-        """Return the error, with a remedy, for a value of argument k that cannot be sent."""
-        name, value, kind = self.names[k], error.value, type(error.value).__name__
-        value_text = f"{reprlib.repr(value)} ({kind})" if value is not None else "None"
-        problem = f"the argument {name} of {self.method.__name__} has the value {value_text}"
-        if isinstance(value, MappingView | Iterator | range):
-            return ProtocolBug(
-                f"{problem}, which cannot be sent", remedy="Turn it into a container with list(…) or set(…)"
-            )
-        if error.declared != "Any":
-            change = f"{error.declared} | None" if value is None else f"an annotation with {kind}"
-            remedy = f"Send a value of that type, or declare {change} in the method {self.method.__name__}"
-            return ProtocolBug(f"{problem}, but {error.declared} is declared", remedy=remedy)
-        # A dataclass, a named tuple (`_fields`) or an enum member (`_value_`) can be sent only if the annotation names it.
-        if is_dataclass(value) or hasattr(value, "_fields") or hasattr(value, "_value_"):
-            remedy = f"Name the type in the method, as in `{name}: {kind}` or `{name}: list[{kind}]`"
-            return ProtocolBug(f"{problem}, but its annotation does not name {kind}", remedy=remedy)
-        return ProtocolBug(f"{problem}, which cannot be sent", remedy=f"A message can carry {SENDABLE}")
 
 
 def _hints(method: FunctionType, names: Sequence[str]) -> dict[str, Any]:
@@ -190,7 +166,7 @@ class _Arguments(Packed):
         """Return a well-formed message of the same type whose arguments have random values, to simulate corruption."""
         values = self.signature.unpack(self, str)
         m = self.signature.pack([_scrambled(value, stream, env) for value in values])
-        m.shared_values = None  # the nodes among them lack their names
+        m.arriving = None  # the nodes among them lack their names
         return m
 
 
@@ -202,8 +178,8 @@ def _scrambled(value: Any, stream: Stream, env: Env) -> Any:
     if kind in (bool, int):
         # An integer stays of a plausible size: from 0 to twice its magnitude or twice the number of nodes, if that is more.
         return kind(stream.below(2 if kind is bool else 2 * max(abs(value), env.n) + 1))
-    if kind is float:
-        return 2 * value * stream.uniform()
+    if kind in (float, timedelta):  # twice a duration could overflow
+        return (2 * value if kind is float else value) * stream.uniform()
     if kind is Publication:
         return Publication(0, stream.below(env.channels), _scrambled(value.publisher, stream, env))
     if isinstance(value, dict):

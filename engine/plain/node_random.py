@@ -1,10 +1,12 @@
 """Provides `self.random`: the methods of `random.Random` on the node's seeded stream, without any state of their own."""
 
 from collections.abc import Iterable
+from operator import index
 from random import Random
 from typing import Any, NoReturn
 
 from engine.core.errors import ProtocolBug
+from engine.plain._numpy import python_value
 
 _BITS = 32  # taken from each number of the stream
 
@@ -22,7 +24,7 @@ class NodeRandom(Random):
 
     def getrandbits(self, k: int, /) -> int:
         """A whole number of k random bits."""
-        bits = 0
+        bits, k = 0, index(k)
         for _ in range(0, k, _BITS):
             bits = bits << _BITS | int(self.random() * (1 << _BITS))
         # Drop the surplus bits of the last 32-bit draw.
@@ -38,6 +40,8 @@ class NodeRandom(Random):
 
     def sample(self, population: Any, *arguments: Any, **named: Any) -> list[Any]:
         """Return random items, drawn without replacement."""
+        if named.get("counts") is not None:  # `Random.sample` accepts only Python's own integers
+            named["counts"] = list(map(python_value, named["counts"]))
         return super().sample(_indexable(population), *arguments, **named)
 
     def seed(self, *arguments: Any, **named: Any) -> NoReturn:

@@ -6,10 +6,12 @@ point affects even sets of numbers: a set that is restored from a snapshot may i
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import fields, is_dataclass
+from datetime import timedelta
 from enum import Enum
 from typing import Any, NoReturn
 
 from engine.core.errors import ProtocolBug
+from engine.plain._numpy import python_type, python_value
 from engine.plain.values import NodeId
 
 _NUMBERS = {int, NodeId, bool}
@@ -48,6 +50,10 @@ def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
     if isinstance(value, set | frozenset):  # sorting its items twice would double the time at each level
         items = set.__iter__(value) if isinstance(value, set) else frozenset.__iter__(value)
         return ("a set", sorted(_rank(x, depth) for x in items))
+    if isinstance(value, timedelta):
+        return ("a duration", value)
+    if python_type(value.__class__):
+        return _rank(python_value(value))
     # Any other object is ordered by its class name, and then by the values of its fields or attributes.
     if is_dataclass(value) and not isinstance(value, type):
         parts = [getattr(value, field.name) for field in fields(value) if field.compare]

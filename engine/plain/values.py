@@ -13,6 +13,7 @@ class NodeId(int):
     """A node. It compares and sorts like its number, prints as its name, and is never false."""
 
     _ringcast_given = Given.NODE
+    _is_named = False  # by `node_id`
 
     @cached_property
     def name(self) -> str:
@@ -36,14 +37,14 @@ class NodeId(int):
         raise ProtocolBug(f"the node {self} cannot be given the attribute {name}", remedy=remedy)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return node_id, (int(self), self.name)
+        return (node_id, (int(self), self.name)) if self._is_named else (NodeId, (int(self),))
 
 
 @lru_cache(maxsize=1 << 15)
 def node_id(number: int, name: str) -> NodeId:
     """The node with this number and name."""
     node = NodeId(number)
-    vars(node)["name"] = name
+    vars(node).update(name=name, _is_named=True)
     return node
 
 

@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict, deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from enum import Enum
 from typing import Any, Literal, NamedTuple
 
@@ -82,6 +83,8 @@ SIZES = [  # annotation, value, fields on the air, publications
     (list[Publication], [Q, P, Q], 10, [2, 1, 2]),
     (Tree, Tree(P, [Tree(Q, [])]), 8, [1, 2]),
     (Any, {"a": [1.5, None]}, 1 + 2 + 1 + 4 + 1, []),
+    (timedelta, timedelta(milliseconds=-50), 1, []),
+    (timedelta, timedelta.max, 5, []),
 ]
 
 
@@ -93,6 +96,7 @@ def test_a_message_argument_arrives_unchanged_and_has_the_documented_size(hint, 
     assert (m.fields, m.payloads) == (fields, len(publications))
     assert list(publications_in(m)) == list(dict.fromkeys(publications))
     assert all(type(word) is int and abs(word) < 1 << 63 for word in (*m[:-1], *m.words))
+    assert (repr(m.arriving[0]), type(m.arriving[0])) == (repr(arrived), type(arrived))
     assert m.is_well_formed()
     assert m.corrupted(Stream(1, "corrupt"), Env(4, -1, 8)).is_well_formed()
 
@@ -109,7 +113,8 @@ UNANNOTATED = signature(Any)
 @pytest.mark.slow
 @given(VALUES)
 def test_an_argument_without_annotation_carries_any_plain_value(value):
-    assert arguments_of(UNANNOTATED.pack((value,))) == {"x": value}
+    m = UNANNOTATED.pack((value,))
+    assert arguments_of(m) == {"x": m.arriving[0]} == {"x": value}
 
 
 @pytest.mark.parametrize(
