@@ -101,14 +101,14 @@ def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mist
     if is_message(method):
         # The parameter after `self` must be the sender, so it cannot be a publication.
         second = parameters[1] if len(parameters) > 1 else None
-        if second is None or "Publication" in str(second.annotation):
+        if second is None or second.kind is second.KEYWORD_ONLY or "Publication" in str(second.annotation):
             parameter_list = "".join(f", {p.name}" for p in parameters[1:])
             yield (
                 name,
                 f"the message {name} has no argument for its sender",
                 f"Write def {name}(self, sender{parameter_list})",
             )
-        if any(p.kind not in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD) for p in parameters):
+        if any(p.kind in (p.VAR_POSITIONAL, p.VAR_KEYWORD) for p in parameters):
             yield (
                 name,
                 f"the message {name} has a * among its arguments",

@@ -15,6 +15,7 @@ from engine.core._code_warnings import CodeWarning, warn_at
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.promises import Promise, Promises, undeclared
+from engine.plain._refusals import replacement
 from engine.plain.encoding import CannotSend
 from engine.plain.layer import Objects, layers_of
 from engine.plain.messages import SENDABLE, Signature
@@ -158,7 +159,8 @@ def _signature(cls: type, name: str, method: FunctionType) -> Signature:
     try:
         return Signature(method)
     except CannotSend as error:
-        remedy = f"A message can carry {SENDABLE}. The type of a node is ringcast.NodeId"
+        general = f"A message can carry {SENDABLE}. The type of a node is ringcast.NodeId"
+        remedy = replacement(error.hint) or general
         raise PluginError(*place_of(cls, name), f"the message {name} cannot carry {error}", remedy) from None
     except (NameError, TypeError) as error:
         problem = f"an annotation of the message {name} cannot be read: {error}"
