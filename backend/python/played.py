@@ -1,7 +1,8 @@
 """Simulates a scenario as `ringcast run` does, and provides the results for `ringcast.Run`."""
 
-from collections.abc import Callable, Hashable, Sequence
-from contextlib import redirect_stdout
+import gc
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from contextlib import contextmanager, redirect_stdout
 from functools import cached_property
 from io import StringIO
 from threading import Lock
@@ -25,6 +26,7 @@ from engine.sweeps.metrics import with_ratios
 
 _QUIET = Lock()
 """Held while the output of a plug-in after the end of its run is discarded, because threads share `sys.stdout`."""
+_ALLOCATIONS_PER_COLLECTION = 100_000
 ENGINES = ("auto", "compiled", "interpreted")
 DELIVERY_COLUMNS = {
     "publication": "object",
@@ -40,6 +42,21 @@ DELIVERY_COLUMNS = {
 """The columns of the table of deliveries, with their types in pandas."""
 
 
+@contextmanager
+def _rare_collections() -> Iterator[None]:
+    """Collect cyclic garbage as rarely as the `ringcast` command does, because each full collection visits all nodes."""
+    before = gc.get_threshold()
+    # The caller's own choice stays, as does the threshold of a run in another thread.
+    if not 0 < before[0] < _ALLOCATIONS_PER_COLLECTION:
+        yield
+        return
+    gc.set_threshold(_ALLOCATIONS_PER_COLLECTION)
+    try:
+        yield
+    finally:
+        gc.set_threshold(*before)
+
+
 class Played:
     """A finished run. The constructor simulates the scenario that `read` returns.
 
@@ -52,7 +69,7 @@ class Played:
         if engine not in ENGINES:
             raise ScenarioError("engine", engine, ", ".join(ENGINES), "unknown engine")
         self._memory = available_bytes()
-        with by_memory(self._memory):
+        with by_memory(self._memory), _rare_collections():
             scenario, end_s, self._labels = read()
             run = start_run(scenario, "none", engine, "engine", end_s)
             with progress_bar(run.protocol.title, end_s) as bar:
