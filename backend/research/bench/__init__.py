@@ -17,6 +17,7 @@ PARTS = (
     "moving",
     "node",
     "ns3",
+    "plugins",
     "protocols",
     "radio",
     "scale",
