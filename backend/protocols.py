@@ -18,12 +18,22 @@ class Choice(Declared):
     title: str
 
 
+def _if_set(description: str) -> Any:
+    """Declare a field that a response leaves out unless it has a value."""
+    return Field(
+        default=None,
+        exclude_if=lambda value: value is None,
+        json_schema_extra={"x-optional": True},
+        description=description,
+    )
+
+
 class Param(Declared):
     """One parameter of a protocol, with everything that an input form needs."""
 
     name: str
     layer: str = Field(description="the layer it belongs to; empty: the protocol itself")
-    kind: Literal["int", "float", "choice", "node"]
+    kind: Literal["int", "float", "choice", "node", "text"]
     default: Any
     title: str
     help: str
@@ -36,6 +46,9 @@ class Param(Declared):
         description="a parameter with a shorter time, which must pass several times meanwhile; empty: none"
     )
     choices: list[Choice]
+    optional: bool | None = _if_set("true if the value may be null")
+    is_set: bool | None = _if_set("true if the value is a list of nodes, which may be empty, or a selection")
+    infinities: list[str] | None = _if_set('the values "inf" and "-inf", as far as they are allowed')
 
 
 class DeclaredField(Declared):
@@ -110,11 +123,8 @@ class Protocol(Declared):
     replaceable: bool = Field(
         default=False, description="whether a plug-in may take this name from a built-in protocol"
     )
-    metrics: dict[str, OwnMetric] | None = Field(
-        default=None,
-        exclude_if=lambda metrics: metrics is None,
-        json_schema_extra={"x-optional": True},
-        description="the protocol's own metrics, if it has any, by column name, such as count.retries or mean.queue",
+    metrics: dict[str, OwnMetric] | None = _if_set(
+        "the protocol's own metrics, if it has any, by column name, such as count.retries or mean.queue"
     )
     layers: list[DeclaredLayer] = Field(description="bottom up")
     messages: list[DeclaredMessage]

@@ -5,6 +5,7 @@ from collections import namedtuple
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
+from math import copysign, isinf
 from os import PathLike
 from pathlib import Path
 from typing import Any
@@ -15,11 +16,9 @@ from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.profile import Family, Profile
 from engine.core.underlay import ASSUMES_ROUTES
-from engine.documents.field_types import as_id
-from engine.documents.validation import load_part
 from engine.documents.wording import did_you_mean
 from engine.layers.on_tree import ASSUMES_ROOT
-from engine.networks.node_choice import NodeChoice
+from engine.plain.parameters import LARGEST
 from engine.plain.protocol import Protocol
 from engine.plugins import blame, classes, found, load
 from engine.protocols.aodv import AODV
@@ -42,6 +41,7 @@ from engine.protocols.source_trees import SOURCE_TREES
 from engine.protocols.spine import SPINE
 from engine.protocols.token_ring import TOKEN_RING
 from engine.scenario import spelling
+from engine.scenario._parameters import checked_value, infinities, spelt
 from engine.scenario.migrations import migrated
 
 PROTOCOLS: dict[str, ProtocolSpec] = {
@@ -117,18 +117,14 @@ def _folded(name: str) -> str:
 
 
 def _respelt(choice: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a scenario's `protocol` object with the canonical protocol name, and with node ids in parameters as text."""
+    """Return a scenario's `protocol` object with the canonical protocol name, and with canonical parameter values."""
     spec, params = _named(choice.get("name")), choice.get("params")
     if spec is None:
         return dict(choice)
     if not isinstance(params, Mapping):
         return {**choice, "name": spec.name}
     params = _bools_as_numbers(spec, params)
-    for p in spec.all_params():
-        if p.chooses_nodes and isinstance(params.get(p.name), list):
-            params[p.name] = list(map(as_id, params[p.name]))
-        elif p.kind == "node" and not p.chooses_nodes and p.name in params:
-            params[p.name] = as_id(params[p.name])
+    params |= {p.name: spelt(p, params[p.name]) for p in spec.all_params() if p.name in params}
     return {**choice, "name": spec.name, "params": params}
 
 
@@ -227,10 +223,11 @@ def plugin_mistake(error: BaseException) -> PluginError | None:
     return error if isinstance(error, PluginError) else blame.in_any(error, PROTOCOLS.values())
 
 
-def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str]) -> dict[str, Any]:
+def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str] | None) -> dict[str, Any]:
     """Validate the given parameters, and return all parameters of the protocol with defaults filled in.
 
-    The value of a choice stays a string. `ids` are the nodes that a node parameter may name. Raises ScenarioError.
+    The value of a choice stays a string. `ids` are the nodes that a node parameter may name, or None for any node.
+    Raises ScenarioError.
     """
     declared = {p.name: p for p in spec.all_params()}
     given = _bools_as_numbers(spec, migrated(spec.name, given))
@@ -239,7 +236,7 @@ def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str])
             problem = f"{spec.title} has no such parameter"
             allowed = did_you_mean(name, declared) + ", ".join(declared)
             raise ScenarioError(f"protocol.params.{name}", given[name], allowed, problem)
-    values = {name: _value(p, given.get(name, p.default), ids) for name, p in declared.items()}
+    values = {name: checked_value(p, given.get(name, p.default), ids) for name, p in declared.items()}
     # This call is made only to raise an error for contradictory values.
     warnings(spec, values)
     return values
@@ -264,43 +261,14 @@ def warnings(spec: ProtocolSpec, values: Mapping[str, Any]) -> list[str]:
     return notes
 
 
-def _value(p: Param, value: Any, ids: Sequence[str]) -> Any:
-    """Validate one parameter value, and return it converted to the parameter's type. Raises ScenarioError."""
-    path = f"protocol.params.{p.name}"
-    if p.kind == "choice":
-        choices = [choice for choice, _ in p.choices]
-        if value not in choices:
-            allowed = did_you_mean(value, choices) + " or ".join(choices)
-            raise ScenarioError(path, value, allowed, "not one of the choices")
-        return value
-    if p.chooses_nodes:
-        return load_part(NodeChoice, value, path)
-    if p.kind == "node":
-        value = as_id(value)
-        if value != "" and value not in ids:
-            some = ", ".join(list(ids)[:8]) + (", …" if len(ids) > 8 else "")
-            allowed = f"{did_you_mean(value, ids)}a node of the network ({some}) or empty"
-            raise ScenarioError(path, value, allowed, "unknown node")
-        return value
-    unit = f" {p.unit}" if p.unit else ""
-    allowed = f"{'a whole number' if p.kind == 'int' else 'a number'} from {p.lo:g} to {p.hi:g}{unit}"
-    if isinstance(value, bool) or not isinstance(value, (int, float)):
-        raise ScenarioError(path, value, allowed, "not a number")
-    if not p.lo <= value <= p.hi:
-        raise ScenarioError(path, value, allowed, "out of range")
-    if p.kind == "int":
-        if value != int(value):
-            raise ScenarioError(path, value, allowed, "not a whole number")
-        return int(value)
-    return float(value)
-
-
 def as_tuple(spec: ProtocolSpec, values: Mapping[str, Any]) -> Any:
     """Return the parameters as the named tuple of numbers that rules read as `st.par`. A choice becomes its index."""
-    # Leave out the parameters that rules read from `st.env`, and those that select a set of nodes.
-    rule_params = {p.name: p for p in spec.all_params() if p.role not in IN_ENV and not p.chooses_nodes}
+    # Leave out the parameters that rules read from `st.env` or from an input.
+    rule_params = {p.name: p for p in spec.all_params() if p.role not in IN_ENV and not p.fills_input}
     numbers = {
-        name: [choice for choice, _ in p.choices].index(values[name]) if p.kind == "choice" else values[name]
+        name: [choice for choice, _ in p.choices].index(values[name])
+        if p.kind == "choice" and values[name] is not None
+        else values[name]
         for name, p in rule_params.items()
     }
     return namedtuple("Par", numbers.keys())(**numbers)  # fields are known only here
@@ -389,6 +357,11 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
 def _param(p: Param, layer: str) -> dict[str, Any]:
     """Return the declaration of a parameter as JSON data. `layer` is "" for a parameter of the whole protocol."""
     choices = [{"value": value, "title": title} for value, title in p.choices]
-    plain = {name: value for name, value in p._asdict().items() if name not in ("size", "voids")}
-    plain["title"] = p.title or p.name
+    hidden = ("size", "voids", "holds", "optional")
+    plain = {name: value for name, value in p._asdict().items() if name not in hidden}
+    # JSON has no infinity, so an open range ends at the limit that a parameter without a range has.
+    plain |= {end: copysign(LARGEST, plain[end]) for end in ("lo", "hi") if isinf(plain[end])}
+    plain |= {"title": p.title or p.name, "default": spelt(p, p.default)}
+    extras = {"optional": p.optional, "is_set": p.holds == "nodes", "infinities": infinities(p)}
+    plain |= {name: value for name, value in extras.items() if value}
     return {**plain, "layer": layer, "kind": p.kind, "role": p.role or "", "choices": choices}

@@ -138,10 +138,10 @@ def _protocols(args: argparse.Namespace) -> int:
         print(f"{description['name']}: {description['summary']}")
         for param in description["params"]:
             choices = " | ".join(c["value"] for c in param["choices"])
-            # The column shows the choices, or else the numeric range. It is empty for a parameter that names a node.
+            # The column shows the choices, or else the numeric range. It is empty for text and for nodes.
             allowed = choices or (
                 f"{param['lo']:g} … {param['hi']:g} {param['unit']}".rstrip()
-                if param["kind"] != "node"
+                if param["kind"] in ("int", "float")
                 else ""
             )
             default = json.dumps(param["default"])

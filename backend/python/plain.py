@@ -15,11 +15,12 @@ from backend.python.frames import as_rows, is_frame
 from backend.python.graphs import as_topology, is_graph
 from backend.python.inputs import FIELDS, Inputs
 from backend.python.labels import Labels, builtin
-from engine.core.declare import ProtocolSpec
+from engine.core.declare import Param, ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_LINKS
 from engine.plugins.classes import is_protocol_class
 from engine.registry import protocols, register
+from engine.scenario._parameters import spelt
 
 NEW_NODE = re.compile(r"events\.\d+\.id")
 ONE_NODE = re.compile(r"events\.\d+\.(node|to|from)|topology\.nodes\.\d+\.id")
@@ -65,6 +66,8 @@ class Converter:
         value = self._named_protocol(value, path) if PROTOCOL.fullmatch(path) else builtin(value)
         if isinstance(value, Iterator):  # such as `graph.neighbors(1)`; it may have no end
             value = list(islice(value, MAX_LINKS + 1))
+        if (param := self._param(path)) is not None and param.kind != "node":
+            value = spelt(param, value)
         # In a field that names nodes, labels become node ids. Other containers are converted item by item.
         role = self._role(path)
         if role in (ONE_NODE, NEW_NODE):
@@ -109,15 +112,17 @@ class Converter:
             self._protocol = str(value.get("name"))
         return value
 
+    def _param(self, path: str) -> Param | None:
+        """Return the protocol parameter that this field sets, if any."""
+        if (match := PARAMETER.fullmatch(path)) is None:
+            return None
+        # Look the parameter up in the current protocol first, and then in all other protocols.
+        specs = sorted(protocols().values(), key=lambda spec: spec.name != self._protocol)
+        return next((p for spec in specs for p in spec.all_params() if p.name == match[1]), None)
+
     def _role(self, path: str) -> re.Pattern[str] | None:
         """Return the pattern that says how this field refers to nodes, such as ONE_NODE, or None if it does not."""
-        if param_match := PARAMETER.fullmatch(path):
-            known = protocols()
-            # Look the parameter up in the current protocol first, and then in all other protocols.
-            specs = sorted(known.values(), key=lambda spec: spec.name != self._protocol)
-            param = next((p for spec in specs for p in spec.all_params() if p.name == param_match[1]), None)
-            if param is None or param.kind != "node":
-                return None
+        if (param := self._param(path)) is not None and param.kind == "node":
             return NODE_CHOICE if param.chooses_nodes else ONE_NODE
         return next(
             (role for role in (ONE_NODE, NEW_NODE, NODE_LIST, NODE_CHOICE) if role.fullmatch(path)), None

@@ -149,7 +149,7 @@ class Mirror(Simulator):
         """
         spec, st, self._spawned = self.spec, self.st, self._spawned + 1
         # A parameter that selects nodes has a field of the same name, which says whether this node is selected.
-        node_selections = {p.name for p in spec.all_params() if p.chooses_nodes}
+        node_selections = {p.name for p in spec.all_params() if p.fills_input}
         # A new process takes over the totals of the node's previous process, because a crash does not reset them.
         inputs = {
             f"{key}.{variable.name}": column[v]

@@ -120,8 +120,8 @@ class Node:
         )
         link.on_progress = self._has_progressed.set
         context.every(PERIOD_S, self._has_progressed.set)  # stored parts become old enough to discard
-        # On a real network, a parameter that selects nodes always selects all of them, and thus this node.
-        chosen = {p.name: 1 for p in spec.all_params() if p.chooses_nodes}
+        # On a real network, a parameter that fills an input always selects all of them, and thus this node.
+        chosen = {p.name: 1 for p in spec.all_params() if p.fills_input}
         self._host = host = Host(context, self._program, self._id, link, chosen)
         host.coordinates = self._position
         self._datagrams.listen(link.receive)

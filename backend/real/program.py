@@ -10,15 +10,17 @@ from backend.real.host import IDS, Program, needs_small_ids
 from backend.real.link import Settings
 from engine import registry
 from engine.core import storage
-from engine.core.declare import ALL_NODES, NONE, Env, ProtocolSpec, Role
+from engine.core.declare import ALL_NODES, NONE, Env, Param, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.run.inputs import ALL_WANTS, VALUES, _is_input
+from engine.scenario._parameters import names_in
 
 MOST_NODES = 256
 LONGEST_NAME = 64
 DEPTH, TABLE_SIZE, CHANNELS = 16, 256, 8
 """Defaults for what a scenario sets in the simulator: the tree's depth, the least table size and the channel count."""
+_UNKNOWN_NODES = "a real node cannot choose among nodes that it does not know"
 
 
 def obstacle(spec: ProtocolSpec) -> str | None:
@@ -59,6 +61,19 @@ def node_id(spec: ProtocolSpec, name: str, nodes: int) -> int:
     return int.from_bytes(blake2b(name.encode(), digest_size=4).digest()) % IDS
 
 
+def _named_nodes(spec: ProtocolSpec, p: Param, value: Any, nodes: int) -> tuple[Any, Any]:
+    """Return a class's node or set of nodes as neighbours compare it, and as `st.par` has it. Raises ScenarioError."""
+    path, names = f"protocol.params.{p.name}", sorted(set(names_in(p, value)))
+    if not names and value != ():
+        allowed = f"names, as in --param {p.name}={'A,B' if p.chooses_nodes else 'A'}"
+        raise ScenarioError(path, value, allowed, _UNKNOWN_NODES)
+    try:
+        pairs = tuple((node_id(spec, name, nodes), name) for name in names)
+    except ScenarioError as error:
+        raise ScenarioError(path, error.value, error.allowed, error.problem) from None
+    return (names, pairs) if p.chooses_nodes else (names[0], pairs[0])
+
+
 def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tuple[Program, Settings]:
     """Return the program for a network of at most `nodes` nodes, and the settings that neighbours compare.
 
@@ -68,15 +83,17 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
     if type(nodes) is not int or not 2 <= nodes <= MOST_NODES:
         raise ScenarioError("nodes", nodes, f"a whole number from 2 to {MOST_NODES}", "out of range")
     root = str(params.get(spec.name_of(Role.ROOT), ""))
-    values = registry.parameters(spec, params, [root])
+    values = registry.parameters(spec, params, None)
     channels = values.get(spec.name_of(Role.CHANNELS), CHANNELS)
+    given_nodes: dict[str, Any] = {}
     # The simulator derives the tree's depth and the sizes of tables from the scenario. A real node has none, so it uses
     # fixed defaults where the user has not set them.
     for p in spec.all_params():
-        if p.chooses_nodes and values[p.name] != ALL_NODES:
-            problem = "a real node cannot choose among nodes that it does not know"
-            raise ScenarioError(f"protocol.params.{p.name}", params[p.name], f'"{ALL_NODES}"', problem)
-        if p.role is Role.MAX_DEPTH:
+        if p.fills_input and values[p.name] != ALL_NODES:
+            raise ScenarioError(f"protocol.params.{p.name}", params[p.name], f'"{ALL_NODES}"', _UNKNOWN_NODES)
+        if p.gives_nodes and values[p.name] is not None:
+            values[p.name], given_nodes[p.name] = _named_nodes(spec, p, values[p.name], nodes)
+        elif p.role is Role.MAX_DEPTH:
             values[p.name] = values[p.name] or DEPTH
         elif p.role is Role.RECORDS:
             values[p.name] = values[p.name] or nodes * channels
@@ -88,7 +105,7 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
         log.warning(
             "%s is not self-stabilising, so a node that restarts may never regain its routes", spec.title
         )
-    par = registry.as_tuple(spec, values)
+    par = registry.as_tuple(spec, values | given_nodes)
     env = Env(
         nodes, node_id(spec, root, nodes) if root else NONE, channels, storage.crowded(spec, par, nodes - 1)
     )

@@ -4,6 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
+from engine.check._stand_ins import with_stand_ins
+
 Event: TypeAlias = Mapping[str, Any]
 """A timed command, in the same form as in a scenario."""
 Link: TypeAlias = tuple[str, str]
@@ -52,7 +54,7 @@ class Case:
             "seed": self.seed,
             **self.network(),
             **({} if self.delay_s is None else {"radio": {"kind": "ideal", "delay_s": self.delay_s}}),
-            "protocol": dict(protocol),
+            "protocol": with_stand_ins(protocol, self.routers),
             "events": [dict(event) for event in self.events if event["t"] <= duration_s],
             "duration_s": duration_s,
         }

@@ -6,6 +6,7 @@ from itertools import groupby
 from math import inf
 from typing import Any
 
+from engine.check._stand_ins import node_values, with_stand_ins
 from engine.check.case import Case, Event
 from engine.check.failure import EXPECTED, Failure
 from engine.check.findings import in_words
@@ -74,8 +75,10 @@ class Counterexample:
         if case.homes:
             clients = " and ".join(map("the client {} at {}".format, case.clients, case.homes))
             network += f" with {clients} (a client is a node whose only link is to its router)"
-        if root := self.protocol.get("params", {}).get("root"):
-            network += f", whose root is {root}"
+        named = {"root": self.protocol.get("params", {}).get("root")}
+        for p, value in node_values(with_stand_ins(self.protocol, case.routers)):
+            named[p.name] = f"{{{', '.join(value)}}}" if value and isinstance(value, list) else value
+        network += "".join(f", whose {name} is {value}" for name, value in named.items() if value)
         if case.delay_s is not None:
             network += f", where a hop takes {case.delay_s:g} s"
         events = [event for event in case.events if event["t"] <= failure.end_s]

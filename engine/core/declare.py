@@ -326,6 +326,8 @@ class Param(NamedTuple):
 
     With the default ALL_NODES it selects nodes by a pattern such as "b*" (engine.networks.node_choice). Rules find the
     selection not in `st.par` but in the `Input` of the same name, which is 1 at the selected nodes.
+
+    Only the parameters of a protocol's class use `holds` and `optional`, which follow from their annotations.
     """
 
     name: str
@@ -343,19 +345,38 @@ class Param(NamedTuple):
     )
     size: Size | None = None  # of a table that grows with the scenario, unless the document sets it
     voids: tuple[Voids, ...] = ()
+    holds: str = ""  # "int", "float", "text", "enum", "node" or "nodes"; empty: the default shows the type
+    optional: bool = False  # whether the value may be None
 
     @property
     def kind(self) -> str:
-        """The parameter's type: "choice", "int", "float", or "node" (a single node, or a selection of nodes)."""
+        """The parameter's type: "choice", "int", "float", "text", or "node" (a single node, or a selection of nodes)."""
         if self.choices:
             return "choice"
+        if self.holds:
+            return "node" if self.holds == "nodes" else self.holds
         # An empty default marks a parameter that names one node, and ALL_NODES marks a pattern that selects nodes.
         return "node" if self.default in ("", ALL_NODES) else type(self.default).__name__
 
     @property
     def chooses_nodes(self) -> bool:
         """Whether the parameter selects any number of nodes, instead of naming a single node."""
-        return bool(self.default == ALL_NODES)
+        return self.holds == "nodes" or self.fills_input
+
+    @property
+    def fills_input(self) -> bool:
+        """Whether rules find the selected nodes in the `Input` of the same name."""
+        return not self.holds and bool(self.default == ALL_NODES)
+
+    @property
+    def gives_nodes(self) -> bool:
+        """Whether `st.par` has the named node as a pair of its number and its name, or a tuple of such pairs."""
+        return self.holds in ("node", "nodes")
+
+    def __repr__(self) -> str:
+        # The hash of a plug-in without a file contains this text, so it omits the fields since 2.4.0 unless they are set.
+        shown = (item for item in self._asdict().items() if item[1] or item[0] not in ("holds", "optional"))
+        return f"Param({', '.join(f'{name}={value!r}' for name, value in shown)})"
 
 
 def Period(

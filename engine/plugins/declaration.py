@@ -140,10 +140,17 @@ def _names(spec: ProtocolSpec) -> Iterator[Mistake]:
                 yield Mistake(f"the {category} {name!r} is taken", "Rename it, or declare it only once", name)
 
 
+def _is_unlimited(p: Param, spec: ProtocolSpec) -> bool:
+    """Whether a class's parameter has an infinite default, which is allowed beside its range."""
+    return spec.objects is not None and abs(p.default) == inf
+
+
 def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
     """Yield errors in the defaults, choices and ranges of parameters."""
     for p in spec.all_params():
-        if p.kind not in ("choice", "node", "int", "float"):
+        if p.optional and p.default is None:
+            continue
+        if p.kind not in ("choice", "node", "int", "float", "text"):
             remedy = 'Use a number, 0 or 1 for a switch, or choices=(("value", "its meaning"), …)'
             yield Mistake(f"the default of {p.name} is {p.default!r}", remedy, p.name)
         if p.kind == "choice" and not all(type(c) is tuple and len(c) == 2 for c in p.choices):
@@ -151,7 +158,7 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
             yield Mistake(f"the choices of {p.name} are not pairs", remedy, p.name)
         if p.kind == "choice" and p.default not in dict(p.choices):
             yield Mistake(f"the default of {p.name} is none of its choices", "Use one of them", p.name)
-        if p.kind in ("int", "float") and not p.lo <= p.default <= p.hi:
+        if p.kind in ("int", "float") and not (p.lo <= p.default <= p.hi or _is_unlimited(p, spec)):
             problem = f"the default of {p.name} is outside its range, {p.lo:g} to {p.hi:g}"
             remedy = "Give the parameter its range: lo=…, hi=…"
             if spec.objects is not None:

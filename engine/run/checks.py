@@ -10,6 +10,7 @@ from engine.core.declare import ProtocolSpec, Role
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
 from engine.registry import parameters, protocol
+from engine.run.chosen_nodes import with_ids
 from engine.run.inputs import knows_places
 from engine.run.link_selection import selected_params
 from engine.scenario.scenario import Scenario
@@ -41,7 +42,7 @@ def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dic
     is checked against the `quality_in` that link selection will choose.
     """
     given, quality_in, quality_out = (
-        scenario.protocol.params,
+        with_ids(spec, scenario.protocol.params, network),
         spec.name_of(Role.QUALITY_IN),
         spec.name_of(Role.QUALITY_OUT),
     )

@@ -1,12 +1,15 @@
-"""Resolves a parameter that selects nodes, such as `brokers`, to a set of nodes, including nodes that join later."""
+"""Resolves the parameters that name or select nodes, such as `brokers`, including nodes that join later."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from engine.commands.add_node import AddNode
+from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
-from engine.networks.network import Network
+from engine.networks.network import Network, central_node
 from engine.networks.node_choice import REST, ShareOfNodes, choose
+from engine.run.live_network import LiveNetwork
+from engine.scenario._parameters import names_in, renamed
 from engine.scenario.scenario import Scenario
 
 
@@ -56,3 +59,32 @@ class ChosenNodes:
             before = self._routers + v - self._first_joined
             return self._choice.count(before + 1) > self._choice.count(before)
         return self._names(self._ids[v])
+
+
+def index_of(node: str, network: Network) -> int:
+    """Return the index of the node that a parameter names. The empty name means a node at the centre of the network."""
+    return network.index_by_id[node] if node else central_node(network)
+
+
+def with_ids(spec: ProtocolSpec, given: Mapping[str, Any], network: Network) -> dict[str, Any]:
+    """Return the given parameters, in which a class's nodes have their ids even if they were given by their names.
+
+    A class sees only the names of nodes, and the names in some network files differ from the ids.
+    """
+    found = dict(given)
+    for p in spec.all_params():
+        value = given.get(p.name, p.default)
+        names = names_in(p, value) if p.gives_nodes else ()
+        unique = [x for x in names if x not in network.ids and network.names.count(x) == 1]
+        if unique:
+            found[p.name] = renamed(p, value, {x: network.ids[network.names.index(x)] for x in unique})
+    return found
+
+
+def given_sets(spec: ProtocolSpec, network: LiveNetwork) -> dict[str, tuple[tuple[int, str], ...]]:
+    """Return the entries of `st.par` for a class's sets of nodes, with the nodes that have joined so far."""
+    return {
+        p.name: tuple(pair for pair in enumerate(network.names) if pair[0] in network.chosen[p.name])
+        for p in spec.all_params()
+        if p.gives_nodes and p.name in network.chosen
+    }

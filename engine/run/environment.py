@@ -18,6 +18,7 @@ from engine.layers.leaving import Leave
 from engine.layers.routing import RouteTableDue
 from engine.layers.subscriptions import Subscribed
 from engine.radios.radio import Radio
+from engine.run.chosen_nodes import given_sets
 from engine.run.inputs import Inputs
 from engine.run.interventions import Interventions
 from engine.run.live_network import LiveNetwork
@@ -200,6 +201,8 @@ class Environment(ABC):
     def add_node(self, node_id: str, x: float, y: float, z: float, links: Sequence[int]) -> None:
         """Add a node with links to the nodes in `links`, or to all nodes in its range if `links` is empty."""
         v = self.network.add_node(node_id, x, y, z)
+        for name, nodes in given_sets(self.spec, self.network).items():
+            self.set_parameter(name, nodes)
         self.reshape(Simulator.add_node)
         self.sync_inputs([v])
         self.inputs.fill_wants(self.sim.st, self.topics, [v], of=range(v))
@@ -233,7 +236,7 @@ class Environment(ABC):
         """Write the current values of the layers' inputs, such as the radio neighbours, into the state of these nodes."""
         self.inputs.fill(self.sim.st, self.network, self.sim.peers, nodes)
 
-    def set_parameter(self, name: str, value: int) -> None:
+    def set_parameter(self, name: str, value: Any) -> None:
         """Change a protocol parameter during the run. It must be neither a period nor the size of a table."""
         self.par = self.par._replace(**{name: value})
         self.sim.set_parameter(name, value)

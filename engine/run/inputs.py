@@ -58,7 +58,7 @@ class Inputs:
             if _is_input(f) and (f.name, f.axes) in VALUES
         ]
         # A field that is named after a node-selecting parameter, such as `brokers`, gets a flag for the selected nodes.
-        choices = {p.name for p in spec.all_params() if p.chooses_nodes}
+        choices = {p.name for p in spec.all_params() if p.fills_input}
         self._filled += [(key, f, _chosen(f)) for key, f in declared if f.name in choices]
         self._places = [entry for entry in self._filled if entry[1].name in PLACES]
         self._with_all_wants = [key for key, f in declared if (f.name, f.axes) == ALL_WANTS]

@@ -16,11 +16,10 @@ from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import NONE, ProtocolSpec, Role
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.documents.limits import MAX_NODES
-from engine.networks.network import central_node
 from engine.registry import as_tuple, protocol
 from engine.run import snapshot
 from engine.run.checks import checked, most_subscriptions
-from engine.run.chosen_nodes import ChosenNodes
+from engine.run.chosen_nodes import ChosenNodes, given_sets, index_of
 from engine.run.depth_limit import first_limit
 from engine.run.engine_choice import Code
 from engine.run.environment import Model
@@ -60,7 +59,7 @@ class Setup:
         self.root = NONE
         root, depth = spec.name_of(Role.ROOT), spec.name_of(Role.MAX_DEPTH)
         if root and values.get(spec.name_of(Role.LEADER)) != "smallest":
-            self.root = network.index_by_id[values[root]] if values[root] else central_node(network)
+            self.root = index_of(values[root], network)
         self.automatic_depth = depth if values.get(depth) == 0 else ""  # the name of the parameter
         if self.automatic_depth:
             most = values.get(spec.name_of(Role.MOST_NEIGHBOURS), network.n)
@@ -89,8 +88,13 @@ class Setup:
         self.network.chosen = {
             p.name: ChosenNodes(p.name, values[p.name], scenario, network, self.network.ids)
             for p in spec.all_params()
-            if p.chooses_nodes
+            if p.chooses_nodes and values[p.name] is not None
         }
+        self._given_nodes: dict[str, Any] = given_sets(spec, self.network)
+        for p in spec.all_params():
+            if p.gives_nodes and not p.chooses_nodes and values[p.name] is not None:
+                v = index_of(values[p.name], network)
+                self._given_nodes[p.name] = v, network.names[v]
         if movement is not None:
             if state is not None:
                 steps, stands = state["walked"]
@@ -152,7 +156,7 @@ class Setup:
         cannot run the protocol, the interpreted engine is used. Raises ScenarioError if the run needs too much memory.
         """
         movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
-        spec, par = self.protocol, as_tuple(self.protocol, self.params)
+        spec, par = self.protocol, as_tuple(self.protocol, self.params | self._given_nodes)
         model = Model(
             spec,
             self.network,

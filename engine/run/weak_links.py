@@ -1,7 +1,7 @@
 """Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
 
 from dataclasses import replace
-from math import ceil, log
+from math import ceil, inf, log
 
 from engine.commands.publish import Publish
 from engine.core.declare import ProtocolSpec, Role
@@ -38,7 +38,7 @@ def suited_params(spec: ProtocolSpec, hints: ProtocolHints) -> dict[str, float]:
     suited = {}
     for p in spec.all_params():
         value = hints.values.get(p.role) if p.role else None
-        if value is None and p.unit == "s" and p.kind == "float":
+        if value is None and p.unit == "s" and p.kind == "float" and p.default not in (None, inf, -inf):
             # A duration without a hinted value is scaled, rounded to six digits, and kept within the parameter's bounds.
             factor = hints.timeout_factor if p.role is Role.TIMEOUT else hints.period_factor
             value = min(p.hi, max(p.lo, float(f"{p.default * factor:.6g}")))

@@ -132,6 +132,8 @@ class Column:
         # Numbers, booleans or strings of one type fit into a column as they are.
         if _type_of(values) is not None:
             return None
+        if all(v in ("inf", "-inf") or type(v) in (int, float) for v in values):  # JSON has no infinity
+            return tuple(map(str, values))
         # Label an object by its field "name", and anything else by its JSON. If labels repeat, use JSON for all.
         names = [str(v["name"]) if isinstance(v, dict) and "name" in v else _json(v) for v in values]
         return tuple(names) if len(set(names)) == len(names) else tuple(_json(v) for v in values)

@@ -27,10 +27,10 @@ NOT_WHOLE = "not a whole number"
 
 
 def load_checked(document: Mapping[str, Any]) -> Scenario:
-    """Load a scenario and check its protocol's parameters, except those that name nodes. Raises: ScenarioError"""
+    """Load a scenario and check its protocol's parameters, but not whether the named nodes exist. Raises: ScenarioError"""
     scenario = load_scenario(dict(document))
     spec = protocol(scenario.protocol.name)
-    node_params = {p.name for p in spec.all_params() if p.kind == "node"}
+    node_params = {p.name for p in spec.all_params() if p.kind == "node" and not p.gives_nodes}
     params = {name: value for name, value in scenario.protocol.params.items() if name not in node_params}
     # Link selection has one quality threshold for dropping a link and another for accepting it. If only the first is
     # given, it can be checked only by building the network.
@@ -39,7 +39,7 @@ def load_checked(document: Mapping[str, Any]) -> Scenario:
             scenario, drawn=False
         )  # its limit is the threshold that link selection chooses for the network
     else:
-        parameters(spec, params, [])
+        parameters(spec, params, None)
     return scenario
 
 

@@ -211,13 +211,7 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     Parameters that name a node are not checked, because only a scenario defines the nodes.
     """
     spec = known_protocol(name)
-    # There is no network here, so every node that a parameter names is taken to exist.
-    node_ids = [
-        value
-        for p in spec.all_params()
-        if p.kind == "node" and isinstance(value := body.params.get(p.name), str)
-    ]
-    warning_texts = warnings(spec, parameters(spec, body.params, node_ids))
+    warning_texts = warnings(spec, parameters(spec, body.params, None))
     parameter_names = [p.name for p in spec.all_params()]
     return [Caution(text=text, params=named(text, parameter_names)) for text in warning_texts]
 

@@ -1226,7 +1226,7 @@ export interface Param {
   name: string;
   /** the layer it belongs to; empty: the protocol itself */
   layer: string;
-  kind: 'int' | 'float' | 'choice' | 'node';
+  kind: 'int' | 'float' | 'choice' | 'node' | 'text';
   default: unknown;
   title: string;
   help: string;
@@ -1240,6 +1240,12 @@ export interface Param {
   /** a parameter with a shorter time, which must pass several times meanwhile; empty: none */
   multiple_of: string;
   choices: Choice[];
+  /** true if the value may be null */
+  optional?: boolean | null;
+  /** true if the value is a list of nodes, which may be empty, or a selection */
+  is_set?: boolean | null;
+  /** the values "inf" and "-inf", as far as they are allowed */
+  infinities?: string[] | null;
 }
 
 /** One search of an exhaustive check that found no failure. */

@@ -214,7 +214,7 @@ export const SHAPES = {
 
   OwnMetricFigure: {"title": "string", "unit": "string", "value": {"any": ["number", "null"]}},
 
-  Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}},
+  Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node", "text"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}, "optional": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_set": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "infinities": {"any": ["undefined", {"any": [{"list": "string"}, "null"]}]}},
 
   PassedSearch: {"family": "string", "title": "string", "complete": "boolean", "bounds": "string", "cases": "number", "states": "number"},
 
