@@ -1,6 +1,7 @@
 """Lets tools ask a protocol's nodes what they can do and what they hold, without knowing the protocol's style."""
 
 from collections.abc import Callable, Mapping, Sequence, Set
+from contextlib import AbstractContextManager, nullcontext
 from types import FunctionType
 from typing import Any, NamedTuple
 
@@ -107,6 +108,10 @@ class DeclaredNodes:
     def entries(self, st: Any, v: int, most: int) -> dict[str, int]:
         """Return node v's memory use per attribute, in entries of a declared table. Counting stops above `most`."""
         return {}
+
+    def new_watch(self, names: Sequence[str]) -> AbstractContextManager[None]:
+        """Return the context in which a run with these node names simulates, to warn of nodes that are used as numbers."""
+        return nullcontext()
 
     def is_object(self, row: Any) -> bool:
         """Whether this entry of a field is the object of a node that has started."""

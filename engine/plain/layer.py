@@ -18,6 +18,7 @@ from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
 from engine.plain._device import Device
 from engine.plain._generators import warn_of_result
 from engine.plain._messaging import receiving_rule, sending_method
+from engine.plain._node_numbers import Watch, sites_of
 from engine.plain.calls import call_of
 from engine.plain.entries import entries_of
 from engine.plain.held import count_values, publications_held
@@ -71,6 +72,7 @@ class Objects(NodeObjects):
         self._device = Device(cls, own)
         self.reads_positions = "position" in self._device.readings
         self._saver = Saver(own, [self._recipients, self._device.node_class])
+        self._sites = sites_of(own.functions)
         # These are the attribute names and global names that occur in the author's code.
         self._names = {name for code in own.codes for name in code.co_names}
 
@@ -136,6 +138,10 @@ class Objects(NodeObjects):
     def publications(self, st: Any, v: int) -> Sequence[int]:
         """Return the ids of the publications in the attributes and pending timers of node v."""
         return publications_held(st.own.node[v])
+
+    def new_watch(self, names: Sequence[str]) -> Watch:
+        """Return the context that examines the comparisons and look-ups in the class's code during one run."""
+        return Watch(self._sites, names)
 
     def count_values(self, st: Any, v: int) -> int:
         """Count the scalar values in the attributes of node v, as a measure of its memory use."""

@@ -1,7 +1,8 @@
-"""Compiles the functions of a protocol's class again, with sets that iterate in sorted order and with counted loops.
+"""Compiles the functions of a protocol's class again, with sorted sets, counted loops and watched comparisons.
 
 Each function keeps its identity, its globals and its line numbers, and only gets new code. This works alike for a file, an
-installed package and a notebook's cell. `engine.plain.sets` and `engine.plugins.loops` give the reasons.
+installed package and a notebook's cell. `engine.plain.sets`, `engine.plugins.loops` and `engine.plain._node_numbers` give
+the reasons.
 """
 
 import ast
@@ -13,10 +14,11 @@ from enum import Enum
 from types import CodeType, FunctionType
 from typing import Any
 
-from engine.core.source import global_names
+from engine.core.source import global_names, names
 from engine.plain.own_code import OwnCode, nested_codes
 from engine.plain.sets import SortedSet, sorted_kind
 from engine.plugins import loops, node_names
+from engine.plugins._watched_sites import WatchedSites
 
 _GLOBALS = {"sorted set": SortedSet, "sorted kind": sorted_kind}  # no source can have these names
 _DEEPEST_CONSTANT = 4
@@ -49,7 +51,9 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
     except SyntaxError:
         return functions
     tree = ast.parse(text, path)
-    rewritten_codes = _codes(ast.fix_missing_locations(loops.counted(_SortedSets().visit(tree))), path)
+    tree = ast.fix_missing_locations(loops.counted(_SortedSets().visit(tree)))
+    watched = WatchedSites(path, text)
+    rewritten_codes = _codes(ast.fix_missing_locations(watched.visit(tree)), path)
     missing = []
     for function in functions:
         old_code, namespace = function.__code__, function.__globals__
@@ -72,6 +76,8 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
         # The marker constant prevents a second rewriting. The rewritten code needs the globals that are added here.
         function.__code__ = new_code.replace(co_consts=(*new_code.co_consts, _REWRITTEN))
         namespace |= _GLOBALS
+        for name in names(new_code) & watched.sites.keys():
+            namespace.setdefault(name, watched.sites[name])
     return missing
 
 

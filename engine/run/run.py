@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import marshal
 from collections.abc import Callable, Collection
+from contextlib import nullcontext
 from math import inf
 from typing import Any, NamedTuple, TypeVar
 
@@ -107,6 +108,7 @@ class Run(DeprecatedMembers):
         self._warmup_end = just_before(scenario.warmup_s) if scenario.warmup_s else inf  # inf once it is over
         self._ticks = 0  # samples due so far on the regular grid
         self._records: list[Record] = []
+        self._number_watch = spec.nodes.new_watch(self.network.names)
         self._latest_step = Progress(0, 0), Progress(0, 0), -inf  # from, to, and when it ended
         if state is not None:
             self._load(state)
@@ -258,6 +260,8 @@ class Run(DeprecatedMembers):
     def _apply(self, index: int, event: Command) -> None:
         """Execute a command, record it in the trace and the recoveries, and sample the wrong variables afterwards."""
         self._follow_tree_setup()
+        if event.corrupts:  # a fault may put numbers where correct code has nodes
+            self._end_number_watch()
         has_effect = takes_effect(event, self.simulation, index)
         self.simulation.sim.record((COMMAND, self.now, index))
         self.applied.append(index)
@@ -271,6 +275,10 @@ class Run(DeprecatedMembers):
         self._collecting(self.simulation.run, self.now)  # what the command started at this very moment
         if is_sampled:
             self._sample()
+
+    def _end_number_watch(self) -> None:
+        """Stop looking for nodes that a class uses as plain numbers."""
+        self._number_watch = nullcontext()
 
     def _joins_changes(self, event: Command) -> bool:
         """Return whether this command needs no sample of the wrong variables, because the next regular sample covers it.
@@ -366,7 +374,8 @@ class Run(DeprecatedMembers):
     def _collecting(self, play: Callable[..., T], *arguments: float | None) -> T:
         """Call `play` to simulate, and then collect the new samples and trace records, even if a rule raises an error."""
         try:
-            return self._code_warnings.during(play, *arguments)
+            with self._number_watch:
+                return self._code_warnings.during(play, *arguments)
         finally:
             self._collect()
 
@@ -468,6 +477,8 @@ class Run(DeprecatedMembers):
         self.applied = [self.schedule.pop()[0] for _ in saved["applied"]]
         if self.applied != saved["applied"]:
             raise ValueError("the snapshot's commands are not those of its document")
+        if any(self.event(k)[1].corrupts for k in self.applied):
+            self._end_number_watch()
         snapshot.load(self.simulation, saved["simulation"])
         # Judge once to set up the judges, and then show the saved result until the next sample.
         if self.sample_s < inf:

@@ -3,6 +3,7 @@
 import json
 import math
 from enum import Enum
+from itertools import pairwise
 from typing import Annotated, Literal
 
 import networkx as nx
@@ -82,12 +83,18 @@ IDS = ["2", "s1", "0", "s2", "x"]
 LINE = {
     "kind": "explicit",
     "nodes": [{"id": x} for x in IDS[:-1]] + [{"id": "x", "name": "Gateway"}],
-    "links": [list(pair) for pair in zip(IDS, IDS[1:], strict=False)],
+    "links": [list(pair) for pair in pairwise(IDS)],
 }
 
 
 def document(params, name="kinds", **more):
-    return {"version": 1, "topology": LINE, "protocol": {"name": name, "params": params}, "duration_s": 9, **more}
+    return {
+        "version": 1,
+        "topology": LINE,
+        "protocol": {"name": name, "params": params},
+        "duration_s": 9,
+        **more,
+    }
 
 
 def started(params, until_s=0.1, **more):
@@ -214,7 +221,7 @@ def test_python_values_become_json():
     params = {"sink": (0, 1), "roots": {(1, 1)}, "mode": Mode.PULL, "wait_s": math.inf, "hops": None}
     run = ringcast.run(nx.grid_2d_graph(2, 2), protocol={"name": Kinds, "params": params}, duration_s=1)
     expected = {"sink": "(0, 1)", "roots": ["(1, 1)"], "mode": "PULL", "wait_s": "inf", "hops": None}
-    assert run.document["protocol"]["params"] == expected
+    assert share_link.decode(run.link).scenario.protocol.params == expected
 
 
 def test_the_description_is_json():
