@@ -3,6 +3,7 @@ import { fits } from '../run/commands'
 import type { Scenario } from '../run/scenario'
 import { isSameValue } from '../sweep/compositeAxes'
 import { pathOf, type Axis, type PlainAxis, type SweepDocument, type Value } from '../sweep/document'
+import { paramValue } from '../run/paramText'
 import type { Param, Protocol } from '../wire/messages.gen'
 import { metricsOf, type ComparedFigures } from './figures'
 
@@ -66,11 +67,11 @@ function parameterAxis(runs: readonly ComparedFigures[], protocols: readonly Pro
   const choices = runs.map(({ figures }) => figures.protocol as unknown as Choice)
   const protocol = protocols.find(({ name }) => name === choices[0]?.name)
   if (!protocol || choices.some(({ name }) => name !== protocol.name)) return null
-  const valueOf = ({ name, default: start }: Param): Value[] =>
-    choices.map(({ params }) => params?.[name] ?? (start as Value))
-  const found = protocol.params.filter((param) => new Set(valueOf(param)).size > 1)
+  const valueOf = (param: Param): Value[] => choices.map(({ params }) => paramValue(params, param) as Value)
+  const distinct = (param: Param): number => new Set(valueOf(param).map((x) => JSON.stringify(x))).size
+  const found = protocol.params.filter((param) => distinct(param) > 1)
   const [param] = found
   if (!param || found.length > 1) return null
   const values = valueOf(param)
-  return new Set(values).size === values.length ? { path: `protocol.params.${param.name}`, values } : null
+  return distinct(param) === values.length ? { path: `protocol.params.${param.name}`, values } : null
 }

@@ -53,7 +53,8 @@ export function withNodeParams(
 ): Scenario {
   const kept = Object.entries(before?.protocol.params ?? {}).filter(
     ([key, value]) =>
-      declared.some((p) => p.name === key && p.kind === 'node') && names.includes(String(value)),
+      declared.some((p) => p.name === key && p.kind === 'node') &&
+      [value].flat().every((x) => names.includes(String(x))),
   )
   const params = { ...scenario.protocol.params, ...Object.fromEntries(kept) }
   return { ...scenario, protocol: { ...scenario.protocol, params } }

@@ -5,6 +5,7 @@ import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
 import type { Radio } from './scenario'
 import type { World } from './model'
 import type { Param, Protocol } from '../wire/messages.gen'
+import { paramValue } from './paramText'
 
 /** A preset, and the radio that a document has for it. */
 export interface RadioPreset extends Preset {
@@ -101,7 +102,7 @@ export function companions(
 ): Companion[] {
   const [before, after] = [from, to].map((model) => model?.schema.protocol_hints ?? NO_HINTS)
   return (protocol?.params ?? []).flatMap((param) => {
-    const is = now[param.name] ?? param.default
+    const is = paramValue(now, param)
     const suits = suitable(param, is, before ?? NO_HINTS, after ?? NO_HINTS)
     return suits === null || suits === is ? [] : [{ param, from: is, to: suits }]
   })
@@ -109,10 +110,10 @@ export function companions(
 
 /** Returns a timer's value `is`, rescaled from one radio to another, or null if the parameter is not a time. */
 function suitable(param: Param, is: unknown, from: ProtocolHints, to: ProtocolHints): number | null {
-  if (param.kind !== 'float' || param.unit !== 's') return null
+  if (param.kind !== 'float' || param.unit !== 's' || typeof is !== 'number') return null
   const factor = param.role === 'timeout' ? 'timeout_factor' : 'period_factor'
   // A timer at its default was never adapted to the old radio, as in a scenario from a file.
   const adaptedBy = is === param.default && from !== to ? 1 : from[factor]
-  const scaled = Number(((Number(is) * to[factor]) / adaptedBy).toPrecision(6))
+  const scaled = Number(((is * to[factor]) / adaptedBy).toPrecision(6))
   return Math.min(param.hi, Math.max(param.lo, scaled))
 }

@@ -53,7 +53,9 @@ function variantOf({ protocol, scenario }: Described): string {
   const param = protocol?.params.find(({ kind }) => kind === 'choice')
   const value = param && scenario?.protocol.params?.[param.name]
   if (!param || value === undefined || value === param.default) return ''
-  return param.name === 'rule' ? `${String(value)} rule` : `${param.title.toLowerCase()}: ${String(value)}`
+  return param.name === 'rule'
+    ? `${String(value)} rule`
+    : `${param.title.toLowerCase()}: ${String(value ?? 'none')}`
 }
 
 /** Two protocols whose titles have more characters together are counted instead of named. */

@@ -1,4 +1,5 @@
 /** Titles compared runs by their protocol, and by what else differs if two runs have the same protocol. */
+import { paramText, paramValue } from '../run/paramText'
 import { capitalise } from '../util/format'
 import { radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
@@ -27,12 +28,12 @@ function settings(run: Described, others: readonly Described[]): string[] {
 
 /** Words the protocol parameters that differ from those of the other runs, such as "lease 5 s". */
 function parameters({ protocol, scenario }: Described, others: readonly Described[]): string[] {
-  const value = (of: Scenario | null, name: string, initial: unknown): unknown =>
-    of?.protocol.params?.[name] ?? initial
   return (protocol?.params ?? []).flatMap((p) => {
-    const own = value(scenario, p.name, p.default)
-    const differs = others.some((other) => !same(value(other.scenario, p.name, p.default), own))
-    return differs ? [`${p.title.toLowerCase()} ${String(own)}${p.unit && ` ${p.unit}`}`] : []
+    const own = paramValue(scenario?.protocol.params, p)
+    const differs = others.some((other) => !same(paramValue(other.scenario?.protocol.params, p), own))
+    return differs
+      ? [`${p.title.toLowerCase()} ${own === null ? 'none' : paramText(own)}${p.unit && ` ${p.unit}`}`]
+      : []
   })
 }
 

@@ -1,6 +1,8 @@
 /** Converts axes to and from text: "8, 16, 30", "8…30 step 2", "10…1000 in 5 values, log" (or "times 10"). */
+import { itemsOf, readParam } from '../run/paramText'
 import { rangeOf } from '../util/numberRange'
 import type { NumberRange } from '../util/numberRange'
+import type { Param } from '../wire/messages.gen'
 import { lengthOf, formatNumber, valueText } from './document'
 import type { CountAxis, PlainAxis, StepAxis } from './document'
 
@@ -22,6 +24,14 @@ export function parseAxis(path: string, text: string, limits: NumberRange): Read
   if (!given) return { wrong: 'values are needed, as in 8, 16, 30 or 8…30 step 2' }
   const range = RANGE.exec(given)
   return range ? readRange(path, range, limits) : readList(path, given, limits)
+}
+
+/** Parses the values of a parameter that takes more than numbers. The server checks them. */
+export function parseValues(path: string, text: string, p: Param): Read {
+  const isNumber = p.kind === 'int' || p.kind === 'float'
+  if (isNumber && RANGE.test(text.trim())) return parseAxis(path, text, { ...p, integer: p.kind === 'int' })
+  const values = itemsOf(text).map((item) => (p.optional && item === 'none' ? null : readParam(p, item)))
+  return values.length ? { axis: { path, values } } : { wrong: 'values are needed' }
 }
 
 function readList(path: string, text: string, limits: NumberRange): Read {

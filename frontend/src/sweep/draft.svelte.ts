@@ -60,7 +60,13 @@ class Draft {
   readonly missingTraffic = $derived(this.base ? missingTraffic(this.base, this.protocol) : '')
   readonly fields = $derived(
     this.base && this.scenario.schema
-      ? fieldsToVary(this.base, this.scenario.schema, this.protocols, this.networks)
+      ? fieldsToVary(
+          this.base,
+          this.scenario.schema,
+          this.protocols,
+          this.networks,
+          this.scenario.ofThisRun ? run.world.ids : [],
+        )
       : [],
   )
   private serverDefaults = $state.raw<string[]>([])

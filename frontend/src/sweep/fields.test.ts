@@ -83,7 +83,7 @@ const protocol = (name: string, title: string, rest: Partial<Protocol> = {}): Pr
   ],
   messages: [{ name: 'PUB', shape: 'publication', doc: '', over: '', fields: [] }],
   params: [
-    param({ name: 'root', kind: 'node', title: 'Root' }),
+    param({ name: 'root', kind: 'node', title: 'Root', role: 'root' }),
     param({ name: 'lease_s', kind: 'float', title: 'Lease', unit: 's', default: 10, hi: 100, layer: 'tree' }),
     param({
       name: 'shortcuts',

@@ -1,6 +1,7 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
 import { eventTitle } from '../run/commands'
 import { mobilityOf } from '../run/mobility'
+import { isNumeric, paramValue } from '../run/paramText'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField } from '../wire/schema'
@@ -29,6 +30,10 @@ export interface SweepField {
   help: string
   /** Parameters with a longer time that must stay a multiple of this one, and their present values. */
   along: { path: string; base: number }[]
+  /** The parameter, if its values are typed as a list that may hold more than numbers. */
+  listed?: Param
+  /** The values that such a list starts with; missing: numbers around the base. */
+  examples?: unknown[]
 }
 
 /** Fields that cannot vary: the sweep sets seeds, and a kind or a MAC decides which fields an object has. */
@@ -47,12 +52,16 @@ const NUMBERS: Omit<SweepField, 'path' | 'title' | 'group' | 'base'> = {
   along: [],
 }
 
-/** Returns all fields of the scenario that a sweep can vary, the network first. `networks` are the built-in networks. */
+/**
+ * Returns all fields of the scenario that a sweep can vary, the network first. `networks` are the built-in networks, and
+ * `nodes` are the ids of the scenario's nodes, if they are known.
+ */
 export function fieldsToVary(
   base: Scenario,
   schema: Schema,
   protocols: readonly Protocol[],
   networks: readonly CatalogueEntry[] = [],
+  nodes: readonly string[] = [],
 ): SweepField[] {
   const protocol = protocols.find((p) => p.name === base.protocol.name)
   const part = (property: string, name: string): SchemaField[] =>
@@ -65,7 +74,7 @@ export function fieldsToVary(
     compositeField('topology', 'Network', networkOptions(base, schema, networks), NETWORKS_HELP),
     ...fields('topology', 'Network', part('topology', base.topology.kind), base),
     ...(protocols.length > 1 ? [protocolField(base, protocols)] : []),
-    ...(protocol?.params ?? []).flatMap((p) => (protocol && paramField(p, protocol, base)) ?? []),
+    ...(protocol?.params ?? []).flatMap((p) => (protocol && paramField(p, protocol, base, nodes)) ?? []),
     compositeField('radio', 'Radio', radioOptions(base, schema, networks), RADIOS_HELP),
     ...fields('radio', 'Radio', fieldsWith(radioModel, radio), base),
     ...fields('mobility', 'Movement', part('mobility', mobilityOf(base).kind), base),
@@ -155,9 +164,23 @@ function protocolField(base: Scenario, protocols: readonly Protocol[]): SweepFie
   }
 }
 
-function paramField(p: Param, { layers, params }: Protocol, base: Scenario): SweepField | null {
-  if (p.kind === 'node') return null
-  const now = (of: Param): unknown => base.protocol.params?.[of.name] ?? of.default
+/** Returns the first values of an axis over nodes or text: the present value, and a few nodes. */
+function examplesOf(p: Param, now: unknown, nodes: readonly string[]): unknown[] {
+  const others = p.kind === 'node' ? nodes.slice(0, 3).map((id) => (p.is_set ? [id] : id)) : []
+  const isShown = now !== '' || !others.length
+  return isShown ? [now, ...others.filter((other) => !isSameValue(other, now))] : others
+}
+
+function paramField(
+  p: Param,
+  { layers, params }: Protocol,
+  base: Scenario,
+  nodes: readonly string[],
+): SweepField | null {
+  // The form offers the nodes of a class, but not the root or the brokers of a declared protocol.
+  if (p.kind === 'node' && (p.role || (p.default === '*' && !p.is_set))) return null
+  const now = (of: Param): unknown => paramValue(base.protocol.params, of)
+  const choices = p.choices.map(({ value }) => ({ value, label: value.replaceAll('-', ' ') }))
   const longer = params.filter(({ multiple_of }) => multiple_of === p.name)
   const layer = layers.find(({ name }) => name === p.layer)?.title ?? ''
   return {
@@ -170,7 +193,9 @@ function paramField(p: Param, { layers, params }: Protocol, base: Scenario): Swe
     hi: p.hi,
     open: false,
     integer: p.kind === 'int',
-    options: p.choices.map(({ value }) => ({ value, label: value.replaceAll('-', ' ') })),
+    options: choices.length && p.optional ? [...choices, { value: null, label: 'none' }] : choices,
+    ...(p.kind !== 'choice' && !isNumeric(p) && { listed: p }),
+    ...((p.kind === 'node' || p.kind === 'text') && { examples: examplesOf(p, now(p), nodes) }),
     base: now(p),
     help: [layer && `${layer}.`, p.help].filter(Boolean).join(' '),
     along: longer.map((of) => ({ path: `protocol.params.${of.name}`, base: Number(now(of)) })),

@@ -16,6 +16,7 @@ export function suggestedAxis(field: SweepField): Axis {
     const usual = options.filter((o) => o.usual)
     return axisOfOptions(path, usual.length > 1 ? usual : options)
   }
+  if (field.examples) return { path, values: field.examples }
   const fits = (x: number): boolean => x >= field.lo && x <= field.hi && !(field.open && x === field.lo)
   const now =
     typeof base === 'number' && base > 0 ? base : field.integer ? 4 : (Math.min(field.hi, 1) || 1) / 5

@@ -1,6 +1,7 @@
 <!-- Shows the parameters of the selected protocol by layer, each with the server's warnings and errors. -->
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { isNumeric, paramText, readParam } from '../../run/paramText'
   import { run } from '../../run/run.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import NumberField from '../../ui/NumberField.svelte'
@@ -10,7 +11,6 @@
   import type { Draft } from '../draft.svelte'
   import Fold from '../Fold.svelte'
   import LinkSelection from './LinkSelection.svelte'
-  import { isNumeric } from './protocolChoice.svelte'
 
   let { draft }: { draft: Draft } = $props()
   const choice = $derived(draft.protocol)
@@ -23,7 +23,7 @@
   )
   const changed = $derived(
     chosen.params.filter(
-      (p) => !(p.name in choice.automatic) && (choice.valueOf(p) ?? '') !== (p.default ?? ''),
+      (p) => !(p.name in choice.automatic) && paramText(choice.valueOf(p)) !== paramText(p.default),
     ).length,
   )
   const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`
@@ -35,6 +35,17 @@
     if (hi < 1e9) return `${lo} to ${hi}`
     return lo <= -1e9 ? 'Any number' : `${lo} or more`
   }
+  /** Says what to type into a text field. */
+  function hint(p: Param): string {
+    if (p.is_set) return 'Node names with commas between them, or a prefix such as s*.'
+    if (p.kind === 'node' || p.kind === 'text') return ''
+    return `${[rangeText(p), ...(p.infinities ?? [])].join(', or ')}.`
+  }
+  /** Says what an empty field means. */
+  function placeholder(p: Param): string {
+    if (p.optional) return 'none'
+    return p.is_set ? 'no nodes' : p.kind === 'node' ? 'chosen automatically' : ''
+  }
   /** An error must not hide in the folded form. */
   let open = $state(untrack(() => choice.lack !== ''))
   $effect(() => void (clash && (open = true)))
@@ -42,35 +53,39 @@
 
 {#snippet other(p: Param, value: unknown)}
   <div class="field">
-    <label for="param-{p.name}">{p.title}</label>
+    <label for="param-{p.name}">
+      {p.title}{#if p.unit}<span class="mute">{p.unit}</span>{/if}
+    </label>
     {#if p.kind === 'choice'}
       <select
         id="param-{p.name}"
         class="input"
-        value={String(value)}
-        onchange={(e) => choice.set(p, e.currentTarget.value)}
+        value={paramText(value)}
+        onchange={(e) => choice.set(p, p.optional ? e.currentTarget.value || null : e.currentTarget.value)}
       >
+        {#if p.optional}<option value="">none</option>{/if}
         {#each p.choices as option (option.value)}
           <option value={option.value}>{option.value.replaceAll('-', ' ')}</option>
         {/each}
       </select>
-      <span class="help">{capitalise(p.choices.find((c) => c.value === value)?.title ?? '')}. {p.help}</span>
+      {@const meaning = p.choices.find((c) => c.value === value && c.title !== value)?.title}
+      <span class="help">{meaning ? `${capitalise(meaning)}. ` : ''}{p.help}</span>
     {:else}
       <input
         id="param-{p.name}"
         class="input"
         list="nodes-for-{p.name}"
-        value={String(value ?? '')}
-        placeholder="chosen automatically"
+        value={!p.optional && paramText(value) === '[]' ? '' : paramText(value)}
+        placeholder={placeholder(p)}
         autocomplete="off"
-        onchange={(e) => choice.set(p, e.currentTarget.value.trim())}
+        onchange={(e) => choice.set(p, readParam(p, e.currentTarget.value))}
       />
       <datalist id="nodes-for-{p.name}">
-        {#each draft.fresh ? [] : run.world.ids.slice(0, 500) as id (id)}
+        {#each draft.fresh || p.kind !== 'node' ? [] : run.world.ids.slice(0, 500) as id (id)}
           <option value={id}>{run.name(id)}</option>
         {/each}
       </datalist>
-      <span class="help">{p.help}</span>
+      <span class="help">{p.help} {hint(p)} {p.optional ? 'Leave it empty for none.' : ''}</span>
     {/if}
   </div>
 {/snippet}
@@ -114,6 +129,9 @@
     min-width: 0;
     padding: 0;
     border: 0;
+  }
+  label .mute {
+    font-weight: 400;
   }
   legend {
     padding: 4px 0 8px;

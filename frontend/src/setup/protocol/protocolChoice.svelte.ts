@@ -1,4 +1,5 @@
 /** Holds the protocol of the next run. Its parameters adapt to the radio, unless the user has set them. */
+import { isNumeric } from '../../run/paramText'
 import { companions } from '../../run/radios'
 import type { Companion } from '../../run/radios'
 import { run } from '../../run/run.svelte'
@@ -14,7 +15,9 @@ import type { RadioChoice } from '../radio/radioChoice.svelte'
 
 type Params = Record<string, unknown>
 
-export const isNumeric = ({ kind }: Param): boolean => kind === 'int' || kind === 'float'
+/** Whether an empty field stands for the default, as for the root. Empty text and a class's centre node are values. */
+const isLeftEmpty = (p: Param, value: unknown): boolean =>
+  value === '' && p.kind !== 'text' && (p.default === '' || (p.default === '*' && !p.is_set))
 
 export class ProtocolChoice {
   private picked = $state.raw<Protocol | null>(null)
@@ -142,7 +145,8 @@ export class ProtocolChoice {
     const params = { ...this.inheritedBy(this.chosen, radio), ...this.edited }
     for (const param of this.chosen.params) {
       const value = params[param.name]
-      const isUsual = value === '' || (value === param.default && !this.overrules(param))
+      const isDefault = JSON.stringify(value) === JSON.stringify(param.default)
+      const isUsual = isLeftEmpty(param, value) || (isDefault && !this.overrules(param))
       if (value === undefined || (param.name in this.edited && isUsual)) delete params[param.name]
     }
     return params
@@ -172,7 +176,12 @@ export class ProtocolChoice {
       if (name in edited) params[name] = edited[name]
       else if (isShared) params[name] = main.protocol.params?.[name]
     }
-    return Object.fromEntries(Object.entries(params).filter(([, value]) => (value ?? '') !== ''))
+    for (const p of rival.params) {
+      const value = params[p.name]
+      if (value === undefined || (value === null && !p.optional) || isLeftEmpty(p, value))
+        delete params[p.name]
+    }
+    return params
   }
 
   /** Returns the parameter changes that adapt a protocol to a radio. A null `radio` means that the radio stays. */

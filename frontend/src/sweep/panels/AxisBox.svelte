@@ -1,7 +1,7 @@
 <!-- Edits one axis of a sweep, with its values as text or as a list of choices. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
-  import { shortAxis, parseAxis, formatAxis } from '../axisText'
+  import { shortAxis, parseAxis, parseValues, formatAxis } from '../axisText'
   import { lengthOf } from '../document'
   import type { PlainAxis } from '../document'
   import { draft } from '../draft.svelte'
@@ -27,10 +27,19 @@
   /** Parses the typed text, and updates the axis or records the error. */
   function type(text: string): void {
     typed = text
-    const read = parseAxis(axis.path, text, field ?? { lo: -Infinity, hi: Infinity })
+    const read = field?.listed
+      ? parseValues(axis.path, text, field.listed)
+      : parseAxis(axis.path, text, field ?? { lo: -Infinity, hi: Infinity })
     if ('axis' in read) draft.change(read.axis)
     else draft.errors[axis.path] = read.wrong
   }
+
+  const example = $derived.by(() => {
+    const p = field?.listed
+    if (!p) return '8, 16, 30 or 8…30 step 2 or 10…1000 in 5 values, log'
+    const usual = p.is_set ? '[A, B], [C], s*' : field.examples ? 'A, B, C' : '8, 16, 30'
+    return [usual, ...(p.infinities ?? []), ...(p.optional ? ['none'] : [])].join(', ')
+  })
 
   const last = $derived(choices.filter(({ on }) => on).length === 1)
 
@@ -92,7 +101,7 @@
   {/if}
   {#if wrong}<p class="help warned" role="alert">{wrong}</p>{:else if open && !choices.length}
     <p class="help">
-      {lengthOf(axis)} values. Write 8, 16, 30 or 8…30 step 2 or 10…1000 in 5 values, log.
+      {lengthOf(axis)} values. Write {example}.
     </p>
   {/if}
   {#each along as other (other.path)}

@@ -12,7 +12,13 @@
   const groups = $derived(groupsOf(matchingFields(draft.fields, text), ({ group }) => group))
 
   const allowed = (f: SweepField): string =>
-    f.kind === 'options' ? f.options.map((o) => o.label).join(', ') : rangeOf(f)
+    f.kind === 'options'
+      ? f.options.map((o) => o.label).join(', ')
+      : f.examples
+        ? f.listed?.kind === 'text'
+          ? 'any text'
+          : 'names of nodes'
+        : rangeOf(f)
   /** Returns a field's value in the base scenario, as text. */
   const now = (f: SweepField): string => {
     if (f.base === undefined || f.base === null) return ''

@@ -64,6 +64,7 @@ function slowdownOf(choice: Setting['scenario']['protocol'], protocols: readonly
   const factors = (protocols.find(({ name }) => name === choice.name)?.params ?? [])
     .filter(({ unit, role, default: usual }) => unit === 's' && !role && Number(usual) > 0)
     .map(({ name, default: usual }) => Number(choice.params?.[name] ?? usual) / Number(usual))
+    .filter(Number.isFinite)
   return Math.min(MOST_SLOWDOWN, Math.max(1, ...factors))
 }
 
