@@ -13,7 +13,7 @@ from engine.core.declare import Count, Mean
 from engine.core.profile import Profile
 from engine.core.promises import Promises
 from engine.plain.own_code import OwnCode, nested_codes
-from engine.plain.parameters import SETTINGS
+from engine.plain.parameters import SETTINGS, is_set_of_nodes
 from engine.plain.protocol import GIVEN, HOOKS, Protocol
 from engine.plugins.class_source import assigned_attributes, statements_of
 
@@ -61,7 +61,8 @@ def mistakes_in(cls: type, own: dict[str, Any]) -> Iterator[Mistake]:
         # An empty container is there to be filled. `engine.plugins.determinism` finds the changes of other containers.
         is_empty = isinstance(member, MutableSet | MutableMapping | MutableSequence) and not member
         is_data = not (name.isupper() or name in SETTINGS or name.startswith("__"))
-        if is_empty and is_data and name not in assigned_attributes(OwnCode(cls).functions):
+        is_shared = is_empty and is_data and not is_set_of_nodes(cls, name)
+        if is_shared and name not in assigned_attributes(OwnCode(cls).functions):
             remedy = f"Create it in `start` as self.{name}, which gives each node its own"
             yield name, f"{name} is shared by all nodes and all runs", remedy
     if "publish" not in own:

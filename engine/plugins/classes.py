@@ -93,7 +93,7 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
     except ProtocolBug as error:
         raise PluginError(*place_of(cls, error.args[1]), error.args[0], error.remedy) from None
     signatures = [_signature(cls, name, x) for name, x in own.items() if is_message(x)]
-    code = OwnCode(cls, [record for x in signatures for record in x.types.records])
+    code = OwnCode(cls, [record for x in signatures for record in x.types.records] + parameters.enums)
     without_source = [] if rewrite(code) else [_WITHOUT_SOURCE.format(cls.__name__)]
     name, title = name_of(cls), vars(cls).get("title", cls.__name__)
     objects = _Objects(cls, signatures, code, parameters)

@@ -64,6 +64,7 @@ def check_determinism(spec: ProtocolSpec) -> None:
     rules: list[Any] = [*spec.rules, *(objects.functions[::-1] if objects else ())]
     owners = _owners(objects.classes if objects else ())
     assigned = assigned_attributes(objects.functions if objects else ())
+    assigned |= {p.name for p in spec.params if p.gives_nodes}  # each node gets its own set
     # Follow the calls from the rules. A function is checked once for each combination of shared values that it is passed.
     queue: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(rules))
     checked: dict[tuple[Any, ...], Shared] = {}  # it keeps the values alive, so their ids stay theirs

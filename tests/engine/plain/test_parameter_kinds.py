@@ -73,7 +73,7 @@ class Relayed(Protocol):
 
 @pytest.fixture(autouse=True, scope="module")
 def _registered():
-    names = [registry.register(cls)[0].name for cls in (Kinds, Relayed)]
+    names = [registry.register(cls)[0].name for cls in (Kinds, Relayed, Growing)]
     yield
     for name in names:
         registry.remove(name)
@@ -149,10 +149,24 @@ def test_a_node_parameter_equals_that_node_alone():
     assert [node.id == node.sink for node in objects(started({"sink": 0}))] == [x == "0" for x in IDS]
 
 
+class Growing(Protocol):
+    members: set[NodeId] = set()  # noqa: RUF012
+    mode: Mode = Mode.PUSH
+
+    def start(self):
+        self.members.add(self.id)
+
+    def publish(self, p: Publication):
+        pass
+
+
 def test_each_node_has_its_own_mutable_set():
-    first, second = objects(started({"relays": ["s1"]}))[:2]
-    first.relays.clear()
-    assert second.relays == {second.id}
+    first, second = objects(started({"members": ["0"]}, name="growing"))[:2]
+    assert (repr(first.members), repr(second.members), Growing.members) == ("{2, 0}", "{s1, 0}", set())
+
+
+def test_an_enumeration_that_no_method_names_belongs_to_the_protocol():
+    assert Mode in registry.protocol("growing").nodes.classes
 
 
 @pytest.mark.parametrize(
