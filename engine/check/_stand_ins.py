@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from itertools import chain, cycle
 from typing import Any
 
+from engine.check.case import protocol_rules
 from engine.core.declare import Param
 from engine.networks.node_choice import REST
 from engine.registry import PROTOCOLS
@@ -28,13 +29,16 @@ def with_stand_ins(protocol: Mapping[str, Any], routers: Sequence[str]) -> dict[
     names = dict.fromkeys(x for p, value in values for x in names_in(p, value) if isinstance(x, str))
     free = chain((x for x in routers if x not in names), cycle(routers))
     stand_ins = dict(zip((x for x in names if x not in routers), free, strict=False))
-    result: dict[str, Any] = respelt(protocol)
+    result: dict[str, Any] = respelt(protocol) if values else dict(protocol)
     for p, value in values:
         if (new := renamed(p, value, stand_ins)) != p.default or p.name in result.get("params", {}):
             # In a small network, several names may have the same stand-in.
             unique = [x for k, x in enumerate(new) if x not in new[:k]] if isinstance(new, list) else new
             result["params"] = {**result.get("params", {}), p.name: unique}
     return result
+
+
+protocol_rules.append(with_stand_ins)
 
 
 def _fitted(p: Param, value: Any, routers: Sequence[str]) -> Any:

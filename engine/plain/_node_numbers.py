@@ -14,7 +14,6 @@ from array import array
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from contextvars import ContextVar, Token
-from enum import Enum
 from itertools import islice
 from numbers import Integral
 from types import FunctionType
@@ -32,8 +31,8 @@ BUDGET, CONCLUSIVE = 2000, 40
 """An evaluation costs `CONCLUSIVE`, or only 1 if an operand is None or empty, which says nothing about later types."""
 _SAMPLE, _LARGE_SAMPLE = 4, 1000
 _SEQUENCES = (list, tuple, deque, range, array)
-_SETS = (set, frozenset, type({}.keys()))
-_CONTAINERS = (dict, *_SETS, *_SEQUENCES, type({}.values()))
+_SETS: tuple[type, ...] = (set, frozenset, type({}.keys()))
+_CONTAINERS: tuple[type, ...] = (dict, *_SETS, *_SEQUENCES, type({}.values()))
 _NODE, _NUMBER = object(), object()
 _PROBLEMS = {
     COMPARE: "compares a node with a plain number",
@@ -127,7 +126,7 @@ class Watch:
         if relation in (COMPARE, SETS):
             return _PROBLEMS[COMPARE] * _mixes(self._shape(item), [self._shape(other)])
         kind = type(other)
-        if relation == INDEX and (issubclass(kind, (*_SEQUENCES, str, bytes, bytearray)) or _is_array(kind)):
+        if relation == INDEX and (issubclass(kind, (*_SEQUENCES, str, bytes, bytearray)) or _is_numpys(kind)):
             return _PROBLEMS[INDEX] * (NodeId in map(type, item if type(item) is tuple else [item]))
         if not issubclass(kind, _CONTAINERS):
             return ""
@@ -148,14 +147,9 @@ class Watch:
             return _NODE
         if kind is str or kind is float:  # they tell keys apart, as in ("seq", 3) and ("parent", node)
             return value
-        if kind is int or (
-            kind is not bool and issubclass(kind, Integral) and not issubclass(kind, int | Enum)
-        ):
-            return (
-                _NUMBER
-                if 0 <= value < self._count or (0 <= value < 1e30 and str(value) in self._known)
-                else int
-            )
+        if kind is int or (_is_numpys(kind) and issubclass(kind, Integral)):
+            is_node = 0 <= value < self._count or (0 <= value < 1e30 and str(value) in self._known)
+            return _NUMBER if is_node else int
         if depth < 2 and issubclass(kind, tuple | list):
             return tuple([self._shape(x, depth + 1) for x in islice(_items(value), _SAMPLE)])
         if depth < 2 and issubclass(kind, _SETS):
@@ -182,5 +176,6 @@ def _items(container: Any) -> Iterator[Any]:
     return items
 
 
-def _is_array(kind: type) -> bool:
-    return hasattr(kind, "__array_interface__")  # NumPy's, which this module does not import
+def _is_numpys(kind: type) -> bool:
+    """Whether this is a type of NumPy's arrays or numbers, which this module does not import."""
+    return hasattr(kind, "__array_interface__")

@@ -81,7 +81,7 @@ def with_ids(spec: ProtocolSpec, given: Mapping[str, Any], network: Network) -> 
     return found
 
 
-def given_sets(spec: ProtocolSpec, network: LiveNetwork) -> dict[str, tuple[tuple[int, str], ...]]:
+def given_sets(spec: ProtocolSpec, network: LiveNetwork) -> dict[str, Any]:
     """Return the entries of `st.par` for a class's sets of nodes, with the nodes that have joined so far."""
     return {
         p.name: tuple(pair for pair in enumerate(network.names) if pair[0] in network.chosen[p.name])

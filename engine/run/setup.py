@@ -90,7 +90,7 @@ class Setup:
             for p in spec.all_params()
             if p.chooses_nodes and values[p.name] is not None
         }
-        self._given_nodes: dict[str, Any] = given_sets(spec, self.network)
+        self._given_nodes = given_sets(spec, self.network)
         for p in spec.all_params():
             if p.gives_nodes and not p.chooses_nodes and values[p.name] is not None:
                 v = index_of(values[p.name], network)

@@ -73,8 +73,8 @@ def checked_value(p: Param, value: Any, ids: Sequence[str] | None) -> Any:
     if p.kind == "text":
         return load_part(_Text, value, path)
     if p.chooses_nodes:
-        is_empty = p.holds and value in ([], "")
-        return () if is_empty else load_part(NodeChoice, names_in(p, value) or value, path)
+        value = names_in(p, value) or value
+        return () if p.holds and value in ([], "") else load_part(NodeChoice, value, path)
     return _node(p, value, ids, path) if p.kind == "node" else _number(p, value, path)
 
 
