@@ -10,7 +10,7 @@ whose kind follows the kinds of all messages. So the link can spread a large bat
 
 from bisect import bisect_left
 from collections import defaultdict, deque
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from itertools import islice
 from typing import Annotated, Any, NamedTuple
 
@@ -470,6 +470,10 @@ class Host:
         """Return the name of this node or of a neighbour, and the id of any other node."""
         neighbour = self._link.neighbours.get(w)
         return self._link.name if w == self.v else str(w) if neighbour is None else neighbour.name
+
+    def channel_names(self) -> Sequence[str]:
+        """Return no names, because a hash of the topic chooses the channel, and several topics may share it."""
+        return ()
 
     def slot_of(self, v: int, w: int) -> int | None:
         """Return the index of node w among the neighbours, or None if it is not a neighbour, which is counted.

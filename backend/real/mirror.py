@@ -111,6 +111,7 @@ class Mirror(Simulator):
         self.event_queue.replace([])
         self.processes: dict[int, Process] = {}
         self.counters: Counter[str] = Counter()
+        self._channels_told = 0
         self.lag_s = 0.0  # the longest time by which a command or sample was late
         self.travelling: dict[
             int, tuple[float, Any]
@@ -304,6 +305,9 @@ class Mirror(Simulator):
             if (content := plain(tables)) != self._content:
                 self._content = content
                 self._tell_running("set_values", "content", tables)
+        if len(self.channel_names) > self._channels_told:
+            self._channels_told = len(self.channel_names)
+            self._tell_running("set_channel_names", list(self.channel_names))
         service = self.spec.messages[self.kinds[type(m)]].name
         if service == "publish":
             self._note_travel(self.now, m)
@@ -325,6 +329,7 @@ class Mirror(Simulator):
             self.processes[v].tell(
                 "set_values", "par", {x: getattr(self.st.par, x) for x in self.st.par._fields}
             )
+            self.processes[v].tell("set_channel_names", list(self.channel_names))
             self._go(v)
         else:
             self._read_reports()

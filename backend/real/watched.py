@@ -88,6 +88,7 @@ class Watched(Host):
         self._datagrams = Datagrams(context, sock)
         listed = [briefing.addresses[w] for w in briefing.peers[briefing.v]]
         self._names = briefing.names
+        self._channel_names: Sequence[str] = ()
         link = Link(context, briefing.v, briefing.name, {}, briefing.key, self._datagrams.send, listed)
         par = namedtuple("Par", list(briefing.par))(**briefing.par)
         program = Program(spec, Env(*briefing.env), par, CONTENTS)
@@ -124,6 +125,10 @@ class Watched(Host):
         for k, row in rows.items():
             self._columns[k][self.v] = row
             self._reported.pop(k, None)
+
+    def set_channel_names(self, names: list[str]) -> None:
+        """Learn the names that the scenario gives to the channels."""
+        self._channel_names = names
 
     def set_values(self, part: str, values: dict[str, Any]) -> None:
         """Overwrite entries of `st.par` or `st.content`."""
@@ -166,6 +171,9 @@ class Watched(Host):
         except PluginError as error:
             self._context.warn("not reported", f"the node's state is not shown, because {error.problem}")
             return ""
+
+    def channel_names(self) -> Sequence[str]:
+        return self._channel_names
 
     def node_name(self, w: int) -> str:
         return self._names[w] if 0 <= w < len(self._names) else str(w)

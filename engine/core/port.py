@@ -1,5 +1,6 @@
 """Implements `net`, the only object through which a rule can act on the interpreted engine."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from engine.core._own_metrics import add_to_total
@@ -148,6 +149,10 @@ class Port:
         """The name of node w."""
         names = self._sim.names
         return names[w] if 0 <= w < len(names) else str(w)
+
+    def channel_names(self) -> Sequence[str]:
+        """The names of the channels that have been used so far, by number."""
+        return self._sim.channel_names
 
     def slot_of(self, v: int, w: int) -> int | None:
         """Return the neighbour slot through which node v sends to node w. Raises ProtocolBug if w is not a neighbour.

@@ -42,6 +42,7 @@ class SimulatorState:
         self.spec, self.st, self.seed, self.delay_s = spec, st, seed, delay_s
         self.n, self.peers = len(peers), peers
         self.names: Sequence[str] = ()  # of the nodes, for a plug-in's output and errors
+        self.channel_names: Sequence[str] = ()
         self.position_of: Callable[[int], tuple[float, float]] = lambda v: (0.0, 0.0)  # a run replaces it
         self.reverse_slots = [[peers[w].index(v) for w in row] for v, row in enumerate(peers)]
         self.alive = [True] * self.n

@@ -1,4 +1,4 @@
-"""Gives the nodes of a protocol's class `position`, `snr_db`, `channel_busy` and the hook `send_failed`.
+"""Gives the nodes of a protocol's class `position`, `snr_db`, `channel_busy`, `channel_name` and the hook `send_failed`.
 
 Theory of operation. Classes written for 2.3.0 may use these names for their own purposes, and may test whether they exist.
 So `Protocol` does not have them. Instead, the code of each class is read once. If it uses any of these names without giving
@@ -8,13 +8,16 @@ exactly as they are written.
 
 import dis
 import inspect
+import reprlib
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from itertools import pairwise
+from numbers import Integral
 from types import CodeType, FunctionType, MethodType
 from typing import Any
 
+from engine.core.errors import ProtocolBug
 from engine.plain.own_code import OwnCode, _loaded_name
 from engine.plain.protocol import Protocol
 
@@ -40,6 +43,17 @@ def channel_busy(self: Protocol) -> bool:
     return found
 
 
+def channel_name(self: Protocol, channel: object) -> str:
+    """The name of a channel, or its number as text if the channel has no name."""
+    if isinstance(channel, bool) or not isinstance(channel, Integral):
+        remedy = "Pass the number of a channel, as in self.channel_name(p.channel)"
+        raise ProtocolBug(
+            f"self.channel_name() got {reprlib.repr(channel)}, which is not a channel", remedy=remedy
+        )
+    names, number = self._ringcast_net.channel_names(), int(channel)
+    return str(names[number] if 0 <= number < len(names) else number)
+
+
 def _ignore_failure(self: Protocol, node: int, name: str, arguments: tuple[Any, ...]) -> None:
     """Do nothing. This is what `super().send_failed(…)` calls."""
 
@@ -48,6 +62,7 @@ _READINGS: dict[str, Any] = {
     "position": position,
     "snr_db": lambda node: MethodType(snr_db, node),
     "channel_busy": lambda node: MethodType(channel_busy, node),
+    "channel_name": lambda node: MethodType(channel_name, node),
 }
 """For each name, a function that gives the value of that attribute of a node."""
 

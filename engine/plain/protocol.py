@@ -199,6 +199,9 @@ class Protocol:
         def channel_busy(self) -> bool:
             """Whether the radio senses a carrier now."""
 
+        def channel_name(self, channel: int) -> str:
+            """The name that the scenario gives to a channel."""
+
         def send_failed(self, node: NodeId, name: str, arguments: tuple[Any, ...]) -> None:
             """Called when the radio has given up `self.to(node).name(*arguments)`."""
 

@@ -310,6 +310,7 @@ class InterpretedSimulation(Simulation):
     def __init__(self, model: Model, sim: Simulator | None = None) -> None:
         super().__init__(model, sim or model.new_engine(Simulator))
         self.sim.names, self.sim.position_of = self.network.names, self.network._x_and_y
+        self.sim.channel_names = self.topics.names
         # Of links: first node, its slot, second node, its slot.
         self._slots: list[tuple[int, int, int, int]] = []
         self._slots_epoch = 0

@@ -84,7 +84,7 @@ class Channels:
 
     def restore(self, saved: dict[str, Any]) -> None:
         """Continue from what `as_plain` saved."""
-        self.names = list(saved["names"])
+        self.names[:] = saved["names"]  # the engine shares this list
         self.subscribers = {c: set(nodes) for c, nodes in saved["subscribers"]}
 
 

@@ -1,4 +1,4 @@
-"""Classes that use `position`, `snr_db`, `channel_busy` or `send_failed` for themselves run as they did in 2.3.0."""
+"""Classes that use new names, such as `position` or `send_failed`, for themselves run as they did in 2.3.0."""
 
 from pathlib import Path
 
@@ -29,12 +29,12 @@ DIGESTS = {
     "delegating": "33fab35b4cb8ea1a",
     "of-another-object": "6b4653953781b5e8",
 }
-"""Recorded with release 2.3.0, which gave the same digests for all four names."""
+"""Recorded with release 2.3.0, which gave the same digests for all these names."""
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
-@pytest.mark.parametrize("name", ["position", "snr_db", "channel_busy", "send_failed"])
+@pytest.mark.parametrize("name", ["position", "snr_db", "channel_busy", "channel_name", "send_failed"])
 def test_a_class_with_its_own_meaning_for_a_new_name_keeps_its_digest(name, tmp_path):
     text = Path(__file__).with_name("own_names.txt").read_text("utf-8")
     (tmp_path / "own.py").write_text(text.replace("NAME", name), "utf-8")

@@ -36,6 +36,7 @@ class Silence:
         port = Port(simulation.sim)  # `net` may count or report its calls
         self._position, self._is_busy = port.position(v), port.channel_busy(v)
         self._sender, self._addressee = port.sender(v, j), port.addressee(v, j)
+        self.channel_names = port.channel_names
         self._snr_db = port.snr_db(v, self._sender)
         self.distance, self.sender, self.node_name, self.slot_of = (
             net.distance,
