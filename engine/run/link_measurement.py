@@ -33,7 +33,9 @@ def measuring_s(run: RunState) -> float:
     """
     quality = required_quality(run)
     periods = log(max(1 - quality, 1 / WHOLE)) / log(1 - 1 / STEP)  # of the moving average, from zero
-    return float(SLACK * periods + HANDSHAKE_PERIODS) * float(run.params.get("hello_s", run.round_s))
+    hello_s = run.params.get("hello_s")  # a class may have its own parameter of this name, of any type
+    period_s = hello_s if isinstance(hello_s, int | float) else run.round_s
+    return float(SLACK * periods + HANDSHAKE_PERIODS) * period_s
 
 
 def measured_at(run: RunState) -> float:

@@ -111,7 +111,8 @@ def accepting_s(made: Setup) -> float:
     quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
     # The measured quality starts at 0, and each hello closes 1 / STEP of its gap to 1.
     periods = ceil(log(max(1.0 - quality_in, 0.005)) / log(1.0 - 1.0 / STEP))
-    return periods * float(made.params.get("hello_s", 0.0))
+    # Without the neighbourhood layer there is no threshold, and a class may have its own `hello_s` of any type.
+    return periods * float(made.params.get("hello_s", 0.0)) if periods else 0.0
 
 
 def early_warnings(made: Setup, scenario: Scenario) -> list[str]:

@@ -307,3 +307,14 @@ def test_the_checkers_nodes_stand_in_for_nodes_that_a_case_lacks(given, used):
 @pytest.mark.parametrize("params", [{}, {"sink": "C"}])
 def test_a_protocol_with_a_sink_passes_the_checker(params):
     assert Checker("relayed", params=params).search(range(6)) is None
+
+
+def test_a_parameter_may_have_the_name_of_a_built_in_parameter(own_registry):
+    class Namesakes(Growing):
+        hello_s: float | None = None
+        root: NodeId | None = None
+
+    radio = {"kind": "log-distance", "mac": "ieee802.15.4"}
+    topology = {"kind": "geometric", "n": 4, "mean_degree": 3, "side_m": 30}
+    run = ringcast.run(protocol=Namesakes, topology=topology, radio=radio, duration_s=1)
+    assert run.report["warnings"] == []
