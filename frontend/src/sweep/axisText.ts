@@ -4,7 +4,7 @@ import { rangeOf } from '../util/numberRange'
 import type { NumberRange } from '../util/numberRange'
 import type { Param } from '../wire/messages.gen'
 import { lengthOf, formatNumber, valueText } from './document'
-import type { CountAxis, PlainAxis, StepAxis } from './document'
+import type { CountAxis, PlainAxis, StepAxis, Value } from './document'
 
 export type Read = { axis: PlainAxis } | { wrong: string }
 
@@ -30,7 +30,9 @@ export function parseAxis(path: string, text: string, limits: NumberRange): Read
 export function parseValues(path: string, text: string, p: Param): Read {
   const isNumber = p.kind === 'int' || p.kind === 'float'
   if (isNumber && RANGE.test(text.trim())) return parseAxis(path, text, { ...p, integer: p.kind === 'int' })
-  const values = itemsOf(text).map((item) => (p.optional && item === 'none' ? null : readParam(p, item)))
+  const values = itemsOf(text).map((item) =>
+    p.optional && item === 'none' ? null : (readParam(p, item) as Value),
+  )
   return values.length ? { axis: { path, values } } : { wrong: 'values are needed' }
 }
 

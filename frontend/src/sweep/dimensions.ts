@@ -1,6 +1,6 @@
 /** Converts the axes of a sweep to dimensions of a chart, with names for their values. */
 import { isComposite } from './fields'
-import { isZip, labelOf, lengthOf, formatNumber, plainAxes, valueText, valuesOf } from './document'
+import { isObject, isZip, labelOf, lengthOf, formatNumber, plainAxes, valueText, valuesOf } from './document'
 import type { Axis, PlainAxis, Value } from './document'
 import { canonicalJson } from './compositeAxes'
 
@@ -89,19 +89,21 @@ function inRows(axis: PlainAxis, raw: readonly Value[]): (string | number)[] {
   const types = new Set(raw.map((v) => typeof v))
   if (types.size === 1 && !types.has('object'))
     return raw.map((v) => (typeof v === 'number' || typeof v === 'string' ? v : valueKey(v)))
-  const names = raw.map((v) => (typeof v === 'object' && 'name' in v ? String(v['name']) : canonicalJson(v)))
+  if (raw.every((v) => typeof v === 'number' || v === 'inf' || v === '-inf'))
+    return raw.map((v) => (typeof v === 'string' ? v : canonicalJson(v)))
+  const names = raw.map((v) => (isObject(v) && 'name' in v ? String(v['name']) : canonicalJson(v)))
   return new Set(names).size === names.length ? names : raw.map(canonicalJson)
 }
 
 /** Makes duplicate names distinct by appending the fields that differ, as in "line, n 5". */
 function toldApart(raw: readonly Value[], names: readonly string[]): string[] {
-  const objects = raw.filter((v) => typeof v === 'object')
+  const objects = raw.filter(isObject)
   const differing = [...new Set(objects.flatMap((v) => Object.keys(v)))].filter(
     (key) => new Set(objects.map((v) => canonicalJson(v[key]))).size > 1,
   )
   return names.map((name, i) => {
     const value = raw[i]
-    if (typeof value !== 'object' || names.indexOf(name) === names.lastIndexOf(name)) return name
+    if (!isObject(value) || names.indexOf(name) === names.lastIndexOf(name)) return name
     const told = differing.filter((key) => key in value && valueText(value[key]) !== name)
     return [name, ...told.map((key) => `${key.replaceAll('_', ' ')} ${valueText(value[key])}`)].join(', ')
   })

@@ -1,7 +1,10 @@
 /** Reads and writes sweep documents. The server validates them. */
 import type { Scenario } from '../run/scenario'
 
-export type Value = number | string | boolean | Record<string, unknown>
+export type Value = number | string | boolean | null | string[] | Record<string, unknown>
+
+export const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 export interface ListAxis {
   path: string

@@ -7,7 +7,7 @@ import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema
 import type { Schema, SchemaField } from '../wire/schema'
 import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
-import type { Option, PlainAxis } from './document'
+import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
 import { radioOf } from '../run/scenario'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
@@ -33,7 +33,7 @@ export interface SweepField {
   /** The parameter, if its values are typed as a list that may hold more than numbers. */
   listed?: Param
   /** The values that such a list starts with; missing: numbers around the base. */
-  examples?: unknown[]
+  examples?: Value[]
 }
 
 /** Fields that cannot vary: the sweep sets seeds, and a kind or a MAC decides which fields an object has. */
@@ -165,10 +165,10 @@ function protocolField(base: Scenario, protocols: readonly Protocol[]): SweepFie
 }
 
 /** Returns the first values of an axis over nodes or text: the present value, and a few nodes. */
-function examplesOf(p: Param, now: unknown, nodes: readonly string[]): unknown[] {
+function examplesOf(p: Param, now: unknown, nodes: readonly string[]): Value[] {
   const others = p.kind === 'node' ? nodes.slice(0, 3).map((id) => (p.is_set ? [id] : id)) : []
   const isShown = now !== '' || !others.length
-  return isShown ? [now, ...others.filter((other) => !isSameValue(other, now))] : others
+  return isShown ? [now as Value, ...others.filter((other) => !isSameValue(other, now))] : others
 }
 
 function paramField(

@@ -3,7 +3,7 @@ import { capitalise, ordinal } from '../util/format'
 import { unitFor, type Unit } from '../util/units'
 import type { Protocol } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
-import { formatNumber, plainAxes } from './document'
+import { isObject, formatNumber, plainAxes } from './document'
 import type { SweepDocument } from './document'
 
 export interface Measure {
@@ -81,7 +81,7 @@ export function protocolsOnAxes(axes: SweepDocument['axes'], all: readonly Proto
   const names = axes
     .flatMap(plainAxes)
     .flatMap((axis) => (/^protocol(\.name)?$/.test(axis.path) && 'values' in axis ? axis.values : []))
-    .map((value) => (typeof value === 'object' ? value['name'] : value))
+    .map((value) => (isObject(value) ? value['name'] : value))
   return all.filter(({ name }) => names.includes(name))
 }
 

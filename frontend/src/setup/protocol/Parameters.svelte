@@ -68,7 +68,7 @@
           <option value={option.value}>{option.value.replaceAll('-', ' ')}</option>
         {/each}
       </select>
-      {@const meaning = p.choices.find((c) => c.value === value && c.title !== value)?.title}
+      {const meaning = $derived(p.choices.find((c) => c.value === value && c.title !== value)?.title)}
       <span class="help">{meaning ? `${capitalise(meaning)}. ` : ''}{p.help}</span>
     {:else}
       <input
