@@ -10,6 +10,8 @@ from typing import Any
 
 from engine.plain._node_numbers import COMPARE, FIND, INDEX, MEMBER, PREFIX, SETS, Site
 
+SEE, WATCHES = "_ringcast_see", "_ringcast_watches"
+"""The attributes of a `Site` that the rewritten code reads."""
 _METHODS = {
     **dict.fromkeys(("get", "pop", "setdefault"), INDEX),
     **dict.fromkeys(("index", "remove", "discard"), FIND),
@@ -125,7 +127,7 @@ def _is_harmless(operand: ast.expr) -> bool:
 
 def _seen(name: str, position: int, operand: ast.expr) -> ast.expr:
     """Return the syntax tree that passes an operand through the site `name`."""
-    method = ast.Attribute(ast.Name(name, ast.Load()), "_ringcast_see", ast.Load())
+    method = ast.Attribute(ast.Name(name, ast.Load()), SEE, ast.Load())
     call = ast.Call(method, [ast.Constant(position), operand], [])
     for part in (call, method, method.value, call.args[0]):
         part.lineno = part.end_lineno = operand.lineno
@@ -140,7 +142,7 @@ def _either(name: str, watched: ast.expr, original: ast.expr) -> ast.expr:
     """
     if any(isinstance(x, _WITH_OWN_CODE) for x in ast.walk(original)):
         return watched
-    test = ast.Attribute(ast.Name(name, ast.Load()), "_ringcast_watches", ast.Load())
+    test = ast.Attribute(ast.Name(name, ast.Load()), WATCHES, ast.Load())
     for part in (test, test.value):
         part.lineno = part.end_lineno = original.lineno
         part.col_offset = part.end_col_offset = original.col_offset

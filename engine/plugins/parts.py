@@ -10,6 +10,7 @@ from engine.core.declare import Derived, Layer, ProtocolSpec, fields
 from engine.core.source import names, reachable
 from engine.plain import _own_modules
 from engine.plain._own_modules import NOT_PLUGINS as NOT_PLUGINS
+from engine.plugins._watched_sites import SEE, WATCHES
 from engine.plugins.class_hash import _Description
 
 
@@ -91,7 +92,8 @@ def _function(f: FunctionType) -> Iterator[str]:
     except OSError:  # typed at a prompt that keeps no source
         yield f"{f.__code__.co_code.hex()} {f.__code__.co_names} {_plain(f.__code__.co_consts)}"
     yield _plain([f.__defaults__, *(cell.cell_contents for cell in f.__closure__ or ())])
-    names_used = sorted(filter(str.isidentifier, names(f.__code__)))  # without the counter of loops
+    # Leave out what recompiling adds: the counter of loops, and the watches of comparisons.
+    names_used = sorted(filter(str.isidentifier, names(f.__code__) - {SEE, WATCHES}))
     for name in names_used:
         value = f.__globals__.get(name)
         if isinstance(value, ModuleType):
@@ -122,4 +124,6 @@ def _declaration(spec: ProtocolSpec) -> str:
 
 
 def _name(rule: object) -> str:
-    return str(getattr(rule, "__qualname__", ""))
+    """Return a rule's name for the hash. Stored hashes fix the name of the rules that call a class's `@message` methods."""
+    is_generated = is_built_in(rule) and hasattr(rule, "method")
+    return "_receiver.<locals>.receive" if is_generated else str(getattr(rule, "__qualname__", ""))
