@@ -167,7 +167,7 @@ class _Uses:
 
     def imported(self, function: FunctionType, name: str, names: Sequence[str] | None, level: int) -> None:
         """Execute an import statement of a function if it concerns the author's modules, and record what it gives."""
-        load = function.__builtins__["__import__"]
+        load = function.__builtins__["__import__"]  # type: ignore[attr-defined]
         package, *parts = _absolute(name, function.__globals__, level).split(".")
         if not (isinstance(load, Importer) and load.has(package)) and (
             self._is_file or not _can_import_own(package)

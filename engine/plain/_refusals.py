@@ -6,8 +6,8 @@ from collections.abc import Iterator, MappingView
 from contextlib import suppress
 from typing import Any
 
+from engine.core._numbers import numpy_bases
 from engine.core.errors import ProtocolBug
-from engine.plain._numpy import numpy_bases
 from engine.plain.encoding import CannotSend, Types, Unfit
 from engine.plain.values import Publication
 

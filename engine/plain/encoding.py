@@ -20,11 +20,11 @@ from operator import attrgetter
 from types import NoneType, UnionType
 from typing import Any, Literal, NamedTuple, NoReturn, TypeVar, Union, get_args, get_origin
 
+from engine.core._numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
 from engine.plain._copies import new_dataclass
 from engine.plain._generics import field_types, filled_in
-from engine.plain._numpy import python_type, python_value
 from engine.plain._unrolled import DOUBLE, HALVES, IN_LINE, entries_writer, fields_writer, items_writer
 from engine.plain._unrolled import FIELD_BITS as FIELD_BITS
 from engine.plain._unrolled import SMALL as SMALL

@@ -5,8 +5,8 @@ from operator import index
 from random import Random
 from typing import Any, NoReturn
 
+from engine.core._numbers import python_value
 from engine.core.errors import ProtocolBug
-from engine.plain._numpy import python_value
 
 _BITS = 32  # taken from each number of the stream
 

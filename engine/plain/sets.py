@@ -10,8 +10,8 @@ from datetime import timedelta
 from enum import Enum
 from typing import Any, NoReturn
 
+from engine.core._numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
-from engine.plain._numpy import python_type, python_value
 from engine.plain.values import NodeId
 
 _NUMBERS = {int, NodeId, bool}

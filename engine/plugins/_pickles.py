@@ -205,7 +205,7 @@ def restored(data: bytes, digest: str) -> ProtocolSpec:
 def _set_function(set_state: Callable[[Any, Any], None], function: FunctionType, state: Any) -> None:
     """Complete an unpickled function, and undo cloudpickle's replacement of the built-in names in its globals."""
     set_state(function, state)
-    function.__globals__["__builtins__"] = function.__builtins__
+    function.__globals__["__builtins__"] = function.__builtins__  # type: ignore[attr-defined]
 
 
 def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
