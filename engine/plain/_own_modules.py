@@ -12,12 +12,9 @@ from contextlib import suppress
 from importlib.util import find_spec
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
-from weakref import WeakSet
 
 PRIVATE = "ringcast_plugin_"
 NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
-CONFINED: WeakSet[type] = WeakSet()
-"""The classes that 2.3.0 has pickled. It left their other modules as they were, and their rows depend on that."""
 Use = tuple[ModuleType, str]
 """A module of the author, and the name of one of its attributes."""
 

@@ -21,15 +21,19 @@ class OwnCode:
 
     `markers` are sentinel constants that equal only themselves, such as `NOBODY = object()`. The order of all three lists
     is the same in every process. `uses` has the attributes that the code reads from the author's modules.
+
+    `confined` is the part that Ringcast may recompile and refuse. For a class from a script, it lacks the modules that
+    define neither the class nor a base, because released programs rely on these modules running as ordinary Python.
     """
 
-    def __init__(self, cls: type[Protocol], more: Iterable[type] = ()) -> None:
+    def __init__(self, cls: type[Protocol], more: Iterable[type] = (), *, _is_confined: bool = False) -> None:
+        more = list(more)
         # The modules that define the protocol's class and its bases count as the author's even if they are installed.
         self._modules = {base.__module__ for base in cls.__mro__ if issubclass(base, Protocol)} - {
             Protocol.__module__
         }
         self._bases = cls.__mro__
-        self._is_file = cls.__module__.startswith(_own_modules.PRIVATE) or cls in _own_modules.CONFINED
+        self._is_file = cls.__module__.startswith(_own_modules.PRIVATE) or _is_confined
         self.uses: list[_own_modules.Use] = []
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
@@ -41,6 +45,7 @@ class OwnCode:
             if id(thing) not in seen:
                 seen.add(id(thing))
                 queue += self._enter(thing)
+        self.confined: OwnCode = self if self._is_file else OwnCode(cls, more, _is_confined=True)
 
     def _is_own(self, module: str) -> bool:
         """Return whether the module with this name is the author's."""
@@ -126,7 +131,7 @@ class OwnCode:
                         return True
                     is_read |= step.opname == "LOAD_ATTR"
                     is_taken |= step.opname == "STORE_ATTR"
-        return is_read and not is_taken
+        return is_read and (not is_taken or (self.confined is not self and self.confined.needs_neighbours()))
 
     def metric_names(self, method: str) -> list[str]:
         """Return the metric names that the protocol passes as string literals to `method`, which is "count" or "observe".

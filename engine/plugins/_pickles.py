@@ -192,8 +192,6 @@ def restored(data: bytes, digest: str) -> ProtocolSpec:
         if name in vars(holder):
             delattr(holder, name)
         setattr(holder, name, member)
-    if not classes:
-        _own_modules.CONFINED.add(cls)
     spec = load.from_object(cls)
     assert spec.origin is not None
     # The copy has evaluated annotations, so its classes are found in another order. The hash needs the original order.

@@ -27,6 +27,7 @@ from engine.plugins._class_warnings import warnings_about
 from engine.plugins._set_order import watch_sets
 from engine.plugins.class_members import is_message, mistakes_in
 from engine.plugins.class_source import check_statements, place_of_unsaved
+from engine.plugins.determinism import _faults_in
 from engine.plugins.rewriting import rewrite
 
 _WITHOUT_CORRUPT = "The class has no method `corrupt`."
@@ -94,10 +95,10 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
         raise PluginError(*place_of(cls, error.args[1]), error.args[0], error.remedy) from None
     signatures = [_signature(cls, name, x) for name, x in own.items() if is_message(x)]
     code = OwnCode(cls, [record for x in signatures for record in x.types.records] + parameters.enums)
-    without_source = [] if rewrite(code) else [_WITHOUT_SOURCE.format(cls.__name__)]
+    without_source = [] if rewrite(code.confined) else [_WITHOUT_SOURCE.format(cls.__name__)]
     name, title = name_of(cls), vars(cls).get("title", cls.__name__)
     objects = _Objects(cls, signatures, code, parameters)
-    objects.code_warnings = warnings_about(cls, code)
+    objects.code_warnings, objects.confined = warnings_about(cls, code), code.confined
     watch_sets(code.classes)
     layers = layers_of(name, title, objects, signatures, code)
     # A second layer is the neighbourhood layer, whose own message would clash with a message named `hello`.
@@ -105,7 +106,7 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
         problem = "the neighbourhood layer behind self.neighbours already has a message HELLO"
         raise PluginError(*place_of(cls, "hello"), problem, "Rename this message, for example to beacon")
     stabilises = bool(getattr(cls, "stabilises", False))
-    return ProtocolSpec(
+    spec = ProtocolSpec(
         name,
         title,
         layers=layers,
@@ -116,12 +117,16 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
         promises=_promises(cls, stabilises),
         profile=vars(cls).get("profile"),
     )
+    if len(code.functions) > len(code.confined.functions):  # the other modules cause no refusal
+        objects.code_warnings = [*objects.code_warnings, *_faults_in(spec, code)]
+    return spec
 
 
 class _Objects(Objects):
     """Adds what needs the class's source: its warnings, and the line of an error in saving a node outside any rule."""
 
     code_warnings: Sequence[CodeWarning] = ()
+    confined: OwnCode
 
     def on_start(self, st: Any, net: Any, v: int, j: int, m: Any) -> None:
         """Give the run the warnings about the class's code, and start node v."""

@@ -8,6 +8,7 @@ from pathlib import PurePath
 from types import FunctionType, ModuleType
 from typing import Any, NamedTuple
 
+from engine.core._code_warnings import CodeWarning
 from engine.core.declare import Layer, NoState, ProtocolSpec
 from engine.core.errors import PluginError
 from engine.core.source import reachable
@@ -60,10 +61,14 @@ def check_determinism(spec: ProtocolSpec) -> None:
 
     The check reads the source, so it finds only direct uses.
     """
-    objects = spec.objects
-    rules: list[Any] = [*spec.rules, *(objects.functions[::-1] if objects else ())]
-    owners = _owners(objects.classes if objects else ())
-    assigned = assigned_attributes(objects.functions if objects else ())
+    for fault in _faults_in(spec, getattr(spec.nodes, "confined", spec.nodes)):
+        raise PluginError(*fault)
+
+
+def _faults_in(spec: ProtocolSpec, code: Any) -> Iterator[CodeWarning]:
+    """Yield the sources of non-determinism in the protocol's rules, and in the `functions` and `classes` of `code`."""
+    rules: list[Any] = [*spec.rules, *code.functions[::-1]]
+    owners, assigned = _owners(code.classes), assigned_attributes(spec.nodes.functions)
     assigned |= {p.name for p in spec.params if p.gives_nodes}  # each node gets its own set
     # Follow the calls from the rules. A function is checked once for each combination of shared values that it is passed.
     queue: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(rules))
@@ -76,8 +81,9 @@ def check_determinism(spec: ProtocolSpec) -> None:
         checked[key] = shared_arguments
         tree = statements_of(f)
         scope = Scope(f, tree, shared_arguments, owners.get(f), assigned)
-        for line, problem, remedy in _faults(tree, f, scope, None if objects else layer_of(f.__code__, spec)):
-            raise PluginError(PurePath(f.__code__.co_filename).name, line, problem, remedy)
+        layer = layer_of(f.__code__, spec) if spec.nodes.declares_state else None
+        for fault in _faults(tree, f, scope, layer):
+            yield CodeWarning(PurePath(f.__code__.co_filename).name, *fault)
         queue += scope.calls()
 
 
