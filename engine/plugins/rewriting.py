@@ -35,11 +35,23 @@ def rewrite(own: OwnCode) -> bool:
     counter = loops.counter()  # the modules share it, so that it finds the outermost endless loop among them
     for function in own.functions:
         function.__globals__.setdefault(loops.COUNTER, counter)
-    missing = [f for path, functions in by_file.items() for f in _rewrite_file(path, functions)]
+    unwatched = _compiled_by_numba(own)
+    missing = [f for path, functions in by_file.items() for f in _rewrite_file(path, functions, unwatched)]
     return not missing
 
 
-def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType]:
+def _compiled_by_numba(own: OwnCode) -> list[Any]:
+    """Return the author's functions that Numba compiles. It could not compile a watched comparison."""
+    scopes = [*(f.__globals__ for f in own.functions), *map(vars, own.classes)]
+    values = (
+        x.__func__ if type(x) is staticmethod else x
+        for scope in {id(scope): scope for scope in scopes}.values()
+        for x in scope.values()
+    )
+    return [getattr(x, "__wrapped__", None) for x in values if str(type(x).__module__).startswith("numba.")]
+
+
+def _rewrite_file(path: str, functions: list[FunctionType], unwatched: list[Any]) -> list[FunctionType]:
     """Recompile these functions of one file with sorted sets and counted loops, and replace their code in place.
 
     The file is compiled both unchanged and transformed. The unchanged version shows which code object belongs to each
@@ -54,6 +66,7 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
     tree = ast.fix_missing_locations(loops.counted(_SortedSets().visit(tree)))
     watched = WatchedSites(path, text)
     rewritten_codes = _codes(ast.fix_missing_locations(watched.visit(tree)), path)
+    unwatched_codes = _codes(tree, path) if unwatched else rewritten_codes
     missing = []
     for function in functions:
         old_code, namespace = function.__code__, function.__globals__
@@ -72,7 +85,8 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
         if not matching_indices:
             missing.append(function)
             continue
-        new_code = rewritten_codes[_key(old_code)][matching_indices[0]]
+        codes = unwatched_codes if function in unwatched else rewritten_codes
+        new_code = codes[_key(old_code)][matching_indices[0]]
         # The marker constant prevents a second rewriting. The rewritten code needs the globals that are added here.
         function.__code__ = new_code.replace(co_consts=(*new_code.co_consts, _REWRITTEN))
         namespace |= _GLOBALS

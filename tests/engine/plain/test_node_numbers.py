@@ -11,6 +11,7 @@ from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of, play, publish
 
 WRONG = {
     "compares a node with a plain number": [
@@ -186,3 +187,28 @@ def test_operands_are_evaluated_once_and_in_order(define):
     define(lines)
     for ids in ("312", "012"):
         assert "".join(finished(ids).simulation.sim.st.own.node[1].log) == "abcdefgh"
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_registry")
+def test_a_helper_that_numba_compiles_is_not_watched(tmp_path):
+    source = """from numba import njit
+from ringcast import Protocol
+
+@njit
+def gap(a, b):
+    return a - b if a > b else 0
+
+class Compiling(Protocol):
+    def publish(self, p):
+        self.count("gap", gap(5, 2) + self.is_less(1, 2))
+
+    @staticmethod
+    @njit
+    def is_less(a, b):
+        return a < b
+"""
+    (tmp_path / "compiling.py").write_text(source, "utf-8")
+    (spec,) = registry.register(tmp_path / "compiling.py")
+    run = play(document_of(spec.name, {"kind": "line", "n": 2}, [publish("1", 1)], 2))
+    assert run_report(run)["counters"] == {"gap": 4}
