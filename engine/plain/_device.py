@@ -18,11 +18,13 @@ from types import CodeType, FunctionType, MethodType
 from typing import Any
 
 from engine.core.errors import ProtocolBug
+from engine.core.source import global_names
 from engine.plain.own_code import OwnCode, _loaded_name
 from engine.plain.protocol import Protocol
 
 HOOK = "send_failed"
-_LOADS = ("LOAD_ATTR", "LOAD_METHOD")
+_LOADS = ("LOAD_ATTR", "LOAD_METHOD", "LOAD_SUPER_ATTR")
+_PROBES = frozenset(("hasattr", "getattr"))
 
 
 def position(self: Protocol) -> tuple[float, float]:
@@ -74,9 +76,10 @@ class _Provided:
         self._name, self._read = name, read
 
     def __get__(self, node: Any, cls: Any) -> Any:
-        # Only `x.name` finds the attribute. Code that asks `hasattr` or `getattr` is looking for its own attribute.
+        # Code that asks `hasattr` or `getattr` is looking for its own attribute.
         caller = sys._getframe(1)
-        if node is None or dis.opname[caller.f_code.co_code[caller.f_lasti]] not in _LOADS:
+        is_load = dis.opname[caller.f_code.co_code[caller.f_lasti]] in _LOADS
+        if node is None or not (is_load or _PROBES.isdisjoint(caller.f_code.co_names)):
             raise AttributeError(
                 f"{cls.__name__!r} object has no attribute {self._name!r}", name=self._name, obj=node
             )
@@ -84,6 +87,15 @@ class _Provided:
             with suppress(AttributeError):
                 return cls.__getattr__(node, self._name)
         return self._read(node)
+
+
+class _NoSubclassHook:
+    """The first base of a generated class, which keeps the author's `__init_subclass__` from being called for it."""
+
+    __slots__ = ()
+
+    def __init_subclass__(cls) -> None:
+        """Do nothing."""
 
 
 class Device:
@@ -106,7 +118,7 @@ class Device:
             names = {"__module__": cls.__module__, "__qualname__": cls.__qualname__, "__doc__": cls.__doc__}
             # The new base comes last, so that `super().send_failed` reaches it. `type` uses the metaclass of `cls`.
             base = type("Device", (), {"__slots__": (), **members})
-            self.node_class = type(cls.__name__, (cls, base), {"__slots__": (), **names})
+            self.node_class = type(cls.__name__, (_NoSubclassHook, cls, base), {"__slots__": (), **names})
 
     def _accesses(self, name: str) -> Iterator[tuple[CodeType, bool, str]]:
         """Yield for each `x.name` in the author's code: that code, whether it assigns, and what x is.
@@ -124,22 +136,39 @@ class Device:
                     is_node = owner == "node" or (owner == "self" and is_method)
                     yield code, step.opname == "STORE_ATTR", owner if is_node else ""
 
-    def _is_read(self, name: str) -> bool:
-        """Whether the code reads this attribute of an object that may be a node.
+    def _sure_reads(self, name: str) -> list[CodeType]:
+        """Return the code that surely reads this attribute of a node.
 
         Any `x.name` counts, unless other objects have that attribute too, such as the entries of a table of neighbours.
-        Then x must be a method's `self`, or be named `node`. A wrong guess would lay out each network, which is slow.
+        Then x must be a method's `self`, or be named `node`.
         """
         accesses = list(self._accesses(name))
         is_taken = any(assigns for _, assigns, _ in accesses) or any(
             hasattr(x, name) or name in getattr(x, "__dataclass_fields__", ()) for x in self._helpers
         )
-        return any(not assigns and (owner or not is_taken) for _, assigns, owner in accesses)
+        return [code for code, assigns, owner in accesses if not assigns and (owner or not is_taken)]
+
+    def _is_read(self, name: str) -> bool:
+        """Whether the code may read this attribute of a node.
+
+        Any mention of the name counts, because a wrong guess only costs the time to lay out the network. The exception is
+        code that asks for the class of an object, and could thus notice the generated subclass.
+        """
+        if any("type" in global_names(code) or "__class__" in code.co_names for code in self._codes):
+            return bool(self._sure_reads(name))
+        return any(name in code.co_names or name in code.co_consts for code in self._codes)
 
     def _is_own(self, name: str) -> bool:
-        """Whether the class defines or assigns an attribute of this name."""
+        """Whether the class assigns an attribute of this name, or defines it without building on `super()`."""
+        accesses = list(self._accesses(name))
         is_defined = any(name in vars(base) for base in self._cls.__mro__)
-        return is_defined or any(assigns and owner == "self" for _, assigns, owner in self._accesses(name))
+        is_extended = any(code.co_name == name and "super" in code.co_names for code, *_ in accesses)
+        # A function that catches AttributeError may create the attribute of a node at its first use.
+        is_assigned = any(
+            assigns and (owner == "self" or "AttributeError" in code.co_names)
+            for code, assigns, owner in accesses
+        )
+        return is_assigned or (is_defined and not is_extended)
 
     def _find_hook(self) -> tuple[FunctionType | None, list[str]]:
         """Return the hook or None, and warnings. The hook has the documented arguments, and the class never calls it."""
@@ -149,7 +178,7 @@ class Device:
         parameters = list(inspect.signature(method).parameters)
         fits = [name.strip("_") for name in parameters[2:]] in (["name", "arguments"], ["name", "args"])
         # The method itself may call that of a base class.
-        is_called = any(code.co_name != HOOK for code, *_ in self._accesses(HOOK)) or any(
+        is_called = any(code.co_name != HOOK for code in self._sure_reads(HOOK)) or any(
             HOOK in code.co_consts and "getattr" in code.co_names and code.co_name != HOOK
             for code in self._codes
         )

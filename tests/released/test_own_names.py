@@ -24,6 +24,7 @@ DIGESTS = {
     "caught": "a8382bc3d28d5a26",
     "computed": "fd7be26341da1d10",
     "assigned-by-function": "a00af02b1287bb42",
+    "caught-by-function": "fd7be26341da1d10",
     "slot": "43721bcefcb54071",
     "mixed-in-last": "bc0a93fdf2d9c91c",
     "delegating": "33fab35b4cb8ea1a",

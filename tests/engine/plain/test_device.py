@@ -3,6 +3,7 @@
 import json
 import math
 from dataclasses import dataclass
+from operator import attrgetter
 from statistics import mean, stdev
 from typing import get_args
 
@@ -143,6 +144,55 @@ def test_a_helper_reads_the_position_of_its_node_although_other_objects_have_pos
             self.note(*entry.position)
 
     assert logs(play(document(Helped, "ideal", [publish("c", 1)])))[2] == [(10, 20)]
+
+
+@dataclass
+class Neighbour:
+    position: tuple
+
+
+def offset(me, other):
+    return me.position[0] - other.position[0], me.position[1] - other.position[1]
+
+
+class Table:
+    def __init__(self, owner):
+        self.position = owner.position
+
+
+class ThroughFunction(Logging):
+    def publish(self, p):
+        self.note(*offset(self, Neighbour((0, 0))))
+
+
+class ThroughOwner(Logging):
+    def publish(self, p):
+        self.note(*Table(self).position)
+
+
+class ThroughAttrgetter(Logging):
+    def publish(self, p):
+        self.note(*attrgetter("position")(self))
+
+
+class ThroughSuper(Placed):
+    @property
+    def position(self):
+        return tuple(map(round, super().position))
+
+
+class Tagging(Placed):
+    def __init_subclass__(cls, *, tag):
+        cls.title = tag
+
+
+class Tagged(Tagging, tag="Tagged"):
+    pass
+
+
+@pytest.mark.parametrize("cls", [ThroughFunction, ThroughOwner, ThroughAttrgetter, ThroughSuper, Tagged])
+def test_ordinary_ways_to_read_the_position_work(cls):
+    assert logs(continued(play(document(cls, "ideal", [publish("c", 2)]), 1), 3))[2] == [(10, 20)]
 
 
 # --- snr_db and channel_busy
@@ -405,6 +455,19 @@ def test_sending_again_into_a_full_queue_for_ever_is_stopped(monkeypatch):
     monkeypatch.setattr(checked_port, "MAX_IN_FLIGHT", 5)
     with pytest.raises(PluginError, match=r"time stands still: send_failed.*self\.after"):
         play(document(Stubborn, {"kind": "unit-disk", "queue": 1}, [publish("a", 1)]))
+
+
+def test_a_helpers_attribute_with_the_name_of_the_hook_does_not_disable_it():
+    @dataclass
+    class Totals:
+        send_failed: int = 0
+
+    class Counting(Sending):
+        def publish(self, p):
+            self.note(Totals().send_failed)
+            super().publish(p)
+
+    assert logs(play(document(Counting, "ideal", FAILURE)))[0][-1] == ("b", "data", 2, [1, 2])
 
 
 def test_a_method_that_only_resembles_the_hook_causes_a_warning():
