@@ -1,6 +1,5 @@
 /** Tests how the typed values of parameters are read. */
 import { expect, test } from 'vitest'
-import { parseValues } from '../sweep/axisText'
 import type { Param } from '../wire/messages.gen'
 import { paramText, paramValue, readParam } from './paramText'
 
@@ -26,12 +25,4 @@ test.each<[Param, string, unknown]>([
 
 test('null does not stand for the default', () => {
   expect([paramValue({ p: null }, LIMIT), paramValue({}, LIMIT)]).toEqual([null, 'inf'])
-})
-
-test('an axis lists sets, infinity and none', () => {
-  expect(parseValues('p', '[A, B], ["C"], s*', SET)).toEqual({
-    axis: { path: 'p', values: [['A', 'B'], ['C'], 's*'] },
-  })
-  expect(parseValues('p', '1, inf, none', LIMIT)).toEqual({ axis: { path: 'p', values: [1, 'inf', null] } })
-  expect(parseValues('p', '1…5 step 2', LIMIT)).toEqual({ axis: { path: 'p', from: 1, to: 5, step: 2 } })
 })

@@ -1,6 +1,7 @@
 /** Tests the text form of axes, and the reading of sweep documents. */
 import { describe, expect, it } from 'vitest'
-import { shortAxis, parseAxis, formatAxis } from './axisText'
+import type { Param } from '../wire/messages.gen'
+import { shortAxis, parseAxis, parseValues, formatAxis } from './axisText'
 import { labelOf, lengthOf, readSweep, runsOf, valueText, valueAt, valuesOf } from './document'
 import type { Axis, PlainAxis } from './document'
 
@@ -135,4 +136,14 @@ describe('the document', () => {
     ] as const)
       expect(() => readSweep(text)).toThrow(reason)
   })
+})
+
+it('lists sets, infinity and none on an axis', () => {
+  const set = { name: 'p', kind: 'node', is_set: true } as Param
+  const limit = { name: 'p', lo: 0, hi: 9, kind: 'float', optional: true, infinities: ['inf'] } as Param
+  expect(parseValues('p', '[A, B], ["C"], s*', set)).toEqual({
+    axis: { path: 'p', values: [['A', 'B'], ['C'], 's*'] },
+  })
+  expect(parseValues('p', '1, inf, none', limit)).toEqual({ axis: { path: 'p', values: [1, 'inf', null] } })
+  expect(parseValues('p', '1…5 step 2', limit)).toEqual({ axis: { path: 'p', from: 1, to: 5, step: 2 } })
 })

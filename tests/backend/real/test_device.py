@@ -87,7 +87,8 @@ def test_a_position_must_be_two_finite_numbers(position):
         ringcast.Node(position=position)
 
 
-def test_the_command_passes_its_position_to_the_node(capsys):
+def test_the_command_passes_its_position_to_the_node(capsys, caplog):
+    caplog.set_level("WARNING", "ringcast.node")  # so that the command's level is undone afterwards
     assert main(["node", "--position=-1,inf"]) != 0
     assert "(-1.0, inf)" in capsys.readouterr().err
 
