@@ -7,15 +7,22 @@ notebook, is pickled by value (`engine.plugins._pickles`).
 import ast
 import base64
 import linecache
+import reprlib
 import sys
-from collections.abc import Collection, Mapping
+from collections.abc import Iterator, Mapping, Sequence, Set
+from contextlib import suppress
 from importlib import import_module
+from pathlib import PurePath
+from types import FunctionType
 from typing import Any
 
 from engine import registry
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.core.source import global_names
+from engine.plain._own_modules import Use
 from engine.plugins import _pickles, load, loops
+from engine.plugins._loaded_source import source_of
 from engine.plugins.parts import own_functions
 
 _cached = _pickles._cached  # the pickles of 2.3.0 refer to this name
@@ -38,31 +45,72 @@ def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> di
         return identity | {"path": origin.path, "text": origin.text, "is_answer": is_answer} | modules
     # Any other plug-in is pickled, and is sent with the source files of its functions and classes.
     pickled = _pickles.Pickled(spec, import_module(pickler))
-    codes = [f.__code__ for f in (*own_functions(spec), *pickled.functions)]
-    paths = {code.co_filename for code in codes}
+    functions = [*own_functions(spec), *pickled.functions]
+    paths = {f.__code__.co_filename for f in functions}
     paths |= {getattr(sys.modules.get(x.__module__), "__file__", None) or "" for x in pickled.classes}
-    sources = {path: text for path in sorted(paths) if (text := "".join(linecache.getlines(path)))}
-    if for_storage:
-        sources = {
-            path: _statements_at(text, {code.co_firstlineno for code in codes if code.co_filename == path})
-            for path, text in sources.items()
-        }
+    paths |= {vars(module).get("__file__") or "" for module, _ in pickled.uses if for_storage}
+    sources = {
+        path: _used_part(path, functions, pickled.uses) if for_storage else _text(path, functions)
+        for path in sorted(paths)
+    }
+    sources = {path: text for path, text in sources.items() if text}
     return identity | {"pickle": base64.b64encode(pickled.data).decode(), "sources": sources}
 
 
-def _statements_at(text: str, numbers: Collection[int]) -> str:
-    """Blank all lines of a source, except the classes and the top-level statements that contain one of these lines."""
+def _text(path: str, functions: Sequence[FunctionType]) -> str:
+    """Return the text of a file as its functions were imported, or only a comment if that text is lost."""
+    texts = {source_of(f).file for f in functions if f.__code__.co_filename == path}
+    current = "".join(linecache.getlines(path))
+    if len(texts) == 1 and "" not in texts:
+        return texts.pop()
+    note = f"# {PurePath(path).name} had changed since it was imported, so its source is not stored.\n"
+    return note if texts and current else current
+
+
+def _used_part(path: str, functions: Sequence[FunctionType], uses: Sequence[Use]) -> str:
+    """Blank all lines of a file, except its classes, these functions, and the assignments of the variables they use."""
+    text, local = _text(path, functions), [f for f in functions if f.__code__.co_filename == path]
     try:
         statements = ast.parse(text).body
     except SyntaxError:
         return text
-    kept = set[int]()
+    used = {name: vars(module)[name] for module, name in uses if vars(module).get("__file__") == path}
+    used |= {x: f.__globals__[x] for f in local for x in global_names(f.__code__) & f.__globals__.keys()}
+    namespace = local[0].__globals__ if local else used
+    lines, kept = text.split("\n"), set[int]()
     for statement in statements:
         first = min(x.lineno for x in (statement, *getattr(statement, "decorator_list", ())))
-        lines = range(first, (statement.end_lineno or first) + 1)
-        if isinstance(statement, ast.ClassDef) or any(number in lines for number in numbers):
-            kept.update(lines)
-    return "\n".join(line if k in kept else "" for k, line in enumerate(text.split("\n"), 1))
+        numbers = range(first, (statement.end_lineno or first) + 1)
+        is_used = _assigned(statement) & used.keys() or any(
+            f.__code__.co_firstlineno in numbers for f in local
+        )
+        if is_used or isinstance(statement, ast.ClassDef):
+            kept.update(numbers)
+            for number, name, value in _other_values(statement, namespace):
+                lines[number - 1] += (
+                    f"  # in the sweep, {name} was {' '.join(reprlib.repr(value).splitlines())}"
+                )
+    return "\n".join(line if k in kept else "" for k, line in enumerate(lines, 1)) if statements else text
+
+
+def _assigned(statement: ast.stmt) -> set[str]:
+    """Return the variables to which a statement assigns, if it is an assignment."""
+    if not isinstance(statement, ast.Assign | ast.AnnAssign | ast.AugAssign):
+        return set()
+    return {x.id for x in ast.walk(statement) if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store)}
+
+
+def _other_values(statement: ast.stmt, namespace: Mapping[str, Any]) -> Iterator[tuple[int, str, Any]]:
+    """Yield (last line, name, value) for each plain value in `namespace` that its assignment does not show."""
+    if isinstance(statement, ast.ClassDef) and isinstance(cls := namespace.get(statement.name), type):
+        for inner in statement.body:
+            yield from _other_values(inner, vars(cls))
+    for name in sorted(_assigned(statement) & namespace.keys()):
+        if isinstance(value := namespace[name], int | float | str | tuple | list | dict | Set):
+            with suppress(ValueError, TypeError):  # it is not a literal
+                if ast.literal_eval(getattr(statement, "value", None) or ast.Pass()) == value:
+                    continue
+            yield statement.end_lineno or statement.lineno, name, value
 
 
 def unpack(plugin: Mapping[str, Any]) -> None:

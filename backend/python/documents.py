@@ -19,6 +19,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
+from engine.plugins._loaded_source import changed_files
+from engine.plugins.parts import own_functions
 from engine.run import sharing
 from engine.scenario import share_link
 from engine.scenario.scenario import Scenario, as_document, load_scenario
@@ -82,6 +84,9 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
     sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
     for warning in checks.warnings(sweep):
         warn(warning)
+    imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
+    for path in changed_files(f for spec in imported for f in own_functions(spec)):
+        warn(f"{path} has changed since it was imported, so the sweep runs the old code. Reload the module.")
     return sweep
 
 

@@ -25,12 +25,15 @@ from engine.core.errors import ScenarioError
 from engine.core.source import global_names
 from engine.plain import _own_modules
 from engine.plain._own_modules import Importer, Use
-from engine.plugins import load, loops, parts
+from engine.plugins import _loaded_source, load, loops, parts
 from engine.plugins.class_hash import _Annotations, _is_dispatcher
 
 
 class Pickled:
-    """The pickles of a protocol in `data`, and the author's `functions` and `classes` in them. Raises ScenarioError."""
+    """The pickles of a protocol in `data`, and the author's `functions`, `classes` and `uses` of modules in them.
+
+    Raises ScenarioError.
+    """
 
     def __init__(self, spec: ProtocolSpec, cloudpickle: Any) -> None:
         self.functions: list[FunctionType] = []
@@ -43,6 +46,7 @@ class Pickled:
         self._builtins: dict[str, Any] = {}  # the receiver fills it
         try:
             self.data = self._dumps(spec)
+            self.uses = list(self._used)
         except Exception as error:  # an object can raise any error when it is pickled
             problem = f"it cannot be sent to workers{self._culprit()}: {error}"
             allowed = "global variables and class attributes that pickle can save; or a plug-in file"
@@ -100,12 +104,21 @@ class Pickled:
     def _function(self, f: FunctionType, _make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
         """Change how cloudpickle rebuilds a function: with evaluated annotations, and with the copied modules."""
         home = str(f.__globals__.get("__name__"))
+        definition = None
         if home in self._names or _own_modules.is_own(home):
             self.functions.append(f)
             self._used |= dict.fromkeys(_own_modules.uses(f))
+            definition = _loaded_source.source_of(f).definition
         state[1]["__annotations__"] = self._annotations.evaluated(f)
         arguments[1]["__builtins__"] = self._builtins  # these are the globals of the copy
-        return FunctionType, arguments, state, None, None, partial(_set_function, rest[-1])
+        return (
+            FunctionType,
+            arguments,
+            state,
+            None,
+            None,
+            partial(_set_function, rest[-1], definition=definition),
+        )
 
     def _class(self, cls: type, make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
         """Change how cloudpickle rebuilds a class: with evaluated annotations, its slots and its qualified name."""
@@ -118,7 +131,8 @@ class Pickled:
             if "__slots__" in vars(cls) and not issubclass(cls, tuple):  # NamedTuple sets them itself
                 body["__slots__"] = vars(cls)["__slots__"]
         # With its tracking id, the last argument but one, unpickling would overwrite an earlier copy or the original.
-        return make, (*arguments[:-2], None, arguments[-1]), state, *rest
+        hooked = [x for x in cls.__mro__[1:] if "__init_subclass__" in vars(x) and self._is_own(x)]
+        return _make_class, (hooked, make, *arguments[:-2], None, arguments[-1]), state, *rest
 
     def _culprit(self) -> str:
         """Name the variable that cannot be pickled, for an error message. Return "" if none is found."""
@@ -200,10 +214,29 @@ def restored(data: bytes, digest: str) -> ProtocolSpec:
     return dataclasses.replace(spec, origin=dataclasses.replace(spec.origin, digest=digest))
 
 
-def _set_function(set_state: Callable[[Any, Any], None], function: FunctionType, state: Any) -> None:
-    """Complete an unpickled function, and undo cloudpickle's replacement of the built-in names in its globals."""
+def _make_class(hooked: list[type], make: Callable[..., type], *arguments: Any) -> type:
+    """Create a class without the `__init_subclass__` of the copied bases `hooked`, whose effects are copied too."""
+    hooks = {base: hook for base in hooked if (hook := vars(base).get("__init_subclass__"))}
+    for base in hooks:
+        delattr(base, "__init_subclass__")
+    try:
+        return make(*arguments)
+    finally:
+        for base, hook in hooks.items():
+            type.__setattr__(base, "__init_subclass__", hook)
+
+
+def _set_function(
+    set_state: Callable[[Any, Any], None], function: FunctionType, state: Any, definition: str | None = None
+) -> None:
+    """Complete an unpickled function, and undo cloudpickle's replacement of the built-in names in its globals.
+
+    `definition` is the source with which the original was hashed.
+    """
     set_state(function, state)
-    function.__globals__["__builtins__"] = function.__builtins__  # type: ignore[attr-defined]
+    if definition is not None:
+        _loaded_source.remember(function, definition)
+    function.__globals__["__builtins__"] = function.__builtins__
 
 
 def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:

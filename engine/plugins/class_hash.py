@@ -23,6 +23,7 @@ from engine.plain import _own_modules
 from engine.plain.own_code import nested_codes
 from engine.plain.protocol import Protocol
 from engine.plain.sets import in_order
+from engine.plugins._loaded_source import source_of
 
 _WRAPPED = ("__wrapped__", "__func__", "fget", "fset", "func", "args", "keywords")
 
@@ -209,9 +210,9 @@ class _Description:
     def _function(self, f: FunctionType) -> Iterator[str]:
         """Describe one of the author's functions: its source, defaults, closure and the globals that it reads."""
         codes = list(nested_codes(f.__code__))
-        try:
-            yield inspect.getsource(f.__code__)
-        except OSError:  # typed at a prompt that keeps no source
+        if definition := source_of(f).definition:
+            yield definition
+        else:
             for code in codes:
                 constants = [x for x in code.co_consts if not isinstance(x, CodeType)]
                 yield from self.of((code.co_code, code.co_names, constants))

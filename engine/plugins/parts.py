@@ -10,6 +10,7 @@ from engine.core.declare import Derived, Layer, ProtocolSpec, fields
 from engine.core.source import names, reachable
 from engine.plain import _own_modules
 from engine.plain._own_modules import NOT_PLUGINS as NOT_PLUGINS
+from engine.plugins._loaded_source import source_of
 from engine.plugins._watched_sites import SEE, WATCHES
 from engine.plugins.class_hash import _Description
 
@@ -79,18 +80,22 @@ def digest_of(
         parts += _Description(spec.objects.functions, classes).of(classes)
     else:
         functions = own_functions(spec)
-        parts += (line for f in functions for line in _function(f))
+        parts += (line for f in functions for line in _function(f, is_file=bool(text)))
         for module, name in (use for f in functions if not text for use in _own_modules.uses(f)):
             parts += name, _plain(vars(module)[name])
     return blake2b("\n".join(parts).encode(), digest_size=8).hexdigest()
 
 
-def _function(f: FunctionType) -> Iterator[str]:
+def _function(f: FunctionType, *, is_file: bool) -> Iterator[str]:
     """Yield the texts that stand for a function in the hash: its source, defaults, closure and global constants."""
+    inner = inspect.unwrap(f)
     try:
-        yield inspect.getsource(f)
+        # The loader keeps the text of a plug-in file, so only an imported module can differ from its file.
+        is_kept = is_file or not isinstance(inner, FunctionType)
+        definition = inspect.getsource(f) if is_kept else source_of(inner).definition
     except OSError:  # typed at a prompt that keeps no source
-        yield f"{f.__code__.co_code.hex()} {f.__code__.co_names} {_plain(f.__code__.co_consts)}"
+        definition = ""
+    yield definition or f"{f.__code__.co_code.hex()} {f.__code__.co_names} {_plain(f.__code__.co_consts)}"
     yield _plain([f.__defaults__, *(cell.cell_contents for cell in f.__closure__ or ())])
     # Leave out what recompiling adds: the counter of loops, and the watches of comparisons.
     names_used = sorted(filter(str.isidentifier, names(f.__code__) - {SEE, WATCHES}))

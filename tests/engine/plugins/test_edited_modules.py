@@ -1,0 +1,63 @@
+"""Tests that the hash and the stored source of a class describe the code that runs, also after its files are edited."""
+
+import sys
+from importlib import reload
+
+import pytest
+
+from backend.python.documents import read_sweep_document
+from engine import registry
+from engine.plugin_transfer import packed, unpack
+from engine.sweeps._sources import text_of
+from tests.engine.plugins.folders import imported, run, write
+from tests.engine.plugins.support import GRID
+
+pytestmark = pytest.mark.slow
+FILES = {
+    "mine.py": """\
+import costs, ringcast, settings
+class Mine(ringcast.Protocol):
+    STEP = 3
+    def start(self):
+        self.count("cost", costs.cost() + settings.OFFSET + self.STEP)
+    def publish(self, p):
+        pass
+""",
+    "costs.py": "GAIN = 1\nPASSWORD = 'hunter2'\ndef cost():\n    return 10 * GAIN\n",
+    "settings.py": "OFFSET = 5\nKEY = 'hunter2'\n",
+}
+
+
+def swept(cls):
+    """Return the hash of the class in a sweep, and what is stored of it."""
+    sweep = read_sweep_document(None, {"base": GRID | {"protocol": cls}})
+    return sweep.plugins["mine"], packed(registry.protocol("mine"), "numba.cloudpickle", for_storage=True)
+
+
+@pytest.mark.parametrize("was_swept", [True, False])
+@pytest.mark.parametrize("change", [("costs.py", "10 *", "7000 *"), ("mine.py", "+ self", "* 7000 + self")])
+def test_an_edit_without_a_reload_warns_and_is_neither_hashed_nor_stored(tmp_path, change, was_swept):
+    with imported(write(tmp_path, FILES)) as cls:
+        before = swept(cls)[0] if was_swept else None
+        write(tmp_path, FILES, change)
+        with pytest.warns(UserWarning, match=f"{change[0]} has changed since it was imported"):
+            digest, stored = swept(cls)
+        text, counters = text_of(stored), run(registry.protocol("mine")).report["counters"]
+        assert "7000" not in text
+        assert (digest == before, "its source is not stored" in text) == (was_swept, not was_swept)
+        reload(sys.modules[change[0].removesuffix(".py")])
+        new_digest, new = swept(sys.modules["mine"].Mine)
+        assert new_digest != digest
+        assert "7000" in text_of(new)
+    unpack(stored)
+    assert run(registry.protocol("mine")).report["counters"] == counters
+
+
+def test_the_stored_source_has_the_constants_that_are_used_with_their_values(tmp_path):
+    with imported(write(tmp_path, FILES)) as cls:
+        write(tmp_path, FILES, ("costs.py", "GAIN = 1", "GAIN = 22"), ("mine.py", "STEP = 3", "STEP = 44"))
+        lines = text_of(swept(cls)[1]).splitlines()
+    assert "OFFSET = 5" in lines
+    assert "GAIN = 22  # in the sweep, GAIN was 1" in lines
+    assert "    STEP = 44  # in the sweep, STEP was 3" in lines
+    assert "hunter2" not in "".join(lines)
