@@ -1,6 +1,6 @@
 """Describes built-in networks and uploaded network or movement files for the HTTP API."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from pydantic import BaseModel, Field
@@ -8,10 +8,10 @@ from pydantic import BaseModel, Field
 from backend.errors import FilePreview, Refusal
 from backend.file_formats import RefusedFile, preview
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import as_whole
 from engine.documents.wording import one_of
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
+from engine.networks._node_count import node_count as node_count
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import Explicit, to_explicit
 from engine.networks.geo_origin import GeoOrigin
@@ -208,17 +208,6 @@ def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> U
 def _plain(topology: Explicit) -> dict[str, Any]:
     """Return the topology as JSON data."""
     return topology.model_dump(mode="json", exclude_none=True)
-
-
-def node_count(topology: Mapping[str, Any]) -> int:
-    """Return the number of nodes that a topology document states, without building it; 0 for a built-in network."""
-    if "n" in topology:
-        return int(topology["n"])
-    if isinstance(groups := topology.get("groups"), Mapping):
-        return sum(size for size in map(as_whole, groups.values()) if isinstance(size, int))
-    # A topology has Z × Z zones, or rows × cols nodes, or a list of nodes. The keys that it lacks count as 0.
-    routers = int(topology.get("Z", 0)) ** 2 + int(topology.get("rows", 0)) * int(topology.get("cols", 0))
-    return len(topology.get("nodes", ())) + routers + int(topology.get("clients", 0))
 
 
 def facts(network: Network) -> NetworkFacts:

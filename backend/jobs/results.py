@@ -168,7 +168,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         run=number,
         point=row["point"],
         seed=row["seed"],
-        values={path: row[name] for path, name in axis_columns(sweep).items()},
+        values=sweep.shown(row["point"]),
         # The caveats, such as the number of unfinished publications, are included only if they are not zero.
         metrics={name: row[name] for name in (*sweep.metrics, *filter(row.get, CAVEATS))},
         method=row["method"] or sweep.method,

@@ -21,6 +21,7 @@ from engine.documents.field_types import Number, Part, Text, WholeNumber, as_who
 MAX_VALUES = 100_000
 """The largest number of values that an axis may list."""
 MAX_RUNS = 1_000_000_000
+_PARAMETERS = "protocol.params."
 
 RowType = Literal["int64", "double", "bool", "string"]
 Path = Annotated[
@@ -100,7 +101,8 @@ class Zip(Part):
 class Column:
     """The values of one field: `at(j)` for the scenario, `shown(j)` for rows and tables.
 
-    `type` is the type of the shown values. Objects and mixed lists are shown by their labels.
+    `type` is the type of the shown values. Objects and mixed lists are shown by their labels, except that the stored
+    rows have `_cell(j)`, of the type `_cell_type`.
     """
 
     path: str
@@ -116,10 +118,33 @@ class Column:
         return round(x) if self.type == "int64" else _round(x, self.steps)
 
     def shown(self, j: int) -> Any:
-        """Return value number `j` as it appears in a result row: its label if it has one, or else the value."""
+        """Return value number `j` as it appears in JSON and in charts: its label if it has one, or else the value."""
         if self.labels is not None:
             return self.labels[j]
         return float(self.at(j)) if self.type == "double" else self.at(j)
+
+    def _cell(self, j: int) -> Any:
+        """Return value number `j` as it is stored in a result row, which unlike JSON can hold an infinity."""
+        if self._nullable_type is None:
+            return self.shown(j)
+        value = self.at(j)
+        return float(value) if value is not None and self._nullable_type == "double" else value
+
+    @property
+    def _cell_type(self) -> RowType:
+        return self._nullable_type or self.type
+
+    @cached_property
+    def _nullable_type(self) -> RowType | None:
+        """The type of a protocol parameter's values if only null or an infinity makes them mixed, and otherwise None.
+
+        Other fields accepted null in earlier releases, so they keep their labels.
+        """
+        if self.labels is None or self.steps.labels is not None or not self.path.startswith(_PARAMETERS):
+            return None
+        values = [v for v in self.steps.values or () if v is not None]
+        kind = _type_of(tuple(0.0 if v in ("inf", "-inf") else v for v in values)) or _type_of(tuple(values))
+        return "double" if kind == "int64" else kind
 
     @cached_property
     def labels(self) -> tuple[str, ...] | None:

@@ -14,6 +14,7 @@ from engine.run.setup import Setup
 from engine.run.weak_links import early_warnings, selection_note, threshold_warnings
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import document_warnings
+from engine.sweeps._node_names import _Networks
 from engine.sweeps.axes import Axis, Column
 from engine.sweeps.grid import Sweep
 from engine.sweeps.static_runs import check_routes
@@ -71,8 +72,9 @@ def check(sweep: Sweep) -> None:
 
     A value passes if it is valid together with either the first or the last values of the other axes.
     """
+    networks = _Networks(sweep)
     if not sweep.axes:
-        _try(sweep, {})
+        _try(sweep, {}, networks)
         return
     for axis_index, axis in enumerate(sweep.axes):
         _check_distinct(axis, f"axes[{axis_index}]")
@@ -86,7 +88,7 @@ def check(sweep: Sweep) -> None:
                     for c in other.columns
                 }
                 try:
-                    _try(sweep, values)
+                    _try(sweep, values, networks)
                 except ScenarioError as error:
                     errors.append(error)
                 else:
@@ -106,12 +108,13 @@ def _check_distinct(axis: Axis, at: str) -> None:
             raise ScenarioError(at, f"{c.size:,} values", allowed, "too many values in a range")
 
 
-def _try(sweep: Sweep, values: Mapping[str, Any]) -> None:
+def _try(sweep: Sweep, values: Mapping[str, Any], networks: _Networks) -> None:
     """Raise ScenarioError unless the base scenario with these field values is valid for the sweep's method."""
     try:
         scenario = load_checked(varied(sweep.base, {**values, "seed": sweep.first_seed}))
         if sweep.method == "routes":
             check_routes(scenario)
+        networks.check(scenario)
     except ScenarioError as error:
         # Without axis values, the error must be in the part `base` of the sweep document.
         if not values:

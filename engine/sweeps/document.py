@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from hashlib import blake2b
+from math import isinf
 from typing import Annotated, Any, Literal
 
 from pydantic import Field, JsonValue, TypeAdapter, ValidationError
@@ -19,7 +20,7 @@ from engine.registry import plugins_among
 from engine.scenario.scenario import canonical_tree, dump, load_scenario
 from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
-from engine.sweeps.axes import MAX_RUNS, Path, Steps, Zip, build_axes
+from engine.sweeps.axes import _PARAMETERS, MAX_RUNS, Path, Steps, Zip, build_axes
 from engine.sweeps.grid import PROTOCOL_PATHS as PROTOCOL_PATHS
 from engine.sweeps.grid import Sweep as Sweep
 from engine.sweeps.metrics import LONGEST_NAME, MOST_METRICS
@@ -63,6 +64,8 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
 
     Raises: ScenarioError naming the path in the sweep document, the value and what is allowed.
     """
+    if isinstance(data, Mapping) and "axes" in data:
+        data = {**data, "axes": _with_text_infinities(data["axes"])}
     tree = plain_tree(data, what)
     if not isinstance(tree, dict):
         raise ScenarioError(what, tree, "an object with version, base, axes, …", "not a sweep document")
@@ -76,6 +79,28 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
         names = metrics.default_metrics(sweep.protocols, routes=sweep.method == "routes")
         sweep = replace(sweep, metrics=tuple(names))
     return sweep if checked else _with_plugins(sweep)
+
+
+def _with_text_infinities(axes: Any) -> Any:
+    """Write the infinities on the axes of protocol parameters as text, as in JSON. Invalid axes stay as they are."""
+
+    def spelt(axis: Any) -> Any:
+        match axis:
+            case {"path": str(path), "values": [*values]} if path.startswith(_PARAMETERS):
+                return {
+                    **axis,
+                    "values": [str(x) if isinstance(x, float) and isinf(x) else x for x in values],
+                }
+        return axis
+
+    if not isinstance(axes, list | tuple):
+        return axes
+    return [
+        x | {"zip": list(map(spelt, x["zip"]))}
+        if isinstance(x, dict) and isinstance(x.get("zip"), list)
+        else spelt(x)
+        for x in axes
+    ]
 
 
 def _with_plugins(sweep: Sweep) -> Sweep:

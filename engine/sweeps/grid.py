@@ -101,7 +101,7 @@ class Sweep:
     @property
     def types(self) -> dict[str, RowType]:
         """The type of each axis's column in the result rows, by axis path."""
-        return {c.path: c.type for c in self.columns}
+        return {c.path: c._cell_type for c in self.columns}
 
     @property
     def labels(self) -> dict[str, tuple[str, ...]]:
@@ -167,7 +167,7 @@ class Sweep:
         return {c.path: c.at(j) for c, j in self._indices(point)}
 
     def shown(self, point: int) -> dict[str, Any]:
-        """Return a point's values as they appear in result rows, by axis path. Objects are replaced by their labels."""
+        """Return a point's values as they appear in JSON, by axis path. Objects are replaced by their labels."""
         return {c.path: c.shown(j) for c, j in self._indices(point)}
 
     def seed(self, run: int) -> int:

@@ -15,7 +15,7 @@ keep_constants(__name__, "engine.sweeps.rows.COUNTS", LEFT_OUT=("unfinished", "k
 
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:
-    """The type of every column by name. All but `run`, `point`, `seed`, `engine` and the axes may be null."""
+    """The type of every column by name. All but `run`, `point`, `seed` and `engine` may be null."""
     axes = {name: sweep.types[path] for path, name in axis_columns(sweep).items()}
     return NUMBERING | axes | result_columns(sweep)
 
@@ -34,7 +34,7 @@ class Rows:
         # Consecutive runs mostly share their point (combination of axis values), so its values are cached.
         if point != self._point:
             self._point = point
-            self._shown = {self._axes[path]: value for path, value in self.sweep.shown(point).items()}
+            self._shown = {self._axes[c.path]: c._cell(j) for c, j in self.sweep._indices(point)}
         row = {"run": run, "point": point, "seed": self.sweep.seed(run), **self._shown}
         return row | {
             name: _convert(values.get(name), kind) for name, kind in self.columns.items() if name not in row

@@ -276,6 +276,34 @@ def test_a_parameter_is_an_axis(name, values, shown):
     assert play_one(sweep.document(1), {})["error"] is None
 
 
+def test_an_axis_accepts_pythons_infinity():
+    axis = {"path": "protocol.params.keep_s", "values": [1, math.inf]}
+    for given in (axis, {"zip": [axis]}):
+        sweep = load_sweep({"version": 1, "base": document({}), "axes": [given]})
+        assert sweep.point(1) == {axis["path"]: "inf"}
+
+
+@pytest.mark.parametrize(
+    ("params", "axes", "path"),
+    [
+        ({"sink": "33"}, {}, "base.protocol.params.sink"),
+        ({"sink": "33"}, {"topology.n": [4, 5]}, "base.protocol.params.sink"),
+        ({}, {"protocol.params.backup": [None, "3", "33"]}, "axes[0].values[2]"),
+        ({}, {"protocol.params.roots": [["3"], ["3", "33"]]}, "axes[0].values[1]"),
+        ({"sink": "33"}, {"topology.n": [4, 40, 5]}, None),  # some of its runs succeed
+    ],
+)
+def test_a_sweep_is_refused_if_none_of_its_networks_has_a_named_node(params, axes, path):
+    base = document(params, topology={"kind": "line", "n": 4})
+    sweep = {"version": 1, "base": base, "axes": [{"path": k, "values": x} for k, x in axes.items()]}
+    if path is None:
+        assert load_sweep(sweep).points == 3
+        return
+    with pytest.raises(ScenarioError, match=r"unknown node.*33") as refusal:
+        load_sweep(sweep)
+    assert refusal.value.path == path
+
+
 def test_a_real_node_gets_the_ids_of_the_named_nodes():
     spec = registry.protocol("kinds")
     program, settings = configure(spec, {"sink": "gate", "roots": "b,7", "mode": Mode.PULL}, 8)

@@ -1,0 +1,61 @@
+"""Refuses a sweep whose parameters name a node that none of its networks has."""
+
+from functools import cached_property
+from itertools import product
+from math import prod
+
+from engine.commands.add_node import AddNode
+from engine.core.errors import ScenarioError
+from engine.networks._node_count import node_count
+from engine.networks.network import Network
+from engine.registry import protocol
+from engine.scenario._parameters import names_in
+from engine.scenario.scenario import Scenario, load_scenario
+from engine.sweeps.grid import Sweep
+
+_MOST_NETWORKS = 9
+_MOST_NODES = 2_000
+
+
+class _Networks:
+    """The networks of a sweep. They are built only if a parameter names a node, and if they are few and small."""
+
+    def __init__(self, sweep: Sweep) -> None:
+        self._sweep = sweep
+
+    @cached_property
+    def _networks(self) -> list[Network]:
+        """A network for each combination of the axes that can change the nodes, or no networks if they are unknown."""
+        sweep, networks = self._sweep, []
+        sizes = [
+            axis.size if any(c.path.partition(".")[0] in ("topology", "clients") for c in axis.columns) else 1
+            for axis in sweep.axes
+        ]
+        if prod(sizes) > _MOST_NETWORKS:
+            return []
+        for indices in product(*map(range, sizes)):
+            document = sweep.document(sweep.point_of(indices) * sweep.repetitions)
+            try:
+                scenario = load_scenario(document)
+                if node_count(document["topology"]) > _MOST_NODES:
+                    return []
+                networks.append(scenario.network(drawn=False))
+            except ScenarioError:  # another seed, or another value of another axis, may give a network
+                return []
+        return networks
+
+    def check(self, scenario: Scenario) -> None:
+        """Raise ScenarioError if a parameter of this scenario names a node that is in none of the networks."""
+        spec, given = protocol(scenario.protocol.name), scenario.protocol.params
+        for p in spec.all_params():
+            for name in map(str, names_in(p, given.get(p.name, p.default))):
+                # A set of nodes may list nodes that join later, and a class may use a node's name instead of its id.
+                joins = p.chooses_nodes and any(
+                    isinstance(x, AddNode) and x.id == name for x in scenario.events
+                )
+                if (
+                    not joins
+                    and self._networks
+                    and not any(name in x.ids or (p.gives_nodes and name in x.names) for x in self._networks)
+                ):
+                    self._networks[0].index(name, f"protocol.params.{p.name}")  # this raises the error
