@@ -236,7 +236,7 @@ def _set_function(
     set_state(function, state)
     if definition is not None:
         _loaded_source.remember(function, definition)
-    function.__globals__["__builtins__"] = function.__builtins__
+    function.__globals__["__builtins__"] = function.__builtins__  # type: ignore[attr-defined]
 
 
 def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
