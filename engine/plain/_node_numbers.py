@@ -1,4 +1,4 @@
-"""Warns when a class mixes nodes with plain numbers, in a network whose node names differ from the nodes' indices.
+"""Warns when a class mixes nodes with their names, or with plain numbers in a network whose names differ from the indices.
 
 Theory of operation. A node prints as its name, but compares and hashes as its index, so `self.id == 15` may select a node
 that prints as 3. Checks in `NodeId` would slow down every comparison, and could not see the index of a list. Instead,
@@ -33,17 +33,26 @@ _SAMPLE, _LARGE_SAMPLE = 4, 1000
 _SEQUENCES = (list, tuple, deque, range, array)
 _SETS: tuple[type, ...] = (set, frozenset, type({}.keys()))
 _CONTAINERS: tuple[type, ...] = (dict, *_SETS, *_SEQUENCES, type({}.values()))
-_NODE, _NUMBER = object(), object()
+_NODE, _NUMBER, _NAME = object(), object(), object()
 _PROBLEMS = {
-    COMPARE: "compares a node with a plain number",
-    MEMBER: "looks up a node among plain numbers, or a plain number among nodes",
+    COMPARE: "compares a node with a {0}",
+    MEMBER: "looks up a node among {0}s, or a {0} among nodes",
     INDEX: "uses a node as an index",
 }
-_REASON = "A node counts as its position in the network's list of nodes, which here differs from its name"
-_REMEDY = (
-    "Name a node with a parameter such as `sink: NodeId = 15`, and keep data about nodes in a dictionary with nodes as "
-    "keys. Write `int(node.name)` if you mean the name, or `int(node)` if you mean the position"
-)
+_ADVICE = {
+    _NUMBER: (
+        "plain number",
+        "A node counts as its position in the network's list of nodes, which here differs from its name",
+        "Name a node with a parameter such as `sink: NodeId = 15`, and keep data about nodes in a dictionary with nodes as "
+        "keys. Write `int(node.name)` if you mean the name, or `int(node)` if you mean the position",
+    ),
+    _NAME: (
+        "name",
+        "A node prints as its name, but never equals a string",
+        'Use nodes on both sides, with a parameter such as `sink: NodeId = "A"`, or names on both sides, with `node.name`',
+    ),
+}
+"""For each kind of value that is mistaken for a node: its noun, the reason for the warning, and the remedy."""
 
 
 # Stored sweeps hold pickles that refer to this class by its module and name, so both must stay.
@@ -86,10 +95,9 @@ class Watch:
             self._known.add(self._names[v])
             self._differ |= self._names[v] != str(v)
         self._count = len(self._names)
-        if self._differ:
-            self._token = _current.set(self)
-            for site in self._budgets:
-                site._ringcast_watches.add(self)
+        self._token = _current.set(self)
+        for site in self._budgets:
+            site._ringcast_watches.add(self)
 
     def __exit__(self, *error: object) -> None:
         if self._token is not None:
@@ -109,47 +117,49 @@ class Watch:
             return
         relation = site.relations[at]
         item, other = (operand, previous) if relation in (FIND, INDEX) else (previous, operand)
-        problem = self._problem(relation, item, other)
-        self._budgets[site] -= 1 if problem is None else CONCLUSIVE
-        if problem:
-            warn_at(site.path, site.line, f"`{site.text}` {problem}. {_REASON}", _REMEDY)
-        if problem or self._budgets[site] <= 0:
+        mistaken = self._mistaken(relation, item, other)
+        self._budgets[site] -= 1 if mistaken is None else CONCLUSIVE
+        if mistaken:
+            noun, reason, remedy = _ADVICE[mistaken]
+            kind = COMPARE if relation in (COMPARE, SETS) else INDEX if _is_index(relation, other) else MEMBER
+            warn_at(site.path, site.line, f"`{site.text}` {_PROBLEMS[kind].format(noun)}. {reason}", remedy)
+        if mistaken or self._budgets[site] <= 0:
             del self._budgets[site]
             site._ringcast_watches.discard(self)
 
-    def _problem(self, relation: str, item: Any, other: Any) -> str | None:
-        """Return what is wrong with relating `item` to `other`: "" if nothing is, and None if it is too early to say."""
+    def _mistaken(self, relation: str, item: Any, other: Any) -> object:
+        """Return `_NUMBER` or `_NAME` if such a value is mistaken for a node, False if not, and None if it is too early."""
         if item is None or other is None:
             return None
         if relation == SETS and not issubclass(type(item), _SETS):
-            return ""
+            return False
         if relation in (COMPARE, SETS):
-            return _PROBLEMS[COMPARE] * _mixes(self._shape(item), [self._shape(other)])
-        kind = type(other)
-        if relation == INDEX and (issubclass(kind, (*_SEQUENCES, str, bytes, bytearray)) or _is_numpys(kind)):
-            return _PROBLEMS[INDEX] * (NodeId in map(type, item if type(item) is tuple else [item]))
-        if not issubclass(kind, _CONTAINERS):
-            return ""
+            return _mixes(self._shape(item), [self._shape(other)])
+        if _is_index(relation, other):
+            return self._differ and NodeId in map(type, item if type(item) is tuple else [item]) and _NUMBER
+        if not issubclass(type(other), _CONTAINERS):
+            return False
         shape, sample = self._shape(item), [self._shape(x) for x in islice(_items(other), _SAMPLE)]
         if not sample:
             return None
         # A container that also holds nodes is not wrong in itself, so a suspicion is confirmed on a larger sample.
-        larger = map(self._shape, islice(_items(other), _LARGE_SAMPLE))
-        return _PROBLEMS[MEMBER] * (_mixes(shape, sample) and _mixes(shape, list(larger)))
+        is_suspect = _mixes(shape, sample) or (shape is _NODE and str in map(type, sample))
+        return is_suspect and _mixes(shape, [self._shape(x) for x in islice(_items(other), _LARGE_SAMPLE)])
 
     def _shape(self, value: Any, depth: int = 0) -> Any:
         """Return the value with `_NODE` for each node, and `_NUMBER` for each number that is a node's index or name.
 
-        Other numbers, such as -1 or 0xFFFF for "nobody", equal no node in any order. No code of the author is called.
+        Other numbers, such as -1 or 0xFFFF for "nobody", equal no node in any order. Likewise, only a string that names a
+        node becomes `_NAME`. No code of the author is called.
         """
         kind = type(value)
         if kind is NodeId:
             return _NODE
         if kind is str or kind is float:  # they tell keys apart, as in ("seq", 3) and ("parent", node)
-            return value
+            return _NAME if value in self._known else value
         if kind is int or (_is_numpys(kind) and issubclass(kind, Integral)):
             is_node = 0 <= value < self._count or (0 <= value < 1e30 and str(value) in self._known)
-            return _NUMBER if is_node else int
+            return _NUMBER if is_node and self._differ else int
         if depth < 2 and issubclass(kind, tuple | list):
             return tuple([self._shape(x, depth + 1) for x in islice(_items(value), _SAMPLE)])
         if depth < 2 and issubclass(kind, _SETS):
@@ -160,13 +170,25 @@ class Watch:
 _current: ContextVar[Any] = ContextVar("watch", default=None)
 
 
-def _mixes(shape: Any, others: list[Any]) -> bool:
-    """Whether none of the other shapes equals `shape`, but one of them would if nodes were numbers."""
-    return shape not in others and _as_numbers(shape) in map(_as_numbers, others)
+def _mixes(shape: Any, others: list[Any]) -> object:
+    """Return `_NUMBER` or `_NAME` if `shape` is among the other shapes only when such values count as nodes; else False."""
+    if shape not in others:
+        for kind in _ADVICE:
+            if _as_nodes(shape, kind) in (_as_nodes(x, kind) for x in others):
+                return kind
+    return False
 
 
-def _as_numbers(shape: Any) -> Any:
-    return tuple(map(_as_numbers, shape)) if type(shape) is tuple else _NUMBER if shape is _NODE else shape
+def _as_nodes(shape: Any, kind: object) -> Any:
+    if type(shape) is tuple:
+        return tuple([_as_nodes(x, kind) for x in shape])
+    return _NODE if shape is kind else shape
+
+
+def _is_index(relation: str, container: Any) -> bool:
+    """Whether the expression selects an item of the container by its position."""
+    kind = type(container)
+    return relation == INDEX and (issubclass(kind, (*_SEQUENCES, str, bytes, bytearray)) or _is_numpys(kind))
 
 
 def _items(container: Any) -> Iterator[Any]:

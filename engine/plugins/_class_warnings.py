@@ -1,6 +1,6 @@
-"""Finds cached methods and discarded generators in a protocol's class.
+"""Finds cached methods, discarded generators, and channels that are compared with names, in a protocol's class.
 
-Released classes with these errors must keep running, so a run only warns of them. The checker fails them.
+Released classes with these errors must keep running, so a run only warns of them. The checker fails the first two kinds.
 """
 
 import ast
@@ -43,14 +43,17 @@ def warnings_about(cls: type[Protocol], own: OwnCode) -> list[CodeWarning]:
         scope = Scope(f, tree, {}, owners.get(f), assigned)
         # Ringcast ignores the result of a handler. An inner function may return a generator to the handler.
         inner = {x for d in list(_definitions(tree))[1:] for x in ast.walk(d)}
+        channels = _channels(tree, is_handler=f in handlers)
         for x in ast.walk(tree):
             is_discarded = isinstance(x, ast.Expr) or (f in handlers and x not in inner)
-            if mistake := _mistake(x, scope, is_discarded=is_discarded, in_node=owners.get(f) is cls):
+            if mistake := _mistake(
+                x, scope, is_discarded=is_discarded, in_node=owners.get(f) is cls
+            ) or _named_channel(x, channels, scope):
                 found.append(CodeWarning(f.__code__.co_filename, getattr(x, "lineno", 1), *mistake))
     return found
 
 
-def _definitions(tree: ast.AST) -> Iterator[ast.AST]:
+def _definitions(tree: ast.AST) -> Iterator[ast.FunctionDef]:
     """Yield the definitions of functions, beginning with the outermost."""
     return (x for x in ast.walk(tree) if isinstance(x, ast.FunctionDef))
 
@@ -69,6 +72,33 @@ def _mistake(x: ast.AST, scope: Scope, *, is_discarded: bool, in_node: bool) -> 
             is_caching = any(scope.value_of(callee) is decorator for decorator in (cache, lru_cache))
             if is_caching and isinstance(scope.value_of(method), MethodType):
                 return _CACHED.format(name), _UNCACHE
+    return None
+
+
+def _channels(tree: ast.AST, *, is_handler: bool) -> set[str]:
+    """Return the expressions, such as `p.channel`, that a function's arguments show to be the number of a channel."""
+    found = set()
+    for f in _definitions(tree):
+        found |= {f"{x.arg}.channel" for x in f.args.args if getattr(x.annotation, "id", "") == "Publication"}
+        if is_handler and f.name in ("publish", "subscribe", "unsubscribe"):
+            found |= {x.arg + ".channel" * (f.name == "publish") for x in f.args.args[1:2]}
+    return found - {x.id for x in ast.walk(tree) if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store)}
+
+
+def _named_channel(x: ast.AST, channels: set[str], scope: Scope) -> tuple[str, str] | None:
+    """Return (problem, remedy) if this syntax node compares one of the `channels` with strings alone."""
+    match x:
+        case ast.Compare(left, [_], [right]):
+            for channel, other in ((left, right), (right, left)):
+                values = [
+                    y.value if isinstance(y, ast.Constant) else scope.value_of(y)
+                    for y in getattr(other, "elts", [other])
+                ]
+                if {*map(type, values)} == {str} and (text := ast.unparse(channel)) in channels:
+                    return (
+                        f"{text} is a number, so it never equals a string",
+                        f"Compare its name, which is self.channel_name({text})",
+                    )
     return None
 
 

@@ -90,20 +90,22 @@ class WatchedSites(ast.NodeTransformer):
         return new
 
     def visit_Match(self, node: ast.Match) -> Any:
-        """Watch the subject of a `match` that has a number as a pattern."""
+        """Watch the subject of a `match` that has a number or a string as a pattern."""
         new = self.generic_visit(node)
         patterns = (x for case in node.cases for x in getattr(case.pattern, "patterns", [case.pattern]))
         values = (x.value for x in patterns if isinstance(x, ast.MatchValue))
-        number = next((x for x in values if isinstance(x, ast.Constant) and type(x.value) is int), None)
-        if number is not None and (name := self._site(node.subject, [node.subject], [COMPARE])):
-            pair = ast.Tuple([_seen(name, 0, copy(number)), _seen(name, 1, new.subject)], ast.Load())
+        literal = next(
+            (x for x in values if isinstance(x, ast.Constant) and type(x.value) in (int, str)), None
+        )
+        if literal is not None and (name := self._site(node.subject, [node.subject], [COMPARE])):
+            pair = ast.Tuple([_seen(name, 0, copy(literal)), _seen(name, 1, new.subject)], ast.Load())
             subject = ast.copy_location(ast.Subscript(pair, ast.Constant(1), ast.Load()), node.subject)
             new.subject = _either(name, subject, node.subject)
         return new
 
     def _site(self, node: ast.expr, operands: list[ast.expr], relations: list[str]) -> str | None:
-        """Create the site of an expression, and return its global name. Return None if it cannot mix nodes and numbers."""
-        if any(map(_is_harmless, operands)):
+        """Create the site of an expression, and return its global name. Return None if it needs no watch."""
+        if any(_is_harmless(x, is_key=INDEX in relations) for x in operands):
             return None
         is_one_line = node.end_lineno == node.lineno
         source = self._lines[node.lineno - 1][node.col_offset : node.end_col_offset if is_one_line else None]
@@ -115,11 +117,14 @@ class WatchedSites(ast.NodeTransformer):
         return name
 
 
-def _is_harmless(operand: ast.expr) -> bool:
-    """Whether the source shows that an operand is neither a node nor a node's number, or is no single value."""
+def _is_harmless(operand: ast.expr, *, is_key: bool) -> bool:
+    """Whether the source shows that an operand is neither a node nor a node's number or name, or is no single value.
+
+    A key in quotes, as in `entry["cost"]`, nearly always selects the field of a record, and is too common to watch.
+    """
     match operand:
         case ast.Constant(value):
-            return type(value) is not int
+            return type(value) is not int and (is_key or type(value) is not str)
         case ast.JoinedStr() | ast.Starred() | ast.UnaryOp(ast.USub()) | ast.Name("self"):
             return True
     return False

@@ -1,4 +1,4 @@
-"""Tests the warning about a class that mixes nodes with plain numbers."""
+"""Tests the warning about a class that mixes nodes with plain numbers or with names."""
 
 import json
 from concurrent.futures import ThreadPoolExecutor
@@ -52,7 +52,24 @@ WRONG = {
         "np.zeros((3, 3))[0, sender]",
     ],
 }
+BY_NAME = [
+    "self.id == self.label",
+    "sender != '1'",
+    "self.id in ['1']",
+    "self.id in {'v', 'w', 'x', 'y', 'z', '1'}",
+    "{'1': 2}.get(self.id, 0)",
+    "sender.name in self.heard",
+    "'1' in self.heard",
+    "(sender, 5) in {('1', 5)}",
+    "self.heard.keys() - {'1'}",
+    "match sender:\n            case '1': pass",
+]
 RIGHT = [
+    "sender == 'none' or sender in ('none', 'all')",
+    "sender in {'1': 0, origin: 0}",
+    "'2' in {'1': 0, origin: 0}",
+    "sender.name in [self.label]",
+    "self.channel_name(p.channel) == 'a' or p.channel in (0, 'any')",
     "self.id == sender",
     "origin <= self.id != p.publisher",
     "sender == self.sink",
@@ -84,6 +101,7 @@ LINKS = {(1, 2): 0.5}
 
 class Mixed(Protocol):
     limit: int = 2
+    label: str = "1"
     sink: NodeId = 1
 
     def start(self):
@@ -101,7 +119,7 @@ class Mixed(Protocol):
         self.heard[sender] = 0
         BODY
 """
-START_LINE, BODY_LINE = 13, 24
+START_LINE, BODY_LINE = 14, 25
 
 
 @pytest.fixture
@@ -144,6 +162,22 @@ def test_each_wrong_line_gets_one_warning_if_names_and_indices_differ(define, pr
     assert [text.split(",")[0] for text in warnings] == places
     assert all(problem in text and "sink: NodeId" in text for text in warnings)
     assert of_code(finished("012").warnings()) == []
+
+
+@pytest.mark.parametrize("ids", ["312", "012"])
+def test_each_line_that_mixes_nodes_with_names_gets_a_warning_in_every_network(define, ids):
+    define(BY_NAME)
+    warnings = of_code(finished(ids).warnings())
+    assert [text.split(",")[0] for text in warnings] == [
+        f"In mixed.py:{BODY_LINE + k}" for k in range(len(BY_NAME))
+    ]
+    assert all("never equals a string" in text and "`node.name`" in text for text in warnings)
+
+
+def test_a_channel_that_is_compared_with_a_name_gets_a_warning(define):
+    define(["p.channel == 'a'", "self.label != p.channel", "p.channel in ('a', 'b')"])
+    warnings = of_code(finished("012").warnings())
+    assert ["self.channel_name(p.channel)" in text for text in warnings] == [True] * 3
 
 
 def test_right_code_gets_no_warning(define):
