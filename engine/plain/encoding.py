@@ -111,6 +111,10 @@ class _Writers(dict[type, tuple[int, Callable[[Any, Writer], Any]]]):
         """Encode a scalar of NumPy as Python's equivalent. The encoder for any other type raises Unfit."""
         if (equivalent := python_type(kind)) is None:
             return 0, self._refuse
+        if (
+            equivalent is int and int not in self and NodeId in self
+        ):  # an array has turned a node into an integer
+            equivalent = NodeId
         tag, write = self[equivalent]
         return tag, lambda value, out: write(equivalent(value), out)
 

@@ -8,6 +8,7 @@ from math import inf, isnan
 from types import NoneType, UnionType
 from typing import Annotated, Any, ClassVar, Final, Literal, Union, get_args, get_origin
 
+from engine.core._numbers import python_value
 from engine.core.declare import Param
 from engine.core.errors import ProtocolBug
 from engine.plain.protocol import Protocol
@@ -111,6 +112,7 @@ def _is_node_set(hint: Any) -> bool:
 def _param(name: str, annotation: Any, default: Any) -> Param:
     """Return the `Param` for a class attribute. `Annotated[float, "help", (lowest, highest)]` adds help and a range."""
     hint, is_optional, notes = _parts(annotation)
+    default = python_value(default)
     help_text = " ".join(note for note in notes if isinstance(note, str))
     p = Param(name, default, help=help_text, optional=is_optional)
     if get_origin(hint) is Literal and all(isinstance(choice, str) for choice in get_args(hint)):
@@ -153,7 +155,7 @@ def _number(p: Param, hint: type, notes: tuple[Any, ...]) -> Param:
     stored = float if hint is float else int
     p = p._replace(holds=stored.__name__) if default is None else p._replace(default=stored(default))
     # The suffix of the name, `_s` or `_m`, gives the unit.
-    return p._replace(lo=low, hi=high, unit=_UNITS.get(p.name[-2:], ""))
+    return p._replace(lo=python_value(low), hi=python_value(high), unit=_UNITS.get(p.name[-2:], ""))
 
 
 def _of_nodes(p: Param) -> Param:
@@ -170,4 +172,4 @@ def _of_nodes(p: Param) -> Param:
 
 
 def _is_name(value: object) -> bool:
-    return isinstance(value, str | int) and not isinstance(value, bool)
+    return isinstance(value := python_value(value), str | int) and not isinstance(value, bool)
