@@ -46,7 +46,10 @@ def add_to_total(totals: dict[str, float], part: str, name: object, amount: obje
     amount = python_number(amount)
     # The comparison is also false for NaN.
     if not (isinstance(amount, int | float) and abs(amount) < 1e300):
-        raise ProtocolBug(f"{amount!r:.60} cannot be added to {name}", remedy="Give a finite number")
+        remedy = "Give a finite number"
+        if amount is None:
+            remedy += ", and test for None first. For example, self.snr_db(sender) is None on the ideal radio"
+        raise ProtocolBug(f"{amount!r:.60} cannot be added to {name}", remedy=remedy)
     totals[key] += amount
 
 

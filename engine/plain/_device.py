@@ -12,10 +12,12 @@ import reprlib
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from functools import partial
 from itertools import pairwise
 from numbers import Integral
-from types import CodeType, FunctionType, MethodType
-from typing import Any
+from pathlib import PurePath
+from types import CodeType, FunctionType
+from typing import Any, NoReturn
 
 from engine.core.errors import ProtocolBug
 from engine.core.source import global_names
@@ -60,11 +62,21 @@ def _ignore_failure(self: Protocol, node: int, name: str, arguments: tuple[Any, 
     """Do nothing. This is what `super().send_failed(…)` calls."""
 
 
-_READINGS: dict[str, Any] = {
+class DeviceMethod(partial[object]):
+    """One of these functions, bound to a node. An ordinary bound method would be true in `if self.channel_busy:`."""
+
+    @property
+    def __name__(self) -> str:
+        return self.func.__name__
+
+    def __bool__(self) -> NoReturn:
+        call = f"self.{self.__name__}({', '.join(inspect.signature(self).parameters)})"
+        raise ProtocolBug(f"self.{self.__name__} is tested without being called", remedy=f"Write {call}")
+
+
+READINGS: dict[str, Any] = {
     "position": position,
-    "snr_db": lambda node: MethodType(snr_db, node),
-    "channel_busy": lambda node: MethodType(channel_busy, node),
-    "channel_name": lambda node: MethodType(channel_name, node),
+    **{f.__name__: partial(DeviceMethod, f) for f in (snr_db, channel_busy, channel_name)},
 }
 """For each name, a function that gives the value of that attribute of a node."""
 
@@ -108,9 +120,9 @@ class Device:
     def __init__(self, cls: type[Protocol], own: OwnCode) -> None:
         self._cls, self._codes = cls, own.codes
         self._helpers = [x for x in own.classes if x not in cls.__mro__]
-        self.readings = [name for name in _READINGS if self._is_read(name) and not self._is_own(name)]
+        self.readings = [name for name in READINGS if self._is_read(name) and not self._is_own(name)]
         self.hook, self.warnings = self._find_hook()
-        members: dict[str, Any] = {name: _Provided(name, _READINGS[name]) for name in self.readings}
+        members: dict[str, Any] = {name: _Provided(name, READINGS[name]) for name in self.readings}
         if self.hook is not None:
             members[HOOK] = _ignore_failure
         self.node_class = cls
@@ -120,8 +132,8 @@ class Device:
             base = type("Device", (), {"__slots__": (), **members})
             self.node_class = type(cls.__name__, (_NoSubclassHook, cls, base), {"__slots__": (), **names})
 
-    def _accesses(self, name: str) -> Iterator[tuple[CodeType, bool, str]]:
-        """Yield for each `x.name` in the author's code: that code, whether it assigns, and what x is.
+    def _accesses(self, name: str) -> Iterator[tuple[CodeType, int, str]]:
+        """Yield for each `x.name` in the author's code: that code, the line if it assigns or else 0, and what x is.
 
         The last item is "self" in a method of the protocol, "node" for `node` or `self.node`, and otherwise "".
         """
@@ -134,7 +146,8 @@ class Device:
                 if step.argval == name and step.opname in (*_LOADS, "STORE_ATTR"):
                     owner = str(_loaded_name(load))
                     is_node = owner == "node" or (owner == "self" and is_method)
-                    yield code, step.opname == "STORE_ATTR", owner if is_node else ""
+                    line = (step.positions and step.positions.lineno) or code.co_firstlineno
+                    yield code, line if step.opname == "STORE_ATTR" else 0, owner if is_node else ""
 
     def _sure_reads(self, name: str) -> list[CodeType]:
         """Return the code that surely reads this attribute of a node.
@@ -163,12 +176,17 @@ class Device:
         accesses = list(self._accesses(name))
         is_defined = any(name in vars(base) for base in self._cls.__mro__)
         is_extended = any(code.co_name == name and "super" in code.co_names for code, *_ in accesses)
+        return bool(self.assignment_of(name)) or (is_defined and not is_extended)
+
+    def assignment_of(self, name: str) -> str:
+        """Return the first place, as in "flood.py:7", that assigns this attribute of a node; "" if there is none."""
         # A function that catches AttributeError may create the attribute of a node at its first use.
-        is_assigned = any(
-            assigns and (owner == "self" or "AttributeError" in code.co_names)
-            for code, assigns, owner in accesses
-        )
-        return is_assigned or (is_defined and not is_extended)
+        places = [
+            (PurePath(code.co_filename).name, line)
+            for code, line, owner in self._accesses(name)
+            if line and (owner == "self" or "AttributeError" in code.co_names)
+        ]
+        return "{}:{}".format(*min(places)) if places else ""
 
     def _find_hook(self) -> tuple[FunctionType | None, list[str]]:
         """Return the hook or None, and warnings. The hook has the documented arguments, and the class never calls it."""

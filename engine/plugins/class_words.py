@@ -12,6 +12,8 @@ from typing import Any
 from engine.core.contents import NodeObjects
 from engine.core.errors import ProtocolBug
 from engine.documents.wording import listed, nearest
+from engine.plain._device import READINGS, DeviceMethod
+from engine.plain.layer import Objects
 from engine.plain.protocol import GIVEN, Protocol, Recipients, Timer
 from engine.plain.values import NodeId, Publication
 from engine.plugins.class_source import assigned_attributes
@@ -57,7 +59,7 @@ _TYPES = (
      "Put the other value in braces, as in self.neighbours - {sender}"),
     (r"'Publication' object", "this uses a publication as a container", "Write p.id, p.channel or p.publisher"),
     (r"'NoneType'", "this uses None as a value", "Test for None first"),
-    (r"'(function|method)'", "this uses a function without calling it",
+    (r"'(function|method|DeviceMethod)'", "this uses a function without calling it",
      f"Add its arguments in parentheses. A variable needs a name other than {', '.join(GIVEN)} and your methods"),
 )  # fmt: skip
 _REMEDIES: tuple[tuple[type[BaseException] | tuple[type[BaseException], ...], str], ...] = (
@@ -163,6 +165,10 @@ def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects |
     match error:
         case NameError():
             return _name(error, at, objects)
+        case AttributeError(name=str(name), obj=Protocol()) if name in READINGS and isinstance(
+            objects, Objects
+        ):
+            return _hidden(name, objects._device.assignment_of(name))
         case AttributeError() if error.name:
             owner = ast.unparse(expression.value) if isinstance(expression, ast.Attribute) else "this value"
             return _attribute(owner, error.obj, error.name, objects)
@@ -258,6 +264,17 @@ def _attribute(owner: str, value: Any, name: str, objects: NodeObjects | None) -
     return Words(problem, f"{hint}It has the type {type(value).__name__}, with {listed(attributes, 12)}")
 
 
+def _hidden(name: str, assignment: str) -> Words:
+    """Explain why a node lacks an attribute that Ringcast provides. `assignment` is the place that assigns it, if any."""
+    remedy = (
+        f"Write self.{name} in a method of the class, because getattr finds only the class's own attributes"
+    )
+    if assignment:
+        remedy = f"The class's own assignment in {assignment} hides Ringcast's {name}. "
+        remedy += f"Give your variable another name, such as self.my_{name}"
+    return Words(f"self.{name} is not available here", remedy)
+
+
 def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
     """Explain a TypeError from calling a non-function, or a method with wrong arguments; None for other errors.
 
@@ -279,7 +296,7 @@ def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
     # The error must be about the method that this line calls, and not about a call within that method.
     if (
         not argument_error
-        or not isinstance(called, MethodType)
+        or not isinstance(called, MethodType | DeviceMethod)
         or not argument_error[1].endswith(called.__name__)
     ):
         return None

@@ -497,3 +497,45 @@ def test_an_error_in_a_timers_call_names_its_line_in_a_class_that_reads_its_posi
     with pytest.raises(PluginError, match="Pass the function and then") as caught:
         play(document(Wrong, "ideal", [publish("a", 1)]))
     assert caught.value.line == Wrong.publish.__code__.co_firstlineno + 1
+
+
+# --- errors
+
+
+@pytest.mark.parametrize(
+    ("line", "words"),
+    [
+        ("if self.channel_busy: pass", r"tested without being called.*Write self\.channel_busy\(\)"),
+        ("x = self.snr_db; x or 0", r"Write self\.snr_db\(sender\)"),
+        ("not self.channel_name", r"Write self\.channel_name\(channel\)"),
+        ("self.snr_db > 3", "Add its arguments in parentheses"),
+        ("self.snr_db()", r"Write self\.snr_db\(sender\)"),
+        (
+            "self.position = list(self.position)",
+            r"in wrong\.py:4 hides Ringcast's position.*self\.my_position",
+        ),
+        ("self.snr_db = getattr(self, 'snr_db')(None)", r"in wrong\.py:4 hides Ringcast's snr_db"),
+        ("getattr(self, 'position')", r"Write self\.position in a method"),
+        ("self.observe('snr', self.snr_db(None))", "None cannot be added to snr.*test for None"),
+    ],
+)
+def test_a_wrong_use_of_a_reading_is_explained_at_its_line(line, words, tmp_path):
+    path = tmp_path / "wrong.py"
+    path.write_text(
+        f"from ringcast import Protocol\nclass Wrong(Protocol):\n def publish(self, p):\n  {line}\n"
+    )
+    with pytest.raises(PluginError, match=words) as caught:
+        play(document(path, "ideal", [publish("a", 1)]))
+    assert caught.value.line == 4
+
+
+def test_a_reading_that_is_kept_as_a_function_survives_a_snapshot():
+    class Keeping(Logging):
+        def start(self):
+            self.log, self.sense = [], self.channel_busy
+            self.after(1.5, self.channel_busy)
+
+        def publish(self, p):
+            self.note(self.sense())
+
+    assert logs(continued(play(document(Keeping, "ideal", [publish("a", 2)]), 1), 3))[0] == [(False,)]
