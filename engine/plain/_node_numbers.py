@@ -29,6 +29,7 @@ SETS = "a - b"  # a comparison only if the operands are sets
 """How an expression relates an operand to the previous operand."""
 BUDGET, CONCLUSIVE = 2000, 40
 """An evaluation costs `CONCLUSIVE`, or only 1 if an operand is None or empty, which says nothing about later types."""
+_HASTE = 5  # multiplies the costs if names equal indices, as in most sweeps, where only names can be mistaken
 _SAMPLE, _LARGE_SAMPLE = 4, 1000
 _SEQUENCES = (list, tuple, deque, range, array)
 _SETS: tuple[type, ...] = (set, frozenset, type({}.keys()))
@@ -118,7 +119,7 @@ class Watch:
         relation = site.relations[at]
         item, other = (operand, previous) if relation in (FIND, INDEX) else (previous, operand)
         mistaken = self._mistaken(relation, item, other)
-        self._budgets[site] -= 1 if mistaken is None else CONCLUSIVE
+        self._budgets[site] -= (1 if mistaken is None else CONCLUSIVE) * (1 if self._differ else _HASTE)
         if mistaken:
             noun, reason, remedy = _ADVICE[mistaken]
             kind = COMPARE if relation in (COMPARE, SETS) else INDEX if _is_index(relation, other) else MEMBER
