@@ -1,4 +1,7 @@
-"""Refuses a sweep whose parameters name a node that none of its networks has."""
+"""Refuses a sweep in which a parameter of a class names a node that none of the sweep's networks has.
+
+Other parameters, such as `root`, give error rows instead, because stored sweeps may have such values.
+"""
 
 from functools import cached_property
 from itertools import product
@@ -47,7 +50,7 @@ class _Networks:
     def check(self, scenario: Scenario) -> None:
         """Raise ScenarioError if a parameter of this scenario names a node that is in none of the networks."""
         spec, given = protocol(scenario.protocol.name), scenario.protocol.params
-        for p in spec.all_params():
+        for p in (p for p in spec.all_params() if p.gives_nodes):
             for name in map(str, names_in(p, given.get(p.name, p.default))):
                 # A set of nodes may list nodes that join later, and a class may use a node's name instead of its id.
                 joins = p.chooses_nodes and any(
@@ -56,6 +59,6 @@ class _Networks:
                 if (
                     not joins
                     and self._networks
-                    and not any(name in x.ids or (p.gives_nodes and name in x.names) for x in self._networks)
+                    and not any(name in x.ids or name in x.names for x in self._networks)
                 ):
                     self._networks[0].index(name, f"protocol.params.{p.name}")  # this raises the error
