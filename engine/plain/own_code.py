@@ -12,7 +12,6 @@ from typing import Any
 
 from engine.core.source import global_names
 from engine.plain import _own_modules
-from engine.plain._metric_names import names_in_call
 from engine.plain._own_modules import nested_codes as nested_codes
 from engine.plain.protocol import Protocol
 
@@ -139,7 +138,7 @@ class OwnCode:
 
         The bytecode is searched for calls such as `self.count("retries")` and `node.count("retries")`.
         """
-        names: set[str] = set()
+        names = set()
         for code in self.codes:
             steps = list(dis.get_instructions(code))
             for k, step in enumerate(steps):
@@ -148,7 +147,7 @@ class OwnCode:
                     and step.argval == method
                     and _loaded_name(steps[k - 1]) in ("self", "node")
                 ):
-                    names.update(names_in_call(code, steps[k + 1 :]))
+                    names.update(_strings_of_call(steps[k + 1 :], step))
         return sorted(names)
 
 
@@ -168,3 +167,34 @@ def _method_of(thing: Any) -> list[Any]:
 def _loaded_name(load: dis.Instruction) -> object:
     """Return the variable that an instruction loads. Newer Pythons may load two at once; then return the last."""
     return load.argval[-1] if isinstance(load.argval, tuple) and load.argval else load.argval
+
+
+def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) -> list[str]:
+    """Return the string literals among the arguments of a method call, from its bytecode.
+
+    `method` is the instruction that loads the method, and `following` are the instructions after it. Operands, as in
+    `x == "a"`, are left out. A call that contains an f-string gives nothing.
+    """
+
+    def span(step: dis.Instruction) -> tuple[tuple[int, int], tuple[int, int]]:
+        """Return the (line, column) at which an instruction's source begins, and at which it ends."""
+        at = step.positions or dis.Positions()
+        return (at.lineno or 0, at.col_offset or 0), (at.end_lineno or 0, at.end_col_offset or 0)
+
+    # The arguments lie between the end of the method's name and the end of the first call whose source encloses that point.
+    opening = span(method)[1]
+    calls = (span(step) for step in following if step.opname.startswith("CALL"))
+    closing = next((end for begin, end in calls if begin < opening < end), opening)
+    argument_steps = [step for step in following if opening <= span(step)[0] and span(step)[1] < closing]
+    if any(step.opname.startswith("FORMAT") for step in argument_steps):
+        return []
+    # An instruction directly before a binary operation or a comparison loads its operand.
+    operands = {
+        step.offset
+        for step, then in pairwise(argument_steps)
+        if then.opname.startswith(("BINARY", "COMPARE"))
+    }
+    constants = [
+        step.argval for step in argument_steps if step.opname == "LOAD_CONST" and step.offset not in operands
+    ]
+    return [value for value in constants if isinstance(value, str)]
