@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from itertools import chain, cycle
 from typing import Any
 
-from engine.check.case import protocol_rules
+from engine.check.case import Case
 from engine.core.declare import Param
 from engine.networks.node_choice import REST
 from engine.registry import PROTOCOLS
@@ -38,7 +38,9 @@ def with_stand_ins(protocol: Mapping[str, Any], routers: Sequence[str]) -> dict[
     return result
 
 
-protocol_rules.append(with_stand_ins)
+def document_of(case: Case, protocol: Mapping[str, Any], duration_s: float) -> dict[str, Any]:
+    """Return the scenario that simulates a case with a protocol, whose parameters get stand-ins. Raises InvalidCase."""
+    return case.document(with_stand_ins(protocol, case.routers), duration_s)
 
 
 def _fitted(p: Param, value: Any, routers: Sequence[str]) -> Any:

@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
+from engine.check._stand_ins import document_of
 from engine.check.case import Case
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
@@ -44,7 +45,7 @@ def cost(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> Cost:
     `deliver_s` is the time that a delivery may take. The case must not have a message storm.
     """
     begin, end = window(case, deliver_s)
-    return cost_from(begin, case.document(protocol, end))
+    return cost_from(begin, document_of(case, protocol, end))
 
 
 def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], None] | None = None) -> Cost:

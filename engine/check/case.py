@@ -1,6 +1,6 @@
 """Defines the checker's test case, which is a small network and a list of timed events as plain data."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
@@ -9,9 +9,6 @@ Event: TypeAlias = Mapping[str, Any]
 Link: TypeAlias = tuple[str, str]
 SCHEDULING = ("deliver-message", "delay-message", "set-timer")
 """Commands that only choose a schedule. They do not change which deliveries are required."""
-protocol_rules: list[Callable[[Mapping[str, Any], Sequence[str]], Mapping[str, Any]]] = []
-"""Functions that adapt a scenario's field `protocol` to a case's routers. `engine.check._stand_ins` adds its function
-here, because the model imports this module, and must not depend on any protocol."""
 
 
 class InvalidCase(Exception):
@@ -50,8 +47,6 @@ class Case:
 
     def document(self, protocol: Mapping[str, Any], duration_s: float) -> dict[str, Any]:
         """Return the scenario that simulates this case with a protocol for `duration_s`. Raises InvalidCase."""
-        for rule in protocol_rules:
-            protocol = rule(protocol, self.routers)
         return {
             "version": 1,
             "seed": self.seed,

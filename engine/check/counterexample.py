@@ -6,7 +6,7 @@ from itertools import groupby
 from math import inf
 from typing import Any
 
-from engine.check._stand_ins import node_values, with_stand_ins
+from engine.check._stand_ins import document_of, node_values, with_stand_ins
 from engine.check.case import Case, Event
 from engine.check.failure import EXPECTED, Failure
 from engine.check.findings import in_words
@@ -56,7 +56,7 @@ class Counterexample:
         expect = {"what": EXPECTED[failure.kind], "by_s": failure.end_s}
         return {
             "name": f"{expectation.NAME}{failure.kind}",
-            **self.case.document(self.protocol, failure.end_s),
+            **document_of(self.case, self.protocol, failure.end_s),
             "expect": expect | {key: value for key, value in details.items() if value is not None},
         }
 

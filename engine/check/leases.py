@@ -18,6 +18,7 @@ from itertools import pairwise, product
 from math import inf
 from typing import Any
 
+from engine.check._stand_ins import document_of
 from engine.check.case import Case, Event
 from engine.check.domains import own_fields
 from engine.check.guard import Guard
@@ -99,7 +100,7 @@ def lasting_routes(
 
 def prepared(case: Case, protocol: Mapping[str, Any], duration_s: float) -> Run:
     """Return a new run of the case with a `Guard` installed. Nothing has been simulated yet."""
-    run = Run(load_scenario(case.document(protocol, duration_s)), trace="none", drawn=False, judged=False)
+    run = Run(load_scenario(document_of(case, protocol, duration_s)), trace="none", drawn=False, judged=False)
     Guard(run.simulation.interpreted().sim)
     return run
 

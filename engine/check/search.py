@@ -13,6 +13,7 @@ from typing import Any
 
 from engine.check._converging import GRACE_S, converging_cases, spoilt
 from engine.check._resuming import difference
+from engine.check._stand_ins import document_of
 from engine.check.case import Case, InvalidCase
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
@@ -144,7 +145,7 @@ class Checker:
     def _glance(self, case: Case, until_s: float) -> Failure | None:
         """Simulate a case up to `until_s` without judges or required deliveries, and return its most serious failure."""
         model = Model(case)
-        seen = play(case.document(self.protocol, until_s), guarded=case.guarded, judged=False)
+        seen = play(document_of(case, self.protocol, until_s), guarded=case.guarded, judged=False)
         self.sent += seen.sent
         if failure := self._failure_in(seen):
             return failure
@@ -179,7 +180,7 @@ class Checker:
             settling_since(model, promised) + promised.settle_s,
             *(event["t"] for event in case.events),
         ]
-        document = case.document(self.protocol, max(max(end_times) + promised.deliver_s, case.until_s))
+        document = document_of(case, self.protocol, max(max(end_times) + promised.deliver_s, case.until_s))
         # An exercise with corruption also checks that every variable stays within its declared range.
         domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
         seen = play(
@@ -216,7 +217,7 @@ class Checker:
     def _has_converged(self, case: Case, settle_s: float) -> bool:
         """Simulate a case, and return whether it has no wrong delivery from `settle_s` after each change on."""
         end_s = case.events[-1]["t"] + self.spec.promised.deliver_s
-        seen = play(case.document(self.protocol, end_s), guarded=False, judged=False)
+        seen = play(document_of(case, self.protocol, end_s), guarded=False, judged=False)
         self.sent += seen.sent
         return seen.failure is None and not self._wrong_deliveries(Model(case), seen, settle_s)
 
@@ -239,7 +240,7 @@ class Checker:
         case, failure = found.case, found.failure
         if failure.kind not in (Kind.MISSED, Kind.MISJUDGED):
             return found
-        seen = play(case.document(found.protocol, failure.end_s + OVERDUE_S), guarded=False)
+        seen = play(document_of(case, found.protocol, failure.end_s + OVERDUE_S), guarded=False)
         for other in self._findings(self._spec_for(case), Model(case), seen).failures:
             if (other.kind, other.node, other.publication) == (
                 failure.kind,

@@ -14,6 +14,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from math import inf
 from typing import Any, NamedTuple, TypeAlias
 
+from engine.check._stand_ins import document_of
 from engine.check.case import Case, Event
 from engine.check.exhaustive.referee import Breakdown, Setting
 from engine.check.guard import Guard, NotLocal, TimeStands
@@ -103,7 +104,7 @@ class Bench:
     ) -> None:
         """Create an untraced run of the case, and find the state variables that `save` and `restore` must copy."""
         self.setting, self.ids = setting, case.nodes
-        document = case.document(setting.checker.protocol, DURATION_S)
+        document = document_of(case, setting.checker.protocol, DURATION_S)
         self._run = Run(load_scenario(document), trace="none", drawn=False, judged=False)
         self._simulation = self._run.simulation.interpreted()
         self.sim = sim = self._simulation.sim

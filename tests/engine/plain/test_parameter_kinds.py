@@ -13,6 +13,7 @@ import ringcast
 from backend.protocols import Protocol as Described
 from backend.real.program import configure, node_id
 from engine import registry
+from engine.check._stand_ins import document_of
 from engine.check.case import Case
 from engine.check.search import Checker
 from engine.core.declare import Param
@@ -328,7 +329,7 @@ def test_a_real_node_gets_the_ids_of_the_named_nodes():
 )
 def test_the_checkers_nodes_stand_in_for_nodes_that_a_case_lacks(given, used):
     case = Case(1, ("A", "B", "C"), (("A", "B"), ("B", "C")))
-    assert case.document({"name": "kinds", "params": given}, 1)["protocol"]["params"] == used
+    assert document_of(case, {"name": "kinds", "params": given}, 1)["protocol"]["params"] == used
 
 
 @pytest.mark.slow
