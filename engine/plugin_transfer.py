@@ -88,7 +88,7 @@ def _used_part(path: str, functions: Sequence[FunctionType], uses: Sequence[Use]
             kept.update(numbers)
             for number, name, value in _other_values(statement, namespace):
                 lines[number - 1] += (
-                    f"  # in the sweep, {name} was {' '.join(reprlib.repr(value).splitlines())}"
+                    f"  # but {name} was loaded as {' '.join(reprlib.repr(value).splitlines())}"
                 )
     return "\n".join(line if k in kept else "" for k, line in enumerate(lines, 1)) if statements else text
 
@@ -101,16 +101,15 @@ def _assigned(statement: ast.stmt) -> set[str]:
 
 
 def _other_values(statement: ast.stmt, namespace: Mapping[str, Any]) -> Iterator[tuple[int, str, Any]]:
-    """Yield (last line, name, value) for each plain value in `namespace` that its assignment does not show."""
+    """Yield (last line, name, value) for each plain value in `namespace` that differs from its assigned literal."""
     if isinstance(statement, ast.ClassDef) and isinstance(cls := namespace.get(statement.name), type):
         for inner in statement.body:
             yield from _other_values(inner, vars(cls))
     for name in sorted(_assigned(statement) & namespace.keys()):
         if isinstance(value := namespace[name], int | float | str | tuple | list | dict | Set):
             with suppress(ValueError, TypeError):  # it is not a literal
-                if ast.literal_eval(getattr(statement, "value", None) or ast.Pass()) == value:
-                    continue
-            yield statement.end_lineno or statement.lineno, name, value
+                if ast.literal_eval(getattr(statement, "value", None) or ast.Pass()) != value:
+                    yield statement.end_lineno or statement.lineno, name, value
 
 
 def unpack(plugin: Mapping[str, Any]) -> None:

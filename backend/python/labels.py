@@ -1,8 +1,10 @@
 """Maps between a graph's node labels, which are any hashable objects, and node ids, which are the labels as text."""
 
 import sys
-from collections.abc import Hashable
+from collections.abc import Hashable, Iterable, Mapping
 from typing import Any
+
+from engine.core.contents import Given, given_as
 
 
 def builtin(value: Any) -> Any:
@@ -57,6 +59,10 @@ class Labels:
 
         is_new: the node joins the graph, so its label is remembered.
         """
+        if (
+            given_as(label) is Given.NODE
+        ):  # from an earlier run; it equals its index, which may be another node's label
+            return label.name
         label = _hashable(label)
         # True equals 1 as a dict key, so a bool matches only a label that is itself a bool.
         if label in self and (not isinstance(label, bool) or self._ids[label] == str(label)):
@@ -69,3 +75,23 @@ class Labels:
     def label_of(self, node_id: str) -> Hashable:
         """The label of a node, or its id if it came from no graph."""
         return self._labels.get(node_id, node_id)
+
+
+class _ByLabel(dict[Hashable, Any]):
+    """Values by the labels of their nodes. A `NodeId` finds the node of its name, although it equals its index."""
+
+    def __init__(self, items: Iterable[tuple[Hashable, Any]], labels_by_name: Mapping[str, Hashable]) -> None:
+        super().__init__(items)
+        self._labels_by_name = labels_by_name
+
+    def _label(self, key: Any) -> Any:
+        return self._labels_by_name.get(key.name, key) if given_as(key) is Given.NODE else key
+
+    def __getitem__(self, key: Hashable) -> Any:
+        return super().__getitem__(self._label(key))
+
+    def __contains__(self, key: object) -> bool:
+        return super().__contains__(self._label(key))
+
+    def get(self, key: Hashable, default: Any = None) -> Any:
+        return super().get(self._label(key), default)

@@ -15,6 +15,7 @@ from backend.memory import available_bytes
 from backend.python import _series
 from backend.python._node_state import declared_states
 from backend.python.documents import Request
+from backend.python.labels import _ByLabel
 from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
@@ -102,7 +103,8 @@ class Played:
         if nodes.declares_state:
             return declared_states(self.run.simulation, self.nodes)
         pairs = zip(self.nodes, self.run.simulation.state().own.node, strict=True)
-        return {label: node for label, node in pairs if nodes.is_object(node)}
+        labels_by_name = dict(zip(self.run.network.names, self.nodes, strict=True))
+        return _ByLabel(((label, node) for label, node in pairs if nodes.is_object(node)), labels_by_name)
 
     def over_time(self, interval_s: float, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""

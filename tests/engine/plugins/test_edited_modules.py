@@ -18,6 +18,7 @@ FILES = {
 import costs, ringcast, settings
 class Mine(ringcast.Protocol):
     STEP = 3
+    limit: float = float('inf')
     def start(self):
         self.count("cost", costs.cost() + settings.OFFSET + self.STEP)
     def publish(self, p):
@@ -58,6 +59,7 @@ def test_the_stored_source_has_the_constants_that_are_used_with_their_values(tmp
         write(tmp_path, FILES, ("costs.py", "GAIN = 1", "GAIN = 22"), ("mine.py", "STEP = 3", "STEP = 44"))
         lines = text_of(swept(cls)[1]).splitlines()
     assert "OFFSET = 5" in lines
-    assert "GAIN = 22  # in the sweep, GAIN was 1" in lines
-    assert "    STEP = 44  # in the sweep, STEP was 3" in lines
+    assert "GAIN = 22  # but GAIN was loaded as 1" in lines
+    assert "    STEP = 44  # but STEP was loaded as 3" in lines
+    assert "    limit: float = float('inf')" in lines
     assert "hunter2" not in "".join(lines)
