@@ -5,12 +5,14 @@ import io
 import json
 import re
 import shutil
+import sys
 from statistics import fmean
 
 import pyarrow.parquet as pq
 import pytest
 
 from backend.jobs import folders, results, row_statistics
+from engine.plugin_transfer import unpack
 from engine.sweeps import Folder
 from engine.sweeps.problems import format_warning
 from ringcast import read_sweep, register
@@ -81,6 +83,10 @@ def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_com
 ):
     for file in files_of(path.relative_to(HERE).parts[0]).glob("plugins/*.py"):
         register(file)
+    if path.name == "modules-sweep":  # its protocol exists only as the stored pickle
+        if sys.version_info[:2] != (3, 11):
+            pytest.skip("the pickle contains bytecode of Python 3.11")
+        unpack(*json.loads((path / "plugins.json").read_bytes()))
     folder = Folder(shutil.copytree(path, tmp_path / "id"))
     stored = json.loads(folders.read_summary(tmp_path, "id"))
     folder.remove("_done")
