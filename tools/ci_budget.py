@@ -69,8 +69,7 @@ def problems(tests: Set[str], left_out: Set[str], times: selection.Times) -> Ite
     if len(unmeasured) > MOST_UNMEASURED:
         yield (
             f"{len(unmeasured)} slow test functions have no recorded time, and at most {MOST_UNMEASURED} may lack it. "
-            "Run `python -m tools.measure_tests SUITE ...` for their suites, which `./test --help` describes:\n  "
-            + "\n  ".join(sorted(unmeasured))
+            "Run `python -m tools.measure_tests --new`:\n  " + "\n  ".join(sorted(unmeasured))
         )
 
 

@@ -1,4 +1,4 @@
-"""Measures the CPU time of the slow tests: `python -m tools.measure_tests [SUITE ...]`.
+"""Measures the CPU time of the slow tests: `python -m tools.measure_tests [--new] [SUITE ...]`.
 
 Each tool runs one test at a time, and prints a line when the test has ended. The test is charged with the CPU time that
 all processes of the tool have used since the previous line, including servers, browsers and Java.
@@ -10,6 +10,7 @@ so CI's selection is measured first, and without any compiled code.
 import argparse
 import ctypes
 import os
+import re
 import sys
 import tempfile
 import threading
@@ -17,6 +18,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence, Set
 from concurrent.futures import ProcessPoolExecutor, as_completed
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from subprocess import DEVNULL, PIPE, STDOUT, Popen
 
@@ -24,7 +26,7 @@ import psutil
 
 from tools import docs, install, selection, static_page
 from tools.checks import Check, environment_of
-from tools.ci_budget import slow_tests
+from tools.ci_budget import cost, slow_tests
 from tools.console import ROOT, Stop, say
 from tools.steps import LOGS
 from tools.suites import SUITES
@@ -33,6 +35,7 @@ OWN_ENTRY_S = 1.0
 """Cheaper cases of a test function share one entry, which keeps the file short."""
 
 _PR_SET_CHILD_SUBREAPER = 36
+_NO_TESTS = 5  # an exit code of pytest
 _LINE_PER_TEST = {
     "pytest": ["-vv", "-rN", "-o", "console_output_style=classic"],
     "playwright": ["--workers=1"],
@@ -99,6 +102,13 @@ def _cpu_s() -> float:
     return total
 
 
+def _listed_name(reported: str, listed: Set[str]) -> str:
+    """Return the name under which a test is listed. Playwright's reports append the tags that a title lacks."""
+    while reported not in listed and " @" in reported:
+        reported = reported.rpartition(" @")[0]
+    return reported
+
+
 def entries(seconds: Mapping[str, float], listed: Set[str], left_out: Set[str]) -> dict[str, float]:
     """Add up the cheap cases of each test function. A case that CI leaves out keeps its own entry.
 
@@ -106,11 +116,20 @@ def entries(seconds: Mapping[str, float], listed: Set[str], left_out: Set[str]) 
     """
     sums = defaultdict[str, float](float)
     for reported, test_s in seconds.items():
-        test = reported
-        while test not in listed and " @" in test:  # Playwright's reports append the tags that a title lacks
-            test = test.rpartition(" @")[0]
+        test = _listed_name(reported, listed)
         sums[test if test_s >= OWN_ENTRY_S or test in left_out else selection.function_of(test)] += test_s
     return sums
+
+
+def _only(check: Check, functions: Set[str]) -> Check:
+    """Restrict a check to these test functions. It may also run tests with similar names."""
+    if Path(check.command[0]).name == "pytest":
+        names = sorted(x.rpartition("::")[2] for x in functions if x.startswith("tests/"))
+        return replace(check, command=[*check.command, "-k", " or ".join(names) or "no_test"])
+    titles = sorted(re.escape(x.rpartition(" › ")[2]) for x in functions if x.startswith("["))
+    return replace(
+        check, command=[*check.command, "--pass-with-no-tests", "--grep", "|".join(titles) or "^$"]
+    )
 
 
 def main(argv: Sequence[str]) -> int:
@@ -118,16 +137,23 @@ def main(argv: Sequence[str]) -> int:
     checks = {s.name: s.split for s in SUITES.values() if s.split and s.split.ci[0].report}
     parser = argparse.ArgumentParser(prog="python -m tools.measure_tests", description=main.__doc__)
     parser.add_argument("suite", nargs="*", help=", ".join(checks))
-    names = parser.parse_args(argv).suite or list(reversed(checks))  # the browser tests take longest
+    parser.add_argument("--new", action="store_true", help="add only the tests that have no recorded time")
+    args = parser.parse_args(argv)
+    names = args.suite or list(reversed(checks))  # the browser tests take longest
     if unknown := set(names) - set(checks):
         parser.error(f"{', '.join(sorted(unknown))}: the suites with slow tests are {', '.join(checks)}")
     install.install(tools=True)
     for build in (install.build, static_page.build, docs.build):
         build()
-    jobs = [(name, check) for name in names for check in checks[name].ci]
-    jobs += [(name, check) for name in names for check in checks[name].rest]
-    seconds: selection.Times = {name: {} for name in names}
     listed, left_out, failed = slow_tests(), selection.left_out(), set()
+    recorded = selection.read_times()
+    unmeasured = cost(listed - left_out, recorded)[1]
+    jobs = [(name, check) for name in names for check in checks[name].ci]
+    if args.new:
+        jobs = [(name, _only(check, unmeasured)) for name, check in jobs]
+    else:
+        jobs += [(name, check) for name in names for check in checks[name].rest]
+    seconds: selection.Times = {name: {} for name in names}
     with tempfile.TemporaryDirectory() as compiled, ProcessPoolExecutor(2, max_tasks_per_child=1) as pool:
         running = {
             pool.submit(measure, check, LOGS / check.log_name, compiled): (name, check)
@@ -135,13 +161,22 @@ def main(argv: Sequence[str]) -> int:
         }
         for future in as_completed(running):
             (name, check), (measured, code) = running[future], future.result()
+            if args.new:
+                measured = {
+                    x: s
+                    for x, s in measured.items()
+                    if selection.function_of(_listed_name(x, listed)) in unmeasured
+                }
+                code = 0 if code == _NO_TESTS else code
             say(f"{'FAIL' if code else 'ok':4} {check.name:15} {sum(measured.values()):7.1f} s of CPU")
             seconds[name] |= measured
             if code:
                 failed.add(name)
     # A test that fails ends early, so its time would be too low.
     passed = {name: entries(seconds[name], listed, left_out) for name in names if name not in failed}
-    selection.write_times(selection.read_times() | passed)
+    if args.new:
+        passed = {name: found | recorded.get(name, {}) for name, found in passed.items()}
+    selection.write_times(recorded | passed)
     if failed:
         raise Stop(
             f"these suites failed, and keep their earlier times: {', '.join(sorted(failed))}; see {LOGS}"
