@@ -223,6 +223,24 @@ class Show(Strict):
     tint: Tint | None = Field(None, description="also send the value of this metric for each node")
 
 
+class Preview(Strict):
+    """Ask what a publication would do at the moment shown. Without `node` and `fail`, cancel the previous request."""
+
+    type: Literal["preview"]
+    ref: Ref
+    node: Short | None = Field(
+        default=None,
+        description="the id of the publisher; null: try up to three of the scenario's publishers",
+    )
+    channel: Short | None = Field(
+        default=None, description="as in `publish`; without this and `content`, the server chooses"
+    )
+    content: dict[str, Any] | None = Field(default=None, description="as in `publish`")
+    fail: list[Short] = Field(
+        default=[], max_length=2, description="what fails first: the id of a node, or the ends of a link"
+    )
+
+
 class Point(Strict):
     """Where the owner points while presenting: in the network's coordinates; both null: nowhere."""
 
@@ -332,6 +350,7 @@ ClientMessage: TypeAlias = Annotated[
     | Compare
     | Select
     | Show
+    | Preview
     | Point
     | Look
     | Follow
@@ -344,7 +363,7 @@ ClientMessage: TypeAlias = Annotated[
     Field(discriminator="type"),
 ]
 CLIENT: tuple[type[Strict], ...] = get_args(get_args(ClientMessage)[0])
-WATCHERS_MAY = (Hello, Select, Show, Follow, Vote, Ping)
+WATCHERS_MAY = (Hello, Select, Show, Preview, Follow, Vote, Ping)
 
 parse_client: TypeAdapter[ClientMessage] = TypeAdapter(ClientMessage)
 
@@ -848,6 +867,68 @@ class Inspect(Outgoing):
     radio_use: Usage
 
 
+class PreviewHop(Outgoing):
+    """A transmission to one receiver in a preview, with the same values as a send in a state frame."""
+
+    t: float = Field(description="when it would be sent")
+    sender: int = Field(description="index")
+    receiver: int = Field(description="index")
+    from_pos: int = Field(description="the sender's ring position, or -1")
+    to_pos: int = Field(description="a ring position, the index of a distant destination, or -1")
+    kind: int = Field(description="the index of the message in the protocol's `messages`")
+    lost: str = Field(description="the reason for its loss, such as `dead-link`; empty: it is not lost")
+    on_route: bool = Field(
+        description="whether it is a part of the route by which a subscriber first gets it"
+    )
+
+
+class PreviewOutcome(Outgoing):
+    """What would become of one publication. Nodes are ids, and each subscriber but the publisher is in one list."""
+
+    node: str = Field(description="the publisher")
+    channel: str = Field(description="the channel, or the content in words")
+    delivered: dict[str, Delivered] = Field(description="the subscribers that would get it")
+    missed: list[str] = Field(description="the reachable subscribers that would miss it")
+    kept: list[str] = Field(description="the subscribers for which a node would store a copy")
+    on_its_way: list[str] = Field(
+        description="the subscribers for which it still travels when the preview ends"
+    )
+    out_of_reach: list[str] = Field(description="the other subscribers, which have failed or are cut off")
+    transmissions: int | None = Field(description="null: the route of a delivery is unknown")
+    finished: bool = Field(description="false: copies still travel, so `transmissions` is a lower bound")
+    hops: list[PreviewHop] = Field(description="in the order of sending; only the first outcome has them")
+    left_out: int = Field(description="the number of further hops, beyond the limit of 4,000")
+
+
+NoPreviewReason = Literal[
+    "too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"
+]
+
+
+class NoPreview(Outgoing):
+    """Why there is no preview."""
+
+    reason: NoPreviewReason = Field(
+        description="too-large: too many nodes or events; playing: a network of this size must be paused; "
+        "question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule "
+        "raises; refused: the command is impossible; busy: a replay or a limit, so ask again later"
+    )
+    message: str = Field(description="a complete sentence for the user")
+
+
+class Previewed(Outgoing):
+    """The answer to `preview`. A request that a later request has replaced gets no answer."""
+
+    type: Literal["previewed"] = "previewed"
+    ref: int
+    t: float = Field(description="the moment at which the copy of the run published")
+    outcomes: list[PreviewOutcome] = Field(
+        description="one for each publisher that was tried, the worst first"
+    )
+    by_chance: bool = Field(description="the radio loses messages at random, so this is one possible outcome")
+    none: NoPreview | None = Field(description="set if `outcomes` is empty")
+
+
 class Done(Outgoing):
     """The command with this `ref` was applied."""
 
@@ -1027,6 +1108,7 @@ ServerMessage: TypeAlias = Annotated[
     | Log
     | Inspect
     | RadioUse
+    | Previewed
     | Done
     | ErrorMessage
     | Bye

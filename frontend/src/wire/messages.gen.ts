@@ -1161,6 +1161,14 @@ export interface NewSession {
   digest?: string | null;
 }
 
+/** Why there is no preview. */
+export interface NoPreview {
+  /** too-large: too many nodes or events; playing: a network of this size must be paused; question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule raises; refused: the command is impossible; busy: a replay or a limit, so ask again later */
+  reason: 'too-large' | 'playing' | 'testbed' | 'hidden-fault' | 'question' | 'unsaved' | 'error' | 'refused' | 'busy';
+  /** a complete sentence for the user */
+  message: string;
+}
+
 /** Why a choice is unavailable. */
 export interface Obstacle {
   reason: string;
@@ -1318,6 +1326,81 @@ export interface Prediction {
   options: string[];
   /** the option that the run showed */
   right: number;
+}
+
+/** Ask what a publication would do at the moment shown. Without `node` and `fail`, cancel the previous request. */
+export interface Preview {
+  type: 'preview';
+  /** chosen by the browser, repeated in the answer */
+  ref: number;
+  /** the id of the publisher; null: try up to three of the scenario's publishers */
+  node?: string | null;
+  /** as in `publish`; without this and `content`, the server chooses */
+  channel?: string | null;
+  /** as in `publish` */
+  content?: Record<string, unknown> | null;
+  /** what fails first: the id of a node, or the ends of a link */
+  fail?: string[];
+}
+
+/** A transmission to one receiver in a preview, with the same values as a send in a state frame. */
+export interface PreviewHop {
+  /** when it would be sent */
+  t: number;
+  /** index */
+  sender: number;
+  /** index */
+  receiver: number;
+  /** the sender's ring position, or -1 */
+  from_pos: number;
+  /** a ring position, the index of a distant destination, or -1 */
+  to_pos: number;
+  /** the index of the message in the protocol's `messages` */
+  kind: number;
+  /** the reason for its loss, such as `dead-link`; empty: it is not lost */
+  lost: string;
+  /** whether it is a part of the route by which a subscriber first gets it */
+  on_route: boolean;
+}
+
+/** What would become of one publication. Nodes are ids, and each subscriber but the publisher is in one list. */
+export interface PreviewOutcome {
+  /** the publisher */
+  node: string;
+  /** the channel, or the content in words */
+  channel: string;
+  /** the subscribers that would get it */
+  delivered: Record<string, Delivered>;
+  /** the reachable subscribers that would miss it */
+  missed: string[];
+  /** the subscribers for which a node would store a copy */
+  kept: string[];
+  /** the subscribers for which it still travels when the preview ends */
+  on_its_way: string[];
+  /** the other subscribers, which have failed or are cut off */
+  out_of_reach: string[];
+  /** null: the route of a delivery is unknown */
+  transmissions: number | null;
+  /** false: copies still travel, so `transmissions` is a lower bound */
+  finished: boolean;
+  /** in the order of sending; only the first outcome has them */
+  hops: PreviewHop[];
+  /** the number of further hops, beyond the limit of 4,000 */
+  left_out: number;
+}
+
+/** The answer to `preview`. A request that a later request has replaced gets no answer. */
+export interface Previewed {
+  type: 'previewed';
+  ref: number;
+  /** the moment at which the copy of the run published */
+  t: number;
+  /** one for each publisher that was tried, the worst first */
+  outcomes: PreviewOutcome[];
+  /** the radio loses messages at random, so this is one possible outcome */
+  by_chance: boolean;
+  /** set if `outcomes` is empty */
+  none: NoPreview | null;
 }
 
 /** The text of one call of `print`, and the line of the call. */
@@ -2464,6 +2547,7 @@ export type ClientMessage =
   | Compare
   | Select
   | Show
+  | Preview
   | Point
   | Look
   | Follow
@@ -2487,6 +2571,7 @@ export type ServerMessage =
   | Log
   | Inspect
   | RadioUse
+  | Previewed
   | Done
   | ErrorMessage
   | Bye

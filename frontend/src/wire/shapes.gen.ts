@@ -200,6 +200,8 @@ export const SHAPES = {
 
   NewSession: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}},
 
+  NoPreview: {"reason": {"is": ["too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"]}, "message": "string"},
+
   Obstacle: {"reason": "string", "way_out": "string"},
 
   Origin: {"t": "number", "text": "string", "messages": {"list": "OriginMessage"}},
@@ -235,6 +237,14 @@ export const SHAPES = {
   Pong: {"type": {"is": ["pong"]}, "ref": "number"},
 
   Prediction: {"question": "string", "options": {"list": "string"}, "right": "number"},
+
+  Preview: {"type": {"is": ["preview"]}, "ref": "number", "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}, "content": {"any": [{"map": "unknown"}, "null"]}, "fail": {"list": "string"}},
+
+  PreviewHop: {"t": "number", "sender": "number", "receiver": "number", "from_pos": "number", "to_pos": "number", "kind": "number", "lost": "string", "on_route": "boolean"},
+
+  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number"},
+
+  Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}},
 
   Printed: {"line": "number", "text": "string"},
 
