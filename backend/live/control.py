@@ -26,6 +26,7 @@ from backend.live.messages import (
     Pause,
     Play,
     Point,
+    Preview,
     Redo,
     Rename,
     Reset,
@@ -55,7 +56,11 @@ def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
     """Queue a viewer's request in the session's inbox.
 
     Of several queued seeks, only the latest is carried out. The same holds for searches, which may take seconds each.
+    Previews have a queue of their own.
     """
+    if isinstance(message, Preview):
+        session.previews.request(track, viewer, message)
+        return
     if isinstance(message, Seek) and viewer.role == "owner":
         session.latest_seek = message
     elif isinstance(message, Find) and viewer.role == "owner":

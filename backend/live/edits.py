@@ -11,7 +11,7 @@ from typing import Any
 from backend.live.branches import Branch
 from backend.live.messages import Close
 from backend.live.session import Session
-from backend.live.snapshots import commands_given
+from backend.live.snapshots import scenario_so_far
 from backend.live.state_machine import Trigger
 from engine.core.errors import ScenarioError
 from engine.run.in_flight import aimed
@@ -89,8 +89,7 @@ async def _fork_of_run(session: Session) -> Run:
     After a single step, some commands of this moment may still lie ahead. The copy leaves them out.
     """
     run = session.run
-    events = run.scenario.events[: commands_given(run, session.main.shared.first_command)]
-    earlier_scenario, snapshot = run.scenario.model_copy(update={"events": events}), run.kept()
+    earlier_scenario, snapshot = scenario_so_far(run, session.main.shared.first_command), run.kept()
     forked = await session.load.build(lambda: Run(earlier_scenario, trace="none", saved=snapshot))
     forked.advance(forked.now)
     return forked

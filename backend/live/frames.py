@@ -24,6 +24,14 @@ IN_BATCH = -2
 """As `from_pos`, this value marks a row as a further publication in the message of the previous row."""
 
 
+def positions_in(m: Any, is_far: bool) -> tuple[int, int]:
+    """Return a message's `from_pos` and `to_pos`, which are -1 if it has no such field.
+
+    `to_pos` is the destination of a message to a distant node, or else a ring position.
+    """
+    return getattr(m, "from_pos", -1), m.to if is_far else getattr(m, "goal", -1)
+
+
 class Frames:
     """Builds the state frames of one track.
 
@@ -242,9 +250,8 @@ class Frames:
         Node v sends the message `m` at time t to node `to` (negative for a broadcast), and it travels for `delay` seconds.
         If `only` is a publication's number, the rows are limited to that publication.
         """
-        # `to_pos` is the destination of a message to a distant node, or else a ring position. -1 marks an absent field.
-        to_pos = m.to if self.run.protocol.messages[kind].is_far else getattr(m, "goal", -1)
-        first_number, from_pos = getattr(m, "publication", -1), getattr(m, "from_pos", -1)
+        from_pos, to_pos = positions_in(m, self.run.protocol.messages[kind].is_far)
+        first_number = getattr(m, "publication", -1)
         numbers = (only,) if only >= 0 else publications_in(m) or (first_number,)
         # A message may carry several publications. The rows of all but the first have IN_BATCH instead of `from_pos`.
         carried = [(from_pos if number == first_number else IN_BATCH, to_pos, number) for number in numbers]

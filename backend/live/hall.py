@@ -68,6 +68,12 @@ class Hall:
 
     # --- polls
 
+    def awaits_answer(self, viewer: Viewer) -> bool:
+        """Whether a poll is open, or the viewer watches a step of a lesson whose result the presenter has yet to show."""
+        lesson = self._looked.lesson
+        is_predicting = viewer.role == "watcher" and lesson is not None and not lesson.has_run
+        return is_predicting or (self._poll is not None and self._poll.result is None)
+
     def ask(self, asked: Ask) -> None:
         """Open a poll. Raises ScenarioError if a multiple-choice poll has repeated options, or fewer than two."""
         if asked.about == "option" and not 2 <= len(set(asked.options)) == len(asked.options):

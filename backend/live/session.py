@@ -19,6 +19,7 @@ from typing import Any, Protocol
 
 from backend.errors import Refusal
 from backend.live import messages
+from backend.live._previews import Previews
 from backend.live.actor import Action, Actor, T
 from backend.live.clock import MAX_LAG_S, Load
 from backend.live.follow import Comparison
@@ -112,6 +113,7 @@ class Session(Actor):
         self.snapshots, self._slices = self.main.snapshots, self.main.slices
         self.comparison = Comparison(self.main, start.tracks)
         self.hall = Hall(self.main.broadcast, start.led)
+        self.previews = Previews(self)
         self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
         self.set_back: float | None = None  # the time at which the run was recovered after a crash
         self.latest_seek: messages.Seek | None = None

@@ -211,6 +211,11 @@ def commands_given(run: Run, planned: int) -> int:
     return max(planned, 1 + max(run.applied, default=-1))
 
 
+def scenario_so_far(run: Run, planned: int) -> Scenario:
+    """Return the run's scenario without the live commands that lie ahead. For `planned`, see `commands_given`."""
+    return run.scenario.model_copy(update={"events": run.scenario.events[: commands_given(run, planned)]})
+
+
 def _smallest(values: Iterable[float]) -> int:
     """The index of the smallest value."""
     return min(enumerate(values), key=lambda pair: pair[1])[0]

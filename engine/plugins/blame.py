@@ -4,6 +4,7 @@ import re
 import traceback
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable
+from contextvars import ContextVar
 from pathlib import PurePath
 from types import TracebackType
 
@@ -41,6 +42,8 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
 )
 LISTENERS: list[Callable[[PluginError], None]] = []
 """Callbacks that receive every plug-in error of a run, whichever code simulates it."""
+HYPOTHETICAL = ContextVar("hypothetical", default=False)
+"""Whether the rules run in a preview, whose errors have not happened in any run and so reach no listener."""
 
 
 def while_loading(
@@ -122,7 +125,7 @@ def _in_timer(error: BaseException, specs: list[ProtocolSpec]) -> PluginError | 
 
 def told(mistake: PluginError) -> PluginError:
     """Pass the error to all `LISTENERS`, and return it."""
-    for listener in LISTENERS:
+    for listener in () if HYPOTHETICAL.get() else LISTENERS:
         listener(mistake)
     return mistake
 

@@ -226,25 +226,25 @@ def _by_name(states: Counter[DeliveryState]) -> ReportedStates:
     }
 
 
-def _any_travels(run: RunState, count: int) -> bool:
-    """Return whether any of the first `count` publications is still in transit."""
-    return any(is_travelling(run, p) for p in reversed(run.publications[:count]))
+def _any_travels(run: RunState, count: int, skip: int = 0) -> bool:
+    """Return whether any of the first `count` publications, without the first `skip`, is still in transit."""
+    return any(is_travelling(run, p) for p in reversed(run.publications[skip:count]))
 
 
-def _may_change(run: RunState, count: int) -> bool:
-    """Return whether any of the first `count` publications may still be forwarded or delivered soon.
+def _may_change(run: RunState, count: int, skip: int = 0) -> bool:
+    """Return whether any of the first `count` publications, without the first `skip`, may be sent or delivered soon.
 
     That is so if a copy is in transit, if a plug-in may hold a copy unseen, or if nodes are delivering stored copies.
     """
-    if _any_travels(run, count):
+    if _any_travels(run, count, skip):
         return True
-    published, spec = run.publications[:count], run.protocol
+    published, spec = run.publications[skip:count], run.protocol
     # Ringcast may not see a plug-in's copies, so it waits for a while after each publication's last activity.
     if published and not is_built_in(spec):
         patience_s = HIDDEN_S + run.sizes.demand.latest_copy_s
         if any(run.now < p.last + patience_s for p in published):
             return True
-    if not any(copies.kept for number, copies in run.copies.items() if 1 <= number <= count):
+    if not any(copies.kept for number, copies in run.copies.items() if skip < number <= count):
         return False
     # Some copies are stored. A store that is being emptied pauses between bursts, so a recent delivery suggests more.
     since = run.now - spec.promised.deliver_s - run.round_s

@@ -1,0 +1,172 @@
+"""Decides whether a moment can be previewed, and turns the simulated copies of a run into the answer to `preview`."""
+
+from dataclasses import dataclass, field
+
+from backend.live.frames import positions_in
+from backend.live.messages import (
+    MAX_SENDS,
+    Delivered,
+    NoPreview,
+    NoPreviewReason,
+    Previewed,
+    PreviewHop,
+    PreviewOutcome,
+)
+from backend.live.snapshots import scenario_so_far
+from backend.live.track import Track
+from engine.core.declare import NONE
+from engine.core.errors import PluginError, ProtocolBug
+from engine.core.trace import FILTERED, REASONS
+from engine.run._preview import Trial, copy_size
+from engine.run._untraced import why_untraced
+from engine.run.delivery_states import DeliveryState, is_travelling
+from engine.run.hunt import hunt_of
+from engine.run.outlook import _has_lost
+from engine.run.plugin_mistakes import has_stopped
+from engine.run.run import Run
+from engine.scenario.scenario import Scenario
+
+SMALL, LARGEST = 100, 500
+"""The largest `copy_size` for previews while the run is playing, and for any previews."""
+
+SENTENCES: dict[NoPreviewReason, str] = {
+    "too-large": "There is no preview, because it would take too long.",
+    "playing": "Pause to see a preview of a run of this size.",
+    "testbed": "There is no preview, because real processes cannot be copied.",
+    "hidden-fault": "There is no preview while a fault is hidden.",
+    "question": "There is no preview while a question is open.",
+    "unsaved": "There is no preview, because the state of these nodes cannot be copied.",
+    "error": "There is no preview, because the run would stop with an error",
+    "refused": "There is no preview",
+    "busy": "There is no preview just now, because the server is busy.",
+}
+
+
+class Withheld(Exception):
+    """Raised if there is no preview. `detail` completes the sentence of the reason."""
+
+    def __init__(self, reason: NoPreviewReason, detail: str = "") -> None:
+        super().__init__(reason)
+        ending = f": {detail.rstrip('.')}." if detail else ""
+        self.none = NoPreview(reason=reason, message=SENTENCES[reason] + ending)
+
+    def answer(self, t: float) -> Previewed:
+        """Return the answer for the moment t, without its `ref`."""
+        return Previewed(ref=0, t=t, outcomes=[], by_chance=False, none=self.none)
+
+
+def check_hidden_fault(run: Run, since_s: float = 0.0) -> None:
+    """Raise Withheld if a fault that was hidden at `since_s` or later has not been found yet."""
+    if (hunt := hunt_of(run)) is not None and hunt.state == "open" and hunt.plant.t >= since_s:
+        raise Withheld("hidden-fault")
+
+
+def check_track(track: Track) -> None:
+    """Raise Withheld if the moment that the track shows cannot be previewed."""
+    run = track.run
+    if run.simulation.is_real:
+        raise Withheld("testbed")
+    check_hidden_fault(track.broadcast.main.present)
+    if has_stopped(run):
+        raise Withheld("error", "a rule has already raised it")
+    if (size := copy_size(run)) > LARGEST:
+        raise Withheld("too-large")
+    if size > SMALL and track.shared.playback.playing:
+        raise Withheld("playing")
+
+
+@dataclass(frozen=True, eq=False)
+class Moment:
+    """A snapshot of the moment that a track shows, and the answers that were computed from it, by request."""
+
+    key: tuple[object, ...]
+    t: float
+    size: int
+    scenario: Scenario
+    snapshot: bytes
+    answers: dict[str, Previewed] = field(default_factory=dict)
+
+    @staticmethod
+    def key_of(track: Track) -> tuple[object, ...]:
+        """Return a value that changes whenever the track shows another state."""
+        return track.broadcast.jumps, track.run.now, track.run.progress, track.run.digest
+
+    @classmethod
+    def of(cls, track: Track) -> "Moment":
+        """Take the snapshot. Call this in the session's task. Raises Withheld."""
+        run, key = track.run, cls.key_of(track)
+        try:
+            snapshot = run.kept()
+        except (ProtocolBug, PluginError):  # a node's object may hold anything
+            raise Withheld("unsaved") from None
+        # A command in the past starts a branch without the later commands, and so does its preview.
+        return cls(key, run.now, copy_size(run), scenario_so_far(run, track.shared.first_command), snapshot)
+
+
+def answer(t: float, trials: list[Trial]) -> Previewed:
+    """Return the answer for these finished trials of the moment t, without its `ref`. Raises Withheld."""
+    for trial in trials:
+        check_hidden_fault(trial.run, t)  # the scenario may hide a fault while the publication travels
+        if trial.is_cut_short:
+            raise Withheld("too-large")
+    ranked = sorted(((_outcome(trial), trial) for trial in trials), key=lambda pair: _rank(pair[0]))
+    outcome, worst = ranked[0]
+    hops = _hops(worst)
+    outcome.hops, outcome.left_out = hops[:MAX_SENDS], max(0, len(hops) - MAX_SENDS)
+    outcomes = [outcome for outcome, _ in ranked]
+    return Previewed(ref=0, t=t, outcomes=outcomes, by_chance=_has_lost(worst.run, []), none=None)
+
+
+def _rank(outcome: PreviewOutcome) -> tuple[int, int]:
+    """Sort first the outcomes that reach the fewest of their subscribers, and then those with the most misses."""
+    waiting = len(outcome.kept) + len(outcome.on_its_way)
+    return -(len(outcome.missed) + len(outcome.out_of_reach) + waiting), -len(outcome.missed)
+
+
+def _outcome(trial: Trial) -> PreviewOutcome:
+    """Return what has become of the trial's publication, without the hops."""
+    run, p, states = trial.run, trial.publication, trial.states()
+    ids = run.network.ids
+
+    def those(state: DeliveryState, among: set[int] | None = None) -> list[str]:
+        """Return the ids of the subscribers in this state."""
+        return [ids[v] for v in sorted(states if among is None else among) if states[v] is state]
+
+    return PreviewOutcome(
+        node=ids[p.node],
+        channel=run.channels[p.channel],
+        delivered={ids[v]: Delivered(t=t, hops=hops) for v, (t, hops) in p.delivered.items() if v in states},
+        missed=those(DeliveryState.MISSED, p.expected),
+        kept=those(DeliveryState.KEPT),
+        on_its_way=those(DeliveryState.ON_ITS_WAY),
+        out_of_reach=those(DeliveryState.MISSED, p.out_of_reach),
+        transmissions=None if why_untraced(run.protocol, [p]) else p.messages,
+        finished=not is_travelling(run, p),
+        hops=[],
+        left_out=0,
+    )
+
+
+def _hops(trial: Trial) -> list[PreviewHop]:
+    """Return the hops of the trial's publication in the order of sending, without the receivers that it was not for."""
+    story, on_route = trial.story()
+    messages = trial.run.protocol.messages
+    kinds = {m.type: k for k, m in enumerate(messages)}
+    hops = []
+    for index, hop in sorted(enumerate(story.hops), key=lambda pair: pair[1].seq):
+        if hop.to != NONE and hop.outcome != REASONS[FILTERED]:
+            kind = kinds[type(hop.message)]
+            from_pos, to_pos = positions_in(hop.message, messages[kind].is_far)
+            hops.append(
+                PreviewHop(
+                    t=hop.sent,
+                    sender=hop.node,
+                    receiver=hop.to,
+                    from_pos=from_pos,
+                    to_pos=to_pos,
+                    kind=kind,
+                    lost=hop.outcome if hop.lost else "",
+                    on_route=index in on_route,
+                )
+            )
+    return hops

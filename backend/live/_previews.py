@@ -1,0 +1,209 @@
+"""Answers the viewers' `preview` requests beside the session's task, so that the run stays smooth.
+
+Theory of operation. Each viewer has at most one waiting request, which a later request replaces. One task serves the
+owner and another task serves the watchers in turn, so the owner never waits for the audience. Only the snapshot is taken
+in the session's task. The copies advance in short slices, which needs no threads, and a replaced request is given up
+between two slices. The watchers' previews may use only a share of the CPU time; known answers cost nothing.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, redirect_stdout, suppress
+from dataclasses import dataclass
+from functools import partial
+from io import StringIO
+from typing import TYPE_CHECKING, TypeVar
+from weakref import WeakKeyDictionary
+
+from backend.live._preview_answers import SMALL, Moment, Withheld, answer, check_track
+from backend.live.actor import Stopped
+from backend.live.clock import cpu_time
+from backend.live.messages import Preview, Previewed
+from backend.live.track import Track
+from backend.live.viewer import Viewer
+from backend.live.why import ANSWERING
+from engine.core.errors import PluginError, ScenarioError
+from engine.plugins.blame import HYPOTHETICAL
+from engine.run._preview import Document, Trial, failure, publish_commands
+
+if TYPE_CHECKING:
+    from backend.live.session import Session
+
+log = logging.getLogger("ringcast")
+T = TypeVar("T")
+
+WATCHER_SHARE, AUDIENCE_SHARE = 0.05, 0.15
+"""The shares of a processor that the previews of one watcher, and of all watchers of a session, may use on average."""
+BURST_S = 10.0
+"""An unused share is saved up for this long."""
+REPLAY_POLL_S = 0.05
+MOST_ANSWERS = 32
+"""The number of answers that are kept for one moment."""
+
+
+class _Replaced(Exception):
+    """Raised to give up a request that nobody waits for any more."""
+
+
+@dataclass(eq=False)
+class _Request:
+    """A viewer's request about a track, and the CPU time that it has used."""
+
+    viewer: Viewer
+    track: Track
+    message: Preview
+    cost_s: float = 0.0
+
+    def charge(self, work: Callable[[], T]) -> T:
+        """Call `work` in any thread, and add its CPU time to the cost."""
+        start = cpu_time()
+        try:
+            return work()
+        finally:
+            self.cost_s += cpu_time() - start
+
+
+@contextmanager
+def _unnoticed() -> Iterator[None]:
+    """Keep what the protocol's code prints and raises out of the editor's output."""
+    answering, hypothetical = ANSWERING.set(True), HYPOTHETICAL.set(True)
+    try:
+        yield
+    finally:
+        ANSWERING.reset(answering)
+        HYPOTHETICAL.reset(hypothetical)
+
+
+class Previews:
+    """The waiting `preview` requests of a session, and the latest snapshot of each track."""
+
+    def __init__(self, session: Session) -> None:
+        self._session = session
+        self._waiting: dict[str, dict[Viewer, _Request]] = {"owner": {}, "watcher": {}}
+        self._tasks: dict[str, asyncio.Task[None]] = {}
+        self._moments: WeakKeyDictionary[Track, Moment] = WeakKeyDictionary()
+        # The wall time at which a watcher, or this object for the whole audience, has earned the CPU time used so far.
+        self._earned_at: WeakKeyDictionary[object, float] = WeakKeyDictionary()
+
+    def request(self, track: Track, viewer: Viewer, message: Preview) -> None:
+        """Replace the viewer's request, which keeps its place in the queue."""
+        waiting, task = self._waiting[viewer.role], self._tasks.get(viewer.role)
+        if message.node is None and not message.fail:
+            waiting.pop(viewer, None)
+            return
+        waiting[viewer] = _Request(viewer, track, message)
+        if task is None or task.done():
+            self._tasks[viewer.role] = asyncio.create_task(self._serve(waiting), name="previews")
+
+    async def _serve(self, waiting: dict[Viewer, _Request]) -> None:
+        """Answer the waiting requests in turn, until none is left."""
+        while waiting:
+            request = next(iter(waiting.values()))
+            viewer = request.viewer
+            with suppress(_Replaced, Stopped):
+                reply = await self._reply(request)
+                viewer.send(reply.model_copy(update={"ref": request.message.ref}), "previewed")
+            # A later request of the same viewer goes to the end of the queue.
+            if (latest := waiting.pop(viewer, request)) is not request:
+                waiting[viewer] = latest
+            if viewer.role == "watcher":
+                since = self._session.clock() - BURST_S
+                for payer, share in ((viewer, WATCHER_SHARE), (self, AUDIENCE_SHARE)):
+                    self._earned_at[payer] = (
+                        max(self._earned_at.get(payer, since), since) + request.cost_s / share
+                    )
+
+    async def _reply(self, request: _Request) -> Previewed:
+        """Return the preview, or the reason why there is none. Raises _Replaced or Stopped."""
+        try:
+            moment, known, commands = await self._prepared(request)
+            if (reply := moment.answers.get(known)) is None:
+                try:
+                    reply = await self._simulated(request, moment, commands)
+                except Withheld as withheld:
+                    reply = withheld.answer(moment.t)
+                moment.answers[known] = reply
+                if len(moment.answers) > MOST_ANSWERS:
+                    del moment.answers[next(iter(moment.answers))]
+            self._check(request)  # a question may have been asked meanwhile
+        except Withheld as withheld:
+            return withheld.answer(request.track.run.now)
+        except (_Replaced, Stopped, MemoryError):
+            raise
+        except Exception:  # the run itself is unharmed, and so are the other requests
+            log.exception("error in a preview of %s", self._session.name)
+            return Withheld("error", "the server's log has the details").answer(request.track.run.now)
+        return reply
+
+    def _check(self, request: _Request) -> None:
+        """Raise _Replaced if nobody waits for the answer, or Withheld if it would give away the answer to a question."""
+        viewer = request.viewer
+        if self._waiting[viewer.role].get(viewer) is not request or viewer.gone or self._session.task.done():
+            raise _Replaced
+        if self._session.hall.awaits_answer(viewer):
+            raise Withheld("question")
+
+    async def _prepared(self, request: _Request) -> tuple[Moment, str, list[Document]]:
+        """Wait until the track shows the session's moment, and return the result of `_prepare`."""
+        session = self._session
+        # `Session.ask` would queue behind a replay, and so keep the owner's next seek from replacing that replay.
+        while True:
+            prepared = await session.call(
+                lambda: request.charge(lambda: self._prepare(request)),
+                lambda act: session.post(lambda: session.comparison.when_there(act)),
+            )
+            if prepared is not None:
+                return prepared
+            await asyncio.sleep(REPLAY_POLL_S)
+
+    def _prepare(self, request: _Request) -> tuple[Moment, str, list[Document]] | None:
+        """Return the moment shown, the key of the answer, and the `publish` commands to try; None during a replay.
+
+        Call this in the session's task. Raises _Replaced or Withheld.
+        """
+        track, message = request.track, request.message
+        self._check(request)
+        if self._session.must_wait():
+            return None
+        check_track(track)
+        key, moment = message.model_dump_json(exclude={"ref"}), self._moments.get(track)
+        if moment is not None and moment.key != Moment.key_of(track):
+            moment = None
+        if moment is not None and key in moment.answers:
+            return moment, key, []
+        earned_at = max(self._earned_at.get(payer, -BURST_S) for payer in (request.viewer, self))
+        if request.viewer.role == "watcher" and earned_at > self._session.clock():
+            raise Withheld("busy")
+        if moment is None:
+            with _unnoticed():
+                moment = self._moments[track] = Moment.of(track)
+        topic = message.model_dump(include={"channel", "content"}, exclude_none=True)
+        commands = publish_commands(track.run, message.node, topic, message.fail)
+        if not commands:
+            raise Withheld("refused", "no node could publish")
+        return moment, key, commands if moment.size <= SMALL else commands[:1]
+
+    async def _simulated(self, request: _Request, moment: Moment, commands: list[Document]) -> Previewed:
+        """Try each `publish` command on a copy of its own, and return the answer. Raises _Replaced or Withheld."""
+        trials, resume = [], partial(Trial.resume, moment.scenario, moment.snapshot)
+        try:
+            with _unnoticed():
+                for command in commands:
+                    trials.append(trial := await self._session.load.build(partial(request.charge, resume)))
+                    slices = trial.simulate([*failure(request.message.fail), command])
+                    while self._advance(request, slices):
+                        await asyncio.sleep(0)
+                return request.charge(lambda: answer(moment.t, trials))
+        except ScenarioError as error:
+            is_refused = not isinstance(error, PluginError) and error.path.partition(".")[0] == "event"
+            raise Withheld("refused" if is_refused else "error", error.problem or str(error)) from None
+
+    def _advance(self, request: _Request, slices: Iterator[None]) -> bool:
+        """Simulate one slice, and return whether more slices follow. Raises _Replaced."""
+        if self._waiting[request.viewer.role].get(request.viewer) is not request:
+            raise _Replaced
+        with redirect_stdout(StringIO()):  # a plug-in's rules may print
+            return request.charge(lambda: next(slices, False) is None)
