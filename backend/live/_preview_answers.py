@@ -81,7 +81,7 @@ class Moment:
 
     key: tuple[object, ...]
     t: float
-    size: int
+    is_large: bool
     scenario: Scenario
     snapshot: bytes
     answers: dict[str, Previewed] = field(default_factory=dict)
@@ -100,7 +100,8 @@ class Moment:
         except (ProtocolBug, PluginError):  # a node's object may hold anything
             raise Withheld("unsaved") from None
         # A command in the past starts a branch without the later commands, and so does its preview.
-        return cls(key, run.now, copy_size(run), scenario_so_far(run, track.shared.first_command), snapshot)
+        scenario = scenario_so_far(run, track.shared.first_command)
+        return cls(key, run.now, copy_size(run) > SMALL, scenario, snapshot)
 
 
 def answer(t: float, trials: list[Trial]) -> Previewed:

@@ -3,7 +3,7 @@
 Theory of operation. Each viewer has at most one waiting request, which a later request replaces. One task serves the
 owner and another task serves the watchers in turn, so the owner never waits for the audience. Only the snapshot is taken
 in the session's task. The copies advance in short slices, which needs no threads, and a replaced request is given up
-between two slices. The watchers' previews may use only a share of the CPU time; known answers cost nothing.
+between two slices. The watchers' previews may use only a share of the CPU time. Viewers share the answers about one moment.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from io import StringIO
 from typing import TYPE_CHECKING, TypeVar
 from weakref import WeakKeyDictionary
 
-from backend.live._preview_answers import SMALL, Moment, Withheld, answer, check_track
+from backend.live._preview_answers import Moment, Withheld, answer, check_track
 from backend.live.actor import Stopped
 from backend.live.clock import cpu_time
 from backend.live.messages import Preview, Previewed
@@ -104,17 +104,19 @@ class Previews:
             request = next(iter(waiting.values()))
             viewer = request.viewer
             with suppress(_Replaced, Stopped):
-                reply = await self._reply(request)
-                viewer.send(reply.model_copy(update={"ref": request.message.ref}), "previewed")
+                reply = (await self._reply(request)).model_copy(update={"ref": request.message.ref})
+                viewer.send(request.charge(reply.model_dump_json), "previewed")
             # A later request of the same viewer goes to the end of the queue.
             if (latest := waiting.pop(viewer, request)) is not request:
                 waiting[viewer] = latest
-            if viewer.role == "watcher":
-                since = self._session.clock() - BURST_S
-                for payer, share in ((viewer, WATCHER_SHARE), (self, AUDIENCE_SHARE)):
-                    self._earned_at[payer] = (
-                        max(self._earned_at.get(payer, since), since) + request.cost_s / share
-                    )
+            since = self._session.clock() - BURST_S
+            for payer, share in self._shares(viewer):
+                earned_at = max(self._earned_at.get(payer, since), since)
+                self._earned_at[payer] = earned_at + request.cost_s / share
+
+    def _shares(self, viewer: Viewer) -> list[tuple[object, float]]:
+        """Return who pays for the viewer's previews, and with which share. The owner may keep the session busy anyway."""
+        return [(viewer, WATCHER_SHARE), (self, AUDIENCE_SHARE)] if viewer.role == "watcher" else []
 
     async def _reply(self, request: _Request) -> Previewed:
         """Return the preview, or the reason why there is none. Raises _Replaced or Stopped."""
@@ -166,6 +168,9 @@ class Previews:
         """
         track, message = request.track, request.message
         self._check(request)
+        now = self._session.clock()
+        if any(self._earned_at.get(payer, now) > now for payer, _ in self._shares(request.viewer)):
+            raise Withheld("busy")
         if self._session.must_wait():
             return None
         check_track(track)
@@ -174,9 +179,6 @@ class Previews:
             moment = None
         if moment is not None and key in moment.answers:
             return moment, key, []
-        earned_at = max(self._earned_at.get(payer, -BURST_S) for payer in (request.viewer, self))
-        if request.viewer.role == "watcher" and earned_at > self._session.clock():
-            raise Withheld("busy")
         if moment is None:
             with _unnoticed():
                 moment = self._moments[track] = Moment.of(track)
@@ -184,7 +186,7 @@ class Previews:
         commands = publish_commands(track.run, message.node, topic, message.fail)
         if not commands:
             raise Withheld("refused", "no node could publish")
-        return moment, key, commands if moment.size <= SMALL else commands[:1]
+        return moment, key, commands[:1] if moment.is_large else commands
 
     async def _simulated(self, request: _Request, moment: Moment, commands: list[Document]) -> Previewed:
         """Try each `publish` command on a copy of its own, and return the answer. Raises _Replaced or Withheld."""

@@ -911,7 +911,7 @@ class NoPreview(Outgoing):
     reason: NoPreviewReason = Field(
         description="too-large: too many nodes or events; playing: a network of this size must be paused; "
         "question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule "
-        "raises; refused: the command is impossible; busy: a replay or a limit, so ask again later"
+        "raises; refused: the command is impossible; busy: the watchers have used up their CPU time for now"
     )
     message: str = Field(description="a complete sentence for the user")
 

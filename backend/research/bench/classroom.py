@@ -1,9 +1,9 @@
 """Implements `ringcast bench classroom`: measure the server with many viewers of one run, and many visitors of one link.
 
 The server simulates the first example, a network of 210 routers, beside three other protocols. The presenter clicks twice
-a second while the audience watches all four tracks. Then visitors open a link to the main run within ten seconds, and each
-gets a separate run. All clients have the same IP address. If they run on the server's machine, the results include their
-own work, and no network delay.
+a second while the audience watches all four tracks and requests previews, which a network of this size refuses while it is
+playing. Then visitors open a link to the main run within ten seconds, and each gets a separate run. All clients have the
+same IP address. If they run on the server's machine, the results include their own work, and no network delay.
 """
 
 from __future__ import annotations
@@ -36,6 +36,8 @@ from backend.research.bench.report import machine, table
 from engine.core.errors import ScenarioError
 
 CLICK_S = 0.5
+PREVIEW_S = 5.0
+"""Each viewer requests a preview on each track at this interval."""
 ARRIVE_S = 10.0
 """The viewers arrive within this time, and so do the visitors."""
 COMPARED = ("psvr2", "shen", "flooding")
@@ -212,9 +214,10 @@ async def _watch_track(browser: Browser, track: str, watching: Watching) -> None
 
     `watching.arrived` is released exactly once: at the first frame, or when the connection fails before that frame.
     """
-    last_frame_at = 0.0
+    last_frame_at = previewed_at = 0.0
     try:
         async with browser.socket(track) as socket:
+            nodes = (await _until(socket, "welcome"))["world"]["ids"]
             while True:
                 # State frames are the binary messages.
                 if isinstance(await socket.recv(), bytes):
@@ -224,6 +227,9 @@ async def _watch_track(browser: Browser, track: str, watching: Watching) -> None
                     else:
                         watching.arrived.release()
                     last_frame_at = now
+                    if now >= previewed_at + PREVIEW_S:
+                        previewed_at, node = now, nodes[len(watching.gaps) % len(nodes)]
+                        await socket.send(json.dumps({"type": "preview", "ref": 0, "node": node}))
     except (OSError, WebSocketException) as error:
         sys.stderr.write(f"a viewer was dropped: {error}\n")
         watching.dropped.add(browser)

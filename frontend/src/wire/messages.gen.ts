@@ -1163,7 +1163,7 @@ export interface NewSession {
 
 /** Why there is no preview. */
 export interface NoPreview {
-  /** too-large: too many nodes or events; playing: a network of this size must be paused; question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule raises; refused: the command is impossible; busy: a replay or a limit, so ask again later */
+  /** too-large: too many nodes or events; playing: a network of this size must be paused; question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule raises; refused: the command is impossible; busy: the watchers have used up their CPU time for now */
   reason: 'too-large' | 'playing' | 'testbed' | 'hidden-fault' | 'question' | 'unsaved' | 'error' | 'refused' | 'busy';
   /** a complete sentence for the user */
   message: string;

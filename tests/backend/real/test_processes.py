@@ -410,7 +410,7 @@ def test_a_testbed_served_in_the_web_ui_takes_commands_only_from_its_operator_an
         def answer(viewer, **message):
             viewer.send(json.dumps(message))
             texts = (json.loads(frame) for frame in viewer if isinstance(frame, str))
-            return next(x for x in texts if x["type"] in ("welcome", "done", "error"))
+            return next(x for x in texts if x["type"] in ("welcome", "done", "error", "previewed"))
 
         with (
             connect(f"ws://{host}/ws/{id}", proxy=None, max_queue=None) as operator,
@@ -425,6 +425,7 @@ def test_a_testbed_served_in_the_web_ui_takes_commands_only_from_its_operator_an
             assert sum(not child.is_running() for child in before) == 1
             for message in {"type": "pause"}, {"type": "seek", "t": 0}, {"type": "undo", "ref": 2}:
                 assert "runs in real time" in answer(operator, **message)["message"]
+            assert answer(watcher, type="preview", ref=2, node="0")["none"]["reason"] == "testbed"
             garble = {"do": "corrupt-messages", "share": 1}
             assert (
                 "not possible in a testbed"

@@ -1,5 +1,6 @@
 """The editor's output belongs to the run that is shown, and to its present moment."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -114,3 +115,15 @@ def test_a_command_after_rewinding_keeps_the_output_already_printed_at_that_time
     branch.command(command)
     assert len(before) == 1
     assert [text.split()[0] for text in texts(edited, branch)] == ["0", "1"][: 1 + (do == "deliver-message")]
+
+
+def test_a_preview_adds_no_error_or_printed_line_to_the_editor_output(sandbox):
+    sandbox.load(SOURCE.replace(DELIVER, "print(v); 1 / 0"))
+    id = sandbox.play(GRID | {"events": [e for e in GRID["events"] if e["do"] != "publish"]})
+    sandbox.loop.call_soon(sandbox.server.open, 99, f"/ws/{id}")
+    for message in ({"type": "hello", "v": 1}, {"type": "preview", "ref": 1, "node": "0"}):
+        sandbox.loop.call_soon(sandbox.server.receive, 99, json.dumps(message))
+    while not str(text := sandbox.next(99)[1]).startswith('{"type":"previewed"'):
+        pass
+    assert json.loads(text)["none"]["reason"] == "error"
+    assert sandbox.ask("GET", "workbench/output") == {"mistake": None, "printed": []}
