@@ -6,8 +6,6 @@ in the session's task. The copies advance in short slices, which needs no thread
 between two slices. The watchers' previews may use only a share of the CPU time. Viewers share the answers about one moment.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable, Iterator
@@ -15,22 +13,20 @@ from contextlib import contextmanager, redirect_stdout, suppress
 from dataclasses import dataclass
 from functools import partial
 from io import StringIO
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 from weakref import WeakKeyDictionary
 
 from backend.live._preview_answers import Moment, Withheld, answer, check_track
 from backend.live.actor import Stopped
 from backend.live.clock import cpu_time
 from backend.live.messages import Preview, Previewed
+from backend.live.session import Session
 from backend.live.track import Track
 from backend.live.viewer import Viewer
 from backend.live.why import ANSWERING
 from engine.core.errors import PluginError, ScenarioError
 from engine.plugins.blame import HYPOTHETICAL
 from engine.run._preview import Document, Trial, failure, publish_commands
-
-if TYPE_CHECKING:
-    from backend.live.session import Session
 
 log = logging.getLogger("ringcast")
 T = TypeVar("T")

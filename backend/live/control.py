@@ -3,6 +3,7 @@
 from typing import Any
 
 from backend.live import edits, limits, time_controls
+from backend.live._previews import Previews
 from backend.live.find import find
 from backend.live.line_breakpoints import LineBreakpoints
 from backend.live.links import link_to_current_moment
@@ -59,6 +60,7 @@ def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
     Previews have a queue of their own.
     """
     if isinstance(message, Preview):
+        session.previews = session.previews or Previews(session)
         session.previews.request(track, viewer, message)
         return
     if isinstance(message, Seek) and viewer.role == "owner":

@@ -19,7 +19,6 @@ from typing import Any, Protocol
 
 from backend.errors import Refusal
 from backend.live import messages
-from backend.live._previews import Previews
 from backend.live.actor import Action, Actor, T
 from backend.live.clock import MAX_LAG_S, Load
 from backend.live.follow import Comparison
@@ -64,6 +63,14 @@ class BreakpointGuard(Protocol):
 
     def forget_course(self) -> None:
         """Discard the search ahead, because the owner has moved the run."""
+        ...
+
+
+class _PreviewQueue(Protocol):
+    """Answers `preview` requests. `backend.live._previews` implements it."""
+
+    def request(self, track: Track, viewer: Viewer, message: messages.Preview) -> None:
+        """Replace the viewer's request."""
         ...
 
 
@@ -113,12 +120,12 @@ class Session(Actor):
         self.snapshots, self._slices = self.main.snapshots, self.main.slices
         self.comparison = Comparison(self.main, start.tracks)
         self.hall = Hall(self.main.broadcast, start.led)
-        self.previews = Previews(self)
         self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
         self.set_back: float | None = None  # the time at which the run was recovered after a crash
         self.latest_seek: messages.Seek | None = None
         self.latest_find: messages.Find | None = None
         self.breakpoints: BreakpointGuard | None = None
+        self.previews: _PreviewQueue | None = None  # from the first request on
         self._next_frame = 0.0
         self._replay_key = replay_key  # the cache key of the first replay; None once that is over
         self._arrived: Callable[[], None] | None = None  # called once a replay has arrived
