@@ -84,6 +84,9 @@ class Challenge(BaseModel):
     hides_closing_text: bool = Field(
         False, description="the text `after` of the last step appears only once the challenge is solved"
     )
+    allows_preview: bool = Field(
+        False, description="the student may use the preview, because the task contains **preview** in bold"
+    )
 
 
 class Reordering(BaseModel):

@@ -443,6 +443,7 @@ class Player:
             solution=as_document(solution_run.scenario),
             reorders=reorders,
             hides_closing_text=reorders or self.file.format >= 5,
+            allows_preview=any("**preview**" in paragraph.text.lower() for paragraph in step.before),
         )
         for line in step.fails:
             commands = [Text(line.line, text) for text in _BETWEEN_COMMANDS.split(line.text)]

@@ -114,6 +114,8 @@ export interface Challenge {
   reorders: boolean;
   /** the text `after` of the last step appears only once the challenge is solved */
   hides_closing_text: boolean;
+  /** the student may use the preview, because the task contains **preview** in bold */
+  allows_preview: boolean;
 }
 
 /** What the loaded code is checked for, as with `ringcast check`. */

@@ -22,7 +22,7 @@ export const SHAPES = {
 
   Caution: {"text": "string", "params": {"list": "string"}},
 
-  Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}, "reorders": "boolean", "hides_closing_text": "boolean"},
+  Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}, "reorders": "boolean", "hides_closing_text": "boolean", "allows_preview": "boolean"},
 
   CheckAsked: {"promises": {"list": "string"}, "params": {"map": "unknown"}, "cases": {"any": ["number", "null"]}, "seed": "number", "exercise": {"any": ["ExerciseTask", "null"]}, "exhaustive": "boolean", "nodes": {"any": ["number", "null"]}},
 
