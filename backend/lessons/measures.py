@@ -17,6 +17,7 @@ from engine.commands.registry import COMMANDS
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
+from engine.networks.network import hops_from
 from engine.run import views
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, is_travelling, missed, states
@@ -107,6 +108,19 @@ def _last_s(now: Moment) -> float:
     return max((t for t, _ in now.latest.delivered.values()), default=now.latest.t) - now.latest.t
 
 
+def _routes_taken(now: Moment) -> str:
+    """Describe the deliveries of the latest publication, as in "a in 1 hop and b in 4 hops instead of 2"."""
+    publication, phrases = now.latest, []
+    shortest = (
+        hops_from(publication.node, now.run.simulation.sim.receiver_nodes) if publication.number else {}
+    )
+    for v, (_, hops) in publication.delivered.items():
+        route = "" if hops is None else f" in {hops} hop{'s' * (hops != 1)}"
+        detour = f" instead of {shortest[v]}" if hops and shortest.get(v, hops) < hops else ""
+        phrases.append(now.run.network.names[v] + route + detour)
+    return listed(phrases)
+
+
 def _targets(now: Moment) -> int:
     """Count the changes of this step; all commands on the same message in flight count once."""
     # A message in flight is identified by its sequence number and its receiver.
@@ -158,6 +172,7 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
         lambda now: len(now.latest.expected & now.latest.delivered.keys()),
     ),
     "receivers": ("the names of these subscribers", lambda now: now.names(now.latest.expected)),
+    "routes_taken": ("its hops to each subscriber, compared with a shortest route", _routes_taken),
     "missing": (
         "the names of the subscribers that have not received it",
         lambda now: now.names(now.latest.missing()),
@@ -180,7 +195,7 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
 """By name: what it is, and how it is measured."""
 SECONDS = ("time", "healing", "broken", "delay", "quiet", "idle")
 """The measures whose unit is seconds."""
-_GROWING = ("delivered", "missing", "messages", "sends", "duplicates", "deliveries", "delay")
+_GROWING = ("delivered", "routes_taken", "missing", "messages", "sends", "duplicates", "deliveries", "delay")
 """The measures that change while the latest publication is in transit."""
 
 

@@ -1,0 +1,143 @@
+"""Tests the general statements of the built-in lessons with other inputs than the lessons' own."""
+
+from statistics import mean
+
+import networkx as nx
+import pytest
+
+from backend import lessons
+from backend.lessons.play import merged
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+
+def event(t, do, node, **fields):
+    return {"t": t, "do": do, "node": node, **({"channel": "news"} if "fail" not in do else {}), **fields}
+
+
+def simulated(name, until, events=(), **changes):
+    """Simulate the first scenario of a lesson with further events and other settings."""
+    document = merged(lessons.files(None)[name].intro.scenario, changes)
+    events = sorted([*document.get("events", []), *events], key=lambda event: event["t"])
+    run = Run(load_scenario({**document, "events": events}))
+    run.advance(until)
+    return run
+
+
+def continued(name, step, *commands):
+    """Return a lesson's run at the start of a step, with these commands instead of the step's commands."""
+    lesson = lessons.played(name).lesson
+    start, document = lesson.steps[step].start, lesson.scenarios[lesson.steps[step].run]
+    earlier = [event for event in document["events"] if event["t"] <= start]
+    run = Run(load_scenario({**document, "events": earlier}))
+    run.advance(start)
+    for command in commands:
+        run.command(command)
+    return run
+
+
+@pytest.mark.slow
+def test_lesson_1_is_true_for_every_publisher_and_explains_every_failed_attempt():
+    player = lessons.played("publish-subscribe")
+    network = player.runs[0].network
+    ids = network.ids
+    graph = nx.Graph((ids[v], ids[w]) for v, peers in enumerate(network.peers()) for w in peers)
+    detours, winners = set(), set()
+    for publisher in sorted(set(ids) - set("PAL")):
+        run = Run(player.challenged.run.scenario, saved=player.saved)
+        run.advance(run.now + 0.2)
+        run.command({"do": "publish", "node": publisher, "channel": "news"})
+        run.advance(run.now + 3)
+        publication, result = run.publications[-1], player.judge(run.scenario, run.now)
+        hops = {ids[v]: count for v, (_, count) in publication.delivered.items()}
+        # The publication reaches all subscribers, and each hop is one transmission.
+        assert (set(hops), publication.messages) == (set("PAL"), len(publication.sends))
+        assert all(graph.has_edge(ids[v], ids[w]) for _, v, w, _ in publication.sends)
+        if result.state == "solved":
+            winners.add(publisher)
+            assert publication.messages == sum(hops.values()) - 1  # two routes share a hop
+            assert hops["L"] == sum(ids[v] == publisher for _, v, _, _ in publication.sends) - 1 == 1
+        for subscriber, count in hops.items():
+            shortest = nx.shortest_path_length(graph, publisher, subscriber)
+            detours |= {publisher} if count > shortest else set()
+            if result.state != "solved":
+                assert f"{subscriber} in {count} hop" in result.reason
+                is_named = f"{subscriber} in {count} hops instead of {shortest}" in result.reason
+                assert is_named == (count > shortest)
+    assert winners == {"K"}
+    assert set(ids) - set("PAL") - detours == {"B", "G"}
+
+
+def test_only_a_challenge_that_mentions_the_preview_in_bold_allows_it():
+    assert lessons.played("publish-subscribe").challenge.allows_preview
+    assert not lessons.played("out-of-order").challenge.allows_preview
+
+
+@pytest.mark.slow
+def test_lesson_2_the_saving_comes_from_knowing_few_subscribers_and_not_from_the_ring():
+    def sends(protocol, subscribers=""):
+        events = [*(event(1, "subscribe", node) for node in subscribers), event(30, "publish", "G")]
+        return simulated("why-a-ring", 40, events, protocol={"name": protocol}).publications[0].messages
+
+    assert sends("single-tree") == sends("psvr")
+    assert sends("ringps", "BCDEFHIJKMNOQ") > sends("flooding") == 17
+
+
+@pytest.mark.slow
+def test_lesson_4_the_publication_steps_to_position_9_and_continues_from_position_1():
+    sends = lessons.played("shortcuts").runs[0].publications[-1].sends
+    assert [(message.from_pos, message.goal) for *_, message in sends] == [(8, 9), (1, 2), (2, 3)]
+
+
+@pytest.mark.slow
+def test_lesson_8_the_wait_is_shorter_or_longer_than_the_lease_depending_on_the_moment_of_the_failure():
+    early, late = (
+        simulated("leases", 45, [event(t, "fail-node", "P")]).recoveries.last for t in (25.2, 27.6)
+    )
+    assert late.end - late.changed_s < 12 < early.end - early.changed_s
+
+
+@pytest.mark.slow
+def test_lesson_9_the_same_fault_heals_within_a_few_seconds_at_most_nodes():
+    start = continued("healing", 1)
+    start.advance(start.now + 0.2)
+    saved, healed = start.kept(), set()
+    for node in start.network.ids:
+        run = Run(start.scenario, saved=saved)
+        run.command({"do": "corrupt", "node": node, "layer": "tree"})
+        run.advance(run.now + 5)
+        healed |= {node} if run.recoveries.last.end is not None else set()
+    assert "K" not in healed
+    assert len(healed) > 17 / 2
+
+
+@pytest.mark.slow
+def test_lesson_10_more_links_usually_make_the_tree_cheaper():
+    def sends(seed, degree):
+        events = [event(15, "publish", str(node)) for node in range(0, 36, 3)]
+        changes = {"seed": seed, "topology": {"mean_degree": degree}, "protocol": {"name": "single-tree"}}
+        publications = simulated("density", 21, events, **changes).publications
+        assert not any(publication.missing() for publication in publications)
+        return mean(publication.messages for publication in publications)
+
+    assert all(sends(seed, 12) < sends(seed, 5) for seed in (1, 2, 3))
+
+
+@pytest.mark.slow
+def test_lesson_11_a_publication_misses_the_subscription_while_the_row_is_broken():
+    run = continued("rows-meet-columns", 1, {"do": "fail-node", "node": "r2-1"})
+    for wait_s in (0, 30):
+        run.advance(run.now + wait_s)
+        run.command({"do": "publish", "node": "r1-4", "channel": "news"})
+    run.advance(run.now + 5)
+    assert [len(publication.missing()) for publication in run.publications] == [1, 0]
+
+
+def test_lesson_13_a_publication_between_two_ordered_messages_is_lost():
+    held = [
+        {"t": 25.2, "do": "delay-message", "from": "B", "to": "A", "message": message, "by_s": seconds}
+        for message, seconds in (("UNSUB", 3), ("SUB", 8))
+    ]
+    run = simulated("out-of-order", 40, [*held, event(36, "publish", "A")])
+    assert not run.simulation.has_reordered(0)
+    assert [len(publication.missing()) for publication in run.publications] == [1, 0]
