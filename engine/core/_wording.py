@@ -3,6 +3,11 @@
 from typing import NamedTuple
 
 _SMALLEST = "`ringcast check` shows the smallest network on which this happens"
+SENT_BACK = (
+    "Node {0} sent it back to {1}, from which it came, and {1} did the same. Pass it on to every neighbour except "
+    "`sender`. A broadcast with `self.all` also reaches the sender"
+)
+"""The remedy for a class's message storm in a network without cycles."""
 
 
 class Wording(NamedTuple):
@@ -58,8 +63,8 @@ DECLARED = Wording(
 
 IN_CLASS = Wording(
     storm=(
-        "Pass each message on only once: create self.seen = set() in `start`, and send only if p.id is not yet in that "
-        f"set. Do not answer a message with the same message. {_SMALLEST}"
+        "Pass each message on only once: create `self.seen = set()` in `start`. If `p.id` is in that set, neither "
+        f"deliver nor send; otherwise add it. Do not answer a message with the same message. {_SMALLEST}"
     ),
     standstill="Give self.after a time above 0, or a condition that ends the repetition",
     multiplying_timers=(

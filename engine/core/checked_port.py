@@ -4,6 +4,7 @@ from collections import Counter
 from numbers import Integral
 from typing import Any
 
+from engine.core._wording import SENT_BACK
 from engine.core.contents import Packed, without_hops
 from engine.core.deprecation import keep_names
 from engine.core.errors import ProtocolBug
@@ -30,13 +31,15 @@ class _Echoes:
     """Counts the messages with a publication that nodes send in direct reaction to the same type and publication.
 
     This finds a flood that never ends but cannot multiply, as on a shared medium or between two nodes. What a timer sends,
-    such as a retransmission, does not count.
+    such as a retransmission, does not count. `bounce` names two nodes that have sent each other's echoes back.
     """
 
     def __init__(self) -> None:
         self._window = 0
-        self._sent: dict[int, tuple[type, int]] = {}  # by sequence number
+        self._sent: dict[int, tuple[Any, int]] = {}  # by sequence number: (type, publication) and sender
         self._counts: Counter[Any] = Counter()
+        self._returned: set[tuple[Any, int, int]] = set()  # (type, publication), from and to
+        self.bounce: dict[int, tuple[int, int]] = {}  # by publication; the first node began
 
     def count(self, sim: SimulatorState, v: int, j: int, m: Any) -> int:
         """Record that node v sends message m to its neighbour slot j, and return how often it has echoed m there recently.
@@ -49,10 +52,17 @@ class _Echoes:
             # Keep only the message being handled, so that a reaction to it still counts as an echo in this window.
             self._sent = {sim.cause: self._sent.get(sim.cause, (object, 0))}
             self._counts.clear()
+            self._returned.clear()
         # `sim.seq` is the sequence number that m gets, and `sim.cause` is that of the event being handled.
-        self._sent[sim.seq] = subject = type(m), m.publication
-        if self._sent.get(sim.cause) != subject:
+        subject = type(m), m.publication
+        self._sent[sim.seq] = subject, v
+        handled, sender = self._sent.get(sim.cause, (object, 0))
+        if handled != subject:
             return 0
+        if j == -1 or (0 <= j < len(sim.peers[v]) and sim.peers[v][j] == sender):
+            self._returned.add((subject, v, sender))
+            if (subject, sender, v) in self._returned:
+                self.bounce.setdefault(m.publication, (sender, v))
         key = v, j, subject, without_hops(m) if isinstance(m, Packed) else m
         self._counts[key] += 1
         return self._counts[key]
@@ -109,7 +119,8 @@ class CheckedPort(Port):
             raise ProtocolBug(f"there is no slot {j}", remedy="Use a slot from 0 on, or net.broadcast(v, m)")
         if len(sim.frames_in_flight) > MAX_IN_FLIGHT * (sim.n + 100):
             raise ProtocolBug(
-                f"messages multiply: {len(sim.frames_in_flight):,} are in flight", remedy=self._remedies.storm
+                f"messages multiply: {len(sim.frames_in_flight):,} are in flight",
+                remedy=self._storm_remedy(m),
             )
         # `repeats` exists only if the early detection of message storms is enabled.
         if self.repeats is not None:
@@ -145,14 +156,21 @@ class CheckedPort(Port):
             if repeats[key] > most:
                 what = f"publication {number}" if number > 0 else f"the same {type(m).__name__}"
                 problem = f"messages multiply into a {STORM}: {what} was sent {most:,} times within a second"
-                raise MessageStorm(problem, remedy=self._remedies.storm)
+                raise MessageStorm(problem, remedy=self._storm_remedy(m))
 
     def _count_echo(self, v: int, j: int, m: Any) -> None:
         """Raise MessageStorm if node v has forwarded this publication to slot j too often within ECHO_S seconds."""
         most = MOST_REPEATS + len(self._sim.peers[v])  # a node may answer each of its neighbours
         if self._echoes.count(self._sim, v, j, m) > most:
             what = f"publication {m.publication} was passed on {most:,} times within {ECHO_S} seconds"
-            raise MessageStorm(f"messages multiply into a {STORM}: {what}", remedy=self._remedies.storm)
+            raise MessageStorm(f"messages multiply into a {STORM}: {what}", remedy=self._storm_remedy(m))
+
+    def _storm_remedy(self, m: Any) -> str:
+        """Return the advice for a storm of message m. Without cycles, a node need not remember what it has sent."""
+        bounce = self._echoes.bounce.get(getattr(m, "publication", 0))
+        if bounce is None or _has_cycle(self._sim.peers):
+            return self._remedies.storm
+        return SENT_BACK.format(*map(self.node_name, bounce))
 
     def send(self, v: int, m: Any) -> None:
         """Send message m from node v to the distant node `m.to`. Raises ProtocolBug if m is invalid or lacks `to`."""
@@ -227,6 +245,22 @@ class CheckedPort(Port):
                 elif hasattr(value, "_fields"):
                     remedy += ". Take a number from a message as m.FIELD"
                 raise ProtocolBug(f"{name} of {what} is {value!r:.40}", remedy=remedy)
+
+
+def _has_cycle(peers: list[list[int]]) -> bool:
+    """Return whether the network with these neighbours has a cycle."""
+    parents: dict[int, int] = {}
+    for root in range(len(peers)):
+        stack = [] if root in parents else [root]
+        parents.setdefault(root, root)
+        while stack:
+            v = stack.pop()
+            children = set(peers[v]) - {v, parents[v]}
+            if any(w in parents for w in children):
+                return True
+            parents |= dict.fromkeys(children, v)
+            stack += children
+    return False
 
 
 def _no_message(m: Any) -> ProtocolBug:

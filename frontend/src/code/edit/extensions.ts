@@ -18,9 +18,12 @@ export function changesBetween(a: string, b: string): ChangeSet {
   )
 }
 
+/** The words with which the engine's messages begin, unless they begin with a name from the code. */
+const OPENING =
+  /^(this|there|the|an?|its?|no|two|class|attempted|node \S+ sends|time stands|(messages|timers) multiply)[ :]/
+
 /** Formats a message as a sentence. A name from the code at its start keeps its case. */
-const sentence = (text: string): string =>
-  text.replace(/^(this|there|the|an?) /, capitalise).replace(/[^.!?…]$/, '$&.')
+const sentence = (text: string): string => text.replace(OPENING, capitalise).replace(/[^.!?…]$/, '$&.')
 
 const element = (tag: string, ...children: (Node | string)[]): HTMLElement => {
   const made = document.createElement(tag)
