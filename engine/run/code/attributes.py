@@ -1,7 +1,7 @@
 """Reports what a rule has changed in the attributes and timers of a node's object, for protocols in ordinary Python."""
 
 from collections import deque
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from engine.core._nodes import DeclaredNodes
@@ -19,6 +19,20 @@ _WHOLE = 100_000  # the number of characters that are compared when values are c
 _MISSING: Any = object()
 
 
+class _Channel(int):
+    """The number of a channel, which is shown by its name, like a node."""
+
+    name: str
+
+    def __new__(cls, number: int, names: Sequence[str]) -> "_Channel":
+        channel = super().__new__(cls, number)
+        channel.name = names[number] if number < len(names) else str(number)
+        return channel
+
+    def __repr__(self) -> str:
+        return self.name
+
+
 class ObjectState:
     """A snapshot of the attributes and timers of node v's object. It is empty for a protocol without objects."""
 
@@ -33,7 +47,8 @@ class ObjectState:
             return {}, {}
         st, wants = simulation.sim.st, (simulation.overlay("subscriptions", "wants") or [])[v]
         # `wants` is a bit mask, in which bit c is set if the node subscribes to channel c.
-        channels = {c for c in range(wants.bit_length()) if wants >> c & 1}
+        names = simulation.sim.channel_names
+        channels = {_Channel(c, names) for c in range(wants.bit_length()) if wants >> c & 1}
         attributes = {**nodes.variables(st, v, copied=copied), "subscriptions": channels}
         if (neighbours := nodes.neighbours(st, v, lambda w: views.node_name(simulation, w))) is not None:
             attributes["neighbours"] = neighbours

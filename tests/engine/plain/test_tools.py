@@ -124,7 +124,7 @@ def test_the_debugger_shows_start_and_subscribe_as_calls_of_their_methods():
 
     (call,) = traced(played(LINE, 1))["calls"]
     assert (call["cause"], call["rule"]["function"]) == ("command", "subscribe")
-    assert changes(call) == {"self.channel": ("not set", "0"), "self.subscriptions": ("set()", "{0}")}
+    assert changes(call) == {"self.channel": ("not set", "0"), "self.subscriptions": ("set()", "{news}")}
 
 
 def test_the_debugger_shows_the_call_of_a_timer_and_what_it_sends_and_cancels():
