@@ -2,12 +2,13 @@
 <script lang="ts">
   import { pieces } from './prose'
 
-  let { text }: { text: string } = $props()
+  /** `shapeOf` returns the shape of the message with this name, which determines its colour. */
+  let { text, shapeOf }: { text: string; shapeOf?: (name: string) => string | undefined } = $props()
 </script>
 
 {#each pieces(text) as { kind, text: part }, k (k)}{#if kind === 'bold'}<b>
       {part}
-    </b>{:else if kind === 'code'}<code>{part}</code>{:else}{part}{/if}{/each}
+    </b>{:else if kind === 'code'}<code data-shape={shapeOf?.(part)}>{part}</code>{:else}{part}{/if}{/each}
 
 <style>
   :global(p) > b {
@@ -22,5 +23,13 @@
     background: var(--pub-soft);
     border-radius: 4px;
     padding: 1px 5px;
+  }
+  [data-shape='subscription'] {
+    color: var(--sub);
+    background: color-mix(in srgb, var(--sub) 10%, transparent);
+  }
+  [data-shape='structure'] {
+    color: var(--ink-2);
+    background: color-mix(in srgb, var(--ink-3) 10%, transparent);
   }
 </style>
