@@ -49,23 +49,28 @@
 
 <h2 class="headline">{exercise.title}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
-<div class="body stack scroll" tabindex="0" role="group" aria-label="Exercise">
-  <Prose paragraphs={exercise.text} />
-  {#each exercise.hints.slice(0, hints) as hint, i (i)}
-    <div class="hint stack"><Prose paragraphs={hint} /></div>
-  {/each}
-  {#if hints < exercise.hints.length}
-    <button class="link" onclick={() => hints++}>{hints ? 'Another hint' : 'Show a hint'}</button>
-  {/if}
-  {#if !ui.source?.editing || draft.origin !== origin}<button class="outline" onclick={edit}>
-      Edit
-    </button>{/if}
-  <Check>
-    {#if best}
-      <p>Your best answer so far needed {best}.</p>
-      {#if next}<button class="solid" title={next} onclick={onnext}>Next exercise</button>{/if}
+<div class="body scroll" tabindex="0" role="group" aria-label="Exercise">
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="task stack scroll" tabindex="0" role="group" aria-label="Task">
+    <Prose paragraphs={exercise.text} />
+    {#each exercise.hints.slice(0, hints) as hint, i (i)}
+      <div class="hint stack"><Prose paragraphs={hint} /></div>
+    {/each}
+    {#if hints < exercise.hints.length}
+      <button class="link" onclick={() => hints++}>{hints ? 'Another hint' : 'Show a hint'}</button>
     {/if}
-  </Check>
+    {#if !ui.source?.editing || draft.origin !== origin}<button class="outline" onclick={edit}>
+        Edit
+      </button>{/if}
+  </div>
+  <div class="result stack scroll">
+    <Check>
+      {#if best}
+        <p>Your best answer so far needed {best}.</p>
+        {#if next}<button class="solid" title={next} onclick={onnext}>Next exercise</button>{/if}
+      {/if}
+    </Check>
+  </div>
 </div>
 
 <style>
@@ -80,10 +85,27 @@
   .body {
     flex: 1;
     min-height: 0;
-    padding: 12px var(--side, 24px) 16px;
     mask-image: linear-gradient(transparent, black 14px);
     outline-offset: -2px;
+  }
+  .task,
+  .result {
+    padding: 12px var(--side, 24px) 16px;
+    outline-offset: -2px;
     align-content: start;
+  }
+  .result {
+    padding-top: 0;
+  }
+  /* Beside the editor, task and result scroll separately, so that a long result leaves the task's first lines visible. */
+  :global(.page:not(.learning-below)) .body {
+    display: flex;
+    flex-direction: column;
+  }
+  :global(.page:not(.learning-below)) .task {
+    flex-shrink: 1000;
+    min-height: min(11em, 40%);
+    mask-image: linear-gradient(transparent, black 14px calc(100% - 16px), transparent);
   }
   button {
     justify-self: start;
