@@ -78,7 +78,9 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await expect(page.getByTestId('other-code')).toBeHidden()
   await expect(panel.getByRole('heading', { name: 'Write flooding' })).toBeInViewport()
   // Two publications over six links, and a hello of seven nodes in each of three seconds.
-  await expect(check).toContainText('They send 33 in this scenario, and 40 are allowed.')
+  await expect(check).toContainText('Your code sends 12 in this scenario.')
+  await expect(check).toContainText('bring the total to 33, and 40 are allowed.')
+  await expect(panel.getByText('publishes, but the news gets no further')).toBeInViewport({ ratio: 1 })
   await expect(check.getByRole('button', { name: 'Next exercise' })).toBeInViewport()
   await check.getByRole('combobox', { name: 'Largest networks' }).selectOption('up to 3 nodes')
   await search.click()
@@ -90,12 +92,12 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
 
   await withoutPython(page.context())
   await page.reload()
-  await expect(panel).toContainText('Your best answer so far needed 33 messages.')
+  await expect(panel).toContainText('Your best answer so far needed 12 messages.')
   await expect(code).toContainText('self.neighbours - {sender}')
   await panel.getByRole('button', { name: 'Next exercise' }).click()
   await expect(code).toContainText('Flooding on any network')
   await panel.getByRole('button', { name: 'Exercise 2 of 4' }).click()
-  await expect(page.getByRole('listitem').filter({ hasText: 'Write flooding' })).toContainText('33 messages')
+  await expect(page.getByRole('listitem').filter({ hasText: 'Write flooding' })).toContainText('12 messages')
 })
 
 test('the exercise on the forwarding rule shows the ring, and the tables of a node @slow', async ({

@@ -13,6 +13,9 @@ from engine.check.case import Case
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard
+from engine.core.source import reachable
+from engine.core.underlay import ACCESS, HOPS, ROUTED
+from engine.plugins.parts import is_foreign
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -20,12 +23,16 @@ BEFORE_S = 1e-6
 
 
 class Cost(NamedTuple):
-    """The number of transmissions from `begin` until `end`. `by_name` counts each type of message, but not its hops."""
+    """The number of transmissions from `begin` until `end`. `by_name` counts each type of message, but not its hops.
+
+    `built_in` is the part of `sent` that only Ringcast's own code handles, such as hellos.
+    """
 
     sent: int
     by_name: Counter[str]
     begin: float
     end: float
+    built_in: int = 0
 
 
 def window(case: Case, deliver_s: float) -> tuple[float, float]:
@@ -59,12 +66,29 @@ def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], N
     if begin > 0:
         run.advance(begin - BEFORE_S)
     sent_before, counts_before = sum(run.simulation.sim.sent_by), Counter(run.counts)
+    built_in_before = _built_in(run)
     run.advance(run.scenario.duration_s)
     return Cost(
         sum(run.simulation.sim.sent_by) - sent_before,
         Counter(run.counts) - counts_before,
         begin,
         run.scenario.duration_s,
+        _built_in(run) - built_in_before,
+    )
+
+
+def _built_in(run: Run) -> int:
+    """Count the transmissions so far of the messages whose rules call no code of the plug-in."""
+    sim = run.simulation.interpreted().sim
+    kinds = {
+        sim.kinds[message]
+        for layer in sim.spec.layers
+        for message, rule in layer.on.items()
+        if layer.objects is None and message in sim.kinds and not any(map(is_foreign, reachable([rule])))
+    }
+    # `counts` has a message to a distant node once, and `travel` has its hops.
+    return sum(
+        sim.counts[k] - sim.travel[k][ROUTED] + sim.travel[k][HOPS] + sim.travel[k][ACCESS] for k in kinds
     )
 
 

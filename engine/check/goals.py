@@ -115,8 +115,10 @@ def messages_sent(cost: Cost, budget: int) -> str:
     """Return the sentences that compare the message count with the budget, and say which messages are counted."""
     kinds = _listed([f"{count:,} {name}" for name, count in cost.by_name.most_common()], "and")
     detail = f" ({kinds})" if len(cost.by_name) > 1 and cost.by_name.total() == cost.sent else ""
+    total = f". The built-in layers bring the total to {cost.sent:,}" * (cost.built_in > 0)
     return (
-        f"They send {cost.sent:,} in this scenario, {'and' if cost.sent <= budget else 'but only'} {budget:,} are allowed. "
+        f"Your code sends {cost.sent - cost.built_in:,} in this scenario{total}, "
+        f"{'and' if cost.sent <= budget else 'but only'} {budget:,} are allowed. "
         f"All messages count from the first publication at {cost.begin:g} s until {cost.end:g} s{detail}."
     )
 

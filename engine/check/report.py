@@ -94,6 +94,7 @@ class MessageCount(BaseModel):
 
     sent: int
     budget: int
+    built_in: int = Field(0, description="the part of `sent` that belongs to built-in layers, such as hellos")
 
 
 class CheckReport(BaseModel):
@@ -278,7 +279,7 @@ def _grade(
     task, goal = grading.task, {goal.name: goal for goal in report.goals}
     if (cost := grading.cost) is not None and (allowed := task.budget) is not None:
         report.messages, sentence = (
-            MessageCount(sent=cost.sent, budget=allowed),
+            MessageCount(sent=cost.sent, budget=allowed, built_in=cost.built_in),
             goals.messages_sent(cost, allowed),
         )
         if cost.sent <= allowed:

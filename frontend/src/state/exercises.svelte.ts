@@ -23,7 +23,7 @@ class SolvedExercises {
     return solved(exercise)
   }
 
-  /** Records that an exercise was solved with this many messages. */
+  /** Records that an exercise was solved with this many messages of the student's own code. */
   note(exercise: ExerciseTitle, messages: number): void {
     keep(exercise, { value: messages, text: plural(messages, 'message') }, true)
     this.changes++

@@ -1043,6 +1043,8 @@ export interface LossLine {
 export interface MessageCount {
   sent: number;
   budget: number;
+  /** the part of `sent` that belongs to built-in layers, such as hellos */
+  built_in: number;
 }
 
 /** A message to one receiver. Times are seconds after the answer's `t`. */

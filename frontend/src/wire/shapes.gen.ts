@@ -180,7 +180,7 @@ export const SHAPES = {
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
 
-  MessageCount: {"sent": "number", "budget": "number"},
+  MessageCount: {"sent": "number", "budget": "number", "built_in": "number"},
 
   MessageHop: {"message": "string", "sender": "string", "receiver": {"any": ["string", "null"]}, "start": "number", "end": {"any": ["number", "null"]}, "outcome": "string", "parent": {"any": ["number", "null"]}},
 

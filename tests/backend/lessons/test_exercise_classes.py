@@ -5,17 +5,25 @@ Three wrong answers have none, because `self.deliver` ignores the publisher and 
 has no slots: delivering to all, delivering twice to the publisher, and mistaking the sender for its slot.
 """
 
+from dataclasses import replace
+
 import pytest
 
 from backend import lessons
 from backend.live.verdicts import MOST_IN_ALL
+from engine.check import budget
 from engine.check.search import Checker
 from engine.check.verdict import verdict
 from engine.core.errors import PluginError
+from engine.plugins.load import load_answer
+from engine.registry import BUILT_IN, add
+from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.lessons.test_exercises import (
     FLOOD,
+    LEASES,
     ONCE,
+    RULE,
     code,
     declared,
     edited,
@@ -105,6 +113,36 @@ def test_an_exercises_starting_code_fails_the_delivery_goal_and_later_goals_are_
 def test_the_reference_solution_passes_with_the_expected_message_count(name, sent):
     report = graded(name, plain(name))
     assert (report.outcome, set(states(report)), report.messages.sent) == ("passed", {"passed"}, sent)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "own"),
+    [(FLOOD, "FLOOD"), (ONCE, "FLOOD"), (RULE, "PUB"), (LEASES, "SUB PUB")],
+)
+def test_the_score_leaves_out_the_messages_of_built_in_layers(name, own):
+    protocol = {"name": registered(lessons.exercise(name).code["solution"].text)}
+    spent = budget.cost(lessons.exercise(name).task.example, protocol, 1)
+    assert spent.sent - spent.built_in == sum(spent.by_name[message] for message in own.split()) > 0, spent
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("sending", ["for peer in self.neighbours: self.to(peer).flood(p)", SEND])
+@pytest.mark.parametrize(
+    ("network", "advice"),
+    [(FLOOD, "Node b sent it back to a, from which it came"), (ONCE, "neither deliver nor send")],
+    ids=["tree", "cycles"],
+)
+def test_the_advice_for_sending_back_to_the_sender_depends_on_whether_the_network_has_cycles(
+    sending, network, advice
+):
+    (spec,) = load_answer(
+        "mine.py", f"{lessons.exercise(FLOOD).code['start'].text}        {sending}\n", BUILT_IN.values()
+    )
+    add([replace(spec, origin=replace(spec.origin, in_editor=True))])
+    scenario = {**lessons.exercise(network).exercise.task.scenario, "protocol": {"name": spec.name}}
+    with pytest.raises(PluginError, match=f"message storm.*{advice}"):
+        Run(load_scenario(scenario), drawn=False).advance(20)
 
 
 RIGHT = {
@@ -225,7 +263,7 @@ def test_each_failed_exercise_goal_has_a_counterexample_that_the_reference_solut
     assert (report.outcome, states(report)) == ("failed", ["passed", "failed", "failed"])
     # Three publications cross six links in both directions, and six nodes say hello in each of three seconds.
     assert [goal.sentence for goal in report.goals[1:]] == [
-        "They send 54 in this scenario, but only 40 are allowed. "
+        "Your code sends 36 in this scenario. The built-in layers bring the total to 54, but only 40 are allowed. "
         "All messages count from the first publication at 10 s until 13 s (36 FLOOD and 18 HELLO).",
         "After 4,097 publications, a node holds more than 4,096 entries (a number counts as 1, a whole "
         "publication as 3), most of them in self.seen.",

@@ -147,7 +147,11 @@ def graded(folder, text, *more):
 @pytest.mark.slow
 def test_a_solution_that_prints_still_gives_a_valid_json_report(tmp_path):
     status, report = graded(tmp_path, SOLUTION + "print('hello')\n")
-    assert (status, report["outcome"], report["messages"]) == (0, "passed", {"sent": 33, "budget": 40})
+    assert (status, report["outcome"], report["messages"]) == (
+        0,
+        "passed",
+        {"sent": 33, "budget": 40, "built_in": 21},
+    )
     assert [one["state"] for one in report["promises"]] == ["ok"] * 3 + ["not tested"] * 9
 
 

@@ -53,7 +53,8 @@ class Checking {
       }
       if (attempt !== this.attempts || !state.report) return
       this.result = { ...readResult(state.report), text: code.text }
-      if (exercise && this.result.passed) solvedExercises.note(exercise, state.report.messages?.sent ?? 0)
+      const { sent = 0, built_in = 0 } = state.report.messages ?? {}
+      if (exercise && this.result.passed) solvedExercises.note(exercise, sent - built_in)
     } catch (error) {
       // The editor says why the sandbox was stopped.
       const isKnown = sandbox.stopped || (error instanceof ApiError && error.status === OVERTAKEN)
