@@ -111,9 +111,8 @@ def _last_s(now: Moment) -> float:
 def _routes_taken(now: Moment) -> str:
     """Describe the deliveries of the latest publication, as in "a in 1 hop and b in 4 hops instead of 2"."""
     publication, phrases = now.latest, []
-    shortest = (
-        hops_from(publication.node, now.run.simulation.sim.receiver_nodes) if publication.number else {}
-    )
+    neighbours = now.run.simulation.readable().receiver_nodes
+    shortest = hops_from(publication.node, neighbours) if publication.number else {}
     for v, (_, hops) in publication.delivered.items():
         route = "" if hops is None else f" in {hops} hop{'s' * (hops != 1)}"
         detour = f" instead of {shortest[v]}" if hops and shortest.get(v, hops) < hops else ""

@@ -47,7 +47,7 @@ class ObjectState:
             return {}, {}
         st, wants = simulation.sim.st, (simulation.overlay("subscriptions", "wants") or [])[v]
         # `wants` is a bit mask, in which bit c is set if the node subscribes to channel c.
-        names = simulation.sim.channel_names
+        names = simulation.topics.names
         channels = {_Channel(c, names) for c in range(wants.bit_length()) if wants >> c & 1}
         attributes = {**nodes.variables(st, v, copied=copied), "subscriptions": channels}
         if (neighbours := nodes.neighbours(st, v, lambda w: views.node_name(simulation, w))) is not None:
