@@ -83,6 +83,18 @@ class Figures(TypedDict):
             description="the rows of the comparison's table, by the names that the metrics have in a sweep"
         ),
     ]
+    preliminary: NotRequired[
+        Annotated[
+            dict[str, float | None] | None,
+            Field(
+                default=None,
+                exclude_if=lambda metrics: metrics is None,
+                json_schema_extra={"x-optional": True},
+                description="the cost, delays and duplicates of the publications that are final in this run; "
+                "only while none of them is final in all compared runs",
+            ),
+        ]
+    ]
     messages_per_publication: Annotated[
         float | None,
         Field(description="the metric `transmissions_per_publication`, without control messages"),

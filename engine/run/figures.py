@@ -20,9 +20,11 @@ from engine.run.run import Run
 
 LATEST = 10
 """How many of the latest recoveries are reported."""
+_OF_FINAL = ("transmissions_per_publication", "last_delivery_s", "delay_s.p95", "duplicates")
+"""The metrics that cover only final publications."""
 _SHOWN = (
-    "delivery_ratio", "transmissions_per_publication", "last_delivery_s", "delay_s.p95", "duplicates", "upkeep_per_s",
-    "subscription_upkeep_per_s", "bytes", "most_bytes", "air_time_s", "energy_j",
+    "delivery_ratio", *_OF_FINAL, "upkeep_per_s", "subscription_upkeep_per_s", "bytes", "most_bytes", "air_time_s",
+    "energy_j",
 )  # fmt: skip
 """The metrics that a comparison shows, in the order of its table."""
 
@@ -84,6 +86,8 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> Figures:
         "own_metrics": _own_metrics(results),
         "healings": list(_healings(run, pending)),
     }
+    if not final and (own := [p for p in unfinished if is_at_rest(run, p)]):
+        metrics["preliminary"] = measure(Results(run, published=own, window=window, books=books), _OF_FINAL)
     if not window.begin_s:
         del metrics["warmup_s"]
     if not run.protocol.own_metrics:

@@ -353,3 +353,29 @@ test('own metrics have a row only if a protocol defines them, and no best value'
   expect(row(runs, 'count.grafts')).toEqual(['3', '12', '–'])
   expect(row(runs, 'mean.queue')).toEqual(['2.50 packets', '–', '–'])
 })
+
+test('a run that has finished a publication shows its values while the other run is still busy', () => {
+  const none = {
+    transmissions_per_publication: null,
+    last_delivery_s: null,
+    'delay_s.p95': null,
+    duplicates: 0,
+  }
+  const busy = { ...FIGURES, publications: 1, pending: 1, metrics: { ...METRICS, ...none } }
+  const preliminary = {
+    transmissions_per_publication: 36,
+    last_delivery_s: 1.5,
+    'delay_s.p95': 1.25,
+    duplicates: 0,
+  }
+  const runs = [
+    { title: 'MPL', figures: { ...busy, delivered: 50, awaited: 90 } },
+    { title: 'PSVR 2', figures: { ...busy, preliminary } },
+  ]
+  const cells = rowsOf(runs).flatMap((row) => (row.key in none ? row.cells : []))
+  expect(cells.map(({ text }) => text)).toEqual(['…', '36', '…', '1.50 s', '…', '1.25 s', '…', '0'])
+  expect(cells.filter(({ state, best }) => best || state !== 'pending')).toEqual([])
+  expect(notesOf(runs)).toContain(
+    'The cost and delays of PSVR 2 cover the publications that it has finished.',
+  )
+})

@@ -79,7 +79,8 @@ const SPECIAL: Readonly<Record<string, Partial<Measured>>> = {
     ofReached: false,
   },
   duplicates: {
-    value: (f) => (f.pending && f.pending === f.publications ? null : (f.metrics['duplicates'] ?? null)),
+    value: (f) =>
+      (f.pending && f.pending === f.publications ? f.preliminary : f.metrics)?.['duplicates'] ?? null,
     state: ofPublications,
     ofReached: false,
   },
@@ -95,7 +96,7 @@ function measuredOf(key: string): Measured {
     label: capitalise(measure.title),
     help: measure.help,
     better: measure.better,
-    value: (f) => f.metrics[key] ?? null,
+    value: (f) => f.metrics[key] ?? f.preliminary?.[key] ?? null,
     text: (value) => textOf(value, measure),
     ofReached: true,
     ...SPECIAL[key],
@@ -329,6 +330,9 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
     ...(pending
       ? [`Still on the way or kept: ${plural(pending, 'publication')}. The delivery ratio may still rise.`]
       : []),
+    ...others
+      .filter(({ figures }) => figures.preliminary)
+      .map(({ title }) => `The cost and delays of ${title} cover the publications that it has finished.`),
     ...others
       .filter(({ figures }) => figures.kept)
       .map(

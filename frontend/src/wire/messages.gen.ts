@@ -553,6 +553,8 @@ export interface Figures {
   awaited: number;
   /** the rows of the comparison's table, by the names that the metrics have in a sweep */
   metrics: Record<string, number | null>;
+  /** the cost, delays and duplicates of the publications that are final in this run; only while none of them is final in all compared runs */
+  preliminary?: Record<string, number | null> | null;
   /** the metric `transmissions_per_publication`, without control messages */
   messages_per_publication: number | null;
   /** messages per subscription and minute: an equal share of all subscription messages */

@@ -85,3 +85,31 @@ def test_compared_runs_report_final_metrics_over_the_same_set_of_publications(se
     assert any(found[0]["expected"] or found[0]["kept"] or found[1]["kept"] for _, found in said)
     for run, report in zip(runs, reports, strict=True):  # a publication's messages are those of every hop
         assert sum(entry["messages"] for entry in report) == Results(run).transmissions["publication"]
+
+
+def test_a_run_that_has_finished_first_reports_preliminary_metrics():
+    line = {
+        "version": 1,
+        "topology": {"kind": "grid", "rows": 1, "cols": 3},
+        "protocol": {"name": "flooding"},
+        "events": [
+            {"t": 1, "do": "subscribe", "node": "2", "channel": "c"},
+            {"t": 20, "do": "publish", "node": "0", "channel": "c"},
+        ],
+        "duration_s": 60,
+    }
+    runs = [Run(load_scenario({**line, "radio": {"kind": "ideal", "delay_s": s}})) for s in (0.1, 1)]
+
+    def at(t):
+        for run in runs:
+            run.advance(t)
+        return compared_figures(runs)
+
+    fast, slow = at(21.5)
+    # Each of the three nodes sends once, and the subscriber is two hops away.
+    assert fast["preliminary"] == pytest.approx(
+        {"transmissions_per_publication": 3, "last_delivery_s": 0.2, "delay_s.p95": 0.2, "duplicates": 0}
+    )
+    assert fast["metrics"]["transmissions_per_publication"] is None
+    assert "preliminary" not in slow
+    assert not any("preliminary" in found for found in at(40))
