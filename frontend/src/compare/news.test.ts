@@ -1,8 +1,10 @@
 /** Tests the short status in the header of a compared run. */
 
 import { expect, it } from 'vitest'
-import type { Headline } from '../run/measures/headline'
+import { headlineOf, type Facts, type Headline } from '../run/measures/headline'
+import { quietFacts } from '../run/measures/headlineFixture'
 import type { Deliveries } from '../run/measures/outcome'
+import type { Summary } from '../run/measures/summary'
 import { newsOf } from './news'
 
 const correct: Headline = { topic: 'correct', word: 'All correct', detail: 'after the start', glyph: 'ok' }
@@ -39,4 +41,20 @@ it('does not blame one run for partitions that all runs have', () => {
   expect(newsOf(split, undefined, false, true)).toBe('6 partitions in every run')
   expect(newsOf(split, undefined, false, false)).toBe('6 partitions')
   expect(newsOf(healing, undefined, false, true)).toBe('Healing')
+})
+
+it('says which deliveries a count of misses or duplicates covers', () => {
+  const summary = {
+    alive: 2,
+    wrong: 0,
+    parts: [],
+    stopwatch: { phase: 'legitimate', cause: null },
+  } as unknown as Summary
+  const news = (facts: Partial<Facts>, roomy: boolean): string =>
+    newsOf(headlineOf({ ...quietFacts(summary, null), ...facts }), undefined, roomy)
+  expect(news({ missed: 3 }, true)).toBe('3 deliveries missed in the last minute')
+  expect(news({ missed: 3 }, false)).toBe('3 missed recently')
+  expect(news({ missedLatest: 1 }, true)).toBe('1 delivery missed of the latest publication')
+  expect(news({ missedLatest: 1 }, false)).toBe('1 missed of the latest publication')
+  expect(news({ duplicates: 2 }, true)).toBe('2 duplicate deliveries of the latest publication')
 })

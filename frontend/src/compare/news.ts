@@ -18,8 +18,12 @@ export function newsOf(
   if (shown && missed + kept > 0) return `reached ${reachedText(shown)}`
   if (!headline || CALM.includes(headline.topic)) return ''
   const { topic, figure, word, detail } = headline
-  // These misses belong to other publications than the one whose cost is shown.
-  if (topic === 'missed' && shown && !roomy) return `${figure?.value} missed recently`
+  // These counts are no totals of the run, and the first clause of the detail says what they cover.
+  const [period] = detail.split(';')
+  if ((topic === 'missed' || topic === 'duplicates') && roomy)
+    return `${figure?.value} ${word.toLowerCase()} ${period}`
+  if (topic === 'missed')
+    return `${figure?.value} missed ${period === 'in the last minute' ? 'recently' : period}`
   const shared = topic === 'partitions' && sameParts ? ' in every run' : ''
   if (figure?.value) return `${figure.value} ${word.toLowerCase()}${shared}`
   return roomy ? `${word}, ${detail}` : word
