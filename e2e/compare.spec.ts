@@ -57,6 +57,8 @@ test('a link failure applies to both compared runs, and the comparison can be sh
   const maps = page.getByTestId('comparison')
   await expect(maps.getByRole('heading')).toHaveText(['PSVR', 'Flooding'])
   await expect(conditions(page)).toContainText('PSVR and Flooding on the 17-node mesh')
+  await expect(sentence(page)).toContainText(/PSVR reached all 3 with \d+ transmissions and Flooding with 17/)
+  await expect(drawer(page)).toHaveCount(0)
 
   // A click on the second map acts on both.
   await rested(page)
@@ -71,6 +73,7 @@ test('a link failure applies to both compared runs, and the comparison can be sh
   await speed(page, 10)
   await expect(sentence(page)).toContainText('The runs first differ', { timeout: 30_000 })
   await page.keyboard.press('Escape') // shows no longer the link
+  await showView(page, 'Metrics')
   await expect(page.getByTestId('figures')).toContainText('Transmissions per publication')
   await story(page).getByRole('button', { name: 'Go there' }).click()
   await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)

@@ -10,13 +10,13 @@
   import type { Run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { newsOf } from './news'
+  import { shownNumber, shownPublication } from './shownPublication'
 
   let { of }: { of: Run } = $props()
 
   const title = $derived(comparison.titleOf(of))
-  /** The number of the publication that all compared runs show. */
-  const number = $derived(run.shownPublication ?? run.publications.at(-1)?.number)
-  const publication = $derived(of.publications.find((p) => p.number === number))
+  const number = $derived(shownNumber())
+  const publication = $derived(shownPublication(of))
   const sent = $derived(Object.values(of.state?.counts ?? {}).reduce((sum, messages) => sum + messages, 0))
   const behind = $derived(comparison.behind.includes(of))
   /** The transmissions of that publication, or of all messages if there is none yet. Undefined if this run cannot tell. */

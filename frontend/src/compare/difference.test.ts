@@ -30,7 +30,7 @@ describe('the first difference', () => {
     const runs = [observed('A', [9, 0], [14, 7]), observed('B', [9, 0], [14])]
     expect(firstDifference(runs)).toBeNull()
     expect(sameSoFar(runs)).toBe(
-      'The publication at 0:06 has not finished with B, so it is not compared yet.',
+      'The publication at 0:06 has not finished with B, so the comparison is not final.',
     )
   })
 

@@ -44,7 +44,7 @@ export function sameSoFar(runs: readonly Observed[]): string {
   if (ahead) {
     const open = runs.flatMap((run) => (run.publications.reached.length === ended ? [run.title] : []))
     const moment = momentText(ahead.publications.t[ended] ?? 0)
-    return `The publication at ${moment} has not finished with ${andList(open)}, so it is not compared yet.`
+    return `The publication at ${moment} has not finished with ${andList(open)}, so the comparison is not final.`
   }
   const what = [
     ended &&

@@ -6,6 +6,8 @@ import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { andList } from '../util/format'
 import { firstDifference, sameSoFar } from './difference'
+import { knownSoFar, type Known } from './known'
+import { shownPublication } from './shownPublication'
 
 const EVERY_S = 1
 
@@ -17,6 +19,8 @@ export interface Comparing {
   behind: string
   /** The difference, or what has been compared, as sentences. */
   text: string
+  /** What the runs have done with the publication shown, if all of them have it. */
+  known?: Known | null
 }
 
 /** Returns a getter for how the runs differ, which gives null for a single run. Call it while a component is set up. */
@@ -82,10 +86,15 @@ export function watchDifference(): () => Comparing | null {
   })
   onMount(() => () => (session.difference = null))
 
+  const known = $derived(
+    knownSoFar(
+      comparison.runs.map((one) => ({ title: comparison.titleOf(one), publication: shownPublication(one) })),
+    ),
+  )
   const comparing = $derived.by((): Comparing | null => {
     if (!comparison.compares) return null
     if (!waiting)
-      return { t: difference?.t ?? null, behind: '', text: difference?.text ?? sameSoFar(observed) }
+      return { t: difference?.t ?? null, behind: '', text: difference?.text ?? sameSoFar(observed), known }
     const names = behind.every(Boolean) ? andList(behind) : 'the other runs'
     return { t: null, behind: names, text: 'Runs are compared only up to a time that all have reached.' }
   })

@@ -5,7 +5,6 @@ import { headlineOf, headlineText, type Headline } from '../run/measures/headlin
 import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
 import { session, type Lane } from '../run/session.svelte'
-import { embedding } from '../util/embedding'
 import type { ComparedInfo } from '../wire/messages.gen'
 import { isBehind } from './behind'
 import { RunLanes } from './lanes'
@@ -13,8 +12,6 @@ import { ui } from './openPanels.svelte'
 import { titlesOf } from './titles'
 
 const LANES_MS = 100
-/** A comparison opens with its metrics only if each run keeps this width beside the drawer, px. */
-const [LEGIBLE, DRAWER] = [480, 360]
 
 /** Returns the same selection in another track. Nodes have the same indices everywhere, but links depend on the radio. */
 function translate(selection: Selection, from: Run, to: Run): Selection {
@@ -71,7 +68,7 @@ class Comparison {
       untrack(() => this.follow(compared))
     })
     $effect(() => (this.compares ? untrack(() => this.watch()) : undefined))
-    $effect(() => (this.compares ? untrack(() => this.offerMetrics()) : undefined))
+    $effect(() => (this.compares ? () => ui.closeDrawer('metrics') : undefined))
     $effect(() => {
       const { selection, channel } = run
       for (const other of this.others.filter(({ welcomed }) => welcomed))
@@ -82,13 +79,6 @@ class Comparison {
           other.select(stays ? other.selection : translate(selection, run, other))
         })
     })
-  }
-
-  /** Opens the metrics of a new comparison if there is room for them. The returned function closes them. */
-  private offerMetrics(): () => void {
-    const isAlone = !embedding && !ui.lesson && !ui.source && !ui.presenting && !session.poll
-    if (isAlone && innerWidth - DRAWER >= LEGIBLE * this.runs.length) ui.drawer ??= 'metrics'
-    return () => ui.closeDrawer('metrics')
   }
 
   /** Connects to these runs, and closes the connections to others. */

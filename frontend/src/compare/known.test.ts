@@ -1,0 +1,52 @@
+/** Tests the sentences about one publication in compared runs. */
+
+import { expect, it } from 'vitest'
+import type { Publication } from '../wire/messages.gen'
+import { knownSoFar } from './known'
+
+/** A publication at 28 s that has reached `reached` of `expected` subscribers. */
+function sent(messages: number, final: boolean, reached = 14, expected = 14, hops: number | null = 1) {
+  const ids = Array.from({ length: expected }, (_, k) => `s${k}`)
+  const delivered = Object.fromEntries(ids.slice(0, reached).map((id) => [id, { t: 29, hops }]))
+  const rest = { on_its_way: final ? [] : ids.slice(reached), kept: [] }
+  return { t: 28, node: 'p', expected: ids, delivered, messages, final, ...rest } as unknown as Publication
+}
+
+const known = (...publications: (Publication | undefined)[]) =>
+  knownSoFar(publications.map((publication, k) => ({ title: 'ABCD'.charAt(k), publication })))
+
+it('names the finished run first, without waiting for the other', () => {
+  expect(known(sent(219, false, 10), sent(36, true))).toEqual({
+    t: 28,
+    finished: 1,
+    text: 'B reached all 14 with 36 transmissions. A has used 219, and is not finished.',
+  })
+})
+
+it.each([
+  ['A reached all 14 with 36 transmissions and B with 1,219.', [sent(36, true), sent(1219, true)]],
+  ['A reached 12 of 14 with 1 transmission and B all 14 with 9.', [sent(1, true, 12), sent(9, true)]],
+  [
+    'A reached nobody with 0 transmissions and B both subscribers with 3.',
+    [sent(0, true, 0, 2), sent(3, true, 2, 2)],
+  ],
+  [
+    'A has used 5 transmissions and B has used 7, and neither is finished.',
+    [sent(5, false, 1), sent(7, false)],
+  ],
+  [
+    'C reached the only subscriber with 2 transmissions. A has used 5, B has used 7 and D has used 8, and none of them is finished.',
+    [sent(5, false, 0, 1), sent(7, false, 0, 1), sent(2, true, 1, 1), sent(8, false, 0, 1)],
+  ],
+  [
+    'A reached all 14 with an unknown number of transmissions and B with 9.',
+    [sent(3, true, 14, 14, null), sent(9, true)],
+  ],
+])('says “%s”', (text, publications) => expect(known(...publications)?.text).toBe(text))
+
+it('says nothing unless all runs have the same publication', () => {
+  const one = sent(36, true)
+  for (const other of [undefined, { ...one, t: 30 }, { ...one, node: 'q' }])
+    expect([known(one, other), known(other, one)]).toEqual([null, null])
+  expect(known(undefined, undefined)).toBeNull()
+})
