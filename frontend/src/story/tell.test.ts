@@ -69,6 +69,18 @@ const afterCut = (more: Partial<Scene> = {}, facts = factsAt(33.5, HEALING, { mi
   sceneWith(facts, { deeds: deedsOf([CUT], 0), publications: [WHOLE, MISSED], unaware: ['e', 'c'], ...more })
 const said = (scene: Scene): string => mainText(tell(scene))
 
+it('a comparison says what is known about a publication, unless the viewer has acted since', () => {
+  const about = (t: number, more: Partial<Scene> = {}): string => {
+    const known = { t, finished: 1, text: 'A reached nobody.' }
+    return said(afterCut({ comparing: { t: null, behind: '', text: '', known }, ...more }))
+  }
+  expect(about(24, { deeds: [] })).toBe('A reached nobody.')
+  expect(about(32)).toBe('You cut e–c. A reached nobody.')
+  expect(about(24)).toBe('You cut e–c. No difference in deliveries or correctness is known yet.')
+  expect(about(32, { ownPublication: 2 })).toBe('You published from node r at 0:32. A reached nobody.')
+  expect(about(33, { ownPublication: 2 })).not.toContain('nobody')
+})
+
 describe('a missed publication', () => {
   it('is blamed on a cut link only when the server’s explanation says so', () => {
     const story = tell(afterCut({ answers: lostAt('e', 'c', 'dead-link') }))

@@ -81,7 +81,7 @@ function inThePast(scene: Scene, present: number): Story {
 }
 
 /** Returns the story of a comparison: the viewer's last action, and where the runs first differ. */
-function compared(scene: Scene, { t, behind, text }: Comparing): Story {
+function compared(scene: Scene, { t, behind, text, known }: Comparing): Story {
   const deed = latestDeed(scene)
   const mine = lastPublished(scene, deed)
   // The head of each run tells what has become of a publication there.
@@ -91,12 +91,15 @@ function compared(scene: Scene, { t, behind, text }: Comparing): Story {
   const result = behind
     ? `the comparison is waiting for ${behind} to catch up`
     : t === null
-      ? 'the runs have not differed in finished publications or correctness'
+      ? 'no difference in deliveries or correctness is known yet'
       : `the runs first differ at ${momentText(t)}`
+  // The result of another publication would read as the consequence of the viewer's action.
+  const fits = known && t === null && (mine ? known.t === mine.t : !deed?.own || known.t >= deed.t)
+  const state = fits ? [known.text] : sentence(result)
   return {
     main: {
-      key: `compared ${deed?.from} ${mine?.number} ${t}`,
-      words: action ? say`${sentence(action)} ${sentence(result)}` : sentence(result),
+      key: `compared ${deed?.from} ${mine?.number} ${t} ${mine && known?.finished}`,
+      words: action ? say`${sentence(action)} ${state}` : state,
       link: t !== null && scene.owner ? { label: 'Go there', t } : undefined,
     },
     status: noted(t === null ? 'unchecked' : 'differs', text),
