@@ -140,9 +140,14 @@ test.describe('the first minute', () => {
     await expect(speeds).toBeHidden()
     expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.newcomer)
 
+    // The caption of the fault does not wait for the script of the later steps.
+    let load = (): void => undefined
+    const isAllowed = new Promise<void>((resolve) => (load = resolve))
+    await page.route('**/Captions-*.js', (route) => isAllowed.then(() => route.continue()))
     await call.click()
     const message = page.getByRole('complementary', { name: 'What you see' })
     await expect(message).toContainText('The node is off')
+    load()
     await expect(message).toContainText('the network has healed', { timeout: 60_000 })
     expect(await page.evaluate(() => window.ringcast.phase)).toBe('legitimate')
     await message.getByRole('button', { name: 'Publish again' }).click()
@@ -162,14 +167,15 @@ test.describe('the first minute', () => {
     await message.getByRole('button', { name: 'Unfold the walk' }).click()
     const ring = page.getByRole('application', { name: 'Virtual ring' })
     await expect(ring).toHaveAccessibleDescription(/^10 positions/)
+    // One publication travels around the ring.
+    await until(page, () => window.ringcast.publications[0]?.delivered === 2 && !window.ringcast.playing)
     // Only the visitor moves the introduction on.
     await page.clock.install()
     await page.clock.fastForward('01:00')
     await expect(message).toContainText('Publications follow this ring')
-    expect(await page.evaluate(() => [window.ringcast.playing, window.ringcast.publications])).toEqual([
-      false,
-      [],
-    ])
+    expect(await page.evaluate(() => [window.ringcast.playing, window.ringcast.publications.length])).toEqual(
+      [false, 1],
+    )
     await message.getByRole('button', { name: 'Explore' }).click()
     await expect(speeds).toBeVisible()
     await expect(ring).toBeVisible()

@@ -13,12 +13,16 @@
   import { asProblem } from '../wire/api'
   import { detourText } from './detour'
 
-  let { chapter, show }: { chapter: Exclude<Chapter, 'fault'>; show: (caption: Caption) => void } = $props()
+  /** `show` gets null until the network has healed. */
+  let { chapter, show }: { chapter: Exclude<Chapter, 'fault'>; show: (caption: Caption | null) => void } =
+    $props()
 
   const AGAIN = 'is anybody there?'
   const NO_PUBLICATION = -1
   /** At this moment all its layers are correct, and the first publication is about to start. */
   const SMALL_RUN = { example: 'psvr-fig5', from_s: 23.6, play: false }
+  /** The ring stands still for this time before the publication starts. */
+  const REST_MS = 500
 
   const watch = $derived(run.summary?.stopwatch)
   const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
@@ -69,9 +73,22 @@
     return () => (run.shownPublication = null)
   })
 
+  let hasUnfolded = $state(false)
+  $effect(() => {
+    if (chapter !== 'ring' || introduction.unfolded < 1) return
+    const timer = setTimeout(() => (hasUnfolded = true), REST_MS)
+    return () => clearTimeout(timer)
+  })
+
   // The run pauses while its caption is read, and resumes when the visitor continues.
   const waits = $derived(
-    isSmall || (chapter === 'healing' ? isHealed : (introduction.after?.publication.final ?? false)),
+    {
+      healing: isHealed,
+      detour: introduction.after?.publication.final ?? false,
+      tree: true,
+      // The example's next publication travels around the finished ring.
+      ring: !hasUnfolded || run.publications.some(({ t, final }) => final && t > SMALL_RUN.from_s),
+    }[chapter],
   )
   $effect(() => {
     if (!waits) return
@@ -81,20 +98,16 @@
     return () => queueMicrotask(() => opening.resume(id))
   })
 
-  const CAPTIONS: Record<typeof chapter, () => Caption> = {
-    healing: () => ({
-      ...(isHealed
+  const CAPTIONS: Record<typeof chapter, () => Caption | null> = {
+    healing: () =>
+      isHealed
         ? {
             title: `The node is off, and ${partitions > 1 ? `each of the ${partitions} separated groups` : 'the network'} has healed.`,
             text: 'No node was in charge of the repair. Each corrected itself from what its neighbours said. Publish again to see which route is used now.',
+            action: 'Publish again',
+            next: asking ? null : () => void publishAgain(),
           }
-        : {
-            title: 'The node is off, and nobody is told.',
-            text: 'Its neighbours notice only its silence. Amber marks the nodes whose information is out of date, until they have corrected it.',
-          }),
-      action: 'Publish again',
-      next: isHealed && !asking ? () => void publishAgain() : null,
-    }),
+        : null,
     detour: () => ({
       title: isSamePublisher ? 'The same node publishes again.' : 'A node publishes after the healing.',
       text: detourText(introduction.before, introduction.after),

@@ -1,7 +1,7 @@
 <!--
   Shows the introduction's caption instead of the story line. It keeps one live region and one main button through all
   steps, so that each caption is announced and the keyboard focus stays where it is. The later steps are loaded once a node
-  is off.
+  is off, so the caption of the healing is here: it must not wait for them.
 -->
 <script lang="ts">
   import { act } from '../commands/actions'
@@ -10,6 +10,7 @@
   import { introduction, type Caption } from '../state/introduction.svelte'
   import { opening } from '../state/open.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
+  import { unhealedCaption } from './unhealed'
 
   /** The unfolding has faded in at this point, and still shows the map. */
   const FOLDED = 0.06
@@ -20,13 +21,15 @@
 
   const marked = $derived(run.world.ids[introduction.marked])
   const caption = $derived<Caption>(
-    (chapter !== 'fault' && later) || {
-      title: 'This is publish/subscribe in a wireless mesh in Leipzig.',
-      text: `Pink shows a publication on its way to the subscribers, the filled nodes that have asked for it. The square is the root, around which the others organise themselves. ${marked ? 'A publication has passed the node in the blue circle.' : ''}`,
-      other: { label: 'Watch it grow from nothing', run: () => void opening.growFromNothing() },
-      action: 'Switch this node off',
-      next: chapter === 'fault' && marked ? () => void act({ do: 'fail-node', node: marked }) : null,
-    },
+    chapter !== 'fault'
+      ? (later ?? unhealedCaption(run.summary))
+      : {
+          title: 'This is publish/subscribe in a wireless mesh in Leipzig.',
+          text: `Pink shows a publication on its way to the subscribers, the filled nodes that have asked for it. The square is the root, around which the others organise themselves. ${marked ? 'A publication has passed the node in the blue circle.' : ''}`,
+          other: { label: 'Watch it grow from nothing', run: () => void opening.growFromNothing() },
+          action: 'Switch this node off',
+          next: marked ? () => void act({ do: 'fail-node', node: marked }) : null,
+        },
   )
 
   $effect(() => {
