@@ -83,6 +83,7 @@
   title={structure.title}
   count={panes.shown === 'overlay' ? countOf(shown) : ''}
   {hint}
+  round={name === 'ring' && !ui.shows('positions')}
   brief={ui.shows('positions') ? size : ''}
   onfit={zoomed ? () => view?.fit() : null}
 >

@@ -19,9 +19,22 @@
     /** Shows the whole picture again; null: it is not zoomed. */
     onfit: (() => void) | null
     hidden?: boolean
+    /** The picture leaves its corners empty, so that a short title may stand in one of them. */
+    round?: boolean
     children: Snippet
   }
-  let { kind, label, title, count, hint, brief, onfit, hidden = false, children }: Props = $props()
+  let {
+    kind,
+    label,
+    title,
+    count,
+    hint,
+    brief,
+    onfit,
+    hidden = false,
+    round = false,
+    children,
+  }: Props = $props()
 
   /** How far letters reach beyond their lines, px. */
   const OVERHANG = 4
@@ -30,7 +43,7 @@
   const fitting = $derived(heights.findIndex((height) => height + OVERHANG <= rowHeight))
 </script>
 
-<section class={['pane', kind]} aria-label={label} {hidden}>
+<section class={['pane', kind, round && !count && !hint && 'round']} aria-label={label} {hidden}>
   <p class="caption" bind:clientHeight={rowHeight}>
     <b>{title}</b>
     {#if count}<b class="count" data-testid="count">{count}</b>{/if}
@@ -90,6 +103,15 @@
     position: absolute;
     inset: var(--title) 0 0;
     overflow: hidden;
+  }
+  /* A layout that is short of height sets `--ring-top`. The unfolding needs pictures of the same size. */
+  :global(.split:not([data-swap])) > .round > .area {
+    top: var(--ring-top, var(--title));
+  }
+  .round > .caption {
+    position: relative;
+    z-index: 1;
+    pointer-events: none;
   }
   .tool {
     position: absolute;

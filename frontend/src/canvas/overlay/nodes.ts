@@ -28,6 +28,8 @@ import { lapOf, type Drawing, type Focus, type Label, type Scene, type Seat } fr
 const HALF = 9
 const FONT = 10
 const GAP = 3
+/** The letters of a mark with this radius can be read on a projector, px. */
+const PROJECTED = 20
 export const HEIGHT = 2 * HALF + GAP
 /** Below this radius only special nodes are drawn. */
 const SMALL = 2
@@ -95,8 +97,11 @@ export function markSize(scene: Scene, { width, height }: Drawing['room']): Mark
   if (spare < 1) return null
   const side = Math.min(box.right - box.left, box.bottom - box.top)
   const largest = theme.scale * Math.min(2.35, (side / 155) ** 0.59)
-  const r = HALF * Math.max(1, Math.min(largest, 0.62 * spare))
-  const font = Math.max(FONT, 0.55 * r, fontIn(r, widestName(scene)))
+  // On a projector, crowded marks take more of their room, and small marks get larger letters.
+  const projected = theme.scale > 1
+  const r = HALF * Math.max(1, Math.min(largest, (projected ? 0.86 : 0.62) * spare))
+  const lettered = projected ? Math.max(r, Math.min(1.3 * r, PROJECTED)) : r
+  const font = Math.max(FONT, 0.55 * r, fontIn(lettered, widestName(scene)))
   return { r, font, half: Math.max(r, (widestName(scene) * font) / 2 + 3.5) }
 }
 

@@ -9,6 +9,8 @@ import { markSize } from './nodes'
 const NUMBERED = 160
 /** The room for an isolated node and its caption beside other rings, px. */
 const ISOLATED = 110
+/** Without numbers, the halos may reach so far into the picture's padding, px. */
+const HALO_OUTSIDE = 6
 
 /** The font of the positions' numbers, px; 0: none are written. */
 export function fontOf({ box, theme }: Scene): number {
@@ -62,7 +64,10 @@ export function circleIn(scene: Scene, cell: Box, length: number, titled: boolea
     new Circle((left + right) / 2, (top + bottom) / 2, alone ? 0 : Math.max(4, radius), length)
   // Above and below the circle a number needs its height, and beside the circle its width.
   const wide = 0.62 * font * String(length - 1).length
-  const outer = Math.min((right - left) / 2 - wide, (bottom - top) / 2 - font) - (font && 3)
+  const outer =
+    scene.numbered || titled
+      ? Math.min((right - left) / 2 - wide, (bottom - top) / 2 - font) - (font && 3)
+      : Math.min(right - left, bottom - top) / 2 + HALO_OUTSIDE
   // The marks grow with the circle, and the circle must shrink to leave room for the marks.
   const mark = markSize(scene, roomOn(circle(outer - rimOf(markSize(scene, roomOn(circle(outer)))))))
   return circle(outer - rimOf(mark ?? markSize(scene, roomOn(circle(outer - rimOf(null))))))
