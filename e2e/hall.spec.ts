@@ -22,6 +22,18 @@ import { status, story } from './story.ts'
 
 const poll = (page: Page): Locator => page.getByRole('region', { name: 'Question for the audience' })
 
+/** Returns the vertical extent of the nodes in a picture, and their radius, in px. */
+async function drawnIn(page: Page, name: string) {
+  const nodes = (await page.evaluate(() => window.ringcast.drawnNodes())).filter(
+    ({ picture }) => picture === name,
+  )
+  const [top, bottom] = [
+    Math.min(...nodes.map(({ y, r }) => y - r)),
+    Math.max(...nodes.map(({ y, r }) => y + r)),
+  ]
+  return { top, bottom, height: bottom - top, radius: nodes[0]?.r ?? 0 }
+}
+
 test('the audience votes for a link, and the presenter cuts it @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
@@ -70,10 +82,13 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
   const bar = page.getByRole('toolbar', { name: 'Present' })
   await expect(bar.getByRole('button', { name: 'Invite 1 watching' })).toBeVisible()
   await expect(bar.getByRole('button', { name: 'Next' })).toBeEnabled()
+  // An answer that is chosen before the question is asked counts, and can still be changed.
+  await student.getByRole('radio').nth(right).check()
   await bar.getByRole('button', { name: 'Ask', exact: true }).click()
   await page.getByRole('button', { name: /^Ask: / }).click()
-  await poll(student).getByRole('radio').nth(wrong).check()
   await expect(poll(page)).toContainText('1 of 1 have answered')
+  await expect(poll(student).getByRole('radio').nth(right)).toBeChecked()
+  await poll(student).getByRole('radio').nth(wrong).check()
   await expect(title(page, 0)).toBeVisible()
   await expect(page.getByTestId('votes'), 'the votes are secret so far').toHaveCount(0)
 
@@ -131,8 +146,19 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
   await page.keyboard.press('PageUp')
   await expect(title(student, 0)).toBeVisible()
 
+  await test.step('both pictures are legible on the projector and on the phone', async () => {
+    await newRun(page, () => goToStep(page, 3))
+    await expect(title(student, 2)).toBeVisible()
+    await expect.poll(async () => (await drawnIn(page, 'overlay')).height).toBeGreaterThan(415)
+    expect((await drawnIn(page, 'overlay')).radius).toBeGreaterThan(13)
+    // Nodes of this size have their names inside.
+    for (const picture of ['network', 'overlay'])
+      await expect.poll(async () => (await drawnIn(student, picture)).radius).toBeGreaterThanOrEqual(9)
+    expect((await drawnIn(student, 'network')).bottom).toBeLessThan((await drawnIn(student, 'overlay')).top)
+  })
+
   // A clicker does not leave the lesson.
-  await newRun(page, () => goToStep(page, steps.length))
+  await goToStep(page, steps.length)
   await expect(bar.getByRole('button', { name: 'Next lesson' })).toBeEnabled()
   await page.keyboard.press('PageDown')
   await page.keyboard.press('q')

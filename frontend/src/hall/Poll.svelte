@@ -1,9 +1,10 @@
 <!-- Shows a poll to the audience. A viewer answers by choosing an option, or a node or link on the map. -->
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { placeName, selectedLinks, selectedPlace } from '../commands/places'
   import Inline from '../ui/Inline.svelte'
   import Options from '../lessons/Options.svelte'
+  import type { Predicted } from '../lessons/Step.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -12,8 +13,14 @@
   import { keepVote, ownVote } from './ownVote'
   import { pollAction } from './poll'
 
-  /** `poll` keeps its id. `solved`: a lesson's question whose right option the run has shown. */
-  let { poll, solved }: { poll: Poll; solved: Prediction | null } = $props()
+  interface Props {
+    /** It keeps its id. */
+    poll: Poll
+    /** A lesson's question whose right option the run has shown. */
+    solved: Prediction | null
+    predicted?: Predicted | undefined
+  }
+  let { poll, solved, predicted }: Props = $props()
 
   const MOST_PLACES = 6
 
@@ -38,7 +45,14 @@
   function give(answer: string[] = []): void {
     vote = { ...vote, answer }
     keepVote(vote)
+    predicted?.change(answer.join())
   }
+
+  // An option that was chosen before the question was asked is the vote.
+  onMount(() => {
+    const early = predicted?.answer ?? ''
+    if (isVoter && !vote.answer.length && options.includes(early)) give([early])
+  })
 
   // What was selected before the question is no answer.
   $effect(() => untrack(() => void (isVoter && run.select(null))))

@@ -2,8 +2,14 @@
 <script lang="ts" module>
   import type { Snippet } from 'svelte'
 
+  /** The viewer's answer to the step's question, in words, which is also the viewer's vote. */
+  export interface Predicted {
+    answer: string | undefined
+    change(answer: string): void
+  }
+
   /** The audience's poll. It gets the step's prediction once the run has shown the right option. */
-  export type PollSnippet = Snippet<[solved: Prediction | null]>
+  export type PollSnippet = Snippet<[solved: Prediction | null, predicted?: Predicted]>
 </script>
 
 <script lang="ts">
@@ -37,6 +43,13 @@
   const asksOther = $derived(
     Boolean(session.poll) && session.poll?.asked.question !== step.prediction?.question,
   )
+  const predicted = $derived.by((): Predicted => {
+    const options = step.prediction?.options ?? []
+    return {
+      answer: options[choice ?? -1],
+      change: (answer) => options.includes(answer) && onchoose?.(options.indexOf(answer)),
+    }
+  })
   /** In a tall column the heading and the choice of the step stay in view while the text scrolls. */
   const pinsHead = $derived(!ui.presenting && !media.compact && !media.flat)
 
@@ -44,7 +57,8 @@
   let result = $state.raw<HTMLElement>()
   $effect(() => {
     void step
-    body?.scrollTo(0, 0)
+    // On a phone the whole column may scroll.
+    for (const box of [body, body?.parentElement]) box?.scrollTo(0, 0)
   })
   $effect(() => {
     if (hasRun && step.end > step.start) result?.scrollIntoView({ block: 'nearest' })
@@ -69,7 +83,7 @@
 >
   {#if !pinsHead}{@render head()}{/if}
   <div class={['text', swaps && hasRun && 'unseen']}><Prose paragraphs={step.before} /></div>
-  {#if session.poll && !asksOther}{@render poll(hasRun ? step.prediction : null)}
+  {#if session.poll && !asksOther}{@render poll(hasRun ? step.prediction : null, predicted)}
   {:else if step.prediction && !session.poll}
     {const { question, options, right } = $derived(step.prediction)}
     <div class="prediction" data-testid="prediction">

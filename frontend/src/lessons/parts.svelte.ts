@@ -1,13 +1,18 @@
 /** Reduces the screen to the parts that a lesson's step needs. */
 import { untrack } from 'svelte'
+import { MediaQuery } from 'svelte/reactivity'
 import { ui, type ScreenPart } from '../state/openPanels.svelte'
 import { media } from '../util/media.svelte'
 import type { LessonStep } from '../wire/messages.gen'
+import { onPhone, type PhoneLayout } from './phoneLayout'
 
 type Needs = Pick<LessonStep, 'show' | 'labels' | 'point' | 'start'>
 
 /** What is shown until the lesson has arrived. */
 export const LOADING: Needs = { show: ['map'], labels: [], point: [], start: 0 }
+
+/** How a phone shows the step's two pictures; null on other screens and in other steps. */
+export const phone = $state<{ layout: PhoneLayout | null }>({ layout: null })
 
 /**
  * Shows only the screen parts that `step` needs, while the calling component lives. While `explores` is true, the whole
@@ -15,14 +20,17 @@ export const LOADING: Needs = { show: ['map'], labels: [], point: [], start: 0 }
  */
 export function showOnly(step: () => Needs | undefined, explores: () => boolean = () => false): void {
   const needs = $derived(explores() ? undefined : step())
+  const tall = new MediaQuery('min-height: 820px')
   $effect(() => {
     if (!needs) return
-    ui.parts = needs.show
+    const fitted = media.phone ? onPhone(needs.show, tall.current) : null
+    phone.layout = fitted?.layout ?? null
+    ui.parts = fitted?.parts ?? needs.show
     ui.stepStart = needs.start
     ui.labels = needs.labels
     ui.pointed = needs.point
     return () => {
-      ui.parts = null
+      ui.parts = phone.layout = null
       ui.labels = ui.pointed = []
     }
   })

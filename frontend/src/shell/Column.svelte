@@ -3,6 +3,8 @@
   import Followed from '../hall/Followed.svelte'
   import Poll from '../hall/Poll.svelte'
   import Lessons from '../lessons/Lessons.svelte'
+  import { phone } from '../lessons/parts.svelte.js'
+  import type { Predicted } from '../lessons/Step.svelte'
   import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { Prediction } from '../wire/messages.gen'
@@ -10,14 +12,14 @@
   const followed = $derived(session.followedStep)
 </script>
 
-{#snippet poll(solved: Prediction | null)}
-  {#if session.poll}{#key session.poll.id}<Poll poll={session.poll} {solved} />{/key}{/if}
+{#snippet poll(solved: Prediction | null, predicted?: Predicted)}
+  {#if session.poll}{#key session.poll.id}<Poll poll={session.poll} {solved} {predicted} />{/key}{/if}
 {/snippet}
 {#snippet pollAlone()}
   {#if session.poll}<div class="alone scroll">{@render poll(null)}</div>{/if}
 {/snippet}
 
-<aside class="lessons" aria-label={ui.lesson || followed ? 'Lessons' : 'Poll'}>
+<aside class={['lessons', phone.layout]} aria-label={ui.lesson || followed ? 'Lessons' : 'Poll'}>
   {#if ui.lesson}<Lessons {poll}>{@render pollAlone()}</Lessons>
   {:else if followed}<Followed shown={followed} {poll}>{@render pollAlone()}</Followed>
   {:else}{@render pollAlone()}{/if}
@@ -45,6 +47,20 @@
   }
   :global(.learning-below) > aside {
     border-top: 1px solid var(--line);
+  }
+  /* The pictures need the height for their names. The buttons scroll with the text, so that the question precedes them. */
+  :global(#app .learning-below:not(:has(.code-view))):has(> .stacked, > .single) {
+    --column: calc(30dvh - var(--lent));
+  }
+  :global(#app .learning-below:not(:has(.code-view, > footer))):has(> .single) {
+    --column: calc(38dvh - var(--lent));
+  }
+  :global(.learning-below) > :is(.stacked, .single) {
+    display: block;
+    overflow-y: auto;
+  }
+  :global(.learning-below):has(> .stacked) {
+    --ring-top: 0px;
   }
   aside :global(.place) {
     color: var(--ink-2);
@@ -81,8 +97,14 @@
     background: none;
     border: none;
   }
+  :global(.learning-above) {
+    --ring-top: 0px;
+  }
   :global(.learning-above) aside {
     --flow: row wrap;
+    --top: 1vh;
+    --gap: 0.8vh;
+    --control: 40px;
   }
   :global(.text-beside) aside {
     --gap: 1.8vh;
