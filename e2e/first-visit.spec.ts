@@ -168,13 +168,13 @@ test.describe('the first minute', () => {
     const ring = page.getByRole('application', { name: 'Virtual ring' })
     await expect(ring).toHaveAccessibleDescription(/^10 positions/)
     // One publication travels around the ring.
-    await until(page, () => window.ringcast.publications[0]?.delivered === 2 && !window.ringcast.playing)
+    await until(page, () => window.ringcast.publications[1]?.delivered === 2 && !window.ringcast.playing)
     // Only the visitor moves the introduction on.
     await page.clock.install()
     await page.clock.fastForward('01:00')
     await expect(message).toContainText('Publications follow this ring')
     expect(await page.evaluate(() => [window.ringcast.playing, window.ringcast.publications.length])).toEqual(
-      [false, 1],
+      [false, 2],
     )
     await message.getByRole('button', { name: 'Explore' }).click()
     await expect(speeds).toBeVisible()

@@ -19,8 +19,8 @@
 
   const AGAIN = 'is anybody there?'
   const NO_PUBLICATION = -1
-  /** At this moment all its layers are correct, and the first publication is about to start. */
-  const SMALL_RUN = { example: 'psvr-fig5', from_s: 23.6, play: false }
+  /** At this moment all its layers are correct, and the root is about to publish, which takes most of the ring. */
+  const SMALL_RUN = { example: 'psvr-fig5', from_s: 31.6, play: false }
   /** The ring stands still for this time before the publication starts. */
   const REST_MS = 500
 
@@ -35,6 +35,7 @@
     const { node } = before.publication
     return after ? after.publication.node === node : alive(run.indexOf(node))
   })
+  const onRing = $derived(run.publications.find(({ t }) => t > SMALL_RUN.from_s))
   let asking = $state(false)
 
   /** Publishes again from the earlier publisher, so that only the fault can change the route. */
@@ -68,8 +69,7 @@
   // A publication during the healing may flood the network, and its trail would hide the failed node. Later publications
   // do not replace the one that the caption is about.
   $effect(() => {
-    if (isSmall) return
-    run.shownPublication = introduction.after?.publication.number ?? NO_PUBLICATION
+    run.shownPublication = (isSmall ? onRing : introduction.after?.publication)?.number ?? NO_PUBLICATION
     return () => (run.shownPublication = null)
   })
 
@@ -87,7 +87,7 @@
       detour: introduction.after?.publication.final ?? false,
       tree: true,
       // The example's next publication travels around the finished ring.
-      ring: !hasUnfolded || run.publications.some(({ t, final }) => final && t > SMALL_RUN.from_s),
+      ring: !hasUnfolded || Boolean(onRing?.final),
     }[chapter],
   )
   $effect(() => {
