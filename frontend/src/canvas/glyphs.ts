@@ -100,6 +100,18 @@ export function glyph(name: Glyph, r: number): Part[] {
         { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong-ink', width: 1.6, dash: [3, 2.4] },
         { d: shape.circle(r * 1.1), fill: 'ink' },
       ]
+    case 'would-get':
+      return [
+        { d: shape.circle(r * 2.1), fill: 'pub-soft', stroke: 'pub', width: 1.3, dash: [2, 2.6] },
+        { d: shape.circle(r * 1.1), fill: 'ink' },
+      ]
+    case 'route':
+      return [{ d: shape.line(r), stroke: 'pub', width: 3.2 }]
+    case 'possible-route':
+      return [
+        { d: `M-10 -4.5H10V4.5H-10z`, fill: 'pub-soft' },
+        { d: shape.line(r - 1), stroke: 'pub', width: 1.8, dash: [6, 4] },
+      ]
     case 'special':
       return [
         { d: shape.hexagon(r * 2.3), fill: 'sub-soft', stroke: 'sub', width: 1.3 },
@@ -229,6 +241,7 @@ export const ICON: Partial<Record<Glyph, number>> = {
   learning: 3.1,
   learned: 3.1,
   missed: 3,
+  'would-get': 3,
   special: 3.1,
   duplicates: 2.9,
   failed: 2.6,
@@ -259,7 +272,17 @@ const SINK: Partial<Record<Glyph, number>> = { wrong: 0.8, 'wrong-subscriber': 0
  * Screen readers ignore it, because the text beside it says what it is.
  */
 export function glyphSvg(name: Glyph, size = 16): string {
-  const wide = ['tree', 'shortcut', 'step', 'excluded', 'dead', 'oneway', 'quality'].includes(name)
+  const wide = [
+    'tree',
+    'shortcut',
+    'step',
+    'route',
+    'possible-route',
+    'excluded',
+    'dead',
+    'oneway',
+    'quality',
+  ].includes(name)
   const half = wide ? 10 : 8
   const id = `hatch-${++hatches}`
   const parts = glyph(name, ICON[name] ?? (wide ? 9 : 7))

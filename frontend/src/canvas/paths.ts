@@ -1,5 +1,6 @@
-/** Collects the paths of publications. The latest path stays until the next publication. */
+/** Collects the paths of publications. The latest path stays until it fades, or until the next publication. */
 import { IN_BATCH, endsAt, flightSlot, type Flights, type Losses, type MessageKind } from '../run/model'
+import type { Sketch } from './sketch/types'
 
 export interface Hop {
   from: number
@@ -25,6 +26,9 @@ export const LOST_AT = 0.8
 const KEPT = 4
 /** Longest path that is drawn, in hops. */
 const LONGEST = 4000
+/** A finished path stays for STAYS_S and then fades for FADES_S, virtual s. A pause therefore keeps it. */
+export const STAYS_S = 6
+export const FADES_S = 2
 
 export class Paths {
   /** Publication number → its hops, in the order of sending; insertion order is age. */
@@ -38,6 +42,11 @@ export class Paths {
   private latest: number | null = null
   private newest = -1
   private showsOlder = true
+  private fades = true
+  /** The opacity of the paths, 0 … 1. */
+  strength = 1
+  /** What is drawn instead of the paths and deliveries. */
+  sketch: Sketch | null = null
   private head = 0
   private size = 0
   /** Rises with every new hop or delivery. */
@@ -75,6 +84,33 @@ export class Paths {
     for (const { number, t } of this.published) if (t <= now && number > (latest ?? -1)) latest = number
     if (latest !== this.latest) this.version++
     this.latest = latest
+    this.fade(now)
+  }
+
+  /** Sets the opacity from the age of the latest path. A path that the user has chosen does not fade. */
+  private fade(now: number): void {
+    const began = this.published.find(({ number }) => number === this.latest)?.t ?? -Infinity
+    const age = now - Math.max(began, this.lastArrival)
+    const stays = !this.fades || this.chosen !== null || this.latest === null
+    // Each step repaints the picture, so there are few steps.
+    const strength = stays ? 1 : Math.ceil(8 * Math.max(0, Math.min(1, 1 - (age - STAYS_S) / FADES_S))) / 8
+    if (strength !== this.strength) this.version++
+    this.strength = strength
+  }
+
+  /** Sets whether a finished path fades. */
+  letFade(fades: boolean): void {
+    this.fades = fades
+  }
+
+  /** Shows a sketch instead of the paths and deliveries; null: none. */
+  cover(sketch: Sketch | null): void {
+    if (sketch !== this.sketch) this.version++
+    this.sketch = sketch
+  }
+
+  private get isHidden(): boolean {
+    return this.sketch !== null || this.strength === 0
   }
 
   /** Appends a hop to the path of a publication, and drops the oldest paths. */
@@ -100,7 +136,7 @@ export class Paths {
   /** Updates the latest hops, because losses and changed arrival times are reported after the send. */
   private noticeChanges(f: Flights): void {
     this.longest = Math.max(this.longest, f.longestDelayed)
-    const list = this.hops.get(this.current ?? -1)
+    const list = this.hops.get(this.chosen ?? this.latest ?? -1)
     if (!list) return
     for (let i = list.length - 1; i >= Math.max(0, list.length - 200); i--) {
       const hop = list[i]!
@@ -127,7 +163,7 @@ export class Paths {
   }
 
   get current(): number | null {
-    return this.chosen ?? this.latest
+    return this.isHidden ? null : (this.chosen ?? this.latest)
   }
 
   /** The path shown thick. */
@@ -137,13 +173,14 @@ export class Paths {
 
   /** The paths shown thin, oldest first. */
   get older(): (readonly Hop[])[] {
-    if (!this.showsOlder) return []
+    if (!this.showsOlder || this.isHidden) return []
     const now = this.current
     return [...this.hops].filter(([p, list]) => p !== now && !this.floods.has(list)).map(([, list]) => list)
   }
 
   /** The node that published the current publication; -1: unknown. */
   get publisher(): number {
+    if (this.sketch) return this.sketch.publisher
     return this.path[0]?.from ?? this.published.find(({ number }) => number === this.current)?.node ?? -1
   }
 

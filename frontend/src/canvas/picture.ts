@@ -8,6 +8,7 @@ import type { DrawnMessage, MessageSprites } from './messageSprites'
 import { UNMARKED, type Marked } from './named'
 import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
 import { Paths } from './paths'
+import type { Sketch } from './sketch/types'
 import { Surface } from './surface'
 import { readTheme } from './theme'
 import type { Anchor, Direction, Hit, PictureOptions, Point, Pointed, Spot, Via } from './types'
@@ -138,6 +139,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     const node = id === undefined ? -1 : world.ids.indexOf(id)
     if (world !== this.world) this.selected = node < 0 ? null : { node }
     this.hovered = null
+    if (world !== this.world) this.paths.cover(null)
     this.world = world
     this.paths.forget()
   }
@@ -157,6 +159,12 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   name(nodes: readonly number[], notes: readonly Note[]): void {
     this.pointed = nodes
     this.notes = notes
+    this.refocus()
+  }
+
+  /** Draws a sketch instead of the route of the real publication; null: none. A new world removes it. */
+  setSketch(sketch: Sketch | null): void {
+    this.paths.cover(sketch)
     this.refocus()
   }
 
@@ -252,7 +260,9 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   }
 
   get focus(): Focus {
-    const { selected, hovered } = this
+    const { selected } = this
+    // A preview marks what the pointer is on in its own way.
+    const hovered = this.paths.sketch?.marksHovered ? null : this.hovered
     return {
       node: selected && 'node' in selected ? selected.node : -1,
       // A selected message is highlighted instead of the link that it crosses.
@@ -263,6 +273,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
       publisher: this.paths.publisher,
       pointed: this.pointed,
       notes: this.notes,
+      sketch: this.paths.sketch,
     }
   }
 

@@ -1,19 +1,29 @@
 <!-- Shows the legend of the symbols that the pictures use at the moment. The palette opens the list of all symbols. -->
 <script lang="ts">
   import { hasGreen } from '../canvas/map/wave'
+  import { Picture } from '../canvas/picture'
   import { lossReasons } from '../run/measures/losses'
   import { outcomeOf } from '../run/measures/outcome'
   import { FLAG, nodeCount } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import type { Glyph } from '../run/symbols'
   import { comparison } from '../state/comparison.svelte'
+  import { pictures } from '../state/hook'
   import { ui } from '../state/openPanels.svelte'
   import { showsTree } from '../state/picture.svelte'
+  import { sketches } from '../state/sketches.svelte'
   import { panes } from '../structure/panes.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
-  const hasDelivered = ({ publications }: Run): boolean =>
-    publications.slice(-1).some((latest) => outcomeOf(latest).arrived > 0)
+  /** The pictures show the route of a real publication. */
+  const hasRoute = (shown: Run): boolean =>
+    Boolean(shown.summary) &&
+    !sketches.of(shown) &&
+    [...pictures].some(
+      ([picture, of]) => of === shown && picture instanceof Picture && picture.paths.strength > 0,
+    )
+  const hasDelivered = (shown: Run): boolean =>
+    hasRoute(shown) && shown.publications.slice(-1).some((latest) => outcomeOf(latest).arrived > 0)
   /** The model is not reactive, but the summary changes with it. */
   const hasCorrupted = ({ summary, model }: Run): boolean =>
     Boolean(summary) && model.state.flags.some((flags) => flags & FLAG.alive && flags & FLAG.corrupted)
@@ -49,12 +59,17 @@
     [
       'step',
       'a step between two positions of one node',
-      (shown) => shown.builds('ring') && panes.shown !== 'network' && shown.publications.length,
+      (shown) =>
+        shown.builds('ring') && panes.shown !== 'network' && shown.publications.length && hasRoute(shown),
     ],
     ['tree', 'tree link', hasTree],
     ['quality', 'link quality', ({ world }) => hasMap && world.quality],
   ]
-  const used = $derived(SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed)))
+  /** The symbols of a sketch follow the first symbol, so that they stay when the row is too short. */
+  const used = $derived.by(() => {
+    const own = SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed))
+    return [...own.slice(0, 1), ...(sketches.current?.legend ?? []), ...own.slice(1)]
+  })
   /** What the radio has lost in this run. */
   const lost = $derived(
     lossReasons.filter(
@@ -73,7 +88,9 @@
 </script>
 
 <div class="key" data-testid="symbols" bind:clientWidth={width} {@attach hideWrapped}>
-  {#each used as [glyph, label] (glyph)}<span><GlyphIcon name={glyph} size={16} />{label}</span>{/each}
+  {#each used as [glyph, label] (glyph + label)}<span>
+      <GlyphIcon name={glyph} size={16} />{label}
+    </span>{/each}
   {#if lost.length}
     <span title="Messages {lost.map(({ text }) => text).join(', ')}" data-testid="lost">
       {#each lost as { glyph, text } (glyph)}<span title={text}>

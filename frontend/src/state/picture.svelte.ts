@@ -13,6 +13,7 @@ import { session } from '../run/session.svelte'
 import { theme } from '../util/theme.svelte'
 import { ui } from './openPanels.svelte'
 import { picked } from './picked.svelte'
+import { sketches } from './sketches.svelte'
 
 export interface ShownMap {
   readonly size: { width: number; height: number }
@@ -143,5 +144,8 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
   $effect(() => view()?.setPlaying(run.state?.playing ?? false))
   $effect(() => view()?.setKinds(shownKinds(shown())))
   $effect(() => view()?.paths.showOlder(!introduction.chapter && !ui.parts))
+  // A lesson's text refers to the route for as long as its step is shown.
+  $effect(() => view()?.paths.letFade(!ui.parts))
+  $effect(() => view()?.setSketch(sketches.of(shown())))
   $effect(() => view()?.paths.choose(run.shownPublication))
 }

@@ -167,7 +167,7 @@ export function isNearerToAnother(
 }
 
 /** Returns the boxes below missed subscribers, which stay free because the web UI writes there what they missed. */
-function keptFree(scene: Scene): Box[] {
+export function keptFree(scene: Scene): Box[] {
   return [...scene.marked.missed].slice(0, 12).map((v) => {
     const [x, top] = [scene.sx[v]!, scene.sy[v]! + haloOf(scene, v)]
     return { left: x - 62, right: x + 62, top, bottom: top + 32 }

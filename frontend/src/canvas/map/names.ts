@@ -1,5 +1,6 @@
 /** Chooses the labels beside the nodes: the roles of special nodes, and the names that do not fit inside their nodes. */
 import { emWidth, TRAIT } from '../named'
+import type { Sketch } from '../sketch/types'
 import type { Ink } from '../theme'
 import { fitsInside, isRoot, showsAllNames, type Scene } from './scene'
 
@@ -37,6 +38,7 @@ export interface Focus {
   /** The nodes that a lesson is about. */
   pointed?: readonly number[]
   notes?: readonly Note[]
+  sketch?: Sketch | null
 }
 
 /** The node's fill says the same, so this caption is written only where it cannot mislead. */
@@ -106,14 +108,13 @@ function captionOf(
   const own = traits[v]!
   if (own & TRAIT.failed) return { caption: 'switched off', ink: 'ink-2' }
   const role = marked.roles.get(v)
-  const words = [role, fewRoots && own & TRAIT.root && 'root', v === focus.publisher && 'publishes'].filter(
-    Boolean,
-  )
+  const publishes = v === focus.publisher && !focus.sketch?.isHypothetical
+  const words = [role, fewRoots && own & TRAIT.root && 'root', publishes && 'publishes'].filter(Boolean)
   // The page writes below a subscriber that it missed a publication.
   const subscribes = font && world.n <= FEW && own & TRAIT.subscriber && !(own & TRAIT.missed)
   return {
-    caption: words.join(', ') || (subscribes ? SUBSCRIBER : ''),
-    ink: role ? 'sub' : v === focus.publisher ? 'pub' : 'ink-2',
+    caption: words.join(', ') || (subscribes && !focus.sketch?.marks(v) ? SUBSCRIBER : ''),
+    ink: role ? 'sub' : publishes ? 'pub' : 'ink-2',
   }
 }
 

@@ -13,11 +13,12 @@ import { paintAccess, paintCarried, type Carried } from './clients'
 import { paintHealingRegion } from './healingRegion'
 import type { Changes } from './changes'
 import { CrossFade } from './crossfade'
-import { Labels, paintRings } from './labels'
+import { keptFree, Labels, paintRings } from './labels'
 import { paintLinkMarks, paintLinks } from './links'
 import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
 import type { Scene, TintPainter } from './scene'
+import { sheetOf } from './sheet'
 import { collectMessages, messageSizes, paintTrails } from './traffic'
 import type { Walking } from './walking'
 import { paintWave, waveState } from './wave'
@@ -170,7 +171,7 @@ export class Painter {
   private paintTrails({ scene, paths, now, moved, reducedMotion }: Moment): void {
     const growing = now !== this.last.now && this.last.now <= paths.lastArrival
     if (!this.stale.trails && !moved && !growing) return
-    const any = paths.path.length > 0 || paths.older.length > 0
+    const any = paths.path.length > 0 || paths.older.length > 0 || paths.sketch !== null
     this.trails.show(any)
     if (any) this.trails.repaint((ctx) => paintTrails(ctx, scene, paths, now, reducedMotion))
     this.stale.trails = false
@@ -236,6 +237,10 @@ export class Painter {
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
     if (m.carried) paintCarried(ctx, scene, m.carried)
+    if (paths.sketch)
+      notes.push(
+        ...paths.sketch.above(ctx, sheetOf(scene), [...notes, ...keptFree(scene), ...nodeBoxes(scene)]),
+      )
     const names = this.labels.paint(
       ctx,
       scene,
@@ -256,7 +261,7 @@ export class Painter {
     const { scene, paths, now, speed, reducedMotion } = m
     const bounds = { left: 0, top: 0, right: scene.camera.width, bottom: scene.camera.height }
     this.drawGround(ctx, scene, bounds)
-    if (paths.path.length || paths.older.length) paintTrails(ctx, scene, paths, now, reducedMotion)
+    paintTrails(ctx, scene, paths, now, reducedMotion)
     this.tint?.(ctx, scene)
     const { tint } = waveState(scene, now, speed)
     if (tint >= 0) paintWave(ctx, scene, now, speed, tint, reducedMotion)

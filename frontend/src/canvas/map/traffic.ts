@@ -6,6 +6,7 @@ import { LOSSES } from '../../run/symbols'
 import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { stroke } from '../pen'
 import { DOTS, type Scene } from './scene'
+import { sheetOf } from './sheet'
 
 /** Paints the path of the current publication thick, older ones thin. */
 export function paintTrails(
@@ -16,7 +17,9 @@ export function paintTrails(
   reducedMotion: boolean,
 ): void {
   const { theme, r } = scene
+  if (paths.sketch) return paths.sketch.below(ctx, sheetOf(scene))
   if (scene.quiet) return
+  ctx.globalAlpha = paths.strength
   const size = scene.font ? 0.6 + r / 30 : Math.min(1.4, Math.max(0.55, r / 3.9))
   ctx.lineCap = 'round'
   ctx.lineJoin = 'round'
@@ -28,6 +31,7 @@ export function paintTrails(
   traceHops(ctx, scene, paths.path, now, reducedMotion)
   stroke(ctx, theme.color.paper, 3.2 * size + 2)
   stroke(ctx, theme.color.pub, 3.2 * size)
+  ctx.globalAlpha = 1
 }
 
 /** Begins a path along the hops of a publication, as far as they have been travelled at `now`. */

@@ -3,6 +3,7 @@ import type { Attachments } from '../../run/attachments'
 import type { State, World } from '../../run/model'
 import type { Box } from '../../util/box'
 import type { Marked } from '../named'
+import type { Sketch } from '../sketch/types'
 import type { Theme } from '../theme'
 import type { Point } from '../types'
 import type { Curve } from './curve'
@@ -43,6 +44,7 @@ export interface Focus {
   publisher: number
   delivered: ReadonlySet<number>
   marked: Marked
+  sketch?: Sketch | null
 }
 
 export interface Label extends Point {

@@ -279,7 +279,10 @@ export class Marks {
   }
 
   /** Returns the caption beside a mark, such as "switched off", and its colour; undefined: it has none. */
-  private captionOf({ at, seat, traits }: Mark, { marked }: Focus): { text: string; ink: Ink } | undefined {
+  private captionOf(
+    { at, seat, traits }: Mark,
+    { marked, sketch }: Focus,
+  ): { text: string; ink: Ink } | undefined {
     if (
       !this.named &&
       !(traits & (TRAIT.failed | TRAIT.special | TRAIT.publisher)) &&
@@ -290,7 +293,7 @@ export class Marks {
     if (traits & TRAIT.failed) return { text: `${name}switched off`, ink: 'ink' }
     if (traits & TRAIT.special) return { text: name + marked.roles.get(seat.node), ink: 'sub' }
     if (this.named) return undefined
-    return traits & TRAIT.publisher
+    return traits & TRAIT.publisher && !sketch?.isHypothetical
       ? { text: `${name}publishes`, ink: 'pub' }
       : { text: name.trim(), ink: 'ink' }
   }

@@ -6,12 +6,13 @@ import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
 import { strokeCurves } from '../pen'
 import { isClear, paintShortcutWord } from '../room'
+import type { Sheet, Sketch } from '../sketch/types'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
 import { along } from './curve'
 import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
-import { paintRoute, routeOf, type Moment } from './traffic'
+import { paintRoute, routeAlong, routeOf, type Moment } from './traffic'
 
 /** Paints the background of a structure: its working and failed links, and a crowd of nodes that stand aside. */
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
@@ -43,8 +44,8 @@ export function paintLive(
   marked = UNMARKED,
 ): { hops: DrawnLink[]; taken: Box[] } {
   const { node, link, hoveredNode, hoveredLink, pointed = [] } = focus
-  const { publisher, delivered } = paths
-  const shown = { node: hoveredNode >= 0 ? hoveredNode : node, publisher, delivered, marked }
+  const { publisher, delivered, sketch } = paths
+  const shown = { node: hoveredNode >= 0 ? hoveredNode : node, publisher, delivered, marked, sketch }
   figure.drawing.paintFocus?.(ctx, shown)
   const route = routeOf(figure, paths, moment)
   const hops = route.ways.filter((hop) => hop.link >= 0)
@@ -58,13 +59,36 @@ export function paintLive(
   const word = figure.loose.length ? undefined : figure.drawing.shortcutWord
   if (word && isClear(word, [...route.ways.map(({ curve }) => curve), ...route.steps]))
     paintShortcutWord(ctx, figure.scene.theme, word)
+  ctx.globalAlpha = paths.strength
   paintRoute(ctx, figure, route)
+  ctx.globalAlpha = 1
+  sketch?.below(ctx, sheetOf(figure, sketch))
   const taken = figure.marks.paint(ctx, shown)
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
   for (const v of new Set([hoveredNode, ...pointed, node]))
     paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher)
+  if (sketch)
+    taken.push(...sketch.above(ctx, sheetOf(figure, sketch), [...taken, ...(figure.drawing.texts ?? [])]))
   return { hops, taken }
+}
+
+/** Describes a structure to a sketch. Without names, a node is marked only at its first seat. */
+function sheetOf(figure: Figure, sketch: Sketch): Sheet {
+  const { scene, marks, seats } = figure
+  return {
+    theme: scene.theme,
+    size: { width: scene.box.right, height: scene.box.bottom },
+    isMap: false,
+    namedRadius: marks.namedRadius,
+    anchorsOf: (node) =>
+      figure
+        .seatsOf(node)
+        .slice(0, marks.named ? undefined : 1)
+        .map((at) => ({ x: seats[at]!.x, y: seats[at]!.y, r: marks.halo })),
+    curvesOf: (link) => figure.linesOf(link, []).map(({ curve }) => curve),
+    linesOf: (hops) => routeAlong(figure, hops, { has: sketch.marks }),
+  }
 }
 
 /** Returns the rounded midpoint of a line as a string, to serve as a key. */

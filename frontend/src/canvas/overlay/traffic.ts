@@ -5,6 +5,7 @@ import { intactHops, linkBetween, type DrawnLink } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { fill, polyline, stroke, strokeCurves } from '../pen'
+import type { SketchHop } from '../sketch/types'
 import { LinkKind, linkKind } from '../tree'
 import { along, apart, trace, type Curve } from './curve'
 import { seatAfter, type Drawing, type Overlay, type Scene, type SeatLink } from './drawing'
@@ -111,10 +112,39 @@ const FEW = 40
 const SHORT = 36
 const HEAD = [1, 0, -1, 0.8, -1, -0.8]
 
-/** The route of the current publication so far. */
-export function routeOf(picture: Picture, paths: Paths, moment: Moment): Route {
-  const ways = picture.ends ? waysOf(picture, paths.path, moment) : []
-  return { ways, steps: picture.ends === 'positions' ? stepsOf(picture, ways, paths.delivered) : [] }
+/** The route of the current publication so far. A finished route is left out once the ring has other positions. */
+export function routeOf(picture: Picture, { path, delivered }: Paths, { now, reducedMotion }: Moment): Route {
+  const isPast =
+    picture.ends === 'positions' &&
+    path.every(({ end }) => end < now) &&
+    path.some((hop) => !hop.lost && isOnAnotherRing(picture, hop))
+  const hops = intactHops(picture.scene, isPast ? [] : path)
+    .filter(({ start }) => start <= now)
+    .map((hop) => ({ ...hop, u: shareOf(hop, now, reducedMotion) }))
+  return routeAlong(picture, hops, delivered)
+}
+
+/** Whether a hop names positions that its nodes do not hold now. */
+function isOnAnotherRing({ scene: { state } }: Picture, { from, to, fromPos, toPos }: Ends): boolean {
+  const holds = (v: number, position: number): boolean =>
+    position < 0 || state.pos.subarray(state.posStart[v], state.posStart[v + 1]).includes(position)
+  return !holds(from, fromPos) || !holds(to, toPos)
+}
+
+/** Returns the lines along which these hops are drawn, each once. */
+export function routeAlong(
+  picture: Picture,
+  hops: readonly SketchHop[],
+  delivered: Pick<ReadonlySet<number>, 'has'>,
+): Route {
+  const bySeats = new Map<string, Way>()
+  for (const hop of picture.ends ? hops : []) {
+    const way = wayOf(picture, hop, hop.u)
+    const key = way?.seats.join() ?? ''
+    if (way && way.u >= (bySeats.get(key)?.u ?? 0)) bySeats.set(key, way)
+  }
+  const ways = [...bySeats.values()]
+  return { ways, steps: picture.ends === 'positions' ? stepsOf(picture, ways, delivered) : [] }
 }
 
 /**
@@ -122,7 +152,11 @@ export function routeOf(picture: Picture, paths: Paths, moment: Moment): Route {
  * positions, so the hops alone would fall into pieces. Without names, a node is marked only at its first position, so the
  * route also begins there, and leads there if the node is a subscriber.
  */
-function stepsOf(picture: Picture, ways: readonly Way[], delivered: ReadonlySet<number>): Curve[] {
+function stepsOf(
+  picture: Picture,
+  ways: readonly Way[],
+  delivered: Pick<ReadonlySet<number>, 'has'>,
+): Curve[] {
   const steps: Curve[] = []
   const reached = new Set<number>()
   /** The seat at which the publication last arrived, by node. */
@@ -181,18 +215,6 @@ export function paintRoute(ctx: CanvasRenderingContext2D, picture: Picture, { wa
     polyline(ctx, HEAD, x, y, angle, 1.7 * width)
     fill(ctx, color.pub)
   }
-}
-
-/** Returns the lines along which a publication has travelled so far, each once. */
-function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: Moment): Way[] {
-  const ways = new Map<string, Way>()
-  for (const hop of intactHops(picture.scene, hops)) {
-    if (hop.start > now) continue
-    const way = wayOf(picture, hop, shareOf(hop, now, reducedMotion))
-    const key = way?.seats.join() ?? ''
-    if (way && way.u >= (ways.get(key)?.u ?? 0)) ways.set(key, way)
-  }
-  return [...ways.values()]
 }
 
 /** The half length of an arrowhead, and the half width of other messages, px. */

@@ -1,0 +1,53 @@
+/**
+ * Defines a sketch: a route with marks and labels, which a picture draws instead of the route of the real publication.
+ * The pictures know only these types, so the code that paints a sketch is loaded when it is first needed.
+ */
+import type { Box } from '../../util/box'
+import type { DrawnLink } from '../failures'
+import type { Curve } from '../overlay/curve'
+import type { Theme } from '../theme'
+import type { Anchor } from '../types'
+
+/** One transmission of a route. The positions are those that the message names, or -1. */
+export interface SketchHop {
+  from: number
+  to: number
+  fromPos: number
+  toPos: number
+  /** How much of the hop the message covers, 0 … 1. */
+  u: number
+}
+
+/** The lines of a route. On a ring, `steps` join the position at which it reached a node to those it left from. */
+export interface RouteLines {
+  ways: (DrawnLink & { u: number })[]
+  steps: Curve[]
+}
+
+/** What a picture tells a sketch about itself. */
+export interface Sheet {
+  theme: Theme
+  size: { width: number; height: number }
+  isMap: boolean
+  /** The radius of the nodes if they have their names inside, and otherwise 0. */
+  namedRadius: number
+  /** Where a node is marked, with the radius of its halo. On a ring, a node may have several positions. */
+  anchorsOf(node: number): Anchor[]
+  curvesOf(link: number): Curve[]
+  linesOf(hops: readonly SketchHop[]): RouteLines
+}
+
+export interface Sketch {
+  /** The node that is drawn as the publisher; -1: none. */
+  publisher: number
+  /** The sketch shows what would happen, so the pictures do not write "publishes". */
+  isHypothetical: boolean
+  /** It has its own mark for what the pointer is on. */
+  marksHovered?: boolean
+  /** Paints above the links and below the nodes. */
+  below(ctx: CanvasRenderingContext2D, sheet: Sheet): void
+  /** Paints above the nodes, away from the boxes that are `taken`. Returns the boxes of its own texts. */
+  above(ctx: CanvasRenderingContext2D, sheet: Sheet, taken: readonly Box[]): Box[]
+  /** Whether it marks a node, which then needs no caption "subscriber". */
+  marks(node: number): boolean
+}
