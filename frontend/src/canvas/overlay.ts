@@ -111,9 +111,9 @@ export class OverlayView extends Picture<OverlayOptions> {
     return this.zoom.scale > 1
   }
 
-  protected override click(at: Point, via: Via): void {
+  protected override prefer(at: Point, via: Via = 'mouse'): void {
     this.seat = this.figure?.pick(at, via, this.hops)?.seat ?? -1
-    super.click(at, via)
+    super.prefer(at, via)
   }
 
   fit(): void {

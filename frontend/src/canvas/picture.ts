@@ -42,7 +42,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   kinds: readonly MessageKind[] = []
   protected selected: Pointed | null = null
   marked = UNMARKED
-  /** Where the user last clicked. */
+  /** Where the user last clicked, or pointed while nothing was selected. */
   protected clicked: Point | null = null
   private playing = true
   /** Where the pointer has moved to since the last frame; null: away. */
@@ -254,8 +254,13 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     return link < 0 ? { node: flights.to[message]!, message } : { link, message }
   }
 
-  protected click(at: Point, via: Via): void {
+  /** Chooses, of the several positions of a node or lines of a link, the one at this point for a card or label. */
+  protected prefer(at: Point, _via: Via = 'mouse'): void {
     this.clicked = at
+  }
+
+  private click(at: Point, via: Via): void {
+    this.prefer(at, via)
     this.options.onPick?.(this.pointedAt(at, via), at, via)
   }
 
@@ -286,6 +291,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     if (JSON.stringify(hit) === this.underPointer) return
     this.underPointer = JSON.stringify(hit)
     this.element.style.cursor = hit ? 'pointer' : ''
+    if (hit && !this.selected) this.prefer(pointer)
     this.hover(hit)
     this.options.onHover?.(hit)
   }

@@ -11,6 +11,7 @@
   import { picked } from '../state/picked.svelte'
   import { media } from '../util/media.svelte'
   import { Follower } from './follower'
+  import './tail.css'
 
   interface Props {
     pointed: Pointed
@@ -25,9 +26,12 @@
     /** The first row of buttons, and the second row. */
     first: MenuItem[]
     second: MenuItem[]
+    /** Stands between the text and the buttons. */
+    preview?: Snippet
     children?: Snippet
   }
-  let { pointed, shown, subject, title, heading, note, text, first, second, children }: Props = $props()
+  let { pointed, shown, subject, title, heading, note, text, first, second, preview, children }: Props =
+    $props()
 
   let card = $state.raw<HTMLElement>()
   let isHeld = $state(false)
@@ -53,7 +57,7 @@
 
 {#key media.phone}
   <div
-    class={['card popup', media.phone ? 'bar' : 'floating', hasSecond && kept.length && 'two']}
+    class={['card popup', media.phone ? 'bar' : 'floating tailed', hasSecond && kept.length && 'two']}
     role={media.phone ? 'group' : 'dialog'}
     aria-label={title}
     data-testid="card"
@@ -70,6 +74,7 @@
       </p>
       <p class={['text', media.phone && note && 'aloud']}>{@render text()}</p>
     </div>
+    {@render preview?.()}
     <div class="actions" data-testid="node-menu">
       <ActionMenu label="Actions on {title}" items={hasSecond ? [...first, ...kept] : first} showsKey />
     </div>
@@ -112,39 +117,8 @@
   .actions :global(button:last-child:nth-child(odd)) {
     grid-column: 1 / -1;
   }
-  /* The tail is a square that is turned by 45 degrees. Two of its edges continue the card's border. */
-  .floating::after {
-    position: absolute;
-    width: 14px;
-    height: 14px;
-    margin: -8px;
-    background: var(--panel);
-    border: solid var(--line-2);
-    border-width: 0 1px 1px 0;
-    clip-path: polygon(100% -8%, 100% 100%, -8% 100%);
-    pointer-events: none;
-  }
-  .floating:global([data-side='above'])::after {
-    content: '';
-    inset: auto auto 0 var(--tail);
-    rotate: 45deg;
-  }
-  .floating:global([data-side='below'])::after {
-    content: '';
-    inset: 0 auto auto var(--tail);
-    rotate: 225deg;
-  }
-  .floating:global([data-side='right'])::after {
-    content: '';
-    inset: var(--tail) auto auto 0;
-    rotate: 135deg;
-  }
-  .floating:global([data-side='left'])::after {
-    content: '';
-    inset: var(--tail) 0 auto auto;
-    rotate: -45deg;
-  }
   .bar {
+    position: relative;
     flex: 1;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
@@ -168,7 +142,7 @@
   .bar.two .actions :global(button) {
     height: 36px;
   }
-  .bar > :global(:not(.words, .actions)) {
+  .bar > :global(:not(.words, .actions, .preview)) {
     grid-column: 1 / -1;
   }
 </style>

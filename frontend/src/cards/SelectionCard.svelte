@@ -8,7 +8,10 @@
   import type { Run } from '../run/run.svelte'
   import { titleOf } from '../state/node'
   import { ui } from '../state/openPanels.svelte'
+  import { previewing } from '../state/previewing.svelte'
+  import { media } from '../util/media.svelte'
   import Card from './Card.svelte'
+  import PreviewSentence from './PreviewSentence.svelte'
   import { linkWords, nodeWords } from './words'
 
   let { target, shown }: { target: Hit; shown: Run } = $props()
@@ -25,6 +28,12 @@
     return false
   })
 
+  const aimAtSwitch = (isAimed: boolean): void => void (previewing.atSwitch = isAimed)
+  $effect(() => {
+    void subject
+    return () => aimAtSwitch(false)
+  })
+
   const details: MenuItem = { label: 'Details', key: 'i', run: () => ui.openDrawer('selection') }
   /** A switched-off end of the selected link. Restoring the link would not help while that node is off. */
   const downEnd = $derived.by(() => {
@@ -34,7 +43,15 @@
   })
   const main = $derived.by((): MenuItem[] => {
     if (downEnd === undefined)
-      return failure.slice(0, 1).map(({ label, key, run }) => ({ label, key, run, main: true }))
+      return failure
+        .slice(0, 1)
+        .map(({ label, key, run, command }) => ({
+          label,
+          key,
+          run,
+          main: true,
+          aim: command === 'fail-node' ? aimAtSwitch : undefined,
+        }))
     const name = shown.world.names[downEnd] ?? ''
     const label = name.length > 5 ? 'Switch it on' : `Switch ${name} on`
     return actionsOn({ node: downEnd }, shown).failure.map(({ run }) => ({ label, run, main: true }))
@@ -51,9 +68,42 @@
 
 <Card pointed={target} {shown} {subject} title={titleOf(target, shown)} {note} {first} {second}>
   {#snippet text()}{sentence}{/snippet}
+  {#snippet preview()}
+    {const said = $derived(previewing.ofSelection)}
+    {#if said && !(media.phone && said === 'awaited')}
+      <div class={['preview', media.phone && 'above']} data-testid="card-preview">
+        {#if said !== 'awaited'}<PreviewSentence text={said} />{/if}
+      </div>
+    {/if}
+  {/snippet}
   {#if loses && 'link' in target}
     <div {@attach (form) => form.querySelector('input')?.select()}>
       <LossField {shown} link={target.link} ondone={() => (loses = false)} />
     </div>
   {/if}
 </Card>
+
+<style>
+  /* The room is kept free before the answer arrives, so that the buttons stay where they are. */
+  .preview {
+    min-height: 5.3em;
+    padding-top: 9px;
+    border-top: 1px solid var(--line);
+  }
+  /* A phone's card has a fixed height, so the sentence lies above it. */
+  .above {
+    position: absolute;
+    inset: auto 0 calc(100% + 2px);
+    z-index: 5;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 8px;
+    min-height: 0;
+    padding: 1px 6px;
+    border: 0;
+    background: color-mix(in srgb, var(--paper) 90%, transparent);
+    font-size: 13px;
+    pointer-events: none;
+  }
+</style>

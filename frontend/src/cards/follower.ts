@@ -3,7 +3,7 @@
  * when its text changes, and when its subject moves by itself, as a mobile node does. It moves only with the whole
  * picture, as in a zoom, or to uncover a control or its subject. Under the pointer, its buttons do not move at all.
  */
-import { isCut } from '../canvas/failures'
+import { isCut, linkBetween } from '../canvas/failures'
 import { along } from '../canvas/overlay/curve'
 import { Picture } from '../canvas/picture'
 import { overlap } from '../canvas/room'
@@ -24,6 +24,8 @@ const CONTROLS = 'button, a[href], input, select, [role=slider], #drawer'
 const ON_LINK = [0.1, 0.2, 0.3, 0.4, 0.6, 0.7, 0.8, 0.9]
 /** A card avoids the crosses of up to so many cut links. Among more, no single cross matters. */
 const MOST_CUTS = 50
+/** A card avoids the links of its node, and those of a sketched route, if they are no more than these. */
+const MOST_LINKS = 40
 
 const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 const inset = ({ left, top, right, bottom }: Box): Box => ({
@@ -35,12 +37,25 @@ const inset = ({ left, top, right, bottom }: Box): Box => ({
 const isVisible = (element: Element): boolean =>
   element.clientWidth > 0 && element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
 
-/** Returns the visible pictures of the run with the subject's position in each, beginning with the clicked picture. */
-function locate(pointed: Pointed, shown: Run): { picture: Picture; anchor: Anchor | null }[] {
+/** The picture in which a card stands if it can: the clicked picture, the picture under the pointer, or the map. */
+type Preferred = 'clicked' | 'pointer' | 'map'
+
+/** Returns the visible pictures of the run with the subject's position in each, beginning with the preferred picture. */
+function locate(
+  pointed: Pointed,
+  shown: Run,
+  preferred: Preferred,
+): { picture: Picture; anchor: Anchor | null }[] {
+  const rank = (picture: Picture): number =>
+    Number(
+      preferred === 'clicked'
+        ? picture === picked.picture
+        : preferred === 'pointer' && picture.element.matches(':hover'),
+    )
   return [...pictures]
     .flatMap(([picture, of]) => (of === shown && picture instanceof Picture ? [picture] : []))
     .filter(({ element }) => isVisible(element))
-    .toSorted((a, b) => Number(b === picked.picture) - Number(a === picked.picture))
+    .toSorted((a, b) => rank(b) - rank(a))
     .map((picture) => ({ picture, anchor: picture.anchorOf(pointed) }))
 }
 
@@ -57,17 +72,18 @@ export class Follower {
     private readonly card: HTMLElement,
     private readonly pointed: () => Pointed,
     private readonly shown: Run,
+    private readonly preferred: Preferred = 'clicked',
   ) {}
 
   /** Updates the position of the card and of its tail. `isHeld`: the pointer is on the card. */
   update(isHeld: boolean): void {
     const { card, origin, buttonsAt } = this
-    const all = locate(this.pointed(), this.shown)
+    const all = locate(this.pointed(), this.shown, this.preferred)
     const layoutOf = ({ element, framing }: Picture): string =>
       JSON.stringify([element.getBoundingClientRect(), framing, innerWidth, innerHeight])
     const kept = all.find(({ picture }) => picture === origin?.picture && layoutOf(picture) === origin.layout)
     const found = kept ?? all.find(({ anchor }) => anchor) ?? all[0]
-    card.style.visibility = found ? '' : 'hidden'
+    card.style.visibility = found ? 'visible' : 'hidden'
     if (!found) return
     const buttons = card.querySelector<HTMLElement>('[role=menu]')?.offsetTop ?? 0
     if (isHeld && buttonsAt !== null) {
@@ -112,8 +128,11 @@ export class Follower {
 
   /** Returns the boxes of the controls that the card must not cover. Open dialogs lie on top, so theirs are left out. */
   private controls(): Box[] {
+    // The label of a preview lies below an open card, and so avoids it.
+    const cards = this.preferred === 'clicked' ? [] : document.querySelectorAll('.card.floating')
     return [...document.querySelectorAll(CONTROLS)]
       .filter((control) => !control.closest('dialog, [role=dialog]') && isVisible(control))
+      .concat(...cards)
       .map((control) => control.getBoundingClientRect())
   }
 
@@ -128,18 +147,28 @@ export class Follower {
   /** Returns the nodes, links and messages near the subject, each with the cost of covering it. */
   private spots(picture: Picture, box: Box, { subject, size }: Surroundings): Obstacles['spots'] {
     const pointed = this.pointed()
-    const curves = 'link' in pointed ? picture.curvesOf(pointed.link) : []
-    const own = nodesAt(this.shown.world, pointed)
+    const { world } = this.shown
+    const { sketch } = picture.paths
+    const own = nodesAt(world, pointed)
+    const isOwn = (k: number): boolean => own.includes(world.from[k]!) || own.includes(world.to[k]!)
+    const links = 'link' in pointed ? [pointed.link] : [...world.from.keys()].filter(isOwn)
+    const neighbours = new Set(links.flatMap((link) => nodesAt(world, { link })))
+    const route = sketch?.hops.map(({ from, to }) => linkBetween(world, from, to)) ?? []
+    const avoided = new Set([links, route].flatMap((some) => (some.length > MOST_LINKS ? [] : some)))
+    const curves = [...avoided].flatMap((link) => (link < 0 ? [] : picture.curvesOf(link)))
+    // A sketch writes its labels below the nodes that it marks.
+    const labels = picture.spots().filter(({ node }) => sketch?.marks(node) && !own.includes(node))
     // The second half of a double click must not hit a button.
     const pointer = picture === picked.picture && picked.at ? [{ ...picked.at, r: 8, cost: 50 }] : []
     const line = curves.flatMap((curve) => ON_LINK.map((u) => along(curve, u)))
     const costOf = (node: number): number =>
-      own.includes(node) ? 8 : picture.marked.missed.has(node) ? 3 : 2
+      own.includes(node) ? 8 : neighbours.has(node) ? 5 : picture.marked.missed.has(node) ? 3 : 2
     return [
       ...picture.spots().map(({ x, y, r, node }) => ({ x, y, r: r + 3, cost: costOf(node) })),
       // Even two crosses cost less than a node, which the user may want to click next.
       ...this.crosses(picture).map(({ x, y }) => ({ x, y, r: 10, cost: 0.95 })),
       ...line.map(({ x, y }) => ({ x, y, r: 5, cost: 1 })),
+      ...labels.map(({ x, y, r }) => ({ x, y: y + r, r: r + 30, cost: 1.5 })),
       ...picture.messages().map(({ x, y, pill, slot }) => ({
         x: pill ? (pill.left + pill.right) / 2 : x,
         y: pill ? (pill.top + pill.bottom) / 2 : y,

@@ -8,6 +8,8 @@
     disabled?: boolean
     title?: string
     run: () => void
+    /** Called when the mouse or the keyboard focus arrives at the button, and when it leaves. */
+    aim?: ((isAimed: boolean) => void) | undefined
   }
 </script>
 
@@ -69,7 +71,12 @@
       disabled={item.disabled}
       aria-keyshortcuts={key}
       title={item.title ?? (key && `${item.label} (${key})`)}
+      onpointermove={(e) => e.pointerType === 'mouse' && item.aim?.(true)}
+      onpointerleave={() => item.aim?.(false)}
+      onfocus={(e) => e.currentTarget.matches(':focus-visible') && item.aim?.(true)}
+      onfocusout={() => queueMicrotask(() => item.aim?.(false))}
       onclick={() => {
+        item.aim?.(false)
         leave()
         item.run()
       }}

@@ -10,6 +10,7 @@ import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import { ui } from '../state/openPanels.svelte'
+import { previewing } from '../state/previewing.svelte'
 
 export interface Action {
   command: CommandName
@@ -149,13 +150,20 @@ export function keysFor(target: 'node' | 'link'): [key: string, what: string][] 
   return [...found].map(([key, titles]) => [key.toUpperCase(), titles.join(', or ')])
 }
 
-/** Runs the action that `key` has for the selected node or link, and returns whether there was such an action. */
+/**
+ * Runs the action that `key` has for the selected node or link, and returns whether there was such an action. P and F act
+ * on a previewed node or link instead.
+ */
 export function press(key: string, shown = run): boolean {
-  const { selection } = shown
-  if (!selection || !session.owner) return false
-  const action = allActionsOn(selection, shown).find((a) => a.key === key)
-  action?.run()
-  return action !== undefined
+  if (!session.owner) return false
+  const { pointed, offer, isLive } = previewing
+  const subject = pointed && (key === 'p' || key === 'f') ? pointed : { shown, hit: shown.selection }
+  const action =
+    key === 'p' && isLive
+      ? offer?.publish
+      : subject.hit && allActionsOn(subject.hit, subject.shown).find((a) => a.key === key)?.run
+  action?.()
+  return Boolean(action)
 }
 
 /**

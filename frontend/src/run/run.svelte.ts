@@ -14,6 +14,7 @@ import type {
   EventMessage,
   History,
   Inspect,
+  Previewed,
   Protocol,
   Publication,
   RadioUse,
@@ -98,6 +99,8 @@ export class Run {
   inspect = $state.raw<Inspect | null>(null)
   /** The latest bytes, air time and energy, if `want` has asked for them. */
   radioUse = $state.raw<RadioUse | null>(null)
+  /** The latest answer to a request for a preview. */
+  previewed = $state.raw<Previewed | null>(null)
   selection = $state.raw<Selection>(null)
   hovered = $state.raw<Selection>(null)
   channel = $state<string | null>(null)
@@ -420,6 +423,9 @@ export class Run {
         return this.measures.addLines(message.lines)
       case 'inspect':
         if (message.node === this.world.ids[this.node]) this.inspect = message
+        return
+      case 'previewed':
+        this.previewed = message
         return
       case 'radio-use':
         if (this.counts) this.radioUse = message

@@ -39,7 +39,12 @@
   /** The introduction, a poll and a phone's row for the card say what a click does. */
   const explains = $derived(!introduction.chapter && !session.poll && !ui.presenting && !media.phone)
   const size = $derived(shown.summary ? plural(nodeCount(shown.world), 'node') : '')
-  const hint = $derived(`${verb} a node, link or message to ${acts ? 'fail or ' : ''}inspect it.`)
+  const previews = $derived(verb === 'Click' && run.offers('publish') && !run.real && !run.hunting)
+  const hint = $derived(
+    previews
+      ? `Point at a node or link to try it out. Click to ${acts ? 'act' : 'inspect it'}.`
+      : `${verb} a node, link or message to ${acts ? 'fail or ' : ''}inspect it.`,
+  )
   const brief = $derived(`${verb} a node or link to ${acts ? 'fail' : 'inspect'} it.`)
 
   /** Returns the padding of the map, which is wider for a small network because its nodes are large. */

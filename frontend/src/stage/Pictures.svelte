@@ -1,5 +1,6 @@
 <!-- Shows the pictures of all runs side by side, or one above the other on an upright screen. -->
 <script lang="ts">
+  import { run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -38,6 +39,9 @@
     </section>
   {/each}
 </div>
+{#if run.summary}
+  {#await import('../preview/Preview.svelte') then { default: Preview }}<Preview />{:catch}{/await}
+{/if}
 
 <style>
   .maps {

@@ -38,6 +38,8 @@ export interface Scene {
   unaware: readonly string[]
   /** The links that the latest healing has added to the tree. */
   newTreeLinks: readonly (readonly string[])[]
+  /** After a fault in a quiet run: the id of a publisher, and the command that publishes. */
+  offer?: { node: string; publish: () => void } | null
   disconnected: boolean
   comparing: Comparing | null
 }
@@ -46,6 +48,7 @@ export type Link =
   | { label: 'Why?' | 'Its route'; publication: number }
   | { label: 'Back to now' }
   | { label: 'Go there'; t: number }
+  | { label: `Publish from ${string}`; run: () => void }
 
 /** A sentence, and where it leads. */
 export interface Told {

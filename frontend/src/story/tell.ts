@@ -6,7 +6,7 @@ import { isWrong } from '../run/measures/headline'
 import { capitalise, count, momentText } from '../util/format'
 import { clauseOf } from './deeds'
 import { INSTANT_S, lastPublished, latestDeed, plotOf, seconds } from './plot'
-import type { Scene, Status, Story, Told } from './scene'
+import type { Link, Scene, Status, Story, Told } from './scene'
 import { statusOf } from './status'
 import { nodeWords, plainText, say, sentence } from './words'
 
@@ -137,5 +137,9 @@ export function tell(scene: Scene): Story {
   }
   if (comparing) return compared(scene, comparing)
   const main = mainOf(scene)
-  return { main, status: statusOf(scene, main) }
+  const status = statusOf(scene, main)
+  const { offer } = scene
+  if (!offer) return { main, status }
+  const link: Link = { label: `Publish from ${scene.name(offer.node)}`, run: offer.publish }
+  return main.link ? { main, status: { ...status, link } } : { main: { ...main, link }, status }
 }

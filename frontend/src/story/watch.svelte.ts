@@ -5,6 +5,7 @@ import { hasFlag, FLAG, nodeCount } from '../run/model'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'
+import { previewing } from '../state/previewing.svelte'
 import { askWhy } from './answers.svelte'
 import { deedsOf, ownMarks } from './deeds'
 import type { Story } from './scene'
@@ -81,6 +82,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
     const { facts, headline, state, protocol, publications, world } = run
     if (!facts || !headline || !state || !protocol) return null
     const { summary } = facts
+    const { offer } = previewing
     const own = publications.findLast(
       ({ node, t }) => node === published?.node && Math.abs(t - (published.t ?? 0)) < 1e-3,
     )
@@ -105,6 +107,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
       unaware: summary.lost ? world.ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))) : [],
       newTreeLinks: newTreeLinks(),
+      offer: offer && { node: world.ids[offer.node] ?? '', publish: offer.publish },
       disconnected: run.outage !== null || run.link.state === 'closed',
       comparing: comparing(),
     })

@@ -16,6 +16,18 @@ export const bandWidth = ({ namedRadius }: Sheet): number => (namedRadius ? 5 + 
 export const pale = ({ color, dark }: Theme, ink: 'pub' | 'sub'): string =>
   mix(color[ink], color.paper, dark ? 0.76 : 0.85)
 
+/** Paints the transmissions that lead to no subscriber, such as most of a flood. */
+export function paintFaint(ctx: CanvasRenderingContext2D, sheet: Sheet, { ways }: RouteLines): void {
+  ctx.beginPath()
+  for (const { curve, u } of ways) trace(ctx, curve, u)
+  stroke(
+    ctx,
+    sheet.theme.color.path,
+    sheet.namedRadius ? 2.2 : 1.2,
+    ways.length > 10 * FEW ? undefined : [3, 4],
+  )
+}
+
 export function paintRoute(
   ctx: CanvasRenderingContext2D,
   sheet: Sheet,

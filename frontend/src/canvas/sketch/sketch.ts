@@ -5,7 +5,7 @@ import { circle, fill, line, stroke } from '../pen'
 import { boxAround } from '../room'
 import type { Anchor } from '../types'
 import { writeLabel, type Label } from './labels'
-import { bandWidth, paintRoute, pale } from './route'
+import { bandWidth, paintFaint, paintRoute, pale } from './route'
 import type { Sheet, Sketch, SketchHop } from './types'
 
 type Painter<At> = (ctx: CanvasRenderingContext2D, sheet: Sheet, at: At) => void
@@ -86,6 +86,7 @@ interface Look<At> {
 }
 
 export function sketchOf({ publisher, isHypothetical, hops, nodes, links }: Plan): Sketch {
+  const [strong, faint] = [hops.filter((hop) => !hop.isFaint), hops.filter((hop) => hop.isFaint)]
   const marked = new Set(nodes.map(({ node }) => node))
   function paintMarks(ctx: CanvasRenderingContext2D, sheet: Sheet, layer: keyof Look<never>): void {
     for (const { node, look } of nodes)
@@ -97,18 +98,20 @@ export function sketchOf({ publisher, isHypothetical, hops, nodes, links }: Plan
   }
   return {
     publisher,
+    hops: strong,
     isHypothetical,
     marks: (node) => marked.has(node),
     below(ctx, sheet) {
       paintLinks(ctx, sheet, 'below')
-      paintRoute(ctx, sheet, sheet.linesOf(hops), isHypothetical)
+      paintFaint(ctx, sheet, sheet.linesOf(faint))
+      paintRoute(ctx, sheet, sheet.linesOf(strong), isHypothetical)
       paintMarks(ctx, sheet, 'below')
     },
     above(ctx, sheet, taken) {
       paintLinks(ctx, sheet, 'above')
       paintMarks(ctx, sheet, 'above')
       const labelled = [...nodes, ...links].filter((mark) => mark.label && (sheet.isMap || mark.everywhere))
-      const lines = labelled.length ? sheet.linesOf(hops).ways.map(({ curve }) => curve) : []
+      const lines = labelled.length ? sheet.linesOf(strong).ways.map(({ curve }) => curve) : []
       const signs = links.flatMap(({ link }) => sheet.curvesOf(link).map((curve) => signAt(sheet, curve)))
       const boxes: Box[] = signs.map((at) => boxAround(at, at.r))
       for (const mark of labelled.slice(0, MOST_LABELS)) {

@@ -16,6 +16,8 @@ export interface SketchHop {
   toPos: number
   /** How much of the hop the message covers, 0 … 1. */
   u: number
+  /** It is drawn thin and pale, because it leads to no subscriber. */
+  isFaint?: boolean
 }
 
 /** The lines of a route. On a ring, `steps` join the position at which it reached a node to those it left from. */
@@ -40,6 +42,7 @@ export interface Sheet {
 export interface Sketch {
   /** The node that is drawn as the publisher; -1: none. */
   publisher: number
+  hops: readonly SketchHop[]
   /** The sketch shows what would happen, so the pictures do not write "publishes". */
   isHypothetical: boolean
   /** It has its own mark for what the pointer is on. */

@@ -1,0 +1,68 @@
+<!-- Previews what a publication would do: it draws the route on the pictures, and shows and announces the sentence. -->
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { previewing } from '../state/previewing.svelte'
+  import { sketches } from '../state/sketches.svelte'
+  import { ask } from './asking.svelte'
+  import { drawingOf } from './drawing'
+  import Label from './Label.svelte'
+  import { watchSubject } from './subject.svelte'
+  import { aloud, textOf } from './words'
+
+  const wanted = $derived.by(watchSubject())
+  const answer = $derived.by(ask(() => wanted))
+  const source = $derived(wanted?.source)
+  const subject = $derived(JSON.stringify([wanted?.shown.session, wanted?.request]))
+
+  /** A refresh that changes only the times of the hops must not repaint the pictures or move the label. */
+  const result = $derived(
+    answer && JSON.stringify(answer, (key, value) => (key === 't' || key === 'ref' ? 0 : value)),
+  )
+  const text = $derived.by(() => {
+    void [result, source]
+    return untrack(() => {
+      // Nobody has asked for the preview after a fault, so its absence needs no explanation.
+      if (!wanted || !answer || (answer.none && (source === 'fault' || answer.none.reason === 'question')))
+        return null
+      const { shown, request } = wanted
+      return textOf(answer, request.fail ?? [], (id) => shown.name(id))
+    })
+  })
+
+  $effect(() => {
+    void [result, source]
+    sketches.preview = untrack(() => {
+      const [outcome] = answer?.outcomes ?? []
+      if (!wanted || !outcome) return null
+      return drawingOf(wanted.shown, outcome, wanted.request.fail ?? [], source === 'pointer')
+    })
+    return () => (sketches.preview = null)
+  })
+  $effect(() => {
+    void subject
+    previewing.pointed = source === 'pointer' ? untrack(() => wanted) : null
+    previewing.isLive = source === 'fault'
+    return () => (previewing.pointed = null)
+  })
+  $effect(() => {
+    // An open card keeps its sentence, and so its size, while the pointer previews something else.
+    if (source === 'pointer') return
+    const isAwaited = source === 'selection' && !answer
+    if (!isAwaited) previewing.ofSelection = source === 'selection' ? text : null
+    else previewing.ofSelection = 'awaited'
+  })
+
+  /** A screen reader hears the first answer about a subject. After a fault, it also hears when the outcome changes. */
+  let heard = $state('')
+  let heardAbout = ''
+  $effect(() => {
+    const about = text ? subject + (source === 'fault' ? text.parts[1]?.text : '') : ''
+    if (about !== heardAbout) heard = text ? aloud(text) : ''
+    heardAbout = about
+  })
+</script>
+
+{#if wanted && text && source !== 'selection'}
+  {#key subject}<Label {text} shown={wanted.shown} hit={wanted.hit} follows={source === 'pointer'} />{/key}
+{/if}
+<p class="aloud" aria-live="polite" data-testid="preview-aloud">{heard}</p>

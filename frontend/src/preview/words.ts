@@ -1,0 +1,75 @@
+/** Words the answer to a preview. */
+import type { PreviewText } from '../state/previewing.svelte'
+import { andList, count, plural } from '../util/format'
+import type { Previewed, PreviewOutcome } from '../wire/messages.gen'
+
+type Name = (id: string) => string
+
+/** More subscribers are counted instead of named. */
+const MOST_NAMED = 2
+
+const unreached = (o: PreviewOutcome): number =>
+  o.missed.length + o.out_of_reach.length + o.kept.length + o.on_its_way.length
+const reached = (o: PreviewOutcome): number => Object.keys(o.delivered).length
+
+/** Words the subscribers of an outcome that reaches all of them. */
+function everybody(outcome: PreviewOutcome, name: Name, noun: string): string {
+  const k = reached(outcome)
+  if (k === 1) return name(Object.keys(outcome.delivered)[0]!)
+  return k === 2 ? `both${noun}` : `all ${count(k)}${noun}`
+}
+
+/** Says who does not get the publication, and why not. */
+function troubles(outcome: PreviewOutcome, name: Name): string {
+  const { missed, out_of_reach: cutOff, kept, on_its_way: awaited } = outcome
+  const all = reached(outcome) + unreached(outcome)
+  const who = (ids: string[]): string =>
+    ids.length > MOST_NAMED ? `${count(ids.length)} of ${plural(all, 'subscriber')}` : andList(ids.map(name))
+  return [
+    missed.length && `${who(missed)} ${missed.length > 1 ? 'miss' : 'misses'} it`,
+    cutOff.length && `${who(cutOff)} ${cutOff.length > 1 ? 'are' : 'is'} out of reach`,
+    kept.length && `it is kept for ${who(kept)}`,
+    awaited.length && `it is delayed for ${who(awaited)}`,
+  ]
+    .filter(Boolean)
+    .join(', and ')
+}
+
+function cost({ transmissions, finished }: PreviewOutcome): string {
+  if (transmissions === null) return ''
+  return `, ${finished ? '' : 'at least '}${plural(transmissions, 'transmission')}`
+}
+
+/** Returns the text of a preview. `fail` is the node, or the ends of the link, that would fail first. */
+export function textOf(
+  { outcomes, by_chance, none }: Previewed,
+  fail: readonly string[],
+  name: Name,
+): PreviewText {
+  const [worst, ...others] = outcomes
+  if (!worst) return { parts: [], note: none?.message ?? '' }
+  const from = name(worst.node)
+  const failure = fail.length > 1 ? `cut ${fail.map(name).join('–')}` : `switch ${fail.map(name).join()} off`
+  const lead: PreviewText['parts'][number] = fail.length
+    ? { text: `If you ${failure} and ${from} publishes now, ` }
+    : { text: `From ${from}: `, tone: 'pub' }
+  const result: PreviewText['parts'] = unreached(worst)
+    ? [{ text: troubles(worst, name), tone: 'miss' }, { text: fail.length ? '' : cost(worst) }]
+    : reached(worst)
+      ? [
+          {
+            text: `${fail.length ? 'it ' : ''}reaches ${everybody(worst, name, ' subscribers')}${cost(worst)}`,
+          },
+        ]
+      : [{ text: `no other node subscribes${cost(worst)}` }]
+  const better = unreached(worst) ? others.find((one) => reached(one) && !unreached(one)) : undefined
+  const notes = [
+    better && `From ${name(better.node)}, it would reach ${everybody(better, name, '')}.`,
+    by_chance && 'This is one possible outcome.',
+  ]
+  return { parts: [lead, ...result], note: notes.filter(Boolean).join(' ') || 'Only a preview.' }
+}
+
+/** Returns the text as a screen reader says it. */
+export const aloud = ({ parts, note }: PreviewText): string =>
+  parts.length ? `${parts.map(({ text }) => text).join('')}. ${note}` : note

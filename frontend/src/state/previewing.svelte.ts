@@ -1,0 +1,31 @@
+/** Holds what the preview shares with the cards, the keys and the story line. The folder `preview` does the work. */
+import type { Hit } from '../canvas/types'
+import type { Run } from '../run/run.svelte'
+
+/** A node or link of a run. */
+export interface Subject {
+  shown: Run
+  hit: Hit
+}
+
+/** The text of a preview. */
+export interface PreviewText {
+  /** The sentence, in parts that are coloured like the route or like a miss. */
+  parts: { text: string; tone?: 'pub' | 'miss' }[]
+  note: string
+}
+
+class Previewing {
+  /** The pointer or the keyboard focus is on the *Switch off* of the selected node. */
+  atSwitch = $state(false)
+  /** The node or link on which the pointer rests, while it is previewed. */
+  pointed = $state.raw<Subject | null>(null)
+  /** The preview of the selection, for its card; 'awaited': it has been asked for. */
+  ofSelection = $state.raw<PreviewText | 'awaited' | null>(null)
+  /** After a fault in a quiet run: the publisher that the story line offers, and the command that publishes. */
+  offer = $state.raw<{ node: number; publish: () => void } | null>(null)
+  /** The preview shows the publisher of `offer`. */
+  isLive = false
+}
+
+export const previewing = new Previewing()
