@@ -81,6 +81,7 @@
   /** Follows a link of the story: opens *Why?*, or seeks a time. */
   function follow(link: Link | undefined): void {
     if (!link) return
+    if ('run' in link) return link.run()
     if ('publication' in link) {
       comparison.inspect(run)
       ui.why = link.publication
