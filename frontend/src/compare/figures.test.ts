@@ -372,7 +372,7 @@ test('a run that has finished a publication shows its values while the other run
     { title: 'MPL', figures: { ...busy, delivered: 50, awaited: 90 } },
     { title: 'PSVR 2', figures: { ...busy, preliminary } },
   ]
-  const cells = rowsOf(runs).flatMap((row) => (row.key in none ? row.cells : []))
+  const cells = rowsOf(runs).flatMap((one) => (one.key in none ? one.cells : []))
   expect(cells.map(({ text }) => text)).toEqual(['…', '36', '…', '1.50 s', '…', '1.25 s', '…', '0'])
   expect(cells.filter(({ state, best }) => best || state !== 'pending')).toEqual([])
   expect(notesOf(runs)).toContain(
