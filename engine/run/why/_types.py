@@ -79,6 +79,70 @@ class WhyRow(TypedDict):
     ]
 
 
+class WhyBelief(TypedDict):
+    """What a node believed, beside what was true. The truth is the value with which the replay succeeded."""
+
+    layer: str
+    variable: Annotated[str, Field(description="its name in the protocol's code")]
+    label: Annotated[str, Field(description="the variable in words")]
+    about: Annotated[str | None, Field(description="the node that the belief is about, if there is one")]
+    believed: Annotated[str, Field(description="a short phrase, such as `b is at 1`")]
+    truth: Annotated[str, Field(description="a short phrase, such as `b belongs at 7`")]
+    believed_positions: Annotated[list[int], Field(description="on the ring; empty for other values")]
+    true_positions: list[int]
+    since: Annotated[float | None, Field(description="when the node came to believe it; null: unknown")]
+    until: Annotated[float | None, Field(description="when the node stopped believing it; null: not yet")]
+
+
+class WhyCorrection(TypedDict):
+    """A change to the run with which the publication gets further in a replay."""
+
+    kind: Annotated[
+        Literal["message", "state", "command"],
+        Field(description="a lost message arrives, a node's state is corrected, or a command is left out"),
+    ]
+    t: float
+    node: Annotated[str, Field(description="the sender of the message, or the node that was corrected")]
+    to: Annotated[str | None, Field(description="the node that got no copy from it; null: unknown")]
+    text: Annotated[str, Field(description="what went wrong, as a sentence")]
+    beliefs: Annotated[list[WhyBelief], Field(description="the values that were corrected")]
+
+
+class WhyStep(TypedDict):
+    """A moment on the way from a fault to a missed delivery."""
+
+    kind: Literal["fault", "belief", "omitted", "lost", "observed", "learns"]
+    t: float
+    title: Annotated[str, Field(description="a few words, without a full stop")]
+    text: str
+    nodes: Annotated[list[str], Field(description="the nodes to mark; the first node acts")]
+    link: Annotated[list[str] | None, Field(description="the two ends of the link to mark, sender first")]
+
+
+class WhyCause(TypedDict):
+    """Why one subscriber lacks the publication. Times are those of the run."""
+
+    subscriber: str
+    sentence: Annotated[str, Field(description="says `because` only if the cause is confirmed")]
+    confirmed: Annotated[
+        bool, Field(description="whether the subscriber receives it in a replay with the corrections")
+    ]
+    note: Annotated[str, Field(description="how the cause was confirmed, or why it was not")]
+    node: Annotated[
+        str, Field(description="the node that decided, or the last node that was seen to have it")
+    ]
+    t: Annotated[float, Field(description="the deciding moment")]
+    link: Annotated[
+        list[str] | None, Field(description="sender and receiver of the copy that was lost or not sent")
+    ]
+    belief: Annotated[WhyBelief | None, Field(description="of the deciding node; null for a loss")]
+    steps: Annotated[list[WhyStep], Field(description="in the order of time; at least one")]
+    deciding_step: Annotated[int, Field(description="the index of the step at the deciding moment")]
+    corrections: Annotated[
+        list[WhyCorrection], Field(description="in the order of time; empty unless confirmed")
+    ]
+
+
 class WhyNetwork(TypedDict):
     """The positions of the nodes and their links at the time of a publication."""
 
@@ -118,6 +182,14 @@ class Why(TypedDict):
         ),
     ]
     hops: Annotated[list[WhyHop], Field(description="in the order in which they ended")]
+    cause: NotRequired[
+        Annotated[
+            WhyCause | None,
+            Field(
+                default=None, description="for the `subscriber` of the request, unless it has the publication"
+            ),
+        ]
+    ]
 
 
 class OriginMessage(TypedDict):

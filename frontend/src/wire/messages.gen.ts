@@ -2438,6 +2438,70 @@ export interface Why {
   rows: WhyRow[];
   /** in the order in which they ended */
   hops: WhyHop[];
+  /** for the `subscriber` of the request, unless it has the publication */
+  cause: WhyCause | null;
+}
+
+/** What a node believed, beside what was true. The truth is the value with which the replay succeeded. */
+export interface WhyBelief {
+  layer: string;
+  /** its name in the protocol's code */
+  variable: string;
+  /** the variable in words */
+  label: string;
+  /** the node that the belief is about, if there is one */
+  about: string | null;
+  /** a short phrase, such as `b is at 1` */
+  believed: string;
+  /** a short phrase, such as `b belongs at 7` */
+  truth: string;
+  /** on the ring; empty for other values */
+  believed_positions: number[];
+  true_positions: number[];
+  /** when the node came to believe it; null: unknown */
+  since: number | null;
+  /** when the node stopped believing it; null: not yet */
+  until: number | null;
+}
+
+/** Why one subscriber lacks the publication. Times are those of the run. */
+export interface WhyCause {
+  subscriber: string;
+  /** says `because` only if the cause is confirmed */
+  sentence: string;
+  /** whether the subscriber receives it in a replay with the corrections */
+  confirmed: boolean;
+  /** how the cause was confirmed, or why it was not */
+  note: string;
+  /** the node that decided, or the last node that was seen to have it */
+  node: string;
+  /** the deciding moment */
+  t: number;
+  /** sender and receiver of the copy that was lost or not sent */
+  link: string[] | null;
+  /** of the deciding node; null for a loss */
+  belief: WhyBelief | null;
+  /** in the order of time; at least one */
+  steps: WhyStep[];
+  /** the index of the step at the deciding moment */
+  deciding_step: number;
+  /** in the order of time; empty unless confirmed */
+  corrections: WhyCorrection[];
+}
+
+/** A change to the run with which the publication gets further in a replay. */
+export interface WhyCorrection {
+  /** a lost message arrives, a node's state is corrected, or a command is left out */
+  kind: 'message' | 'state' | 'command';
+  t: number;
+  /** the sender of the message, or the node that was corrected */
+  node: string;
+  /** the node that got no copy from it; null: unknown */
+  to: string | null;
+  /** what went wrong, as a sentence */
+  text: string;
+  /** the values that were corrected */
+  beliefs: WhyBelief[];
 }
 
 /** An entry of a node's routing table, as it was when the node handled the publication. */
@@ -2501,6 +2565,19 @@ export interface WhyRow {
   about: string[];
   /** the entry that decided it */
   entry: WhyEntry | null;
+}
+
+/** A moment on the way from a fault to a missed delivery. */
+export interface WhyStep {
+  kind: 'fault' | 'belief' | 'omitted' | 'lost' | 'observed' | 'learns';
+  t: number;
+  /** a few words, without a full stop */
+  title: string;
+  text: string;
+  /** the nodes to mark; the first node acts */
+  nodes: string[];
+  /** the two ends of the link to mark, sender first */
+  link: string[] | null;
 }
 
 /** The network, sent again with a new epoch when nodes or links are added or moved. */

@@ -404,7 +404,13 @@ export const SHAPES = {
 
   Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
 
-  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}},
+  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "cause": {"any": ["WhyCause", "null"]}},
+
+  WhyBelief: {"layer": "string", "variable": "string", "label": "string", "about": {"any": ["string", "null"]}, "believed": "string", "truth": "string", "believed_positions": {"list": "number"}, "true_positions": {"list": "number"}, "since": {"any": ["number", "null"]}, "until": {"any": ["number", "null"]}},
+
+  WhyCause: {"subscriber": "string", "sentence": "string", "confirmed": "boolean", "note": "string", "node": "string", "t": "number", "link": {"any": [{"list": "string"}, "null"]}, "belief": {"any": ["WhyBelief", "null"]}, "steps": {"list": "WhyStep"}, "deciding_step": "number", "corrections": {"list": "WhyCorrection"}},
+
+  WhyCorrection: {"kind": {"is": ["message", "state", "command"]}, "t": "number", "node": "string", "to": {"any": ["string", "null"]}, "text": "string", "beliefs": {"list": "WhyBelief"}},
 
   WhyEntry: {"node": "string", "t": "number", "key": "number", "columns": {"list": "string"}, "cells": {"list": "string"}, "wrong": "boolean"},
 
@@ -413,6 +419,8 @@ export const SHAPES = {
   WhyNetwork: {"ids": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "absent": {"list": "number"}},
 
   WhyRow: {"node": "string", "state": {"is": ["on-its-way", "arrived", "kept", "missed"]}, "t": {"any": ["number", "null"]}, "way": {"list": "number"}, "kind": "string", "title": "string", "text": "string", "about": {"list": "string"}, "entry": {"any": ["WhyEntry", "null"]}},
+
+  WhyStep: {"kind": {"is": ["fault", "belief", "omitted", "lost", "observed", "learns"]}, "t": "number", "title": "string", "text": "string", "nodes": {"list": "string"}, "link": {"any": [{"list": "string"}, "null"]}},
 
   World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}},
 
