@@ -11,7 +11,7 @@ const ORDER = [
   ['state'],
   ['ui'],
   ['structure', 'radioUse', 'playback', 'commands', 'share', 'setup', 'draw', 'sweep', 'compare'],
-  ['sandbox', 'code', 'why', 'lessons', 'learn', 'hall', 'story', 'guide', 'cards', 'preview', 'inspector'],
+  ['sandbox', 'code', 'lessons', 'learn', 'hall', 'story', 'guide', 'cards', 'why', 'inspector'],
   ['stage', 'palette', 'shell'],
 ].flat()
 

@@ -1,6 +1,6 @@
 <!--
-  Shows the drawer, with tabs for the selection, the messages in flight, the events, the totals and a comparison's
-  metrics.
+  Shows the drawer, with tabs for the selection, the messages in flight, the events, the totals, a comparison's
+  metrics and the details of *Why?*.
 -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
@@ -17,6 +17,7 @@
     flight: () => import('../code/flight/InFlight.svelte'),
     events: () => import('./EventLog.svelte'),
     totals: () => import('./MessageCounts.svelte'),
+    why: () => import('../why/WhyDetails.svelte'),
     metrics: () => import('../compare/Figures.svelte'),
   }
   const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 }
@@ -28,6 +29,7 @@
     const all: [DrawerTab, string | false][] = [
       // A long name would push the other tabs out of their row.
       ['selection', title.length > (comparison.compares ? 9 : 12) ? title.split(' ')[0]! : title],
+      ['why', ui.why !== null && 'Why?'],
       ['flight', !run.real && 'In flight'],
       ['events', 'Events'],
       ['totals', 'Totals'],

@@ -155,7 +155,7 @@ function placeCommands(): Command[] {
     ...views,
     ...group(PLACES, [
       ui.why !== null && {
-        label: 'Back to the run',
+        label: 'Leave the explanation',
         icon: 'undo',
         featured: true,
         does: () => (ui.why = null),

@@ -18,8 +18,10 @@ import { group, type Command } from './command'
 
 export const [BACK, FORWARD] = ['Jump back', 'Jump forward']
 
-/** Whether the stage is in sight. While Learn, a sweep or an explanation covers it, no command changes the run. */
-export const showsRun = (): boolean => !sweepPage.sweep && ui.why === null && ui.lesson !== 'all'
+/** Whether the stage is in sight, and not covered by Learn or a sweep. */
+export const showsStage = (): boolean => !sweepPage.sweep && ui.lesson !== 'all'
+/** Whether commands may change the run: the stage is in sight, and does not show an explanation. */
+export const showsRun = (): boolean => showsStage() && ui.why === null
 
 /** Returns the commands that jump or step backward (-1) or forward (1) in time. */
 function jumps(way: -1 | 1, refusal: string): Command[] {
@@ -63,7 +65,7 @@ function jumps(way: -1 | 1, refusal: string): Command[] {
 }
 
 export function timeCommands(): Command[] {
-  if (run.real || !showsRun()) return []
+  if (run.real || !showsStage()) return []
   // Undo also works without a connection, because it can return to the previous run.
   const refusal = session.owner ? '' : controlRefusal()
   const needsPast = run.looksBack ? '' : 'The run is at its latest moment'
@@ -88,7 +90,7 @@ export function timeCommands(): Command[] {
           words: 'present live',
           keys: ['N'],
           idle: needsPast,
-          does: () => session.seek(null),
+          does: () => (ui.why === null ? session.seek(null) : (ui.why = null)),
         },
         {
           label: 'Continue from here',

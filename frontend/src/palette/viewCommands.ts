@@ -8,7 +8,7 @@ import { panes } from '../structure/panes.svelte'
 import { embedding } from '../util/embedding'
 import { inPage } from '../wire/connection'
 import { group, type Command } from './command'
-import { showsRun } from './timeCommands'
+import { showsStage } from './timeCommands'
 
 export const [LOOK, PLACES, CLASS, HELP] = ['Look', 'Go to', 'In class', 'Help']
 
@@ -31,14 +31,14 @@ export function viewCommands(): Command[] {
           featured: true,
           does: () => ui.toggleDrawer('flight'),
         },
-      showsRun() && {
+      showsStage() && {
         label: 'Details of the selection',
         icon: 'info',
         words: 'inspector drawer state routing table variables',
         keys: ['I'],
         does: inspect,
       },
-      showsRun() &&
+      showsStage() &&
         panes.options.length > 0 && {
           label: 'Switch the pictures',
           icon: 'swap',

@@ -45,7 +45,10 @@
     const { deliveryRatio } = run.measures
     const commands = withOwnLabels(run.measures.marks, ui.ownMarks)
     const all = session.difference ? [...commands, session.difference] : commands
-    return eventMarks(all, deliveryRatio, (number) => publishers.get(number))
+    const found = eventMarks(all, deliveryRatio, (number) => publishers.get(number))
+    // The steps of *Why?* need the room of the marks between them.
+    const times = ui.whySteps?.steps.map(({ t }) => t) ?? []
+    return found.filter(({ t }) => t < Math.min(...times) || t > Math.max(...times))
   }
 
   $effect(() => {
@@ -89,7 +92,7 @@
     return `${t.at(-1)} ${missed.reduce((sum, k) => sum + k, t.length)}`
   })
   $effect(() => {
-    void [outcomes, session.difference, ui.ownMarks]
+    void [outcomes, session.difference, ui.ownMarks, ui.whySteps]
     view?.setMarks(untrack(marks))
   })
   const present = $derived(run.state?.present ?? null)
@@ -106,7 +109,13 @@
   })
 </script>
 
-<div class="plot" style:height="{geometry.height}px" bind:this={host}></div>
+<div class="plot" style:height="{geometry.height}px" bind:this={host}>
+  {#if view && ui.whySteps}
+    {#await import('./StepMarks.svelte') then { default: StepMarks }}
+      {#if view && ui.whySteps}<StepMarks {view} marked={ui.whySteps} y={geometry.events.base} />{/if}
+    {:catch}{/await}
+  {/if}
+</div>
 
 <style>
   .plot {

@@ -49,3 +49,11 @@ export function eventMarks(
   const others = commands.filter(({ symbol, t }) => symbol !== 'pub' || !published.has(t))
   return [...others, ...publications].toSorted((a, b) => a.t - b.t)
 }
+
+/** Moves ascending positions away from the position with the index `fixed`, until neighbours are `apart` from each other. */
+export function spread(xs: readonly number[], fixed: number, apart: number): number[] {
+  const moved = [...xs]
+  for (let k = fixed + 1; k < xs.length; k++) moved[k] = Math.max(moved[k]!, moved[k - 1]! + apart)
+  for (let k = fixed - 1; k >= 0; k--) moved[k] = Math.min(moved[k]!, moved[k + 1]! - apart)
+  return moved
+}

@@ -38,6 +38,7 @@ export class Seeking {
   /** What the server was asked for, and how often it had jumped by then; null: no answer is due. */
   private asked: { t: number | null; jumps: number | null } | null = null
   private next: number | null | undefined = undefined
+  private onArrival: (() => void) | undefined
 
   /** `shown`: how far the run is, and how often the server has jumped in time. */
   constructor(
@@ -45,8 +46,9 @@ export class Seeking {
     private readonly shown: () => { present: number; jumps: number },
   ) {}
 
-  /** Seeks time `t`, or queues it if a request is under way. */
-  to(t: number | null): void {
+  /** Seeks time `t`, or queues it if a request is under way. A later request cancels `onArrival`. */
+  to(t: number | null, onArrival?: () => void): void {
+    this.onArrival = onArrival
     if (this.asked) this.next = t
     else if (this.send(t)) {
       const { present, jumps } = this.shown()
@@ -68,14 +70,15 @@ export class Seeking {
    */
   arrived(jumps?: number): void {
     if (jumps !== undefined && jumps === this.asked?.jumps) return
-    const { next } = this
+    const { next, onArrival } = this
     this.forget()
-    if (next !== undefined) this.to(next)
+    if (next !== undefined) this.to(next, onArrival)
+    else onArrival?.()
   }
 
   /** Drops the pending requests, because a new connection does not answer them. */
   forget(): void {
     this.asked = null
-    this.next = undefined
+    this.next = this.onArrival = undefined
   }
 }

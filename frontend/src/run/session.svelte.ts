@@ -85,6 +85,9 @@ class Session {
   /** Set while an exercise is open: returns from a counterexample to the exercise's network. */
   leaveCounterexample: (() => void) | null = null
 
+  /** Set while *Why?* has rewound the run, when a command would start a branch: the answer to every change. */
+  editRefusal: Problem | null = null
+
   /** Called with errors that answer no command. */
   onError: (problem: Problem) => void = () => undefined
   /** Called when the presenter has gone on in another session. */
@@ -157,8 +160,8 @@ class Session {
     return this.ask((ref) => ({ type: 'find', ref, ...query }))
   }
   /** Shows another moment to everybody; null: the present. */
-  seek(t: number | null): void {
-    this.seeking.to(t === null ? null : Math.max(0, t))
+  seek(t: number | null, onArrival?: () => void): void {
+    this.seeking.to(t === null ? null : Math.max(0, t), onArrival)
   }
   /** Shows the moment some seconds earlier or later. */
   skip(seconds: number): void {
@@ -191,14 +194,14 @@ class Session {
 
   /** Applies a scenario event at the current virtual time. `seq`: of the message in flight that it is meant for. */
   async command(event: ScenarioEvent, seq: number | null = null): Promise<Outcome> {
-    const outcome = await this.ask((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
+    const outcome = await this.edit((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
     if (outcome.ok) this.commandsGiven++
     return outcome
   }
 
   /** Undoes, redoes or forks, which leads to another branch of the run: see docs/wire.md. */
   go(type: 'undo' | 'redo' | 'fork'): Promise<Outcome> {
-    return this.ask((ref) => ({ type, ref }))
+    return this.edit((ref) => ({ type, ref }))
   }
 
   /** Replaces the compared runs by these variants. */
@@ -207,13 +210,18 @@ class Session {
   }
 
   switchTo(branch: number): Promise<Outcome> {
-    return this.ask((ref) => ({ type: 'switch', ref, branch }))
+    return this.edit((ref) => ({ type: 'switch', ref, branch }))
   }
   rename(branch: number, name: string): void {
     run.send({ type: 'rename', branch, name })
   }
   deleteBranch(branch: number): void {
     run.send({ type: 'delete', branch })
+  }
+
+  /** Asks for a change of the scenario, unless changes are refused for now. */
+  private edit(message: (ref: number) => ClientMessage): Promise<Outcome> {
+    return this.editRefusal ? Promise.resolve({ ok: false, problem: this.editRefusal }) : this.ask(message)
   }
 
   /** Sends a message with a new reference number, and resolves with the server's answer. */

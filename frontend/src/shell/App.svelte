@@ -12,7 +12,6 @@
     loadDrawer,
     loadPalette,
     loadSweep,
-    loadWhy,
     preloadActions,
   } from './laterPanels'
   import { isPaletteKey, pressKey } from '../palette/keys'
@@ -104,7 +103,7 @@
       )
   })
 
-  // Why? and Learn would cover a new poll, and Why? would cover the reason why there is no run.
+  // Why? and Learn would hide a new poll. Without a run, there is nothing to explain.
   const asked = $derived(ui.asking || session.poll?.id)
   $effect(() => {
     if (asked || opening.obstacle) ui.why = null
@@ -113,7 +112,7 @@
 
   const focusView = keepFocus(() => {
     if (sweepPage.sweep) return 'main.sweep'
-    if (ui.why !== null) return 'main.why'
+    if (ui.why !== null) return '#why'
     if (ui.lesson === 'all') return 'main.learn'
     if (ui.lesson !== null) return 'aside.lessons'
     return introduction.chapter && '#next-step'
@@ -234,17 +233,7 @@
     {:catch}
       <NotLoaded />
     {/await}
-  {:else if ui.why !== null && run.welcomed && opening.isShown()}
-    {#await loadWhy() then { default: Why }}
-      {#key comparison.inspected}<Why
-          run={comparison.inspected}
-          publication={ui.why}
-          onleave={() => (ui.why = null)}
-        />{/key}
-    {:catch}
-      <NotLoaded />
-    {/await}
-  {:else if ui.lesson === 'all'}
+  {:else if ui.lesson === 'all' && ui.why === null}
     <Lazy part={import('../learn/Learn.svelte')} />
   {:else}
     {#if column}
@@ -254,7 +243,7 @@
       <div class="split">
         {#if ui.source}
           {#await loadCode() then { default: CodeView }}
-            <CodeView below={codeBelow} />
+            {#key ui.why === null}<CodeView below={codeBelow} />{/key}
           {:catch}
             <NotLoaded />
           {/await}

@@ -21,7 +21,6 @@
   }
 
   const drawer = (tab: DrawerTab) => (): void => {
-    ui.why = null
     ui.openDrawer(tab)
   }
 </script>

@@ -8,8 +8,6 @@ export function preloadActions(): void {
 
 export const loadPalette = () => import('../palette/Palette.svelte')
 
-export const loadWhy = () => import('../why/Why.svelte')
-
 export const loadCode = () => import('../code/CodeView.svelte')
 
 export const loadDrawer = () => import('../inspector/Drawer.svelte')

@@ -18,7 +18,7 @@
     (ui.source !== null && comparison.runs.length > 2 && width < NARROWEST * comparison.runs.length) ||
       (ui.drawer !== null && media.phone),
   )
-  const runs = $derived(crowded ? [comparison.inspected] : comparison.runs)
+  const runs = $derived(crowded || ui.why !== null ? [comparison.inspected] : comparison.runs)
 
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()

@@ -33,8 +33,9 @@
   const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
   /** The story line has an error to show, even if something else has replaced it. */
   const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
+  const explains = $derived(ui.why !== null && run.welcomed && opening.isShown())
   /** On a projector, the question of a poll is the headline. */
-  const tells = $derived(interrupted || (ui.parts ? ui.shows('story') : !(ui.presenting && session.poll)))
+  const tells = $derived(interrupted || explains || (ui.parts ? ui.shows('story') : !(ui.presenting && session.poll)))
   const hasSwitch = $derived(switches && ui.shows('switch') && !introduction.chapter && !ui.presenting)
 
   /** The introduction explains its symbols itself, and a phone shows them in the row of the cards. */
@@ -60,15 +61,17 @@
     ui.presenting && 'presenting',
     comparison.compares && 'compares',
     hasSwitch && 'switches',
+    explains && 'explains',
     !tells && !introduction.chapter && 'silent',
   ]}
   aria-label="Run"
 >
   <div class="head">
-    {#if introduction.chapter}<div class="story" hidden={interrupted}>
+    {#if explains}<div class="story"><Lazy part={import('../why/WhyStory.svelte')} /></div>
+    {:else if introduction.chapter}<div class="story" hidden={interrupted}>
         <Lazy part={import('../guide/Introduction.svelte')} />
       </div>{/if}
-    {#if !introduction.chapter || interrupted}<div class="story" hidden={!tells && !ui.placing}>
+    {#if !explains && (!introduction.chapter || interrupted)}<div class="story" hidden={!tells && !ui.placing}>
         <Lazy part={import('../story/Story.svelte')} />
       </div>{/if}
     {#if hasSwitch}<PaneSwitch brief={narrow} />{/if}
@@ -77,12 +80,13 @@
     <Pictures bind:this={pictures} />
   </div>
   <div class="below">
-    {#if ui.tint}
+    {#if explains}<Lazy part={import('../why/WhyCard.svelte')} />
+    {:else if ui.tint}
       {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
         <TintLegend tint={ui.tint} />
       {/await}
     {:else if hasLegend}<Legend />{/if}
-    {#if !introduction.chapter}<Cards>
+    {#if !introduction.chapter && !explains}<Cards>
         {#if !ui.tint}<Legend />{/if}
       </Cards>{/if}
   </div>
@@ -114,6 +118,9 @@
     --story: 56px;
     --title: 22px;
     --title-size: 12px;
+  }
+  .explains.narrow {
+    --story: 112px;
   }
   .stage.introducing {
     --story: 104px;

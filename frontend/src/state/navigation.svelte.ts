@@ -37,6 +37,8 @@ function currentPlace(): Place {
     drawing: ui.drawing !== null,
     why: ui.why,
     whyAbout: ui.whyAbout,
+    whySubscriber: ui.whySubscriber,
+    whyInterrupted: ui.whyInterrupted,
     sweep: sweepPage.sweep,
     chart: sweepPage.chart,
   }
@@ -94,6 +96,8 @@ function restore(loads: boolean): void {
   ui.drawing = place.drawing ? (ui.drawing ?? 'new') : null
   ui.why = place.why
   ui.whyAbout = place.whyAbout ?? ''
+  ui.whySubscriber = place.whySubscriber ?? ''
+  ui.whyInterrupted = place.whyInterrupted ?? null
   ui.setup = ui.placing = ui.code = null
   ui.share = false
   sweepPage.sweep = place.sweep

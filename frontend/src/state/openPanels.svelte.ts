@@ -4,15 +4,15 @@ import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
 import { embedding } from '../util/embedding'
 import { media } from '../util/media.svelte'
-import type { LessonLabel, LessonStep } from '../wire/messages.gen'
+import type { LessonLabel, LessonStep, Until } from '../wire/messages.gen'
 
 /** A command that waits for a click on the picture. `node` is null for a new node. */
 export type Placing = { do: CommandName; node: number | null } | null
 
 /** What the stage draws: the map, the protocol's structure such as the ring, or both side by side. */
 export type Pane = 'network' | 'both' | 'overlay'
-/** The tabs of the drawer. `metrics` compares several runs. */
-export type DrawerTab = 'selection' | 'flight' | 'events' | 'totals' | 'metrics'
+/** The tabs of the drawer. `metrics` compares several runs, and `why` has the details of *Why?*. */
+export type DrawerTab = 'selection' | 'flight' | 'events' | 'totals' | 'metrics' | 'why'
 /** The forms and texts that the palette shows in place of its list. */
 export type PalettePage = 'loss' | 'storm' | 'subscribe' | 'channel' | 'hide-fault' | 'symbols' | 'help'
 /** Which lesson to open, and from which step on (1 is the first). `result`: a link with a result to beat. */
@@ -38,6 +38,20 @@ export interface SourceAsked {
 }
 
 export type OwnMark = Pick<Mark, 't' | 'symbol' | 'size' | 'label'>
+
+/** The moment and the playback that *Why?* has interrupted. A time of null is the present. */
+export interface Interrupted {
+  t: number | null
+  playing: boolean
+  until: Until | null
+}
+
+/** The steps of *Why?*, as the timeline marks them. */
+export interface MarkedSteps {
+  steps: readonly { t: number; title: string }[]
+  current: number
+  choose: (step: number) => void
+}
 
 class Ui {
   placing = $state.raw<Placing>(null)
@@ -67,6 +81,10 @@ class Ui {
   private explained = $state<number | null>(null)
   /** Identifies the publication of `why`, whose number another branch may use too; empty: it is not known yet. */
   whyAbout = $state('')
+  /** The id of the subscriber that *Why?* is about; empty: the first subscriber of the answer. */
+  whySubscriber = $state('')
+  whyInterrupted = $state.raw<Interrupted | null>(null)
+  whySteps = $state.raw<MarkedSteps | null>(null)
   /** For a projector: large type, and only what can be read from the back row. */
   presenting = $state(false)
   /** The lesson beside the run; 'all': the gallery of Learn, in place of the run. */
@@ -88,14 +106,15 @@ class Ui {
   /** Counts the clicks on Learn, Play and Code, so that a run that arrives later does not undo them. */
   viewTurn = 0
 
-  /** The number of the publication that *Why?* explains in place of the run; null if that view is closed. */
+  /** The number of the publication that *Why?* explains on the stage; null if there is no explanation. */
   get why(): number | null {
     return this.explained
   }
 
   set why(publication: number | null) {
     this.explained = publication
-    this.whyAbout = ''
+    this.whyAbout = this.whySubscriber = ''
+    if (publication === null) this.whyInterrupted = null
   }
 
   shows(part: ScreenPart): boolean {

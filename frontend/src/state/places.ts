@@ -7,7 +7,7 @@
  * Back twice.
  */
 import { publicPath } from '../util/rootPath'
-import type { LessonAsked } from './openPanels.svelte'
+import type { Interrupted, LessonAsked } from './openPanels.svelte'
 import { LEARN } from './url'
 import { withView, type View } from './view'
 
@@ -32,6 +32,9 @@ export interface Place {
   why: number | null
   /** Identifies the publication of `why` across branches. Entries of version 2.2.0 do not have it. */
   whyAbout?: string
+  /** Entries of versions up to 2.3.0 have neither of these two fields. */
+  whySubscriber?: string
+  whyInterrupted?: Interrupted | null
   sweep: { id: string | null } | null
   /** The settings of the sweep's chart. */
   chart: string

@@ -41,7 +41,7 @@ export function withView(link: string, { pane, selected, drawer, timeline, after
   const written = new URLSearchParams()
   if (pane) written.append('view', PANES[pane])
   for (const id of selected) written.append(selected.length > 1 ? 'link' : 'node', id)
-  if (drawer) written.append('drawer', drawer)
+  if (drawer && DRAWERS.includes(drawer)) written.append('drawer', drawer)
   if (timeline) written.append('timeline', 'open')
   if (afterwards) written.append('then', afterwards)
   const text = written.toString()

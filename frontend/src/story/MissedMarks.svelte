@@ -37,7 +37,7 @@
   })
   const missed = $derived(
     missedSubscribers(
-      run.hurrying || introduction.chapter ? [] : shown.publications,
+      run.hurrying || introduction.chapter || ui.why !== null ? [] : shown.publications,
       second,
       startedAt,
     ).filter(({ id }) => !shown.world.removed?.has(shown.indexOf(id))),
@@ -130,9 +130,10 @@
   })
 
   /** Opens *Why?* for the missed publication. */
-  function explain({ publication }: Missed): void {
+  function explain({ id, publication }: Missed): void {
     comparison.inspect(shown)
     ui.why = publication
+    ui.whySubscriber = id
   }
 </script>
 

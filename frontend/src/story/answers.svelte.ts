@@ -16,7 +16,7 @@ const APART_MS = 4000
 /** Watchers ask one after the other, and after the owner, so that the server answers them from its cache. */
 const PER_VIEWER_MS = 60
 
-// These outlive the story line, which makes way for the *Why?* view.
+// These outlive the story line, which makes way for the explanation.
 let answers = $state.raw<ReadonlyMap<number, Why>>(new Map())
 const asked = new Set<string>()
 let askedAt = -Infinity

@@ -47,7 +47,8 @@ class Panes {
 
   /** The pictures that are shown until the user chooses. */
   private usual(): Pane {
-    if (!ui.parts) return comparison.compares || (this.cramped && !embedding) ? 'network' : 'both'
+    const compares = comparison.compares && ui.why === null
+    if (!ui.parts) return compares || (this.cramped && !embedding) ? 'network' : 'both'
     // The unfolding lies above the map, which takes the clicks.
     if (!ui.shows('ring') || this.holdsUnfolding) return 'network'
     return ui.shows('map') ? 'both' : 'overlay'

@@ -123,7 +123,7 @@
     flex: 1;
     min-height: 160px;
     display: grid;
-    grid-template: 20px auto / 150px minmax(280px, 1fr);
+    grid-template: 20px auto / 76px minmax(200px, 1fr);
     align-content: start;
   }
   .scale {
@@ -186,11 +186,5 @@
   .lit {
     stroke: var(--ink);
     stroke-width: 2.6;
-  }
-  @media (max-width: 640px) {
-    .diagram {
-      grid-template-columns: 92px minmax(280px, 1fr);
-      max-height: 60vh;
-    }
   }
 </style>

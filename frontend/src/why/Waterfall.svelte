@@ -56,8 +56,8 @@
   .waterfall {
     flex: 1;
     min-height: 120px;
-    --name: 150px;
-    --time: 78px;
+    --name: 84px;
+    --time: 72px;
   }
   .scale {
     position: relative;
@@ -131,17 +131,5 @@
   }
   .missed .bar {
     background: var(--wrong);
-  }
-  @media (max-width: 640px) {
-    .waterfall {
-      --name: 104px;
-      --time: 72px;
-    }
-    li {
-      height: 28px;
-    }
-    .name {
-      padding: 4px 2px;
-    }
   }
 </style>

@@ -52,7 +52,7 @@ export function ticks(end: number): { t: number; label: string }[] {
   }))
 }
 
-/** Returns the heading of the *Why?* view, such as "Why did 1 of 2 miss it?" */
+/** Returns the heading of the details, such as "Why did 1 of 2 miss it?" */
 export function question(why: Why): string {
   const inState = (state: WhyRow['state']): number => why.rows.filter((row) => row.state === state).length
   const [lost, coming, kept] = [inState('missed'), inState('on-its-way'), inState('kept')]

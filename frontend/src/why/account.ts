@@ -1,0 +1,78 @@
+/** Turns the server's answer about one subscriber into the sentence and the steps that the stage shows. */
+import type { OwnMark } from '../state/openPanels.svelte'
+import { nodeWords, plainText, say, sentence, type Name, type Words } from '../story/words'
+import { capitalise, plural } from '../util/format'
+import type { Why, WhyRow, WhyStep } from '../wire/messages.gen'
+import { seconds } from './waterfall'
+
+/** A delivery that succeeded has steps too, which the server does not supply. */
+export type Step = Omit<WhyStep, 'kind'> & { kind: WhyStep['kind'] | 'published' | 'arrived' }
+
+export interface Account {
+  words: Words
+  steps: Step[]
+  /** The index of the step that is shown first. */
+  deciding: number
+}
+
+/** Splits a sentence of the server at the first "node x" of each of these nodes, so that they are drawn as on the map. */
+export function withNodes(text: string, ids: readonly string[], name: Name): Words {
+  let words: Words = [text]
+  for (const id of new Set(ids)) {
+    const escaped = name(id).replace(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`)
+    const pattern = new RegExp(String.raw`\b([Nn]ode )${escaped}(?![\p{L}\p{N}])`, 'u')
+    const at = words.findIndex((part) => typeof part === 'string' && pattern.test(part))
+    const part = words[at]
+    const found = typeof part === 'string' && pattern.exec(part)
+    if (!found) continue
+    const [before, after] = [part.slice(0, found.index), part.slice(found.index + found[0].length)]
+    words = words.toSpliced(at, 1, before, { id, name: name(id), noun: found[1]! }, after)
+  }
+  return words.filter((part) => part !== '')
+}
+
+/** Returns the account for a subscriber's row. `own` has the viewer's commands, which are then called "You cut e–c". */
+export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: readonly OwnMark[]): Account {
+  const { cause } = why
+  if (cause) {
+    const titleOf = ({ kind, t, title }: WhyStep): string => {
+      const [deed, other] = own.filter((mark) => kind === 'fault' && Math.abs(mark.t - t) < 1e-6)
+      return deed && !other ? deed.label : title
+    }
+    return {
+      words: withNodes(cause.sentence, [cause.subscriber, cause.node], name),
+      steps: cause.steps.map((step) => Object.assign({}, step, { title: titleOf(step) })),
+      deciding: cause.deciding_step,
+    }
+  }
+  const publisher = nodeWords(why.node, name)
+  const published: Step = {
+    kind: 'published',
+    t: why.t,
+    title: `${capitalise(plainText(publisher))} publishes`,
+    text: `The publication is meant for ${plural(why.expected, 'subscriber')}.`,
+    nodes: [why.node],
+    link: null,
+  }
+  if (!row) {
+    const nobody = why.out_of_reach ? 'no subscriber was in reach' : 'nobody had subscribed'
+    return { words: sentence(say`${nobody} when ${publisher} published`), steps: [published], deciding: 0 }
+  }
+  const subscriber = nodeWords(row.node, name)
+  const remark = `${row.title} ${row.text}`.trim()
+  if (row.t === null) {
+    const words = sentence(say`${subscriber} does not have the publication from ${publisher}`)
+    return { words, steps: [{ ...published, text: remark }], deciding: 0 }
+  }
+  const hops = row.way.length ? ` and ${plural(row.way.length, 'hop')}` : ''
+  const arrived: Step = {
+    kind: 'arrived',
+    t: why.t + row.t,
+    title: `${capitalise(plainText(subscriber))} gets it`,
+    text: remark || `It arrives after ${seconds(row.t)}${hops}.`,
+    nodes: [row.node],
+    link: null,
+  }
+  const words = sentence(say`the publication from ${publisher} reached ${subscriber} after ${seconds(row.t)}${hops}`)
+  return { words, steps: [published, arrived], deciding: 1 }
+}

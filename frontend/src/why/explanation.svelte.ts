@@ -1,0 +1,155 @@
+/** Holds the open explanation, which the story line, the pictures, the card, the timeline and the drawer all show. */
+import { untrack } from 'svelte'
+import { reading } from '../code/reading.svelte'
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { comparison } from '../state/comparison.svelte'
+import { notices } from '../state/notices.svelte'
+import { ui } from '../state/openPanels.svelte'
+import { deedsOf, ownMarks } from '../story/deeds'
+import { api, asProblem, patiently } from '../wire/api'
+import type { Why } from '../wire/messages.gen'
+import { accountOf } from './account'
+import { interrupt } from './rewinding'
+
+/** The server's words for a number that the run has not reached. */
+const NO_SUCH_PUBLICATION = 'there is no such publication'
+/** A step is shown this much after its time, so that its event has happened despite rounding, virtual s. */
+const JUST_AFTER_S = 1e-6
+
+export const nameOf = (id: string): string => comparison.inspected.name(id)
+
+function leaveBecauseGone(): void {
+  notices.show('That publication is not part of this run', 'It was undone, or it belongs to another branch.')
+  ui.why = null
+}
+
+class Explanation {
+  why = $state.raw<Why | null>(null)
+  /** Why there is no answer, or no cause. */
+  problem = $state('')
+  /** The server is still replaying, so the answer may lack the cause. */
+  waits = $state(true)
+  /** The index of the step that is shown. */
+  index = $state(0)
+  /** The index of the hop whose details the drawer shows. */
+  hop = $state<number | null>(null)
+
+  readonly row = $derived(this.why?.rows.find(({ node }) => node === ui.whySubscriber) ?? this.why?.rows[0])
+  readonly account = $derived.by(() => {
+    if (!this.why || this.waits) return null
+    const own = ownMarks(deedsOf(run.events, session.owner ? session.firstOwn : Infinity), nameOf)
+    return accountOf(this.why, this.row, nameOf, own)
+  })
+  readonly steps = $derived(this.account?.steps ?? [])
+  readonly step = $derived(this.steps[this.index])
+  readonly lit = $derived(this.hop === null ? undefined : this.why?.hops[this.hop])
+
+  /** Shows a step, and its moment if this viewer controls the clock. */
+  go(index: number): void {
+    const step = this.steps[index]
+    if (!step) return
+    this.index = index
+    if (session.owner) session.seek(step.t + JUST_AFTER_S)
+  }
+
+  /** Chooses a subscriber, by default with the last hop of its route. */
+  choose(subscriber: string, hop: number | null = null): void {
+    this.hop = hop ?? this.why?.rows.find(({ node }) => node === subscriber)?.way.at(-1) ?? null
+    ui.whySubscriber = subscriber
+  }
+
+  /** Explains `ui.why` for as long as the calling component lives. */
+  follow(): void {
+    const controls = $derived(session.owner && !run.real && run.session)
+    $effect(() => (controls ? untrack(interrupt) : undefined))
+    this.askServer()
+    this.pointAtCode()
+    $effect(() => {
+      const { steps, index } = this
+      ui.whySteps = steps.length ? { steps, current: index, choose: (k) => this.go(k) } : null
+    })
+    $effect(() => () => {
+      this.why = ui.whySteps = null
+      if (ui.why === null) ui.closeDrawer('why')
+    })
+  }
+
+  /** Asks whenever the publication, the run or the subscriber changes. */
+  private askServer(): void {
+    /** On another branch, the same number is another publication. */
+    const subject = $derived([comparison.inspected.session, session.branches.id, ui.why].join())
+    /** For a watcher the run goes on, so a pending delivery may become final. */
+    const isPending = $derived(
+      !session.owner &&
+        comparison.inspected.publications.some((p) => p.number === ui.why && p.on_its_way.length + p.kept.length > 0),
+    )
+    $effect.pre(() => {
+      void subject
+      this.why = this.hop = null
+    })
+    $effect(() => {
+      void [subject, isPending, ui.whySubscriber]
+      let isWanted = true
+      untrack(() => void this.ask(() => isWanted))
+      return () => (isWanted = false)
+    })
+  }
+
+  /** Fetches the routes, then the cause for a subscriber that lacks the publication, and goes to the deciding step. */
+  private async ask(isWanted: () => boolean): Promise<void> {
+    const [shown, number] = [comparison.inspected, ui.why]
+    if (number === null) return
+    const fetchFor = (subscriber = ''): Promise<Why> =>
+      patiently(() => api.why(shown.session, number, subscriber), isWanted)
+    this.waits = true
+    this.problem = ''
+    try {
+      const routes = this.why ?? (await fetchFor())
+      if (!isWanted() || !this.isStillAbout(routes)) return
+      this.why = { ...routes, cause: null }
+      const { row } = this
+      const answer = row?.t === null ? await fetchFor(row.node) : this.why
+      if (!isWanted()) return
+      this.why = answer
+    } catch (error) {
+      if (!isWanted()) return
+      const { path, message } = asProblem(error)
+      if (path === 'publication' && message === NO_SUCH_PUBLICATION) return leaveBecauseGone()
+      this.problem = message
+    }
+    this.waits = false
+    const way = this.row?.way ?? []
+    if (this.hop === null || !way.includes(this.hop)) this.hop = way.at(-1) ?? null
+    this.go(this.account?.deciding ?? 0)
+  }
+
+  /** Back, Forward and a reload restore only a number. Leaves the explanation if that is now another publication. */
+  private isStillAbout({ t, node, channel }: Why): boolean {
+    // Each compared run numbers its own publications.
+    const inRun = `${comparison.runs.indexOf(comparison.inspected)}:`
+    const about = inRun + JSON.stringify([t, node, channel])
+    const isOther = ui.whyAbout.startsWith(inRun) && ui.whyAbout !== about
+    if (isOther) leaveBecauseGone()
+    else ui.whyAbout = about
+    return !isOther
+  }
+
+  /** Lets the Code view show the line that sent the chosen hop. */
+  private pointAtCode(): void {
+    $effect(() => {
+      const { lit } = this
+      const rule = lit?.rule
+      const caption =
+        lit && rule
+          ? `Line ${rule.line} sent ${lit.message} from ${nameOf(lit.sender)} to ${lit.receiver === null ? 'all neighbours' : nameOf(lit.receiver)}.`
+          : lit
+            ? 'The rule that sent this hop cannot be shown.'
+            : 'Choose a hop to see the rule that sent it.'
+      reading.pointed = { file: rule?.file ?? '', line: rule?.line ?? 1, lines: rule ? [rule.line] : [], caption }
+      return () => (reading.pointed = null)
+    })
+  }
+}
+
+export const explanation = new Explanation()
