@@ -2,7 +2,7 @@
 import type { OwnMark } from '../state/openPanels.svelte'
 import { nodeWords, plainText, say, sentence, type Name, type Words } from '../story/words'
 import { capitalise, plural } from '../util/format'
-import type { Why, WhyRow, WhyStep } from '../wire/messages.gen'
+import type { Why, WhyBelief, WhyRow, WhyStep } from '../wire/messages.gen'
 import { seconds } from './waterfall'
 
 /** A delivery that succeeded has steps too, which the server does not supply. */
@@ -75,4 +75,11 @@ export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: re
   }
   const words = sentence(say`the publication from ${publisher} reached ${subscriber} after ${seconds(row.t)}${hops}`)
   return { words, steps: [published, arrived], deciding: 1 }
+}
+
+/** Returns the belief that a step shows: that of the deciding node, when it acquires the belief or acts on it. */
+export function beliefAt({ cause }: Why, { kind, t, nodes }: Step): WhyBelief | null {
+  if (!cause || (kind !== 'belief' && kind !== 'omitted')) return null
+  if (kind === 'belief' || (nodes[0] === cause.node && t === cause.t)) return cause.belief
+  return cause.corrections.find((one) => one.node === nodes[0] && one.t === t)?.beliefs[0] ?? null
 }

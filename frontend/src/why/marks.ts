@@ -1,0 +1,209 @@
+/** Draws a step of *Why?* on the map and the structures: the route so far, the deciding node, and the copy that is missing. */
+import { linkBetween } from '../canvas/failures'
+import { along, apart, straight, trace, type Curve } from '../canvas/overlay/curve'
+import { circle, fill, line, polyline, setFont, stroke, strokeCurves } from '../canvas/pen'
+import { boxAround } from '../canvas/room'
+import { writeLabel, type Label } from '../canvas/sketch/labels'
+import { bandWidth, pale } from '../canvas/sketch/route'
+import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
+import type { Sheet, Sketch, SketchHop } from '../canvas/sketch/types'
+import type { Anchor, Point } from '../canvas/types'
+import type { Run } from '../run/run.svelte'
+import type { Box } from '../util/box'
+import { minBy } from '../util/lists'
+import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
+import { beliefAt, type Step } from './account'
+import { isLost } from './diagram'
+import { hopsTo } from './waterfall'
+
+export interface Scene {
+  shown: Run
+  why: Why
+  row: WhyRow | undefined
+  step: Step
+  /** The time up to which the route is drawn. */
+  t: number
+  /** The stage shows that time. Otherwise a ring has other positions than the route, so only the map is marked. */
+  isThen: boolean
+  /** The hop that is chosen in the drawer. */
+  lit: WhyHop | undefined
+}
+
+/** What a picture shows of the explanation, for the card: the point that the step is about, and what must stay in sight. */
+export interface Drawn {
+  subject: Anchor | undefined
+  boxes: Box[]
+}
+
+const LINK_LABELS: Partial<Record<Step['kind'], string>> = { omitted: 'no copy sent', lost: 'lost here' }
+const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
+
+/** Returns the parts of these hops that lie before time `t`. A lost message gets halfway. */
+export function hopsUntil(why: Why, hops: readonly WhyHop[], t: number, indexOf: (id: string) => number): SketchHop[] {
+  const since = t - why.t + 1e-5
+  return hops.flatMap((hop) => {
+    const { sender, receiver, start, end, positions } = hop
+    const [from, to] = [indexOf(sender), indexOf(receiver ?? '')]
+    if (from < 0 || to < 0 || start > since) return []
+    const share = end === null ? 0.5 : end <= since ? 1 : (since - start) / (end - start)
+    const [fromPos = -1, toPos = -1] = positions ?? []
+    return [{ from, to, fromPos, toPos, u: isLost(hop) ? Math.min(0.5, share) : share }]
+  })
+}
+
+/** Returns the line of the step's link, from its first node. On a ring, that is the line in the ring's direction. */
+function lineOf(sheet: Sheet, { shown, step }: Scene): Curve | undefined {
+  const [from = -1, to = -1] = step.link?.map((id) => shown.indexOf(id)) ?? []
+  const link = from < 0 || to < 0 ? -1 : linkBetween(shown.world, from, to)
+  const curves = link < 0 ? [] : sheet.curvesOf(link)
+  const starts = ({ a }: Curve): boolean => sheet.anchorsOf(from).some((at) => apart(at, a) < 2)
+  return curves.find(starts) ?? curves.map(({ a, b, c }) => ({ a: b, b: a, c })).find(starts)
+}
+
+/** Paints the first half of a link in amber, with a bar where a copy was not sent or a cross where it was lost. */
+function paintGap(ctx: CanvasRenderingContext2D, { theme: { color } }: Sheet, curve: Curve, kind: Step['kind']): void {
+  const { x, y, angle } = along(curve, 0.5)
+  ctx.lineCap = 'round'
+  if (kind === 'omitted') {
+    ctx.beginPath()
+    trace(ctx, curve, 0.5)
+    stroke(ctx, color.paper, 5)
+    stroke(ctx, color.wrong, 3.5, [6, 7])
+  } else {
+    circle(ctx, x, y, 12)
+    fill(ctx, color['wrong-soft'])
+    stroke(ctx, color['wrong-ink'], 1.2)
+  }
+  ctx.beginPath()
+  if (kind === 'omitted') polyline(ctx, [0, -1, 0, 1], x, y, angle, 11)
+  else for (const side of [-5, 5]) line(ctx, x - 5, y - side, x + 5, y + side)
+  stroke(ctx, color['wrong-ink'], kind === 'omitted' ? 3.5 : 2.4)
+}
+
+function paintDecider(ctx: CanvasRenderingContext2D, { theme: { color } }: Sheet, { x, y, r }: Anchor): void {
+  const radius = Math.max(r, 11)
+  circle(ctx, x, y, 1.3 * radius)
+  fill(ctx, color['wrong-soft'])
+  circle(ctx, x, y, radius)
+  stroke(ctx, color.wrong, 3)
+}
+
+/** Paints a node beside the ring position at which it was believed to be, with an arrow to its true position. */
+function paintBelief(
+  ctx: CanvasRenderingContext2D,
+  sheet: Sheet,
+  { shown, step }: Scene,
+  belief: WhyBelief,
+): [Anchor, Label][] {
+  const holder = shown.indexOf(step.nodes[0] ?? '')
+  const onlyIn = (own: number[], other: number[]): number => own.find((p) => !other.includes(p)) ?? own[0] ?? -1
+  const { believed_positions: believed, true_positions: actual } = belief
+  const wrong = sheet.positionAt?.(holder, onlyIn(believed, actual))
+  const right = sheet.positionAt?.(holder, onlyIn(actual, believed))
+  if (!wrong || !right) return []
+  const { theme, namedRadius } = sheet
+  const towards = (from: Point, to: Point, px: number): Point => along(straight(from, to), px / (apart(from, to) || 1))
+  const r = namedRadius || 9
+  const ghost = { ...towards(wrong, wrong.centre, 2 * r + 10), r }
+  const arrow = straight(towards(ghost, right, r + 8), towards(right, ghost, right.r + 14))
+  const ink = theme.color['wrong-ink']
+  if (apart(ghost, right) > r + right.r + 40) {
+    strokeCurves(ctx, [arrow], ink, 1.1, [6, 5])
+    ctx.beginPath()
+    polyline(ctx, [-1, -0.55, 0, 0, -1, 0.55], arrow.b.x, arrow.b.y, along(arrow, 1).angle, 9)
+    stroke(ctx, ink, 1.1)
+  }
+  circle(ctx, ghost.x, ghost.y, r)
+  fill(ctx, theme.color['wrong-soft'])
+  ctx.lineCap = 'butt'
+  stroke(ctx, ink, 1.6, [4, 3])
+  setFont(ctx, theme, 650, 0.8 * r)
+  ctx.fillStyle = ink
+  if (namedRadius && belief.about !== null) ctx.fillText(shown.name(belief.about), ghost.x, ghost.y + 0.5)
+  return [
+    [ghost, { text: `Believed: ${belief.believed}`, ink: 'wrong-ink' }],
+    [right, { text: `In truth: ${belief.truth}`, ink: 'legit' }],
+  ]
+}
+
+/** Returns the mark of the subscriber that the explanation is about. */
+function subscriberMark({ shown, why, row, t }: Scene): NodeMark[] {
+  const node = row ? shown.indexOf(row.node) : -1
+  if (!row || node < 0) return []
+  if (row.state === 'missed') {
+    const text = t > (why.cause?.t ?? why.t) + 1e-3 ? 'missed it' : 'will miss it'
+    return [{ node, look: 'misses', label: { text, ink: 'wrong-ink' } }]
+  }
+  const text = row.t === null ? 'waits for it' : t < why.t + row.t - 1e-5 ? 'will get it' : 'gets it'
+  return [{ node, look: 'gets', label: { text, ink: 'pub' } }]
+}
+
+/** Returns the sketch of a step. `report` learns what each picture has drawn. */
+export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn) => void): Sketch {
+  const { shown, why, row, step, t, isThen, lit } = scene
+  const until = (hops: readonly WhyHop[], time = t): SketchHop[] => hopsUntil(why, hops, time, (id) => shown.indexOf(id))
+  const way = hopsTo(why, row ? [row] : [])
+  const [actor, ...others] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
+  const nodes = subscriberMark(scene)
+  const publisher = t >= why.t ? shown.indexOf(why.node) : -1
+  const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes, links: [] })
+  const gapLabel = LINK_LABELS[step.kind]
+  const curvesOf = (sheet: Sheet, hops: SketchHop[]): Curve[] => sheet.linesOf(hops).ways.map(({ curve }) => curve)
+  /** Of the actor's positions on a ring, only the position that the step's link leaves from is marked. */
+  function actorsIn(sheet: Sheet, gap: Curve | undefined): Anchor[] {
+    const all = actor === undefined ? [] : sheet.anchorsOf(actor)
+    const nearest = gap && minBy(all, (at) => apart(at, gap.a))
+    return nearest ? [nearest] : all
+  }
+
+  return {
+    ...base,
+    below(ctx, sheet) {
+      if (!sheet.isMap && !isThen) return
+      const { theme } = sheet
+      ctx.lineCap = 'round'
+      if (lit) strokeCurves(ctx, curvesOf(sheet, until([lit], Infinity)), pale(theme, 'pub'), 1.4 * bandWidth(sheet))
+      // The routes to the other subscribers are thin.
+      ctx.beginPath()
+      for (const { curve, u } of sheet.linesOf(until(hopsTo(why, why.rows))).ways) trace(ctx, curve, u)
+      stroke(ctx, theme.color.pub, 1.3)
+      const gap = lineOf(sheet, scene)
+      if (marksActor(step)) for (const at of actorsIn(sheet, gap)) paintDecider(ctx, sheet, at)
+      base.below(ctx, sheet)
+      if (gap && gapLabel) paintGap(ctx, sheet, gap, step.kind)
+    },
+    above(ctx, sheet, taken) {
+      if (!sheet.isMap && !isThen) return []
+      const gap = lineOf(sheet, scene)
+      const middle = gap && { ...along(gap, 0.5), r: 14 }
+      const actors = actorsIn(sheet, gap)
+      const belief = beliefAt(why, step)
+      const labels = belief ? paintBelief(ctx, sheet, scene, belief) : []
+      if (middle && gapLabel) labels.unshift([middle, { text: gapLabel, ink: 'wrong-ink' }])
+      if (middle && step.kind === 'fault') labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
+      // A large network has no names inside its nodes.
+      for (const v of sheet.namedRadius || !sheet.isMap ? [] : new Set([actor, ...others, nodes[0]?.node]))
+        for (const at of v === undefined ? [] : sheet.anchorsOf(v))
+          labels.push([{ ...at, r: Math.max(at.r, 13) }, { text: shown.world.names[v!] ?? '', ink: 'ink' }])
+      const lines = [...curvesOf(sheet, until(way, Infinity)), ...(gap ? [gap] : [])]
+      const boxes = labels.map(([at]) => boxAround(at, 0.8 * at.r))
+      boxes.push(...base.above(ctx, sheet, [...taken, ...boxes]))
+      for (const [at, label] of labels) {
+        const box = writeLabel(ctx, sheet, at, label, [...taken, ...boxes], lines)
+        if (box) boxes.push(box)
+      }
+      const ends = [why.node, row?.node ?? '', ...step.nodes, ...way.map(({ sender }) => sender)]
+      const anchors = ends.flatMap((id) => (shown.indexOf(id) < 0 ? [] : sheet.anchorsOf(shown.indexOf(id))))
+      const points = lines.flatMap((curve) => ON_CURVE.map((u) => boxAround(along(curve, u), 8)))
+      report(sheet.isMap, {
+        subject: (marksActor(step) ? undefined : middle) ?? actors[0] ?? anchors[0],
+        boxes: [...boxes, ...points, ...anchors.map((at) => boxAround(at, at.r + 6))],
+      })
+      return boxes
+    },
+  }
+}
+
+/** Whether the step is about what its first node does, and not about a link or a delivery that succeeded. */
+export const marksActor = ({ kind, link }: Step): boolean =>
+  !['published', 'arrived'].includes(kind) && !(link && (kind === 'fault' || kind === 'lost'))
