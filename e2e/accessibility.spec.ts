@@ -21,7 +21,7 @@ import {
 } from './page.ts'
 import { findNode, openForm, openPalette, palette, searchField } from './palette.ts'
 import { compareWith, openLearn } from './setup.ts'
-import { whyLink } from './story.ts'
+import { whyDetails, whyLink } from './story.ts'
 import { layersButton, openTimeline, pause } from './time.ts'
 
 /** The steps that open each view, by the name of the view. */
@@ -39,10 +39,12 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
   },
   'why a publication was late': async (page) => {
     await whyLink(page).click()
+    await whyDetails(page)
     await expect(page.getByTestId('origin')).toContainText(/set this|this was set/)
   },
   'its messages': async (page) => {
     await whyLink(page).click()
+    await whyDetails(page)
     await page.getByRole('button', { name: 'Messages', exact: true }).click()
     await expect(page.getByTestId('diagram')).toBeVisible()
   },

@@ -7,6 +7,7 @@ import { codeField, expectRoomForCode, fileButton, fromFileMenu } from './editor
 import { test } from './fixtures.ts'
 import { expect, openSession, speed, until } from './page.ts'
 import { goTo, viewLink } from './setup.ts'
+import { whyDetails } from './story.ts'
 import { pause, play, timeButton } from './time.ts'
 
 /** An id that would be an element, if it were not shown as text. */
@@ -129,6 +130,7 @@ test('the Code view shows the rules, steps through them, and finds the rule that
   await expect(viewLink(page, 'Code')).toBeFocused()
 
   await page.getByRole('button', { name: 'Its route' }).click()
+  await whyDetails(page)
   await page.getByRole('button', { name: 'Sent by the rule on_pub', exact: true }).click()
   await expect(marks).toHaveText([forward])
   await expect(marks).toBeInViewport()

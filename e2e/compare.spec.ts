@@ -23,7 +23,7 @@ import {
 } from './page.ts'
 import { compareWith, entry, fromMenu, openParameters } from './setup.ts'
 import { showPane } from './stage.ts'
-import { sentence, story } from './story.ts'
+import { sentence, story, whyDetails } from './story.ts'
 import { pause, play } from './time.ts'
 
 interface Report {
@@ -117,9 +117,9 @@ test('each compared run explains its publications and shows the state of its nod
     ['PSVR', /In the table of/],
   ] as const) {
     await page.getByRole('region', { name: title, exact: true }).getByRole('button', { name: 'Why?' }).click()
-    await expect(page.getByTestId('why')).toContainText(`${title}: p1`)
+    await expect(await whyDetails(page)).toContainText(`${title}: p1`)
     await expect(page.getByTestId('why-hop')).toContainText(hop)
-    await page.getByRole('button', { name: 'Back to the run' }).click()
+    await page.getByRole('button', { name: 'Back to now' }).click()
   }
 
   await clickNode(page, 'G')
@@ -240,8 +240,8 @@ test('the second run has its own ring, events, messages and inspector @slow', as
   await expect(page.getByTestId('log')).toContainText('Ring')
   await page.getByTestId('log').getByRole('button', { name: /p1/ }).click()
   await page.getByRole('button', { name: 'Explain its route' }).click()
-  await expect(page.getByTestId('why')).toContainText('PSVR: p1')
-  await page.getByRole('button', { name: 'Back to the run' }).click()
+  await expect(await whyDetails(page)).toContainText('PSVR: p1')
+  await page.getByRole('button', { name: 'Back to now' }).click()
   await expect(inspector.getByRole('button', { name: 'PSVR', pressed: true })).toBeVisible()
 
   // A watcher on a phone; then before the publication.

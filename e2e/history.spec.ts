@@ -80,7 +80,7 @@ test.describe('Back to Why? in another branch', () => {
         .or(story(page).getByRole('button', { name: 'Its route' }))
         .first()
         .click()
-      await expect(why).toContainText('published by 0')
+      await expect(why).toContainText('Node 0 publishes')
       await page.keyboard.press('Escape')
       await undo(page)
       await expect(sentence(page)).not.toContainText('publication from')

@@ -20,6 +20,16 @@ export const backToNow = (page: Page): Promise<void> => button(page, 'Back to no
 export const whyLink = (page: Page): Locator =>
   story(page).getByRole('button', { name: /^(Why\?|Its route)$/ })
 
+/** The story line of *Why?*, and the card of its step. */
+export const explanation = (page: Page): Locator => page.getByTestId('why')
+export const stepCard = (page: Page): Locator => page.getByTestId('why-card')
+
+/** Opens the details of *Why?* in the drawer, and returns them. */
+export async function whyDetails(page: Page): Promise<Locator> {
+  await stepCard(page).getByRole('button', { name: 'Details' }).click()
+  return page.getByTestId('why-details')
+}
+
 /** The buttons on the map beside the subscribers that have missed a publication. */
 export const missedMarks = (page: Page): Locator => page.getByTestId('missed')
 

@@ -1,9 +1,10 @@
 /** Tests the explanations of why a subscriber missed a publication, and of which message set a variable. */
-import type { Locator } from '@playwright/test'
+import type { Page } from '@playwright/test'
+import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, openSession, rested, showDetails, speed, until } from './page.ts'
-import { whyLink } from './story.ts'
-import { clickMark, pause, play, stepTo } from './time.ts'
+import { clickNode, expect, openSession, rested, showDetails, speed, until, watcherOf } from './page.ts'
+import { explanation, missedMarks, stepCard, whyDetails, whyLink } from './story.ts'
+import { clickMark, clock, pause, play, stepTo } from './time.ts'
 
 const LINE = {
   version: 1,
@@ -19,12 +20,34 @@ const LINE = {
   duration_s: 60,
 }
 
-/** Counts the opaque pixels in one column of the map. `share` is the column's position, 0 … 1. */
-const lineWidthAt = (answer: Locator, share: number): Promise<number> =>
-  answer.locator('.map canvas').evaluate((canvas: HTMLCanvasElement, at) => {
-    const { data } = canvas.getContext('2d')!.getImageData(at * canvas.width, 0, 1, canvas.height)
-    return data.filter((value, k) => k % 4 === 3 && value === 255).length
-  }, share)
+/** Fig. 5 of the PSVR paper. After the cut, d has an old position of b, and sends b no copy at 32.8 s. */
+const FIGURE = {
+  version: 1,
+  topology: { kind: 'builtin', name: 'psvr-fig5' },
+  seed: 1,
+  radio: { kind: 'ideal', delay_s: 0.4 },
+  protocol: { name: 'psvr', params: { root: 'r', shortcuts: 'non-tree', lease_s: 4, forget_s: 12 } },
+  events: [
+    { t: 1, do: 'subscribe', node: 'a', channel: 'news' },
+    { t: 1, do: 'subscribe', node: 'b', channel: 'news' },
+    { t: 23.8, do: 'fail-link', link: ['e', 'c'] },
+    { t: 24, do: 'publish', node: 'd', channel: 'news' },
+    { t: 32, do: 'publish', node: 'r', channel: 'news' },
+  ],
+  duration_s: 120,
+}
+
+const currentStep = (page: Page) => explanation(page).locator('[aria-current=step]')
+
+/** Returns the ids of the nodes on the map that the card of the step covers. */
+async function coveredNodes(page: Page): Promise<string[]> {
+  await expect(stepCard(page)).toHaveCSS('opacity', '1')
+  const { x, y, width, height } = (await stepCard(page).boundingBox())!
+  const nodes = await page.evaluate(() => window.ringcast.drawnNodes())
+  return nodes
+    .filter((at) => at.x + at.r > x && at.x - at.r < x + width && at.y + at.r > y && at.y - at.r < y + height)
+    .map(({ id }) => id)
+}
 
 test('Why? explains a missed delivery, and shows the route to another subscriber', async ({ page }) => {
   await openSession(page, LINE)
@@ -33,42 +56,98 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
   await expect(whyLink(page)).toHaveText('Why?')
   await whyLink(page).click()
 
-  const answer = page.getByTestId('why')
-  await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
-  await expect(answer).toBeFocused()
-  await expect(answer.getByLabel('Subscribers that missed it')).toContainText(
-    'Node 2 sent it to node 3. The link had failed.',
-  )
-  // The lost hop from 2 to 3 is highlighted, so it is wider than the route before it.
-  await expect.poll(() => lineWidthAt(answer, 0.56)).toBeGreaterThanOrEqual(5)
-  expect(await lineWidthAt(answer, 0.44)).toBeLessThanOrEqual(3)
+  await test.step('a simple loss shows its moment and no belief', async () => {
+    await expect(explanation(page).getByRole('heading')).toHaveText(/^Node\s*4 missed the publication because/)
+    await expect(explanation(page)).toBeFocused()
+    await until(page, () => window.ringcast.present === 24 && window.ringcast.t < 22.2)
+    await expect(stepCard(page)).toContainText(/node 2.*node 3/i)
+    await expect(page.getByTestId('belief')).toHaveCount(0)
+  })
 
-  const rows = page.getByTestId('waterfall').getByRole('listitem')
-  await expect(rows).toHaveCount(2)
-  await rows.nth(1).getByRole('button', { name: '0 to 1' }).click()
-  await expect(page.getByTestId('why-hop')).toContainText('0 → 1')
-  await expect(page.getByTestId('why-hop')).toContainText('this was set by SUB from node 1')
+  await test.step('the drawer has the routes and the messages', async () => {
+    await whyDetails(page)
+    const rows = page.getByTestId('waterfall').getByRole('listitem')
+    await expect(rows).toHaveCount(2)
+    await rows.nth(1).getByRole('button', { name: '0 to 1' }).click()
+    await expect(explanation(page)).toContainText(/reached node\s*1 after 0.050 s and 1 hop\./)
+    await expect(page.getByTestId('why-hop')).toContainText('0 → 1')
+    await expect(page.getByTestId('why-hop')).toContainText('this was set by SUB from node 1')
 
-  await page.getByRole('button', { name: 'Messages', exact: true }).click()
-  const diagram = page.getByTestId('diagram')
-  await expect(diagram.getByRole('listitem')).toHaveText(['0', '1', '2', '3'])
-  await diagram.focus()
-  for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
-  await expect(page.getByTestId('message')).toContainText(
-    'PUB 2 → 3, after 0.10 s, lost. 2 messages led to it.',
-  )
-  await page.getByLabel('Messages of').selectOption({ label: 'Neighbourhood, in the second after it' })
-  await expect(diagram.getByRole('listitem')).toHaveCount(5)
+    await page.getByRole('button', { name: 'Messages', exact: true }).click()
+    const diagram = page.getByTestId('diagram')
+    await expect(diagram.getByRole('listitem')).toHaveText(['0', '1', '2', '3'])
+    await diagram.focus()
+    for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
+    await expect(page.getByTestId('message')).toContainText(
+      'PUB 2 → 3, after 0.10 s, lost. 2 messages led to it.',
+    )
+    await page.getByLabel('Messages of').selectOption({ label: 'Neighbourhood, in the second after it' })
+    await expect(diagram.getByRole('listitem')).toHaveCount(5)
+  })
 
-  await page.keyboard.press('Escape')
-  await expect(answer).toHaveCount(0)
-  await expect(page.locator('main [data-picture]').first()).toBeFocused()
-  await until(page, () => window.ringcast.live)
-  await rested(page)
+  await test.step('Esc returns to the paused present', async () => {
+    await page.keyboard.press('Escape')
+    await expect(explanation(page)).toHaveCount(0)
+    await expect(page.locator('main [data-picture]').first()).toBeFocused()
+    await until(page, () => window.ringcast.t === 24 && window.ringcast.present === null)
+    expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
+    await rested(page)
+  })
 
   // Its mark on the timeline asks the same.
   await clickMark(page, 22)
-  await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
+  await expect(explanation(page).getByRole('heading')).toHaveText(/^Node\s*4 missed/)
+})
+
+test('Why? rewinds the stage to a wrong belief, and leaves the run as it was @slow', async ({ page }) => {
+  await openSession(page, FIGURE)
+  await stepTo(page, 35)
+  await play(page)
+  await missedMarks(page).and(page.getByRole('button', { name: /^Node b/ })).click()
+  const commands = await page.evaluate(() => window.ringcast.commands)
+
+  await test.step('the card shows the belief beside the truth, and covers no node of the route', async () => {
+    await expect(explanation(page).getByRole('heading')).toHaveText(/b missed the publication because node\s*d/)
+    await expect(clock(page)).toHaveText('32.8 s')
+    await expect(page.getByTestId('belief')).toHaveText(/d believed\s*b is at 1.*In truth\s*b belongs at 7/)
+    await expect.poll(async () => (await coveredNodes(page)).filter((id) => 'redb'.includes(id))).toEqual([])
+    await checkInBothThemes(page, 'Why?')
+  })
+
+  await test.step('the arrow keys, the story line and the timeline change the step', async () => {
+    const deciding = (await currentStep(page).textContent())!
+    await page.keyboard.press('ArrowRight')
+    await until(page, () => window.ringcast.t > 33)
+    await page.keyboard.press('ArrowLeft')
+    await expect(currentStep(page)).toHaveText(deciding)
+    await page.getByTestId('step-marks').getByText('1').click()
+    await expect(clock(page)).toHaveText('23.8 s')
+    await explanation(page).getByRole('button', { name: deciding }).click()
+    await expect(clock(page)).toHaveText('32.8 s')
+  })
+
+  await test.step('a watcher gets the explanation, and does not move the clock', async () => {
+    const watcher = await watcherOf(page)
+    await clickMark(watcher, 24)
+    await expect(stepCard(watcher)).toContainText('Only the owner can rewind this run')
+    await expect(clock(watcher)).toHaveText('32.8 s')
+    await watcher.close()
+  })
+
+  await test.step('no key changes the run, and Back resumes it even after a reload', async () => {
+    await clickNode(page, 'c')
+    await page.keyboard.press('f')
+    await page.keyboard.press('b')
+    await expect(page.getByText('Press Esc to return to the present')).toBeVisible()
+    await page.reload()
+    await expect(page.getByTestId('belief')).toBeVisible()
+    await page.goBack()
+    await expect(explanation(page)).toHaveCount(0)
+    await until(page, () => window.ringcast.present === null && window.ringcast.playing)
+    expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThanOrEqual(35)
+    expect(await page.evaluate(() => window.ringcast.commands)).toEqual(commands)
+    await expect(page.getByText('other branch')).toHaveCount(0)
+  })
 })
 
 test('the drawer tells which message set a variable and a routing entry of a node @slow', async ({
@@ -103,9 +182,17 @@ test.describe('on a phone', () => {
     await stepTo(page, 24)
     await expect(whyLink(page)).toHaveText('Why?')
     await whyLink(page).tap()
-    await expect(page.getByLabel('Subscribers that missed it')).toContainText(
-      'Node 2 sent it to node 3. The link had failed.',
-    )
+    await expect(stepCard(page)).toContainText(/node 2.*node 3/i)
+    const [card, map] = [await stepCard(page).boundingBox(), await page.locator('.pictures').boundingBox()]
+    expect(card!.y).toBeGreaterThanOrEqual(map!.y + map!.height)
+
+    await expect(currentStep(page)).toHaveText(/^2/)
+    const touch = await page.context().newCDPSession(page)
+    for (const [type, x] of [['touchStart', 100], ['touchMove', 170], ['touchMove', 240], ['touchEnd', 0]] as const)
+      await touch.send('Input.dispatchTouchEvent', { type, touchPoints: x ? [{ x, y: card!.y + 20 }] : [] })
+    await expect(currentStep(page)).toHaveText(/^1/)
+
+    await stepCard(page).getByRole('button', { name: 'Details' }).tap()
     await page.getByRole('button', { name: 'Messages', exact: true }).tap()
     const diagram = page.getByTestId('diagram')
     await diagram.getByRole('img').tap({ position: { x: 14, y: 20 } })

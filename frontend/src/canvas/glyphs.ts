@@ -100,6 +100,10 @@ export function glyph(name: Glyph, r: number): Part[] {
         { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong-ink', width: 1.6, dash: [3, 2.4] },
         { d: shape.circle(r * 1.1), fill: 'ink' },
       ]
+    case 'decides':
+      return [{ d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong', width: 2 }, ...glyph('forwards', r)]
+    case 'believed':
+      return glyph('missed', r).slice(0, 1)
     case 'would-get':
       return [
         { d: shape.circle(r * 2.1), fill: 'pub-soft', stroke: 'pub', width: 1.3, dash: [2, 2.6] },
@@ -242,6 +246,8 @@ export const ICON: Partial<Record<Glyph, number>> = {
   learned: 3.1,
   missed: 3,
   'would-get': 3,
+  decides: 3,
+  believed: 3,
   special: 3.1,
   duplicates: 2.9,
   failed: 2.6,

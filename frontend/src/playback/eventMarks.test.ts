@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import type { Mark } from '../run/model'
-import { eventMarks } from './eventMarks'
+import { eventMarks, spread } from './eventMarks'
 
 const arrived = { t: 0, hops: 1 } as never
 
@@ -30,4 +30,8 @@ it('marks each publication once, and distinguishes a missed publication from a s
     [20, 'missed', '1 subscriber missed it', 9],
     [30, 'pub', 'node 0 publishes', 10],
   ])
+})
+
+it('moves close steps apart, and leaves the current step at its time', () => {
+  expect(spread([10, 95, 100, 100, 200], 2, 20)).toEqual([10, 80, 100, 120, 200])
 })

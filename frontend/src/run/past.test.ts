@@ -85,6 +85,17 @@ describe('Seeking', () => {
     expect(asked).toEqual([1, 3, null])
   })
 
+  it('reports the arrival of the latest request only', () => {
+    const arrivals: number[] = []
+    const seeking = new Seeking(() => true, shown)
+    for (const t of [1, 2]) seeking.to(t, () => arrivals.push(t))
+    seeking.arrived()
+    expect(arrivals).toEqual([])
+    seeking.arrived()
+    seeking.arrived()
+    expect(arrivals).toEqual([2])
+  })
+
   it('does not wait for the answer to a request that could not be sent', () => {
     let connected = false
     const asked: (number | null)[] = []

@@ -6,6 +6,8 @@ export type Glyph =
   | 'broker-subscriber'
   | 'delivered'
   | 'would-get'
+  | 'decides'
+  | 'believed'
   | 'route'
   | 'possible-route'
   | 'root'

@@ -136,8 +136,8 @@
   {label}
   title={ui.parts && panes.shown !== 'both' && !ui.shows('count') ? '' : 'Network'}
   count={countOf(shown)}
-  hint={ui.parts ? '' : explains ? hint : size}
-  brief={ui.parts ? '' : explains && !ui.drawer ? brief : size}
+  hint={ui.why !== null ? 'The publication has come this far.' : ui.parts ? '' : explains ? hint : size}
+  brief={ui.parts ? '' : explains && !ui.drawer && ui.why === null ? brief : size}
   onfit={zoomed ? () => view?.fit() : null}
   {hidden}
 >

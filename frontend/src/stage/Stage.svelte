@@ -80,8 +80,8 @@
     <Pictures bind:this={pictures} />
   </div>
   <div class="below">
-    {#if explains}<Lazy part={import('../why/WhyCard.svelte')} />
-    {:else if ui.tint}
+    {#if explains}<Lazy part={import('../why/WhyCard.svelte')} />{/if}
+    {#if ui.tint}
       {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
         <TintLegend tint={ui.tint} />
       {/await}

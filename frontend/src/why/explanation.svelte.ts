@@ -69,9 +69,11 @@ class Explanation {
       const { steps, index } = this
       ui.whySteps = steps.length ? { steps, current: index, choose: (k) => this.go(k) } : null
     })
+    const drawer = ui.drawer === 'why' ? null : ui.drawer
     $effect(() => () => {
       this.why = ui.whySteps = null
-      if (ui.why === null) ui.closeDrawer('why')
+      // In a clean-up, the state still has the values from before the change.
+      queueMicrotask(() => ui.why === null && ui.drawer === 'why' && (ui.drawer = drawer))
     })
   }
 

@@ -21,11 +21,15 @@ export function interrupt(): () => void {
   session.editRefusal = { path: '', value: '', allowed: '', message: REFUSAL }
   /** A lesson's step, for example, runs only up to its end. */
   const resume = (): void => (before.until ? void run.send(before.until) : session.play())
-  return () => {
-    session.editRefusal = null
+  function restore(): void {
     if (run.session !== id) return
     // The user may have let the past run. That must not set a run in motion that was paused.
     if (run.state?.playing && !before.playing) session.pause()
     session.seek(before.t, before.playing ? resume : undefined)
+  }
+  return () => {
+    session.editRefusal = null
+    // In the clean-up of an effect, the state still has the values from before the change.
+    queueMicrotask(restore)
   }
 }

@@ -10,6 +10,7 @@ import type { Sheet, Sketch } from '../sketch/types'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
 import { along } from './curve'
+import { lapOf } from './drawing'
 import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
 import { paintRoute, routeAlong, routeOf, type Moment } from './traffic'
@@ -86,6 +87,11 @@ function sheetOf(figure: Figure, sketch: Sketch): Sheet {
         .seatsOf(node)
         .slice(0, marks.named ? undefined : 1)
         .map((at) => ({ x: seats[at]!.x, y: seats[at]!.y, r: marks.halo })),
+    positionAt(node, position) {
+      const lap = lapOf(figure.drawing.laps, figure.seatsOf(node)[0] ?? -1)
+      const seat = lap && position >= 0 && position < lap.length ? seats[lap.start + position] : undefined
+      return seat && { x: seat.x, y: seat.y, r: marks.halo, centre: lap!.centre }
+    },
     curvesOf: (link) => figure.linesOf(link, []).map(({ curve }) => curve),
     linesOf: (hops) => routeAlong(figure, hops, { has: sketch.marks }),
   }

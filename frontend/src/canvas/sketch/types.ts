@@ -6,7 +6,7 @@ import type { Box } from '../../util/box'
 import type { DrawnLink } from '../failures'
 import type { Curve } from '../overlay/curve'
 import type { Theme } from '../theme'
-import type { Anchor } from '../types'
+import type { Anchor, Point } from '../types'
 
 /** One transmission of a route. The positions are those that the message names, or -1. */
 export interface SketchHop {
@@ -35,6 +35,8 @@ export interface Sheet {
   namedRadius: number
   /** Where a node is marked, with the radius of its halo. On a ring, a node may have several positions. */
   anchorsOf(node: number): Anchor[]
+  /** Where a position of the ring of this node is drawn, and the centre of that ring; undefined: there is none. */
+  positionAt?(node: number, position: number): (Anchor & { centre: Point }) | undefined
   curvesOf(link: number): Curve[]
   linesOf(hops: readonly SketchHop[]): RouteLines
 }

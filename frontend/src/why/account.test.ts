@@ -1,0 +1,53 @@
+/** Tests the sentence and the steps of an explanation, the route so far, and the position of the card. */
+
+import { expect, test } from 'vitest'
+import { boxAround, overlap } from '../canvas/room'
+import { plainText } from '../story/words'
+import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
+import { accountOf, withNodes } from './account'
+import { hopsUntil } from './marks'
+import { placeCard, tailFor } from './placeCard'
+
+const hops = [
+  { sender: 'a', receiver: 'b', start: 0, end: 0.4, outcome: 'passed-on', positions: [0, 1] },
+  { sender: 'b', receiver: 'c', start: 0.4, end: 0.8, outcome: 'loss', positions: null },
+] as WhyHop[]
+const why = { t: 10, node: 'a', expected: 1, out_of_reach: 0, hops, cause: null } as Why
+
+test('only the first mention of a node becomes its symbol, and an article does not', () => {
+  const text = 'Node a missed a copy because node 1 believed node a and node 12 to be at 1.'
+  const words = withNodes(text, ['a', '1'], String)
+  expect(plainText(words)).toBe(text)
+  expect(words.map((part) => (typeof part === 'string' ? part : `<${part.id}>`)).join('')).toBe(
+    '<a> missed a copy because <1> believed node a and node 12 to be at 1.',
+  )
+  expect(withNodes('It reached node (x.', ['x'], () => '(x')).toHaveLength(3)
+})
+
+test('a publication that nobody missed has steps too', () => {
+  const row = { node: 'b', t: 0.4, way: [0], title: '', text: '' } as WhyRow
+  const { words, steps, deciding } = accountOf(why, row, String, [])
+  expect(plainText(words)).toBe('The publication from node a reached node b after 0.40 s and 1 hop.')
+  expect(steps.map(({ t }) => t)).toEqual([10, 10.4])
+  expect(deciding).toBe(1)
+  expect(plainText(accountOf(why, undefined, String, []).words)).toBe('Nobody had subscribed when node a published.')
+})
+
+test.each([
+  [9, []],
+  [10.1, [0.25]],
+  [10.5, [1, 0.25]],
+  [20, [1, 0.5]],
+])('at %d s the hops have come %j of their way', (t, shares) => {
+  const drawn = hopsUntil(why, hops, t, (id) => 'abc'.indexOf(id))
+  expect(drawn.map(({ u }) => Number(u.toFixed(3)))).toEqual(shares)
+})
+
+test('the card points at its subject without covering the route, or finds no room', () => {
+  const [card, subject] = [{ width: 360, height: 200 }, { x: 450, y: 300, r: 30 }]
+  const route = Array.from({ length: 23 }, (_, k) => boxAround({ x: 20 * k, y: 300 }, 8))
+  const box = placeCard(card, { width: 700, height: 600 }, subject, route, [])!
+  expect(route.filter((part) => overlap(box, part))).toEqual([])
+  expect(tailFor(box, subject)).toBeDefined()
+  expect(placeCard(card, { width: 700, height: 400 }, { ...subject, y: 200 }, [boxAround({ x: 350, y: 200 }, 350, 8)], [])).toBeUndefined()
+})
