@@ -21,6 +21,7 @@ from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, pending
 from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
+from engine.run.why._cause import AROUND_S
 from engine.run.why._types import LayerMessages, Origin, Why
 from engine.run.why.answer import why
 from engine.run.why.layer_messages import layer_messages
@@ -65,14 +66,19 @@ class Question:
     now: float
     waiting: dict[int, DeliveryState]
     files: Files | None = None
+    subscriber: int | None = None
+    """The subscriber for which further replays confirm the cause."""
 
     @classmethod
-    def about(cls, track: Track, number: int) -> Question:
+    def about(cls, track: Track, number: int, subscriber: str | None = None) -> Question:
         """Create the request for publication `number`. Call this in the session's task. Raises ScenarioError."""
         run = track.present
         if not 1 <= number <= len(run.publications):
             allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
             raise ScenarioError("publication", number, allowed, "there is no such publication")
+        if subscriber is not None and subscriber not in run.network.ids:
+            raise ScenarioError("subscriber", subscriber, "the id of a node", "there is no such node")
+        v = None if subscriber is None else run.network.ids.index(subscriber)
         publication = run.publications[number - 1]
         # The run keeps changing the publication, so the worker thread gets a copy of its current state.
         copy = replace(
@@ -83,11 +89,11 @@ class Question:
             hops={},
         )
         past = Past(run.scenario, track.snapshots)
-        return cls(publication, copy, past, run.now, pending(run, publication), shown_files(track))
+        return cls(publication, copy, past, run.now, pending(run, publication), shown_files(track), v)
 
     def answer(self) -> Why:
         """Replay the publication, and return its explanation as plain data. For a worker thread. Raises ScenarioError."""
-        return as_plain(why(self.past.start, self.copy, self.now, self.waiting, self.files))
+        return as_plain(why(self.past.start, self.copy, self.now, self.waiting, self.files, self.subscriber))
 
 
 def shown_files(track: Track) -> Files:
@@ -156,6 +162,7 @@ class Kept:
     copy: Publication
     waiting: dict[int, DeliveryState]
     answer: Why
+    subscriber: int | None = None
 
     def fits(self, question: Question) -> bool:
         """Whether the question is about the same publication in the same state, so that the answer still holds."""
@@ -165,7 +172,16 @@ class Kept:
             new.duplicates,
             new.delivered,
         )
+        same &= self.subscriber == question.subscriber
         return same and self.waiting == question.waiting and self.publication() is question.publication
+
+
+def _may_learn(answer: Why, now: float) -> bool:
+    """Whether a later answer may add the step in which the deciding node learns better."""
+    cause = answer.get("cause")
+    return bool(
+        cause and cause["belief"] and cause["belief"]["until"] is None and now < cause["t"] + AROUND_S
+    )
 
 
 class Answers:
@@ -190,8 +206,11 @@ class Answers:
                     return kept.answer
             answer = await self._replay(question.answer)
             # A hop without an end is still in flight, so the explanation will change and is not cached.
-            if all(hop["end"] is not None for hop in answer["hops"]):
-                self._kept.append(Kept(ref(question.publication), question.copy, question.waiting, answer))
+            if all(hop["end"] is not None for hop in answer["hops"]) and not _may_learn(answer, question.now):
+                kept = Kept(
+                    ref(question.publication), question.copy, question.waiting, answer, question.subscriber
+                )
+                self._kept.append(kept)
             return answer
 
     async def find(self, search: Callable[[], T]) -> T:

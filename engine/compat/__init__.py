@@ -6,6 +6,7 @@
 from engine.core.deprecation import Moved
 
 _CALLS = "engine.compat.calls"
+_DIAGNOSES = "engine.compat.diagnoses"
 _TABLES = "engine.compat.tables"
 _EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
@@ -39,6 +40,9 @@ MODULES = {
     ),
     "engine.play.living": Moved("engine.run.live_network", Living="engine.run.live_network:LiveNetwork"),
     "engine.play.scene": Moved("engine.run.simulation", Scene="engine.run.simulation:Simulation"),
+    "engine.run.why.off_ring": Moved(_DIAGNOSES),
+    "engine.run.why.on_ring": Moved(_DIAGNOSES),
+    "engine.run.why.rendezvous": Moved(_DIAGNOSES),
     "engine.sweeps.routes": Moved("engine.sweeps.static_runs"),
     "engine.sweeps.student": Moved("engine.sweeps.student_t"),
     "engine.world.builtin": Moved(

@@ -108,6 +108,8 @@ class Run(DeprecatedMembers):
         self._warmup_end = just_before(scenario.warmup_s) if scenario.warmup_s else inf  # inf once it is over
         self._ticks = 0  # samples due so far on the regular grid
         self._records: list[Record] = []
+        # A replay for *Why?* skips the commands for whose index and command this function returns True.
+        self._leaves_out: Callable[[int, Command], bool] | None = None
         self._number_watch = spec.nodes.new_watch(self.network.names)
         self._latest_step = Progress(0, 0), Progress(0, 0), -inf  # from, to, and when it ended
         if state is not None:
@@ -259,6 +261,9 @@ class Run(DeprecatedMembers):
 
     def _apply(self, index: int, event: Command) -> None:
         """Execute a command, record it in the trace and the recoveries, and sample the wrong variables afterwards."""
+        if self._leaves_out is not None and self._leaves_out(index, event):
+            self.applied.append(index)
+            return
         self._follow_tree_setup()
         if event.corrupts:  # a fault may put numbers where correct code has nodes
             self._end_number_watch()

@@ -159,10 +159,13 @@ async def why(
     background: Annotated[
         bool, Query(description="a publication that cannot be explained gives the status 204 instead of 422")
     ] = False,
+    subscriber: Annotated[
+        str | None, Query(description="the id of a subscriber for which further replays confirm the `cause`")
+    ] = None,
 ) -> Why | Response:
     """How a publication reached its subscribers, and why some missed it."""
     try:
-        question = await server.sessions.on(id, lambda session: Question.about(session, number))
+        question = await server.sessions.on(id, lambda session: Question.about(session, number, subscriber))
         return await server.sessions.answers.to(question)
     except ScenarioError:
         if not background:

@@ -2,47 +2,47 @@
 
 A run is determined by its scenario, so any part of it can be simulated again. This module replays the publication, and
 reads the routing tables along its route. If messages were lost, a second replay delivers them: a subscriber that now gets
-the publication had missed it because of that loss. If stale entries may be the reason, a few seconds before the publication
-are replayed too, to find out which node had caused those entries.
+the publication had missed it because of that loss. Any other cause needs many replays, so `_search` looks for it only on
+request, and for one subscriber.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cache
 from math import nextafter
 
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
+from engine.core.deprecation import keep_names
 from engine.core.errors import PluginError, ScenarioError
-from engine.core.port import LOCAL
-from engine.core.trace import DELIVER, DROP, REASONS, RECV, SEND, Record
+from engine.core.trace import Record
 from engine.run.code.files import Files, Place
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.deliveries import Publication
-from engine.run.delivery_states import DeliveryState, is_final, is_travelling, pending
+from engine.run.delivery_states import DeliveryState, is_final, pending
 from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.run.simulation import Simulation
+from engine.run.why import _cause
+from engine.run.why._replays import CAN_BE_SAVED, Replays, Saved, TooLong
 from engine.run.why.case import Case, Reason, Unroutable, decided_by
-from engine.run.why.change_watch import ChangeWatch
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.node_names import in_sentences
-from engine.run.why.origin import Start, entries
-from engine.run.why.reasons import NOTHING_CAME, reason
-from engine.run.why.story import Hop, Story, read
+from engine.run.why.origin import Start
+from engine.run.why.reasons import reason
+from engine.run.why.story import Story, read
 from engine.run.why.table_watch import Look, TableWatch
 
-LOOK_BACK_S = 8.0
-"""How long before the publication the replay begins that searches for the origin of stale entries."""
 SETTLE_S = 0.1
 MOST_EVENTS = 300_000
 """The largest number of engine events that a replay simulates. Later events are not reported."""
-BY_CHANCE = ("loss", "fading", "collision", "busy")
-CAN_BE_SAVED = (*BY_CHANCE, "dead-link", "command")
+
+keep_names(
+    __name__, "engine.compat.diagnoses", "BY_CHANCE", "LOOK_BACK_S", instead="engine.run.why.answer.why"
+)
 
 
 @dataclass
@@ -63,6 +63,8 @@ class Answer:
     """The nodes that were switched off when the publication was made."""
     failed_links: tuple[tuple[int, int], ...] = ()
     """The links that were cut then, in at least one direction."""
+    cause: _cause.Cause | None = None
+    """The cause for the subscriber that was asked about."""
 
     def decided_by(self, hop: int) -> tuple[Look, int] | None:
         """Return the sender's routing table at a hop, and the key of the entry that it followed; None if unknown."""
@@ -84,12 +86,14 @@ def why(
     now: float,
     waiting: Mapping[int, DeliveryState] | None = None,
     files: Files | None = None,
+    subscriber: int | None = None,
 ) -> Answer:
     """Explain, by replaying the run, why each subscriber that lacks a publication at time `now` has not received it.
 
     `start` returns a copy of the run at or before a time. `waiting` has the publication's pending deliveries at `now`; if
     it is None, a replay finds them. `files` has the source files whose lines may be named; None means all files of the
-    protocol. Raises ScenarioError if the replay is too long.
+    protocol. With a `subscriber` that lacks the publication, further replays search for the cause. Raises ScenarioError if
+    the replay is too long.
     """
     before = nextafter(publication.t, 0.0)  # a snapshot at time t may already include the first sends
     run = start(before)
@@ -119,14 +123,12 @@ def why(
     story = read(records, kinds, publication.number, run.simulation.deliveries)
     next_column = next((k for k, (_, kind) in enumerate(watch.columns) if kind == "position"), None)
     message_fields = [run.protocol.messages[kind].type.__annotations__ for kind in kinds]
-    # The fields of the publication's messages show how the protocol routes: with an end point `ep`, copies branch on the
-    # ring, and with a `key`, they go to a node that lists the subscribers. `Case` describes each argument.
     case = Case(
         story,
         publication.node,
         in_sentences(run.network.names),
         watch.looks,
-        _originator_finder(start, watch, publication, run.now),
+        lambda *_: NONE,
         parents,
         next_column,
         any("ep" in names for names in message_fields),
@@ -141,16 +143,14 @@ def why(
         unroutable,
         run.protocol.overlays.get("store", {}).keys() == {"publication"},
     )
-    # To test whether a loss is to blame, replay once more with the lost messages delivered.
-    if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
-        case.rescued = _with_lost_messages(start(before), publication, story, run.now)
+    if missed - waiting.keys():
+        case.rescued = _rescued(Replays(start, publication, 2 * MOST_EVENTS), story, missed - waiting.keys())
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
-    unexplained = [v for v, explanation in reasons.items() if explanation.kind in NOTHING_CAME]
-    if unexplained and any(hop.outcome in BY_CHANCE for hop in story.hops):
-        # The radio may have lost further messages in that replay, so another replay saves these too.
-        rescued = _with_lost_messages(start(before), publication, story, run.now, further=True)
-        case.rescued |= {v: rescued[v] for v in unexplained if v in rescued}
-        reasons |= {v: reason(case, v) for v in unexplained}
+    cause = None
+    if subscriber is not None and subscriber in missed:
+        replays = Replays(start, publication, _cause.MOST_EVENTS)
+        cause = _cause.cause(replays, run, case, subscriber, reasons[subscriber], now)
+        reasons[subscriber] = cause.reason
     return Answer(
         publication,
         run.now,
@@ -162,6 +162,7 @@ def why(
         sent_at,
         failed_nodes,
         failed_links,
+        cause,
     )
 
 
@@ -245,100 +246,16 @@ def _replay_publication(
     return departures
 
 
-def _originator_finder(
-    start: Start, watch: TableWatch, publication: Publication, until: float
-) -> Callable[[Look, int], int]:
-    """Return a function that finds the node whose message first caused a table entry, or NONE if that was too long ago."""
-
-    @cache
-    def replayed() -> ChangeWatch | None:
-        """Replay from LOOK_BACK_S before the publication, watching nodes with wrong entries; None if that is too long."""
-        assert watch.layer is not None
-        run = start(max(0.0, publication.t - LOOK_BACK_S))
-        nodes = {look.node for look in watch.looks.values() if look.wrong}
-        change_watch = ChangeWatch(run, nodes, entries(watch.layer, publication.channel, publication.t))
-        is_complete = _advance(run, until, MOST_EVENTS)
-        change_watch.take_records()
-        return change_watch if is_complete else None
-
-    def told_by(look: Look, entry: int) -> int:
-        """Return the node that started the chain of messages that last changed this table entry, or NONE if unknown."""
-        change_watch = replayed()
-        change = change_watch and change_watch.latest(look.node, entry, (look.t, look.event))
-        if not change_watch or not change:
-            return NONE
-        messages, _ = change_watch.causes(change.event, look.node)
-        return messages[-1].sender if messages else NONE
-
-    return told_by
-
-
-def _can_be_saved(hop: Hop) -> bool:
-    """Return whether a second replay should deliver this lost message.
-
-    A message to a failed node qualifies only if it is routed. Otherwise, the tables show which subscribers it was for.
-    """
-    return hop.outcome in CAN_BE_SAVED or (hop.outcome == "dead-node" and hop.is_routed)
-
-
-def _with_lost_messages(  # noqa: C901
-    run: Run, publication: Publication, story: Story, until: float, *, further: bool = False
-) -> dict[int, int]:
-    """Replay with the lost messages delivered. Map each node that now gets the publication to the last lost hop before it.
-
-    A receiver that was off continues with the state that it had. With `further`, the messages that follow from the lost
-    messages are also delivered if the radio loses them.
-    """
-    sim, number, kinds = run.simulation.sim, publication.number, run.simulation.deliveries.kinds
-    lost_hop_by_seq: dict[int, int] = {}  # the lost hop that a message follows from; NONE: from none
-    # The same is kept by node, for what a node sends later, such as after a message to itself.
-    lost_hop_by_node: dict[int, int] = {}
-    rescued: dict[int, int] = {}
-
-    messages: dict[int, object] = {}
-
-    def save(k: int, node: int, to: int, message: object) -> None:
-        """Deliver a lost message from `node` to `to`, and attribute its consequences to the lost hop k."""
-        lost_hop_by_seq[sim.seq] = lost_hop_by_node[to] = k
-        peers = sim.peers[to]
-        sim.inject(to, message, peers.index(node) if node in peers else LOCAL)
-
-    def play(t: float) -> bool:
-        """Simulate up to time t. Return True if a further lost message was injected, which has yet to be handled."""
-        run.advance(t)
-        has_saved = False
-        # The records are (SEND, t, seq, cause, sender, to, kind, message), (DROP, t, seq, receiver, sender, kind, reason),
-        # (RECV, t, seq, receiver, …) and (DELIVER, t, cause, node, channel, publication).
-        for record in run.drain():
-            if record[0] == SEND and record[6] in kinds and number in publications_in(record[7]):
-                lost_hop_by_seq[record[2]] = lost_hop_by_seq.get(
-                    record[3], lost_hop_by_node.get(record[4], NONE)
-                )
-                messages[record[2]] = record[7]
-            elif record[0] == DROP and further and record[2] in messages:
-                if lost_hop_by_seq[record[2]] != NONE and REASONS[record[6]] in BY_CHANCE:
-                    save(lost_hop_by_seq[record[2]], record[4], record[3], messages[record[2]])
-                    has_saved = True
-            elif record[0] == RECV and lost_hop_by_seq.get(record[2], NONE) != NONE:
-                lost_hop_by_node[record[3]] = lost_hop_by_seq[record[2]]
-            elif record[0] == DELIVER and record[5] == number:
-                rescued.setdefault(
-                    record[3], lost_hop_by_seq.get(record[2], lost_hop_by_node.get(record[3], NONE))
-                )
-        return has_saved
-
-    run.watch("publications")
-    with suppress(ScenarioError):  # a later command may not fit this other course of the run
-        # Deliver each lost message at the time of its loss.
-        for k, hop in enumerate(story.hops):
-            if _can_be_saved(hop) and hop.end is not None:
-                play(hop.end)
-                if hop.outcome == "dead-node":
-                    sim.set_alive(hop.to, True)
-                save(k, hop.node, hop.to, hop.message)
-        has_saved = play(until)
-        last_event, replayed = run.events + MOST_EVENTS, run.publications[number - 1]
-        # Continue while a subscriber lacks the publication and copies are still travelling.
-        while replayed.missing() and run.events < last_event and (has_saved or is_travelling(run, replayed)):
-            has_saved = play(run.now + SETTLE_S)
-    return {v: k for v, k in rescued.items() if k != NONE}
+def _rescued(replays: Replays, story: Story, missed: set[int]) -> dict[int, int]:
+    """Replay without the losses. Map each subscriber that now gets the publication to the last lost hop on its route."""
+    lost = {
+        (hop.node, hop.to): k
+        for k, hop in reversed(list(enumerate(story.hops)))
+        if hop.outcome in CAN_BE_SAVED
+    }
+    with suppress(TooLong):
+        if lost:
+            outcome = replays.replay([Saved(*link) for link in lost], missed, lucky=True)
+            ways = ((v, (hop.node, hop.to)) for v in missed for hop in outcome.saved_on_way_to(v))
+            return {v: lost[link] for v, link in ways if link in lost}
+    return {}

@@ -62,7 +62,7 @@ class Case:
     `parents`: each node's parent variable at the time of the publication, or None without a tree.
     `next_column`: the routing table's column with the next subscriber's ring position, if it has such a column.
     `branches`: whether a publication branches on the ring.
-    `told_by`: finds the node that first caused a table entry, or NONE if that is unknown.
+    `told_by`: returns NONE. `engine.run.why.origin` finds the node that caused a table entry.
     `left`: the nodes that failed or unsubscribed while the publication travelled.
     `rescued`: the subscribers that get the publication if nothing is lost, each with the last lost hop on its route.
     `routed`: the subscribers to which the nodes had a route, or None if the protocol does not report that.

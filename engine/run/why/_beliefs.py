@@ -1,0 +1,209 @@
+"""Puts a corrected value into words, from the label, kind and axes that its layer declares."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from engine.core.contents import Given, given_as
+from engine.core.declare import NONE, Field, fields
+from engine.core.value_text import text_of
+from engine.run import views
+from engine.run.simulation import Simulation
+from engine.run.why._replays import Restored
+from engine.run.why._variables import Place, value_at
+
+_TELLING_KINDS = ("position", "node", "slot", "flag", "hops", "int", "seconds")
+"""The kinds of variable, from the kind that says most to a reader."""
+
+
+@dataclass(frozen=True)
+class Belief:
+    """A wrong value in words. `clause` follows "because", and `lesson` follows the node's name when it learns better."""
+
+    place: Place
+    label: str
+    about: int
+    believed: str
+    truth: str
+    clause: str
+    lesson: str
+    believed_positions: Sequence[int] = ()
+    true_positions: Sequence[int] = ()
+
+
+def beliefs(real: Simulation, correction: Restored, names: Sequence[str], subscriber: int) -> list[Belief]:
+    """Describe the values that a correction replaces in `real`, the most telling value first."""
+    words = _Words(real, correction, names, subscriber)
+    places = sorted(correction.places, key=words.rank)
+    found: dict[str, Belief] = {}
+    for belief in map(words.belief, places):
+        found.setdefault(belief.clause, belief)
+    return list(found.values())
+
+
+class _Words:
+    """Describes the values of one node."""
+
+    def __init__(self, real: Simulation, correction: Restored, names: Sequence[str], subscriber: int) -> None:
+        self.real, self.source, self.names, self.subscriber = real, correction.source, names, subscriber
+        self.v, self.name = correction.node, names[correction.node]
+
+    def rank(self, place: Place) -> int:
+        """Return a number that is the smaller, the more the value says to a reader."""
+        if place.field is None or self._position_fields(place) or self._is_record(place):
+            return -1
+        name = "flag" if place.field.kind.hi == "channels" else place.field.kind.name
+        return _TELLING_KINDS.index(name) if name in _TELLING_KINDS else len(_TELLING_KINDS)
+
+    def belief(self, place: Place) -> Belief:
+        """Describe one value."""
+        if place.field is None:
+            return self._attribute(place)
+        if pair := self._position_fields(place):
+            return self._positions(place, *pair)
+        return self._declared(place, place.field)
+
+    def _about(self, place: Place) -> int:
+        """Return the node that an entry is about, according to its axes, or NONE."""
+        indices = dict(zip(place.field.axes if place.field else (), place.path, strict=False))
+        if "slot" in indices:
+            return self.real.sim.peers[self.v][indices["slot"]]
+        return int(indices.get("node", NONE))
+
+    def _is_record(self, place: Place) -> bool:
+        """Whether the value is an entry of a list of nodes, and should name the subscriber."""
+        is_listed = place.field is not None and place.field.kind.name == "node" and bool(place.path)
+        return (
+            is_listed and self._about(place) == NONE and self.source.value(self.v, place) == self.subscriber
+        )
+
+    # --- the positions of a node on the ring
+
+    def _position_fields(self, place: Place) -> tuple[str, str] | None:
+        """Return the names of a list of a node's positions and of its length, if the place belongs to either."""
+        ring = self.real.spec.overlays.get("ring", {})
+        pairs = [(ring.get("positions", ""), ring.get("size", ""))]
+        layer = next(x for x in self.real.spec.layers if x.key == place.layer)
+        declared = {f.name: f.axes for f in fields(layer.state)}
+        # The positions of a neighbour have the axis `near`.
+        pairs += [
+            (f"{layer.key}.{name}", f"{layer.key}.{name}_size")
+            for name, axes in declared.items()
+            if axes == ("slot", "near") and f"{name}_size" in declared
+        ]
+        return next((pair for pair in pairs if f"{place.layer}.{place.name}" in pair and all(pair)), None)
+
+    def _positions(self, place: Place, positions: str, size: str) -> Belief:
+        """Describe where the node believed itself or a neighbour to be on the ring."""
+        about = self._about(place)
+
+        def listed(simulation: Simulation) -> list[int]:
+            """Return the positions that the node has stored in this simulation."""
+            layer = getattr(simulation.state(), place.layer)
+            row, count = (getattr(layer, name.partition(".")[2])[self.v] for name in (positions, size))
+            if about != NONE:
+                row, count = row[place.path[0]], count[place.path[0]]
+            return list(row)[:count]
+
+        believed, true = listed(self.real), listed(self.source.simulation)
+        if believed == true and place.field is not None:
+            return self._declared(place, place.field)
+        who = self.v if about == NONE else about
+        name, whom = self.names[who], "itself" if about == NONE else self.names[about]
+        if not believed:
+            had = "had no position on the ring" if about == NONE else f"knew no position of {whom}"
+            clause = f"{self.name} {had}, instead of {_at(true)}"
+        else:
+            instead = _and(true) if true else "having no position"
+            clause = f"{self.name} believed {whom} to be at {_at(believed)} instead of {instead}"
+        return Belief(
+            place,
+            "positions on the ring",
+            who,
+            f"{name} is at {_and(believed)}" if believed else f"{name} has no position",
+            f"{name} belongs at {_and(true)}" if true else f"{name} has no position",
+            clause,
+            f"learns of {_at(true)}" if true else f"learns that {name} has no position",
+            believed,
+            true,
+        )
+
+    # --- other declared variables
+
+    def _declared(self, place: Place, field: Field) -> Belief:
+        """Describe an entry of a declared variable."""
+        kind, about = field.kind, self._about(place)
+        label = kind.label or field.name
+        label = label if label[:2].isupper() else label[0].lower() + label[1:]
+        values = value_at(self.real, self.v, place), self.source.value(self.v, place)
+        is_position = kind.name == "position" and not re.search("length|steps", label)
+        believed, true = (self._shown(field, x, is_position=is_position) for x in values)
+        subject, count = label, 0
+        if about != NONE:
+            subject, count = re.subn(
+                r"\b(this (neighbour|child|broker|node)|it|there)$", self._of(about), label
+            )
+        whose = f" for {self.names[about]}" if about != NONE and not count else ""
+        clause = f"{self.name}'s value of “{subject}”{whose} was {believed} instead of {true}"
+        if self._is_record(place):
+            clause = f"{self.name} had no record of {true} as “{label}”"
+        elif kind.name == "flag":
+            whom = "itself" if about == NONE else self.names[about]
+            clause = f"{self.name} had {'wrongly' if values[0] else 'not'} marked {whom} as “{label}”"
+        elif is_position and NONE not in values:
+            clause = f"{self.name} believed the {subject}{whose} to be at {believed} instead of {values[1]}"
+        elif is_position and values[0] == NONE:
+            clause = f"{self.name} knew of no {subject}{whose}, instead of the {subject} at {true}"
+        elif is_position or kind.name in ("node", "slot", "hops") or kind.hi == "channels":
+            clause = f"{self.name} believed the {subject}{whose} to be {believed} instead of {true}"
+        positions = [[x] if is_position and x != NONE else [] for x in values]
+        shown = [f"{subject}{whose}: {x}" for x in (believed, true)]
+        return Belief(place, label, about, shown[0], shown[1], clause, "learns the right value", *positions)
+
+    def _of(self, w: int) -> Any:
+        """Return the replacement for the words by which a label refers to node w."""
+        return lambda words: f"behind {self.names[w]}" if words[0] == "there" else self.names[w]
+
+    def _shown(self, field: Field, value: Any, *, is_position: bool) -> str:
+        """Return a value as the inspector shows it, with the names of channels and the word "position"."""
+        if field.kind.hi == "channels":
+            return views.cell(self.real, "channels", value, {}).replace("–", "none")
+        if value == NONE and field.kind.lo == NONE:
+            return "none"
+        if field.kind.name in ("node", "slot"):
+            nodes = self.real.sim.peers[self.v] if field.kind.name == "slot" else range(len(self.names))
+            return self.names[nodes[value]] if 0 <= value < len(nodes) else "none"
+        return f"position {value}" if is_position else views._shown(self.real, field.kind, self.v, value)
+
+    # --- attributes of a class
+
+    def _attribute(self, place: Place) -> Belief:
+        """Describe an attribute of a node's object, or one of its entries."""
+        label, values = (
+            f"self.{place.name}",
+            (value_at(self.real, self.v, place), self.source.value(self.v, place)),
+        )
+        about = next((int(x) for x in place.path if given_as(x) is Given.NODE), NONE)
+        key = "".join(text_of(x, 40) for x in place.path)
+        if place.path and not isinstance(value_at(self.real, self.v, place._replace(path=())), dict):
+            believed, true = (f"{key} is {'' if x else 'not '}in {label}" for x in values)
+            clause = f"{self.name} {'had' if values[0] else 'did not have'} {key} in {label}"
+        else:
+            entry, (was, right) = f"{label}[{key}]" if key else label, (text_of(x, 40) for x in values)
+            believed, true = f"{entry} is {was}", f"{entry} is {right}"
+            clause = f"{self.name}'s {entry} was {was} instead of {right}"
+        return Belief(place, label, about, believed, true, clause, "learns the right value")
+
+
+def _and(numbers: Sequence[int]) -> str:
+    """Return a list such as "2, 6 and 8"."""
+    *first, last = map(str, numbers)
+    return f"{', '.join(first)} and {last}" if first else last
+
+
+def _at(positions: Sequence[int]) -> str:
+    """Return "position 7" or "positions 2 and 6"."""
+    return f"position{'s' * (len(positions) > 1)} {_and(positions)}"
