@@ -395,7 +395,8 @@ test('nothing is covered in four runs with mobile nodes, their brokers and their
   await expect(page.getByTestId('why-card')).toBeVisible()
   await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
   await rested(page)
-  const xOf = (id: string): Promise<number> => page.evaluate((one) => window.ringcast.node(one)!.screen!.x, id)
+  const xOf = (id: string): Promise<number> =>
+    page.evaluate((one) => window.ringcast.node(one)!.screen!.x, id)
   // The publisher is at 4 m and s2 at 110 m. The passenger has passed the last broker, which is at 154 m.
   const pixelsPerMetre = ((await xOf('s2')) - (await xOf('p'))) / (110 - 4)
   expect(4 + ((await xOf('s1')) - (await xOf('p'))) / pixelsPerMetre).toBeGreaterThan(154)

@@ -57,7 +57,7 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
   await whyLink(page).click()
 
   await test.step('a simple loss shows its moment and no belief', async () => {
-    await expect(explanation(page).getByRole('heading')).toHaveText(/^Node\s*4 missed the publication because/)
+    await expect(explanation(page).getByRole('heading')).toHaveText(/4 missed the publication because/)
     await expect(explanation(page)).toBeFocused()
     await until(page, () => window.ringcast.present === 24 && window.ringcast.t < 22.2)
     await expect(stepCard(page)).toContainText(/node 2.*node 3/i)
@@ -96,18 +96,22 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
 
   // Its mark on the timeline asks the same.
   await clickMark(page, 22)
-  await expect(explanation(page).getByRole('heading')).toHaveText(/^Node\s*4 missed/)
+  await expect(explanation(page).getByRole('heading')).toHaveText(/4 missed/)
 })
 
 test('Why? rewinds the stage to a wrong belief, and leaves the run as it was @slow', async ({ page }) => {
   await openSession(page, FIGURE)
   await stepTo(page, 35)
   await play(page)
-  await missedMarks(page).and(page.getByRole('button', { name: /^Node b/ })).click()
+  await missedMarks(page)
+    .and(page.getByRole('button', { name: /^Node b/ }))
+    .click()
   const commands = await page.evaluate(() => window.ringcast.commands)
 
   await test.step('the card shows the belief beside the truth, and covers no node of the route', async () => {
-    await expect(explanation(page).getByRole('heading')).toHaveText(/b missed the publication because node\s*d/)
+    await expect(explanation(page).getByRole('heading')).toHaveText(
+      /b missed the publication because\s*d believed/,
+    )
     await expect(clock(page)).toHaveText('32.8 s')
     await expect(page.getByTestId('belief')).toHaveText(/d believed\s*b is at 1.*In truth\s*b belongs at 7/)
     await expect.poll(async () => (await coveredNodes(page)).filter((id) => 'redb'.includes(id))).toEqual([])
@@ -188,7 +192,12 @@ test.describe('on a phone', () => {
 
     await expect(currentStep(page)).toHaveText(/^2/)
     const touch = await page.context().newCDPSession(page)
-    for (const [type, x] of [['touchStart', 100], ['touchMove', 170], ['touchMove', 240], ['touchEnd', 0]] as const)
+    for (const [type, x] of [
+      ['touchStart', 100],
+      ['touchMove', 170],
+      ['touchMove', 240],
+      ['touchEnd', 0],
+    ] as const)
       await touch.send('Input.dispatchTouchEvent', { type, touchPoints: x ? [{ x, y: card!.y + 20 }] : [] })
     await expect(currentStep(page)).toHaveText(/^1/)
 

@@ -101,7 +101,10 @@ export function glyph(name: Glyph, r: number): Part[] {
         { d: shape.circle(r * 1.1), fill: 'ink' },
       ]
     case 'decides':
-      return [{ d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong', width: 2 }, ...glyph('forwards', r)]
+      return [
+        { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong', width: 2 },
+        ...glyph('forwards', r),
+      ]
     case 'believed':
       return glyph('missed', r).slice(0, 1)
     case 'would-get':

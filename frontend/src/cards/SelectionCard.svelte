@@ -43,15 +43,13 @@
   })
   const main = $derived.by((): MenuItem[] => {
     if (downEnd === undefined)
-      return failure
-        .slice(0, 1)
-        .map(({ label, key, run, command }) => ({
-          label,
-          key,
-          run,
-          main: true,
-          aim: command === 'fail-node' ? aimAtSwitch : undefined,
-        }))
+      return failure.slice(0, 1).map(({ label, key, run, command }) => ({
+        label,
+        key,
+        run,
+        main: true,
+        aim: command === 'fail-node' ? aimAtSwitch : undefined,
+      }))
     const name = shown.world.names[downEnd] ?? ''
     const label = name.length > 5 ? 'Switch it on' : `Switch ${name} on`
     return actionsOn({ node: downEnd }, shown).failure.map(({ run }) => ({ label, run, main: true }))

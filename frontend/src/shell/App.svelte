@@ -6,14 +6,7 @@
   import { expose } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
   import { keepFocus } from './keepFocus'
-  import {
-    loadCode,
-    loadDraw,
-    loadDrawer,
-    loadPalette,
-    loadSweep,
-    preloadActions,
-  } from './laterPanels'
+  import { loadCode, loadDraw, loadDrawer, loadPalette, loadSweep, preloadActions } from './laterPanels'
   import { isPaletteKey, pressKey } from '../palette/keys'
   import { media } from '../util/media.svelte'
   import { showsRun } from '../palette/timeCommands'

@@ -35,7 +35,9 @@
   const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
   const explains = $derived(ui.why !== null && run.welcomed && opening.isShown())
   /** On a projector, the question of a poll is the headline. */
-  const tells = $derived(interrupted || explains || (ui.parts ? ui.shows('story') : !(ui.presenting && session.poll)))
+  const tells = $derived(
+    interrupted || explains || (ui.parts ? ui.shows('story') : !(ui.presenting && session.poll)),
+  )
   const hasSwitch = $derived(switches && ui.shows('switch') && !introduction.chapter && !ui.presenting)
 
   /** The introduction explains its symbols itself, and a phone shows them in the row of the cards. */
@@ -71,7 +73,10 @@
     {:else if introduction.chapter}<div class="story" hidden={interrupted}>
         <Lazy part={import('../guide/Introduction.svelte')} />
       </div>{/if}
-    {#if !explains && (!introduction.chapter || interrupted)}<div class="story" hidden={!tells && !ui.placing}>
+    {#if !explains && (!introduction.chapter || interrupted)}<div
+        class="story"
+        hidden={!tells && !ui.placing}
+      >
         <Lazy part={import('../story/Story.svelte')} />
       </div>{/if}
     {#if hasSwitch}<PaneSwitch brief={narrow} />{/if}

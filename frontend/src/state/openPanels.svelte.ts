@@ -118,6 +118,8 @@ class Ui {
   }
 
   shows(part: ScreenPart): boolean {
+    // Control messages and the marks of wrong state would hide the marks of an explanation.
+    if (part === 'control' && this.why !== null) return false
     return this.parts?.includes(part) ?? true
   }
 

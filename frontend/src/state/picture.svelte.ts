@@ -54,10 +54,10 @@ export const showsTree = (): boolean => ui.shows('tree') || ui.shows('unfolding'
  *
  * A lesson's step says whether control messages are drawn in flight. A step that counts transmissions without them also
  * hides subscription messages, because they are not counted. Outside lessons, only publications are drawn in the
- * introduction and for a projector, and no messages while the introduction hides them.
+ * introduction, in an explanation and for a projector, and no messages while the introduction hides them.
  */
 function shownKinds({ kinds }: Run): MessageKind[] {
-  const calm = !ui.parts && (ui.presenting || introduction.chapter !== null)
+  const calm = !ui.parts && (ui.presenting || ui.why !== null || introduction.chapter !== null)
   const structure = !calm && ui.shows('control')
   const drawn = { publication: true, subscription: structure || (!calm && !ui.shows('count')), structure }
   return kinds.map((kind) => ({ ...kind, hidden: introduction.hidesMessages || !drawn[kind.shape] }))

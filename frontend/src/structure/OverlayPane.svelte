@@ -72,6 +72,7 @@
     if (remark) return remark
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
     if (ui.parts) return ''
+    if (ui.why !== null && name === 'ring') return 'The positions that the nodes claim at this moment.'
     // Only the ring has a size.
     return size && shown.world.n > FEW_NODES ? `${size}. The grey arcs are shortcuts.` : structure.hint
   })

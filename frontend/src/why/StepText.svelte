@@ -5,7 +5,7 @@
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import { embedding } from '../util/embedding'
-  import { capitalise, durationText, momentText } from '../util/format'
+  import { capitalise, durationText } from '../util/format'
   import type { Why } from '../wire/messages.gen'
   import { beliefAt } from './account'
   import { explanation, nameOf } from './explanation.svelte'
@@ -22,15 +22,23 @@
 
 <div class="step">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it may scroll) -->
-  <div class="words scroll" role="group" aria-label="What happened in this step" aria-live="polite" tabindex="0">
+  <div
+    class="words scroll"
+    role="group"
+    aria-label="What happened in this step"
+    aria-live="polite"
+    tabindex="0"
+  >
     {#if step}
-      <p class="head"><b>{step.title}</b> <span class="mute">at {momentText(step.t)}</span></p>
+      <p class="head"><b>{step.title}</b> <span class="mute">at {step.t.toFixed(1)} s</span></p>
       {#if belief}
         <dl data-testid="belief">
           <div class="believed">
-            <dt>{nameOf(why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''))} believed</dt>
+            <dt>
+              {nameOf(why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''))} believed
+            </dt>
             <dd class={{ long: belief.believed.length > 22 }}>{belief.believed}</dd>
-            {#if belief.since !== null}<dd class="when">since {momentText(belief.since)}</dd>{/if}
+            {#if belief.since !== null}<dd class="when">since {belief.since.toFixed(1)} s</dd>{/if}
           </div>
           <div class="truth">
             <dt>In truth</dt>
@@ -42,12 +50,16 @@
         </dl>
       {/if}
       <p>{step.text}</p>
-      {#if why.cause && !why.cause.confirmed && index === account?.deciding}<p class="mute">{why.cause.note}</p>{/if}
+      {#if why.cause && !why.cause.confirmed && index === account?.deciding}<p class="mute">
+          {why.cause.note}
+        </p>{/if}
       {#if problem}<p role="alert">No cause was found. {capitalise(problem)}.</p>{/if}
       {#if !session.owner}
         <p class="mute">
           Only the owner can rewind this run, so the route is drawn on the map as it is now.
-          {#if !embedding}<button class="link" onclick={() => opening.copyRun()}>Open my own copy</button>{/if}
+          {#if !embedding}<button class="link" onclick={() => opening.copyRun()}>
+              Open my own copy
+            </button>{/if}
         </p>
       {/if}
     {/if}
@@ -56,7 +68,9 @@
     <label class="quiet">
       <span class="mute">Subscriber</span>
       <select value={row?.node} onchange={(e) => explanation.choose(e.currentTarget.value)}>
-        {#each why.rows as one (one.node)}<option value={one.node}>{nameOf(one.node)} ({rowText(one)})</option>{/each}
+        {#each why.rows as one (one.node)}<option value={one.node}>
+            {nameOf(one.node)} ({rowText(one)})
+          </option>{/each}
       </select>
       <Icon name="chevron" small />
     </label>
@@ -67,7 +81,11 @@
       <button class="outline previous" aria-disabled={index === 0} onclick={() => explanation.go(index - 1)}>
         <Icon name="chevron" small />Previous
       </button>
-      <button class={['next', isLast ? 'outline' : 'solid']} aria-disabled={isLast} onclick={() => explanation.go(index + 1)}>
+      <button
+        class={['next', isLast ? 'outline' : 'solid']}
+        aria-disabled={isLast}
+        onclick={() => explanation.go(index + 1)}
+      >
         Next<Icon name="chevron" small />
       </button>
       <span class="mute">{index + 1} of {steps.length}</span>
@@ -162,5 +180,32 @@
   }
   .next > :global(.ic) {
     rotate: -90deg;
+  }
+  /* Below wide pictures, the parts stand side by side. */
+  @container step (min-width: 600px) {
+    .step {
+      display: grid;
+      grid-template: minmax(0, 1fr) auto / auto minmax(0, 1fr);
+      gap: 4px 0;
+    }
+    .words {
+      grid-column: 1 / -1;
+      display: block;
+    }
+    .head {
+      display: inline;
+    }
+    dl {
+      float: right;
+      width: 54%;
+      margin-left: 16px;
+    }
+    label {
+      align-self: center;
+      margin-right: 16px;
+    }
+    .flex-row {
+      grid-column: 2;
+    }
   }
 </style>

@@ -54,8 +54,8 @@
 
 <style>
   .waterfall {
-    flex: 1;
-    min-height: 120px;
+    flex: 0 1 auto;
+    min-height: 88px;
     --name: 84px;
     --time: 72px;
   }

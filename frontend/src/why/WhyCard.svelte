@@ -41,7 +41,9 @@
     if (!why || !step) return
     const lit = ui.drawer === 'why' || ui.source ? explanation.lit : undefined
     const isThen = isAtStep || (session.owner && t >= why.t && t <= step.t)
-    const sketch = sketchOfStep({ shown, why, row, step, t, isThen, lit }, (isMap, what) => drawn.set(isMap, what))
+    const sketch = sketchOfStep({ shown, why, row, step, t, isThen, lit }, (isMap, what) =>
+      drawn.set(isMap, what),
+    )
     const legend: [Glyph, string][] = [['route', 'the route so far']]
     if (marksActor(step)) legend.push(['decides', step.kind === 'omitted' ? 'decides' : 'this step'])
     if (beliefAt(why, step)?.believed_positions.length) legend.push(['believed', 'what it believed'])
@@ -72,7 +74,11 @@
     if (!element || isBelow) return
     let [box, checkedAt, placedFor] = [undefined as Box | undefined, 0, '']
     return onTick(() => {
-      if (performance.now() - checkedAt < CHECK_MS || (session.owner && !isAtStep && !box && element.style.left)) return
+      if (
+        performance.now() - checkedAt < CHECK_MS ||
+        (session.owner && !isAtStep && !box && element.style.left)
+      )
+        return
       const host = hostPicture()
       if (!host) return
       checkedAt = performance.now()
@@ -129,14 +135,14 @@
   }
   /* The fixed height keeps the pictures in place from step to step. */
   .docked {
-    height: min(13.5em, 30dvh);
+    height: min(10.4em, 36dvh);
     margin: 0 var(--inset) 6px;
     padding-block: 8px;
     box-shadow: none;
   }
   @media (max-width: 640px) {
     .docked {
-      height: min(17em, 30dvh);
+      height: min(16.5em, 30dvh);
       margin-inline: 8px;
     }
   }

@@ -68,7 +68,13 @@
         {#if lit}<b>{nameOf(lit.sender)} → {lit.receiver === null ? 'all' : nameOf(lit.receiver)}</b>{/if}
         {#if entry}
           In the table of {nameOf(entry.node)}.
-          <Origin session={shown.session} node={entry.node} entry={entry.key} channel={why.channel} t={entry.t} />
+          <Origin
+            session={shown.session}
+            node={entry.node}
+            entry={entry.key}
+            channel={why.channel}
+            t={entry.t}
+          />
         {/if}
         {#if lit?.rule}
           {const { file, line, function: rule } = $derived(lit.rule)}
@@ -80,7 +86,9 @@
     </div>
   </section>
 {:else}
-  <section class="mute">{explanation.problem ? 'There is no answer.' : 'Replaying the publication …'}</section>
+  <section class="mute">
+    {explanation.problem ? 'There is no answer.' : 'Replaying the publication …'}
+  </section>
 {/if}
 
 <style>

@@ -12,7 +12,7 @@
 
   /** Page Up and Page Down are the keys of a presenter's clicker. */
   const KEYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -1, PageDown: 1 }
-  const OWN_KEYS = 'input, select, textarea, dialog, [role=slider], [role=menu], #drawer, .code-view'
+  const OWN_KEYS = 'input, select, textarea, dialog, [role=menu], #drawer, .code-view'
 
   explanation.follow()
   const { account, steps, index, row, problem } = $derived(explanation)
@@ -24,14 +24,21 @@
     if (node === selected) return
     selected = node
     const id = world.ids[node]
-    untrack(() => id !== undefined && explanation.why?.rows.some((one) => one.node === id) && explanation.choose(id))
+    untrack(
+      () =>
+        id !== undefined && explanation.why?.rows.some((one) => one.node === id) && explanation.choose(id),
+    )
   })
 
-  /** Changes the step. The pictures keep their arrow keys only if the focus has come to them by a key. */
+  /** Changes the step. The pictures and the timeline keep their arrow keys only if the focus has come to them by a key. */
   function key(e: KeyboardEvent): void {
     const by = KEYS[e.key]
     if (!by || e.shiftKey || e.ctrlKey || e.altKey || e.metaKey || ui.palette) return
-    if (e.target instanceof Element && e.target.closest(tabbed ? `${OWN_KEYS}, [data-picture]` : OWN_KEYS)) return
+    if (
+      e.target instanceof Element &&
+      e.target.closest(tabbed ? `${OWN_KEYS}, [data-picture], [role=slider]` : OWN_KEYS)
+    )
+      return
     e.preventDefault()
     e.stopPropagation()
     explanation.go(index + by)
@@ -45,7 +52,14 @@
   onpointerdowncapture={() => (tabbed = false)}
 />
 
-<div id="why" class={{ large: ui.presenting }} role="group" aria-label="Explanation" tabindex="-1" data-testid="why">
+<div
+  id="why"
+  class={{ large: ui.presenting }}
+  role="group"
+  aria-label="Explanation"
+  tabindex="-1"
+  data-testid="why"
+>
   <div class="lines">
     <h2 aria-live="polite" {@attach fitSentence}>
       {#if account}<Sentence words={account.words} />

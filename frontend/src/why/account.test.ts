@@ -14,14 +14,17 @@ const hops = [
 ] as WhyHop[]
 const why = { t: 10, node: 'a', expected: 1, out_of_reach: 0, hops, cause: null } as Why
 
-test('only the first mention of a node becomes its symbol, and an article does not', () => {
-  const text = 'Node a missed a copy because node 1 believed node a and node 12 to be at 1.'
-  const words = withNodes(text, ['a', '1'], String)
-  expect(plainText(words)).toBe(text)
-  expect(words.map((part) => (typeof part === 'string' ? part : `<${part.id}>`)).join('')).toBe(
-    '<a> missed a copy because <1> believed node a and node 12 to be at 1.',
-  )
-  expect(withNodes('It reached node (x.', ['x'], () => '(x')).toHaveLength(3)
+test.each([
+  ['b missed it because a believed b to be at 1.', '<b> missed it because <a> believed b to be at 1.'],
+  [
+    'Node b missed it because node a believed b to be at 1.',
+    '<b> missed it because <a> believed b to be at 1.',
+  ],
+  ['b missed it because a copy was lost.', '<b> missed it because a copy was lost.'],
+  ['No copy reached b.', 'No copy reached b.'],
+])('the nodes of "%s" become symbols, but an article does not', (text, expected) => {
+  const words = withNodes(text, 'b', 'a', String)
+  expect(words.map((part) => (typeof part === 'string' ? part : `<${part.id}>`)).join('')).toBe(expected)
 })
 
 test('a publication that nobody missed has steps too', () => {
@@ -30,7 +33,9 @@ test('a publication that nobody missed has steps too', () => {
   expect(plainText(words)).toBe('The publication from node a reached node b after 0.40 s and 1 hop.')
   expect(steps.map(({ t }) => t)).toEqual([10, 10.4])
   expect(deciding).toBe(1)
-  expect(plainText(accountOf(why, undefined, String, []).words)).toBe('Nobody had subscribed when node a published.')
+  expect(plainText(accountOf(why, undefined, String, []).words)).toBe(
+    'Nobody had subscribed when node a published.',
+  )
 })
 
 test.each([
@@ -44,10 +49,21 @@ test.each([
 })
 
 test('the card points at its subject without covering the route, or finds no room', () => {
-  const [card, subject] = [{ width: 360, height: 200 }, { x: 450, y: 300, r: 30 }]
+  const [card, subject] = [
+    { width: 360, height: 200 },
+    { x: 450, y: 300, r: 30 },
+  ]
   const route = Array.from({ length: 23 }, (_, k) => boxAround({ x: 20 * k, y: 300 }, 8))
   const box = placeCard(card, { width: 700, height: 600 }, subject, route, [])!
   expect(route.filter((part) => overlap(box, part))).toEqual([])
   expect(tailFor(box, subject)).toBeDefined()
-  expect(placeCard(card, { width: 700, height: 400 }, { ...subject, y: 200 }, [boxAround({ x: 350, y: 200 }, 350, 8)], [])).toBeUndefined()
+  expect(
+    placeCard(
+      card,
+      { width: 700, height: 400 },
+      { ...subject, y: 200 },
+      [boxAround({ x: 350, y: 200 }, 350, 8)],
+      [],
+    ),
+  ).toBeUndefined()
 })

@@ -1,6 +1,6 @@
 /** Turns the server's answer about one subscriber into the sentence and the steps that the stage shows. */
 import type { OwnMark } from '../state/openPanels.svelte'
-import { nodeWords, plainText, say, sentence, type Name, type Words } from '../story/words'
+import { nodeWords, plainText, say, sentence, type Name, type NamedNode, type Words } from '../story/words'
 import { capitalise, plural } from '../util/format'
 import type { Why, WhyBelief, WhyRow, WhyStep } from '../wire/messages.gen'
 import { seconds } from './waterfall'
@@ -15,20 +15,24 @@ export interface Account {
   deciding: number
 }
 
-/** Splits a sentence of the server at the first "node x" of each of these nodes, so that they are drawn as on the map. */
-export function withNodes(text: string, ids: readonly string[], name: Name): Words {
-  let words: Words = [text]
-  for (const id of new Set(ids)) {
-    const escaped = name(id).replace(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`)
-    const pattern = new RegExp(String.raw`\b([Nn]ode )${escaped}(?![\p{L}\p{N}])`, 'u')
-    const at = words.findIndex((part) => typeof part === 'string' && pattern.test(part))
-    const part = words[at]
-    const found = typeof part === 'string' && pattern.exec(part)
-    if (!found) continue
-    const [before, after] = [part.slice(0, found.index), part.slice(found.index + found[0].length)]
-    words = words.toSpliced(at, 1, before, { id, name: name(id), noun: found[1]! }, after)
-  }
-  return words.filter((part) => part !== '')
+/**
+ * Splits a sentence of the server where it names the subscriber and the node that believed something, so that they are
+ * drawn as on the map. A name elsewhere stays text, because it could be an article or a position.
+ */
+export function withNodes(text: string, subscriber: string, believer: string, name: Name): Words {
+  const node = (id: string): NamedNode => ({ id, name: name(id), noun: '' })
+  const start = [`${name(subscriber)} `, `Node ${name(subscriber)} `].find((one) => text.startsWith(one))
+  const rest = start ? text.slice(start.length - 1) : text
+  const belief = ['', 'node ']
+    .map((noun) => `because ${noun}${name(believer)} believed`)
+    .find((one) => rest.includes(one))
+  const at = belief ? rest.indexOf(belief) : -1
+  return [
+    ...(start ? [{ ...node(subscriber), noun: start.startsWith('Node ') ? 'Node ' : '' }] : []),
+    ...(belief
+      ? [`${rest.slice(0, at)}because `, node(believer), ` believed${rest.slice(at + belief.length)}`]
+      : [rest]),
+  ]
 }
 
 /** Returns the account for a subscriber's row. `own` has the viewer's commands, which are then called "You cut e–c". */
@@ -40,7 +44,7 @@ export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: re
       return deed && !other ? deed.label : title
     }
     return {
-      words: withNodes(cause.sentence, [cause.subscriber, cause.node], name),
+      words: withNodes(cause.sentence, cause.subscriber, cause.node, name),
       steps: cause.steps.map((step) => Object.assign({}, step, { title: titleOf(step) })),
       deciding: cause.deciding_step,
     }
@@ -73,7 +77,9 @@ export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: re
     nodes: [row.node],
     link: null,
   }
-  const words = sentence(say`the publication from ${publisher} reached ${subscriber} after ${seconds(row.t)}${hops}`)
+  const words = sentence(
+    say`the publication from ${publisher} reached ${subscriber} after ${seconds(row.t)}${hops}`,
+  )
   return { words, steps: [published, arrived], deciding: 1 }
 }
 

@@ -84,7 +84,9 @@ class Explanation {
     /** For a watcher the run goes on, so a pending delivery may become final. */
     const isPending = $derived(
       !session.owner &&
-        comparison.inspected.publications.some((p) => p.number === ui.why && p.on_its_way.length + p.kept.length > 0),
+        comparison.inspected.publications.some(
+          (p) => p.number === ui.why && p.on_its_way.length + p.kept.length > 0,
+        ),
     )
     $effect.pre(() => {
       void subject
@@ -148,7 +150,12 @@ class Explanation {
           : lit
             ? 'The rule that sent this hop cannot be shown.'
             : 'Choose a hop to see the rule that sent it.'
-      reading.pointed = { file: rule?.file ?? '', line: rule?.line ?? 1, lines: rule ? [rule.line] : [], caption }
+      reading.pointed = {
+        file: rule?.file ?? '',
+        line: rule?.line ?? 1,
+        lines: rule ? [rule.line] : [],
+        caption,
+      }
       return () => (reading.pointed = null)
     })
   }

@@ -6,7 +6,7 @@ import { boxAround } from '../canvas/room'
 import { writeLabel, type Label } from '../canvas/sketch/labels'
 import { bandWidth, pale } from '../canvas/sketch/route'
 import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
-import type { Sheet, Sketch, SketchHop } from '../canvas/sketch/types'
+import type { RingPosition, Sheet, Sketch, SketchHop } from '../canvas/sketch/types'
 import type { Anchor, Point } from '../canvas/types'
 import type { Run } from '../run/run.svelte'
 import type { Box } from '../util/box'
@@ -39,7 +39,12 @@ const LINK_LABELS: Partial<Record<Step['kind'], string>> = { omitted: 'no copy s
 const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
 
 /** Returns the parts of these hops that lie before time `t`. A lost message gets halfway. */
-export function hopsUntil(why: Why, hops: readonly WhyHop[], t: number, indexOf: (id: string) => number): SketchHop[] {
+export function hopsUntil(
+  why: Why,
+  hops: readonly WhyHop[],
+  t: number,
+  indexOf: (id: string) => number,
+): SketchHop[] {
   const since = t - why.t + 1e-5
   return hops.flatMap((hop) => {
     const { sender, receiver, start, end, positions } = hop
@@ -61,7 +66,12 @@ function lineOf(sheet: Sheet, { shown, step }: Scene): Curve | undefined {
 }
 
 /** Paints the first half of a link in amber, with a bar where a copy was not sent or a cross where it was lost. */
-function paintGap(ctx: CanvasRenderingContext2D, { theme: { color } }: Sheet, curve: Curve, kind: Step['kind']): void {
+function paintGap(
+  ctx: CanvasRenderingContext2D,
+  { theme: { color } }: Sheet,
+  curve: Curve,
+  kind: Step['kind'],
+): void {
   const { x, y, angle } = along(curve, 0.5)
   ctx.lineCap = 'round'
   if (kind === 'omitted') {
@@ -80,15 +90,20 @@ function paintGap(ctx: CanvasRenderingContext2D, { theme: { color } }: Sheet, cu
   stroke(ctx, color['wrong-ink'], kind === 'omitted' ? 3.5 : 2.4)
 }
 
-function paintDecider(ctx: CanvasRenderingContext2D, { theme: { color } }: Sheet, { x, y, r }: Anchor): void {
+function paintDecider(
+  ctx: CanvasRenderingContext2D,
+  { theme: { color }, isMap }: Sheet,
+  { x, y, r }: Anchor,
+): void {
   const radius = Math.max(r, 11)
-  circle(ctx, x, y, 1.3 * radius)
+  // A ring has the number of the position right beside the node.
+  circle(ctx, x, y, isMap ? 1.3 * radius : radius)
   fill(ctx, color['wrong-soft'])
   circle(ctx, x, y, radius)
   stroke(ctx, color.wrong, 3)
 }
 
-/** Paints a node beside the ring position at which it was believed to be, with an arrow to its true position. */
+/** Marks the believed and the true position of a node on the ring, with an arrow between. Returns their labels. */
 function paintBelief(
   ctx: CanvasRenderingContext2D,
   sheet: Sheet,
@@ -96,34 +111,56 @@ function paintBelief(
   belief: WhyBelief,
 ): [Anchor, Label][] {
   const holder = shown.indexOf(step.nodes[0] ?? '')
-  const onlyIn = (own: number[], other: number[]): number => own.find((p) => !other.includes(p)) ?? own[0] ?? -1
+  const onlyIn = (own: number[], other: number[]): number =>
+    own.find((p) => !other.includes(p)) ?? own[0] ?? -1
   const { believed_positions: believed, true_positions: actual } = belief
   const wrong = sheet.positionAt?.(holder, onlyIn(believed, actual))
   const right = sheet.positionAt?.(holder, onlyIn(actual, believed))
   if (!wrong || !right) return []
   const { theme, namedRadius } = sheet
-  const towards = (from: Point, to: Point, px: number): Point => along(straight(from, to), px / (apart(from, to) || 1))
-  const r = namedRadius || 9
-  const ghost = { ...towards(wrong, wrong.centre, 2 * r + 10), r }
-  const arrow = straight(towards(ghost, right, r + 8), towards(right, ghost, right.r + 14))
-  const ink = theme.color['wrong-ink']
-  if (apart(ghost, right) > r + right.r + 40) {
-    strokeCurves(ctx, [arrow], ink, 1.1, [6, 5])
+  const { color } = theme
+  const about = belief.about === null ? holder : shown.indexOf(belief.about)
+  const towards = (from: Point, to: Point, px: number): Point =>
+    along(straight(from, to), px / (apart(from, to) || 1))
+  /** Paints the node with a dashed outline, unless the ring shows it there already. Beside another node, it moves inwards. */
+  function ghostAt(at: RingPosition, ink: 'wrong-ink' | 'legit'): Anchor {
+    if (at.holder === about) return at
+    const r = namedRadius || 9
+    const { x, y } = towards(at, at.centre, at.holder < 0 ? 0 : 2 * r + 10)
+    circle(ctx, x, y, r)
+    fill(ctx, color[ink === 'legit' ? 'legit-soft' : 'wrong-soft'])
+    ctx.lineCap = 'butt'
+    stroke(ctx, color[ink], 1.6, [4, 3])
+    setFont(ctx, theme, 650, 0.8 * r)
+    ctx.fillStyle = color[ink]
+    if (namedRadius) ctx.fillText(shown.world.names[about] ?? '', x, y + 0.5)
+    return { x, y, r }
+  }
+  const [from, to] = [ghostAt(wrong, 'wrong-ink'), ghostAt(right, 'legit')]
+  if (apart(from, to) > from.r + to.r + 40) {
+    const arrow = straight(towards(from, to, from.r + 8), towards(to, from, to.r + 8))
+    strokeCurves(ctx, [arrow], color['wrong-ink'], 1.1, [6, 5])
     ctx.beginPath()
     polyline(ctx, [-1, -0.55, 0, 0, -1, 0.55], arrow.b.x, arrow.b.y, along(arrow, 1).angle, 9)
-    stroke(ctx, ink, 1.1)
+    stroke(ctx, color['wrong-ink'], 1.1)
   }
-  circle(ctx, ghost.x, ghost.y, r)
-  fill(ctx, theme.color['wrong-soft'])
-  ctx.lineCap = 'butt'
-  stroke(ctx, ink, 1.6, [4, 3])
-  setFont(ctx, theme, 650, 0.8 * r)
-  ctx.fillStyle = ink
-  if (namedRadius && belief.about !== null) ctx.fillText(shown.name(belief.about), ghost.x, ghost.y + 0.5)
   return [
-    [ghost, { text: `Believed: ${belief.believed}`, ink: 'wrong-ink' }],
-    [right, { text: `In truth: ${belief.truth}`, ink: 'legit' }],
+    [from, { text: `${shown.world.names[holder]} believed: ${belief.believed}`, ink: 'wrong-ink' }],
+    [to, { text: `In truth, ${belief.truth}`, ink: 'legit' }],
   ]
+}
+
+/** Fades the links, so that the route stands out. On a ring, the numbers around it stay legible. */
+function paintVeil(ctx: CanvasRenderingContext2D, sheet: Sheet, node: number): void {
+  const onRing = sheet.positionAt?.(node, 0)
+  if (onRing) circle(ctx, onRing.centre.x, onRing.centre.y, apart(onRing, onRing.centre) + 3)
+  else if (sheet.isMap) {
+    ctx.beginPath()
+    ctx.rect(0, 0, sheet.size.width, sheet.size.height)
+  } else return
+  ctx.globalAlpha = 0.55
+  fill(ctx, sheet.theme.color.paper)
+  ctx.globalAlpha = 1
 }
 
 /** Returns the mark of the subscriber that the explanation is about. */
@@ -141,14 +178,16 @@ function subscriberMark({ shown, why, row, t }: Scene): NodeMark[] {
 /** Returns the sketch of a step. `report` learns what each picture has drawn. */
 export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn) => void): Sketch {
   const { shown, why, row, step, t, isThen, lit } = scene
-  const until = (hops: readonly WhyHop[], time = t): SketchHop[] => hopsUntil(why, hops, time, (id) => shown.indexOf(id))
+  const until = (hops: readonly WhyHop[], time = t): SketchHop[] =>
+    hopsUntil(why, hops, time, (id) => shown.indexOf(id))
   const way = hopsTo(why, row ? [row] : [])
   const [actor, ...others] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
   const nodes = subscriberMark(scene)
   const publisher = t >= why.t ? shown.indexOf(why.node) : -1
   const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes, links: [] })
   const gapLabel = LINK_LABELS[step.kind]
-  const curvesOf = (sheet: Sheet, hops: SketchHop[]): Curve[] => sheet.linesOf(hops).ways.map(({ curve }) => curve)
+  const curvesOf = (sheet: Sheet, hops: SketchHop[]): Curve[] =>
+    sheet.linesOf(hops).ways.map(({ curve }) => curve)
   /** Of the actor's positions on a ring, only the position that the step's link leaves from is marked. */
   function actorsIn(sheet: Sheet, gap: Curve | undefined): Anchor[] {
     const all = actor === undefined ? [] : sheet.anchorsOf(actor)
@@ -161,8 +200,10 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
     below(ctx, sheet) {
       if (!sheet.isMap && !isThen) return
       const { theme } = sheet
+      paintVeil(ctx, sheet, actor ?? -1)
       ctx.lineCap = 'round'
-      if (lit) strokeCurves(ctx, curvesOf(sheet, until([lit], Infinity)), pale(theme, 'pub'), 1.4 * bandWidth(sheet))
+      if (lit)
+        strokeCurves(ctx, curvesOf(sheet, until([lit], Infinity)), pale(theme, 'pub'), 1.4 * bandWidth(sheet))
       // The routes to the other subscribers are thin.
       ctx.beginPath()
       for (const { curve, u } of sheet.linesOf(until(hopsTo(why, why.rows))).ways) trace(ctx, curve, u)
@@ -180,11 +221,15 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       const belief = beliefAt(why, step)
       const labels = belief ? paintBelief(ctx, sheet, scene, belief) : []
       if (middle && gapLabel) labels.unshift([middle, { text: gapLabel, ink: 'wrong-ink' }])
-      if (middle && step.kind === 'fault') labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
+      if (middle && step.kind === 'fault')
+        labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
       // A large network has no names inside its nodes.
       for (const v of sheet.namedRadius || !sheet.isMap ? [] : new Set([actor, ...others, nodes[0]?.node]))
         for (const at of v === undefined ? [] : sheet.anchorsOf(v))
-          labels.push([{ ...at, r: Math.max(at.r, 13) }, { text: shown.world.names[v!] ?? '', ink: 'ink' }])
+          labels.push([
+            { ...at, r: Math.max(at.r, 13) },
+            { text: shown.world.names[v!] ?? '', ink: 'ink' },
+          ])
       const lines = [...curvesOf(sheet, until(way, Infinity)), ...(gap ? [gap] : [])]
       const boxes = labels.map(([at]) => boxAround(at, 0.8 * at.r))
       boxes.push(...base.above(ctx, sheet, [...taken, ...boxes]))

@@ -36,7 +36,12 @@ export function placeCard(
   const halo = boxAround(subject, subject.r + 14)
   const free = offsets(picture.width - card.width)
     .flatMap((left) =>
-      offsets(picture.height - card.height).map((top) => ({ left, top, right: left + card.width, bottom: top + card.height })),
+      offsets(picture.height - card.height).map((top) => ({
+        left,
+        top,
+        right: left + card.width,
+        bottom: top + card.height,
+      })),
     )
     .filter((box) => !overlap(box, halo) && isFree(box, bounds, route))
   // Among many nodes, a single node matters less.

@@ -260,7 +260,9 @@ export const api = {
     json<Result>(`/api/lessons/${part(lesson)}/results`, post({ fragment })),
   create: (asked: NewSession, isWanted = always) => json<Created>('/api/sessions', post(asked), isWanted),
   why: (id: string, publication: number, subscriber = '') =>
-    json<Why>(`/api/sessions/${part(id)}/publications/${publication}/why${subscriber && `?subscriber=${encodeURIComponent(subscriber)}`}`),
+    json<Why>(
+      `/api/sessions/${part(id)}/publications/${publication}/why${subscriber && `?subscriber=${encodeURIComponent(subscriber)}`}`,
+    ),
   /** Returns the messages of one layer in the second after t. */
   layerMessages: (id: string, layer: string, t: number) =>
     json<LayerMessages>(`/api/sessions/${part(id)}/layers/${part(layer)}/messages?t=${t}`),

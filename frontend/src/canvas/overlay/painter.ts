@@ -6,7 +6,7 @@ import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
 import { strokeCurves } from '../pen'
 import { isClear, paintShortcutWord } from '../room'
-import type { Sheet, Sketch } from '../sketch/types'
+import type { RingPosition, Sheet, Sketch } from '../sketch/types'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
 import { along } from './curve'
@@ -74,6 +74,19 @@ export function paintLive(
   return { hops, taken }
 }
 
+/** Locates a position on the ring of a node. No node may hold the position, so it is found from the node's own seat. */
+function positionAt(figure: Figure, node: number, position: number): RingPosition | undefined {
+  const own = figure.seatsOf(node)[0] ?? -1
+  const [seat, lap] = [figure.seats[own], lapOf(figure.drawing.laps, own)]
+  if (!seat || !lap || position < 0 || position >= lap.length) return undefined
+  const { centre, start, length } = lap
+  const [dx, dy] = [seat.x - centre.x, seat.y - centre.y]
+  const angle = Math.atan2(dy, dx) + (2 * Math.PI * (start + position - own)) / length
+  const [x, y] = [Math.cos(angle), Math.sin(angle)].map((u) => u * Math.hypot(dx, dy))
+  const holder = figure.seats[start + position]?.node ?? -1
+  return { x: centre.x + x!, y: centre.y + y!, r: figure.marks.halo, centre, holder }
+}
+
 /** Describes a structure to a sketch. Without names, a node is marked only at its first seat. */
 function sheetOf(figure: Figure, sketch: Sketch): Sheet {
   const { scene, marks, seats } = figure
@@ -87,11 +100,7 @@ function sheetOf(figure: Figure, sketch: Sketch): Sheet {
         .seatsOf(node)
         .slice(0, marks.named ? undefined : 1)
         .map((at) => ({ x: seats[at]!.x, y: seats[at]!.y, r: marks.halo })),
-    positionAt(node, position) {
-      const lap = lapOf(figure.drawing.laps, figure.seatsOf(node)[0] ?? -1)
-      const seat = lap && position >= 0 && position < lap.length ? seats[lap.start + position] : undefined
-      return seat && { x: seat.x, y: seat.y, r: marks.halo, centre: lap!.centre }
-    },
+    positionAt: (node, position) => positionAt(figure, node, position),
     curvesOf: (link) => figure.linesOf(link, []).map(({ curve }) => curve),
     linesOf: (hops) => routeAlong(figure, hops, { has: sketch.marks }),
   }

@@ -26,6 +26,9 @@ export interface RouteLines {
   steps: Curve[]
 }
 
+/** A position on a ring, with the ring's centre and the node that is drawn there, or -1. */
+export type RingPosition = Anchor & { centre: Point; holder: number }
+
 /** What a picture tells a sketch about itself. */
 export interface Sheet {
   theme: Theme
@@ -35,8 +38,8 @@ export interface Sheet {
   namedRadius: number
   /** Where a node is marked, with the radius of its halo. On a ring, a node may have several positions. */
   anchorsOf(node: number): Anchor[]
-  /** Where a position of the ring of this node is drawn, and the centre of that ring; undefined: there is none. */
-  positionAt?(node: number, position: number): (Anchor & { centre: Point }) | undefined
+  /** Where a position of the ring of this node is drawn; undefined: there is none. */
+  positionAt?(node: number, position: number): RingPosition | undefined
   curvesOf(link: number): Curve[]
   linesOf(hops: readonly SketchHop[]): RouteLines
 }
