@@ -1,7 +1,10 @@
-/** Measures the time from a click to the changed picture. */
+/** Measures the time from a click to the changed picture, and from the pointer's rest to the drawn preview. */
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { MEASURING } from './measuring.ts'
-import { clickNode, clickable, expect, grown, menuItem } from './page.ts'
+import { clickNode, clickable, expect, grown, linkTo, live, menuItem, openSession, speed } from './page.ts'
+import { pause, play } from './time.ts'
 
 const CLICKS = MEASURING ? 50 : 6
 const ALLOWED_MS = 150
@@ -65,3 +68,100 @@ test('each click that switches a node off or on repaints it, within the limit wh
   expect(sorted).toHaveLength(CLICKS)
   if (MEASURING) expect(sorted[CLICKS >> 1], measured).toBeLessThanOrEqual(ALLOWED_MS)
 })
+
+const PREVIEWS = 21
+const scenarioOf = (example: string): object =>
+  (
+    JSON.parse(readFileSync(new URL(`../backend/examples/${example}.json`, import.meta.url), 'utf8')) as {
+      scenario: object
+    }
+  ).scenario
+const SMALL = scenarioOf('psvr-fig5')
+const GRID = {
+  version: 1,
+  topology: { kind: 'grid', rows: 5, cols: 8 },
+  protocol: { name: 'psvr' },
+  events: ['3', '12', '17', '26', '31', '39'].map((node) => ({
+    t: 1,
+    do: 'subscribe',
+    node,
+    channel: 'news',
+  })),
+  duration_s: 600,
+}
+
+/** Runs until the routes are correct, and pauses. */
+async function settle(page: Page, t: number): Promise<void> {
+  await speed(page, 10)
+  if (!(await page.evaluate(() => window.ringcast.playing))) await play(page)
+  await page.waitForFunction((goal) => window.ringcast.t > goal && window.ringcast.phase === 'legitimate', t)
+  await pause(page)
+}
+
+/** Points at one node after another, and returns the median time from the end of the rest to the drawn preview, ms. */
+async function medianPreview(page: Page, name: string): Promise<number> {
+  const drawn = await page.evaluate(() => window.ringcast.drawnNodes())
+  const nodes = drawn.filter(({ picture }) => picture === 'network')
+  const times: number[] = []
+  for (let i = 0; i < PREVIEWS; i++) {
+    await page.mouse.move(5, 5)
+    await expect(page.getByTestId('preview')).toHaveCount(0)
+    // The server remembers its answers about a moment, so a node is previewed again only at another moment.
+    if (i && i % nodes.length === 0) {
+      await play(page)
+      await pause(page)
+    }
+    const { x, y } = nodes[(i * 11) % nodes.length]!
+    // The label becomes visible in the frame that paints the route, which is on the screen when the next frame begins.
+    const watching = await page.evaluateHandle(() => ({
+      time: new Promise<number>((resolve) => {
+        const watch = (): void => {
+          const label = document.querySelector('[data-testid=preview]:has(.sentence)')
+          if (!label?.checkVisibility({ visibilityProperty: true })) return void requestAnimationFrame(watch)
+          resolve(performance.now() - performance.getEntriesByName('preview-rested')[0]!.startTime)
+        }
+        watch()
+      }),
+    }))
+    await page.mouse.move(x, y)
+    times.push(await watching.evaluate(({ time }) => time))
+  }
+  const sorted = times.toSorted((a, b) => a - b)
+  const median = sorted[PREVIEWS >> 1]!
+  const measured = `rest to preview, ${name}: median ${median.toFixed(0)} ms, worst ${sorted.at(-1)!.toFixed(0)} ms`
+  test.info().annotations.push({ type: 'measured', description: measured })
+  process.stdout.write(`${measured} (${PREVIEWS} previews)\n`)
+  return median
+}
+
+// These tests only measure, so they exist only when measuring. preview.spec.ts tests the behaviour.
+if (MEASURING) {
+  for (const [name, scenario, allowedMs] of [
+    ['6 nodes', SMALL, 100],
+    ['a grid of 40 nodes', GRID, 100],
+    ['Leipzig', scenarioOf('first-visit'), 500],
+  ] as const)
+    test(`a preview on ${name} is drawn within ${allowedMs} ms @slow`, async ({ page }) => {
+      test.setTimeout(180_000)
+      await openSession(page, scenario)
+      await settle(page, 23)
+      expect(await medianPreview(page, name)).toBeLessThanOrEqual(allowedMs)
+    })
+
+  test('a preview in the standalone HTML file is drawn, and its time is reported @slow', async ({
+    page,
+    staticHost,
+  }) => {
+    test.setTimeout(300_000)
+    for (const [name, scenario] of [
+      ['6 nodes', SMALL],
+      ['a grid of 40 nodes', GRID],
+    ] as const) {
+      await page.goto('about:blank')
+      await page.goto(staticHost.file + (await linkTo(page, scenario, '')).replace(/^[^#]*/, ''))
+      await live(page)
+      await settle(page, 23)
+      expect(await medianPreview(page, `${name} in the standalone HTML file`)).toBeGreaterThan(0)
+    }
+  })
+}

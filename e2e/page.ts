@@ -150,7 +150,7 @@ export async function serveClass(page: Page, lan_url: string): Promise<void> {
 const paths = new Map<string, string>()
 
 /** Creates a session for the scenario, and returns the URL path of its link. */
-async function linkTo(page: Page, scenario: object, url: string): Promise<string> {
+export async function linkTo(page: Page, scenario: object, url: string): Promise<string> {
   const made = await page.request.post(`${url}/api/sessions`, { data: { scenario } })
   const { id } = (await made.json()) as { id: string }
   const kept = await page.request.get(`${url}/api/sessions/${id}/link`)

@@ -1,5 +1,5 @@
 /**
- * Records the README's moving picture: `make picture`. It shows a fault, the healing, and the unfolding of the ring.
+ * Records the README's moving picture: `make picture`. It shows a preview, a fault, the healing, and the unfolding of the ring.
  *
  * The page runs on a fake clock, and the server simulates only up to the time of each frame. So a slow machine drops none.
  */
@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { type Page, type WebSocketRoute, chromium } from '@playwright/test'
 import { ARGUMENTS, findBrowser } from './browser.ts'
-import { openSession } from './page.ts'
+import { node, openSession } from './page.ts'
 import { Server } from './server.ts'
 
 const FRAMES = 'build/frames'
@@ -56,7 +56,7 @@ async function record(page: Page, url: string): Promise<void> {
   async function film(frames: number, speed: number): Promise<void> {
     for (let i = 0; i < frames; i++) {
       await page.evaluate(stepTransitions, FRAME_MS)
-      await advance((speed * FRAME_MS) / 1000)
+      if (speed) await advance((speed * FRAME_MS) / 1000)
       await page.clock.runFor(FRAME_MS)
       await page.screenshot({ path: `${FRAMES}/${String(frame++).padStart(4, '0')}.png`, clip: CLIP })
     }
@@ -70,6 +70,12 @@ async function record(page: Page, url: string): Promise<void> {
   await advance(START_S)
   await page.clock.runFor(5000)
 
+  // A network of this size has previews only while it is paused, so the run stands still.
+  const { x, y } = (await node(page, PUBLISH.node)).screen!
+  await page.mouse.move(x, y)
+  while (!(await page.getByTestId('preview').isVisible())) await page.clock.runFor(FRAME_MS)
+  await film(36, 0)
+  await page.mouse.move(0, 0)
   command(PUBLISH)
   await film(42, 1)
   command(FAIL)

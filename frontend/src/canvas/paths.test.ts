@@ -41,6 +41,21 @@ describe('the paths of publications', () => {
     expect(progress).toEqual([0.5])
   })
 
+  it('fade with their marks some time after the last arrival, unless they are chosen', () => {
+    const { paths, send, read } = setUp()
+    send(1, 3, 4, 1)
+    paths.deliver(4, 1)
+    const shownAt = (now: number): number[] => {
+      read(now)
+      return [paths.strength, paths.path.length, paths.publisher, paths.delivered.size]
+    }
+    expect(shownAt(7)).toEqual([1, 1, 3, 1])
+    expect(shownAt(8.2)).toEqual([0.5, 1, 3, 1])
+    expect(shownAt(9.2)).toEqual([0, 0, -1, 0])
+    paths.choose(1)
+    expect(shownAt(99)).toEqual([1, 1, 3, 1])
+  })
+
   it('collect the hops of the latest publication and leave subscriptions out', () => {
     const { paths, send, read } = setUp()
     send(1, 3, 4, 1)
@@ -90,6 +105,7 @@ describe('the paths of publications', () => {
     const { paths, send, read } = setUp()
     for (let p = 1; p < 12; p++) send(p, 6, 7, p)
     send(20, 3, 4, 2)
+    paths.letFade(false)
     read(21)
     expect([paths.current, paths.publisher]).toEqual([11, 6])
   })

@@ -183,7 +183,8 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
    */
   protected labelOf(slot: number, now: number, speed: number): MessageKind | undefined {
     const { flights } = this
-    if (!flights) return undefined
+    // The pills would hide the route that the pointer has asked for.
+    if (!flights || this.paths.sketch?.marksHovered) return undefined
     const [kind, flight] = [this.kinds[flights.kind[slot]!], flights.flight[slot]!]
     if (now > flights.start[slot]! + flight && !endsAt(flights, slot, now)) return undefined
     // The pill of a publication travels on from hop to hop.

@@ -27,7 +27,7 @@
     first: MenuItem[]
     second: MenuItem[]
     /** Stands between the text and the buttons. */
-    preview?: Snippet
+    preview?: Snippet<[isHeld: boolean]>
     children?: Snippet
   }
   let { pointed, shown, subject, title, heading, note, text, first, second, preview, children }: Props =
@@ -74,7 +74,7 @@
       </p>
       <p class={['text', media.phone && note && 'aloud']}>{@render text()}</p>
     </div>
-    {@render preview?.()}
+    {@render preview?.(isHeld)}
     <div class="actions" data-testid="node-menu">
       <ActionMenu label="Actions on {title}" items={hasSecond ? [...first, ...kept] : first} showsKey />
     </div>

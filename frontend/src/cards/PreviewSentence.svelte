@@ -3,21 +3,31 @@
   import type { Snippet } from 'svelte'
   import type { PreviewText } from '../state/previewing.svelte'
 
-  let { text, children }: { text: PreviewText; children?: Snippet } = $props()
+  /** `brief`: the note follows the sentence in the same line. */
+  let { text, brief = false, children }: { text: PreviewText; brief?: boolean; children?: Snippet } = $props()
 </script>
 
 {#if text.parts.length}
-  <p class="sentence">
+  <p class={['sentence', brief && 'brief']}>
     {#each text.parts as { text: words, tone }, k (k)}<span class={tone}>{words}</span>{/each}
   </p>
 {/if}
-<p class="note">{text.note} {@render children?.()}</p>
+<p class={['note', brief && 'brief']}>
+  {text.note || (brief ? 'Preview' : 'Only a preview.')}
+  {@render children?.()}
+</p>
 
 <style>
   .sentence {
     font-weight: 650;
     line-height: 1.35;
     overflow-wrap: anywhere;
+  }
+  .brief {
+    display: inline;
+  }
+  .sentence.brief {
+    margin-right: 0.3em;
   }
   .pub {
     color: var(--pub);

@@ -34,6 +34,14 @@
     return () => aimAtSwitch(false)
   })
 
+  /** The room of a preview that has ended stays until the pointer has left, so that the card keeps its size. */
+  let hasRoom = false
+  function sentenceOf(isHeld: boolean): typeof previewing.onCard {
+    const said = previewing.onCard ?? (isHeld && hasRoom ? 'awaited' : null)
+    hasRoom = said !== null
+    return said
+  }
+
   const details: MenuItem = { label: 'Details', key: 'i', run: () => ui.openDrawer('selection') }
   /** A switched-off end of the selected link. Restoring the link would not help while that node is off. */
   const downEnd = $derived.by(() => {
@@ -66,11 +74,11 @@
 
 <Card pointed={target} {shown} {subject} title={titleOf(target, shown)} {note} {first} {second}>
   {#snippet text()}{sentence}{/snippet}
-  {#snippet preview()}
-    {const said = $derived(previewing.ofSelection)}
+  {#snippet preview(isHeld)}
+    {const said = $derived(sentenceOf(isHeld))}
     {#if said && !(media.phone && said === 'awaited')}
       <div class={['preview', media.phone && 'above']} data-testid="card-preview">
-        {#if said !== 'awaited'}<PreviewSentence text={said} />{/if}
+        {#if said !== 'awaited'}<PreviewSentence text={said} brief />{/if}
       </div>
     {/if}
   {/snippet}
@@ -84,24 +92,20 @@
 <style>
   /* The room is kept free before the answer arrives, so that the buttons stay where they are. */
   .preview {
-    min-height: 5.3em;
+    min-height: 3.6em;
     padding-top: 9px;
     border-top: 1px solid var(--line);
   }
   /* A phone's card has a fixed height, so the sentence lies above it. */
   .above {
     position: absolute;
-    inset: auto 0 calc(100% + 2px);
+    inset: auto 0 calc(100% + 1px);
     z-index: 5;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: 0 8px;
     min-height: 0;
-    padding: 1px 6px;
+    padding: 0 6px;
     border: 0;
     background: color-mix(in srgb, var(--paper) 90%, transparent);
-    font-size: 13px;
+    font-size: 12px;
     pointer-events: none;
   }
 </style>

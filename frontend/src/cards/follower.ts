@@ -154,20 +154,28 @@ export class Follower {
     const links = 'link' in pointed ? [pointed.link] : [...world.from.keys()].filter(isOwn)
     const neighbours = new Set(links.flatMap((link) => nodesAt(world, { link })))
     const route = sketch?.hops.map(({ from, to }) => linkBetween(world, from, to)) ?? []
-    const avoided = new Set([links, route].flatMap((some) => (some.length > MOST_LINKS ? [] : some)))
-    const curves = [...avoided].flatMap((link) => (link < 0 ? [] : picture.curvesOf(link)))
+    const pointsOn = (some: number[], cost: number): Obstacles['spots'] =>
+      (some.length > MOST_LINKS ? [] : some)
+        .flatMap((link) => (link < 0 ? [] : picture.curvesOf(link)))
+        .flatMap((curve) => ON_LINK.map((u) => ({ ...along(curve, u), r: 5, cost })))
     // A sketch writes its labels below the nodes that it marks.
     const labels = picture.spots().filter(({ node }) => sketch?.marks(node) && !own.includes(node))
     // The second half of a double click must not hit a button.
     const pointer = picture === picked.picture && picked.at ? [{ ...picked.at, r: 8, cost: 50 }] : []
-    const line = curves.flatMap((curve) => ON_LINK.map((u) => along(curve, u)))
     const costOf = (node: number): number =>
-      own.includes(node) ? 8 : neighbours.has(node) ? 5 : picture.marked.missed.has(node) ? 3 : 2
+      own.includes(node)
+        ? 8
+        : neighbours.has(node) || sketch?.marks(node)
+          ? 5
+          : picture.marked.missed.has(node)
+            ? 3
+            : 2
     return [
       ...picture.spots().map(({ x, y, r, node }) => ({ x, y, r: r + 3, cost: costOf(node) })),
       // Even two crosses cost less than a node, which the user may want to click next.
       ...this.crosses(picture).map(({ x, y }) => ({ x, y, r: 10, cost: 0.95 })),
-      ...line.map(({ x, y }) => ({ x, y, r: 5, cost: 1 })),
+      ...pointsOn(links, 'link' in pointed ? 1 : 0.6),
+      ...pointsOn(route, 0.4),
       ...labels.map(({ x, y, r }) => ({ x, y: y + r, r: r + 30, cost: 1.5 })),
       ...picture.messages().map(({ x, y, pill, slot }) => ({
         x: pill ? (pill.left + pill.right) / 2 : x,

@@ -43,7 +43,7 @@
     z-index: 5;
     visibility: hidden;
     width: max-content;
-    max-width: min(19.5em, 62vw);
+    max-width: min(18em, 62vw);
     padding: 12px 15px;
     font-size: 15px;
     pointer-events: none;

@@ -6,12 +6,14 @@
   import { ask } from './asking.svelte'
   import { drawingOf } from './drawing'
   import Label from './Label.svelte'
-  import { watchSubject } from './subject.svelte'
+  import { selected, watchSubject } from './subject.svelte'
   import { aloud, textOf } from './words'
 
   const wanted = $derived.by(watchSubject())
   const answer = $derived.by(ask(() => wanted))
   const source = $derived(wanted?.source)
+  /** After a fault, an open card also shows the sentence about the last publisher. */
+  const isOnCard = $derived(source === 'selection' || (source === 'fault' && selected() !== null))
   const subject = $derived(JSON.stringify([wanted?.shown.session, wanted?.request]))
 
   /** A refresh that changes only the times of the hops must not repaint the pictures or move the label. */
@@ -46,10 +48,7 @@
   })
   $effect(() => {
     // An open card keeps its sentence, and so its size, while the pointer previews something else.
-    if (source === 'pointer') return
-    const isAwaited = source === 'selection' && !answer
-    if (!isAwaited) previewing.ofSelection = source === 'selection' ? text : null
-    else previewing.ofSelection = 'awaited'
+    if (source !== 'pointer') previewing.onCard = isOnCard ? (answer ? text : 'awaited') : null
   })
 
   /** A screen reader hears the first answer about a subject. After a fault, it also hears when the outcome changes. */
@@ -62,7 +61,7 @@
   })
 </script>
 
-{#if wanted && text && source !== 'selection'}
+{#if wanted && text && !isOnCard}
   {#key subject}<Label {text} shown={wanted.shown} hit={wanted.hit} follows={source === 'pointer'} />{/key}
 {/if}
 <p class="aloud" aria-live="polite" data-testid="preview-aloud">{heard}</p>

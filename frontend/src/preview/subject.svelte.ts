@@ -52,6 +52,12 @@ function hovered(): Subject | null {
   return shown?.hovered ? { shown, hit: shown.hovered } : null
 }
 
+/** Returns the selected node or link, if it has a card. */
+export function selected(): Subject | null {
+  const shown = comparison.inspected
+  return shown.selection && ui.drawer !== 'selection' ? { shown, hit: shown.selection } : null
+}
+
 /** Returns the last publisher that still works, or else a working node that does not subscribe, or -1. */
 function lastPublisher(): number {
   const isUp = (node: number): boolean => node >= 0 && works({ shown: run, hit: { node } })
@@ -62,10 +68,7 @@ function lastPublisher(): number {
 /** Returns a getter for what to preview. Call it while a component is set up. */
 export function watchSubject(): () => Wanted | null {
   const off = $derived(isOff())
-  const selection = $derived(comparison.inspected.selection)
-  const selected = $derived(
-    selection && ui.drawer !== 'selection' ? { shown: comparison.inspected, hit: selection } : null,
-  )
+  const chosen = $derived(selected())
   let rested = $state.raw<Subject | null>(null)
   let restsOnSwitch = $state(false)
   /** The preview of the selection has given way to the real run. */
@@ -96,10 +99,10 @@ export function watchSubject(): () => Wanted | null {
   // The latest input wins, so that P and F act on a node that the arrow keys have selected.
   $effect(() => {
     if (
-      selected &&
+      chosen &&
       !isSame(
         untrack(() => rested),
-        selected,
+        chosen,
       )
     )
       rested = null
@@ -150,10 +153,10 @@ export function watchSubject(): () => Wanted | null {
   }
   const wanted = $derived.by((): Wanted | null => {
     if (off) return null
-    const isSelected = selected !== null && works(selected)
-    if (isSelected && restsOnSwitch) return wish('selection', selected, true)
-    if (rested && works(rested)) return wish(isSame(rested, selected) ? 'selection' : 'pointer', rested)
-    if (isSelected && !hasYielded) return wish('selection', selected)
+    const isSelected = chosen !== null && works(chosen)
+    if (isSelected && restsOnSwitch) return wish('selection', chosen, true)
+    if (rested && works(rested)) return wish(isSame(rested, chosen) ? 'selection' : 'pointer', rested)
+    if (isSelected && !hasYielded) return wish('selection', chosen)
     return aftermath === 'live' && publisher >= 0
       ? wish('fault', { shown: run, hit: { node: publisher } })
       : null

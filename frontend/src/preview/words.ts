@@ -37,7 +37,7 @@ function troubles(outcome: PreviewOutcome, name: Name): string {
 
 function cost({ transmissions, finished }: PreviewOutcome): string {
   if (transmissions === null) return ''
-  return `, ${finished ? '' : 'at least '}${plural(transmissions, 'transmission')}`
+  return `, ${finished ? '' : 'at least '}${plural(transmissions, 'transmission').replace(' ', '\u00a0')}`
 }
 
 /** Returns the text of a preview. `fail` is the node, or the ends of the link, that would fail first. */
@@ -67,9 +67,9 @@ export function textOf(
     better && `From ${name(better.node)}, it would reach ${everybody(better, name, '')}.`,
     by_chance && 'This is one possible outcome.',
   ]
-  return { parts: [lead, ...result], note: notes.filter(Boolean).join(' ') || 'Only a preview.' }
+  return { parts: [lead, ...result], note: notes.filter(Boolean).join(' ') }
 }
 
 /** Returns the text as a screen reader says it. */
 export const aloud = ({ parts, note }: PreviewText): string =>
-  parts.length ? `${parts.map(({ text }) => text).join('')}. ${note}` : note
+  parts.length ? `Preview. ${parts.map(({ text }) => text).join('')}. ${note}`.trim() : note

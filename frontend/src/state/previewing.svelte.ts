@@ -20,8 +20,8 @@ class Previewing {
   atSwitch = $state(false)
   /** The node or link on which the pointer rests, while it is previewed. */
   pointed = $state.raw<Subject | null>(null)
-  /** The preview of the selection, for its card; 'awaited': it has been asked for. */
-  ofSelection = $state.raw<PreviewText | 'awaited' | null>(null)
+  /** The text for the card of the selection; 'awaited': it has been asked for. */
+  onCard = $state.raw<PreviewText | 'awaited' | null>(null)
   /** After a fault in a quiet run: the publisher that the story line offers, and the command that publishes. */
   offer = $state.raw<{ node: number; publish: () => void } | null>(null)
   /** The preview shows the publisher of `offer`. */

@@ -27,8 +27,8 @@ function* everyHop(damage: string) {
       for (let pair = 0; pair < 144; pair++) {
         const [flights, paths] = [createFlights(4), new Paths()]
         pushFlight(flights, 1, 1, from, to, pair % 12, Math.floor(pair / 12), 1, 0)
-        paths.read(flights, KINDS, 9)
-        yield { figure, flights, link, from, to, hops: routeOf(figure, paths, at(9)).ways }
+        paths.read(flights, KINDS, 2)
+        yield { figure, flights, paths, pair, link, from, to, hops: routeOf(figure, paths, at(2)).ways }
       }
 }
 
@@ -76,6 +76,13 @@ describe('a hop on the ring', () => {
     }
   })
 
+  it('stays after its arrival only if its nodes still hold the positions that it names', () => {
+    for (const { figure, paths, pair, from, to } of everyHop('correct')) {
+      const [a, b] = [figure.seats[pair % 12], figure.seats[Math.floor(pair / 12)]]
+      expect(routeOf(figure, paths, at(3)).ways).toHaveLength(a?.node === from && b?.node === to ? 1 : 0)
+    }
+  })
+
   it('selects its link when it is clicked', () => {
     for (const { figure, link, hops } of everyHop('correct'))
       expect(figure.pick(along(hops[0]!.curve, 0.4), 'mouse', hops)?.hit).toEqual({ link })
@@ -97,8 +104,8 @@ describe('the route of a publication', () => {
         pushFlight(flights, reached.push(walk[q]!), 1, from, walk[q]!, p, q, 1, 0)
         paths.deliver(walk[q]!, 1)
       })
-    paths.read(flights, KINDS, 999)
-    return { figure, ...routeOf(figure, paths, at(999)) }
+    paths.read(flights, KINDS, n + 2)
+    return { figure, ...routeOf(figure, paths, at(n + 2)) }
   }
 
   it.each([6, 17, 200])('is drawn as one connected line on a ring of %i nodes', (n) => {

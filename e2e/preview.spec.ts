@@ -1,0 +1,110 @@
+/** Tests the preview on Fig. 5 of the PSVR paper, in which a and b subscribe, and d and r publish. */
+import { readFileSync } from 'node:fs'
+import type { Locator, Page } from '@playwright/test'
+import { violations } from './axe.ts'
+import { test } from './fixtures.ts'
+import { card, clickNode, expect, node, openSession, rested, speed, until } from './page.ts'
+import { missedMarks, sentence, story } from './story.ts'
+import { pause, play } from './time.ts'
+
+const { scenario } = JSON.parse(
+  readFileSync(new URL('../backend/examples/psvr-fig5.json', import.meta.url), 'utf8'),
+) as { scenario: { events: object[] } }
+/** The last publication comes from r, at 32 s. */
+const QUIET = { ...scenario, events: scenario.events.slice(0, 4), duration_s: 3600 }
+
+async function pointAt(page: Page, a: string, b?: string): Promise<void> {
+  const at = b
+    ? await page.evaluate(([from, to]) => window.ringcast.linkPoint(from, to), [a, b] as const)
+    : (await node(page, a)).screen
+  await page.mouse.move(at!.x, at!.y)
+}
+
+/** Returns how many pixels the map's canvas of routes has painted. */
+const routePixels = (page: Page): Promise<number> =>
+  page.locator('[data-picture=network] canvas[data-layer=trails]').evaluate((canvas: HTMLCanvasElement) => {
+    if (!canvas.checkVisibility()) return 0
+    const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height)
+    return data.filter((value, i) => i % 4 === 3 && value > 0).length
+  })
+
+test('pointing previews a publication or a failure, and a fault in a quiet run keeps a preview live @slow', async ({
+  page,
+}) => {
+  const [label, onCard, legend] = ['preview', 'card-preview', 'symbols'].map((id) =>
+    page.getByTestId(id),
+  ) as [Locator, Locator, Locator]
+  await openSession(page, QUIET)
+  await speed(page, 100)
+  await play(page)
+  await until(page, () => window.ringcast.t > 45)
+  await pause(page)
+  await speed(page, 10)
+  await rested(page)
+  const digest = await page.evaluate(() => window.ringcast.digest)
+
+  await test.step('the finished route has faded', async () => {
+    await expect.poll(() => routePixels(page)).toBe(0)
+    await expect(legend).not.toContainText('got the publication')
+  })
+
+  await test.step('a node shows the three transmissions of the paper', async () => {
+    await pointAt(page, 'd')
+    await expect(label).toContainText('From d: reaches both subscribers, 3 transmissions')
+    await expect(page.getByTestId('preview-aloud')).toContainText('From d: reaches both subscribers')
+    await expect(legend).toContainText('the route it would take')
+    expect(await routePixels(page)).toBeGreaterThan(0)
+    await expect(label).toHaveCSS('pointer-events', 'none')
+    expect(await violations(page)).toEqual([])
+    await page.mouse.move(5, 5)
+    await expect(label).toHaveCount(0)
+    await expect.poll(() => routePixels(page)).toBe(0)
+  })
+
+  await test.step('a card has the sentence, covers no neighbour, and previews Switch off', async () => {
+    await clickNode(page, 'c')
+    await expect(onCard).toContainText('From c: reaches both subscribers')
+    const box = (await card(page).boundingBox())!
+    for (const id of ['a', 'd', 'e']) {
+      const { x, y } = (await node(page, id)).screen!
+      expect(x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height, id).toBe(false)
+    }
+    await page.getByRole('menuitem', { name: 'Switch off' }).hover()
+    await expect(onCard).toContainText(/If you switch c off and . publishes now, a is out of reach/)
+    await page.mouse.move(5, 5)
+  })
+
+  await test.step('the arrow keys preview too', async () => {
+    await page.keyboard.press('ArrowDown')
+    await expect(page.getByTestId('preview-aloud')).toContainText('From d: reaches both subscribers')
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('a link shows the worst outcome of its failure, and nothing has changed the run', async () => {
+    await pointAt(page, 'e', 'c')
+    await expect(label).toContainText('If you cut e–c and r publishes now, a misses it')
+    await expect(label).toContainText('From d, it would reach both.')
+    await expect(legend).toContainText('would miss it')
+    expect(await page.evaluate(() => window.ringcast.digest)).toBe(digest)
+  })
+
+  await test.step('F cuts the previewed link, and the offered publication is missed as previewed', async () => {
+    await page.keyboard.press('f')
+    await expect(sentence(page)).toHaveText('You cut e–c.')
+    await page.mouse.move(5, 5)
+    await expect(label).toContainText('From r: a misses it')
+    await story(page).getByRole('button', { name: 'Publish from r' }).click()
+    await expect(label).toHaveCount(0)
+    await play(page)
+    await expect(missedMarks(page)).toHaveAccessibleName(/Node a missed 1/)
+  })
+
+  await test.step('the preview returns, and heals with the network', async () => {
+    await expect(label).toContainText('From r: reaches both subscribers')
+    await pause(page)
+    await pointAt(page, 'd')
+    await expect(label).toContainText('From d:')
+    await page.keyboard.press('p')
+    await until(page, () => window.ringcast.publications.at(-1)?.node === 'd')
+  })
+})

@@ -1,0 +1,118 @@
+/** Tests the words of a preview, its faint hops, and when it follows a fault. */
+import { describe, expect, it } from 'vitest'
+import type { ScenarioEvent } from '../run/scenario'
+import type { Previewed, PreviewOutcome } from '../wire/messages.gen'
+import { hopsOf } from './drawing'
+import { afterFault, type Situation } from './quiet'
+import { aloud, textOf } from './words'
+
+const got = (...ids: string[]): PreviewOutcome['delivered'] =>
+  Object.fromEntries(ids.map((id) => [id, { t: 1, hops: 1 }]))
+const OUTCOME: PreviewOutcome = {
+  node: 'd',
+  channel: 'news',
+  delivered: {},
+  missed: [],
+  kept: [],
+  on_its_way: [],
+  out_of_reach: [],
+  transmissions: 3,
+  finished: true,
+  hops: [],
+  left_out: 0,
+}
+function said(
+  outcomes: Partial<PreviewOutcome>[],
+  fail: string[] = [],
+  rest: Partial<Previewed> = {},
+): string {
+  const answer: Previewed = {
+    type: 'previewed',
+    ref: 1,
+    t: 0,
+    by_chance: false,
+    none: null,
+    outcomes: outcomes.map((one) => ({ ...OUTCOME, ...one })),
+    ...rest,
+  }
+  return aloud(textOf(answer, fail, (id) => id)).replaceAll('\u00a0', ' ')
+}
+
+describe('the words of a preview', () => {
+  it.each<[Partial<PreviewOutcome>, string]>([
+    [{ delivered: got('a') }, 'reaches a, 3 transmissions'],
+    [
+      { delivered: got('a', 'b', 'c'), finished: false },
+      'reaches all 3 subscribers, at least 3 transmissions',
+    ],
+    [{ delivered: got('a', 'b'), transmissions: null }, 'reaches both subscribers'],
+    [{ transmissions: 1 }, 'no other node subscribes, 1 transmission'],
+    [{ delivered: got('x'), missed: ['a', 'b', 'c'] }, '3 of 4 subscribers miss it, 3 transmissions'],
+    [{ missed: ['a'], out_of_reach: ['b'] }, 'a misses it, and b is out of reach, 3 transmissions'],
+    [{ kept: ['a'], on_its_way: ['b'] }, 'it is kept for a, and it is delayed for b, 3 transmissions'],
+  ])('account for every subscriber of %j', (outcome, words) => {
+    expect(said([outcome])).toBe(`Preview. From d: ${words}.`)
+  })
+
+  it('name a publisher that a failure does not affect, and a lossy radio', () => {
+    const outcomes = [{ node: 'r', missed: ['a'], delivered: got('b') }, { delivered: got('a', 'b') }]
+    expect(said(outcomes, ['e', 'c'], { by_chance: true })).toBe(
+      'Preview. If you cut e–c and r publishes now, a misses it. From d, it would reach both. This is one possible outcome.',
+    )
+  })
+
+  it('say why there is none', () => {
+    expect(said([], [], { none: { reason: 'playing', message: 'Pause first.' } })).toBe('Pause first.')
+  })
+})
+
+it('a hop ends at a cut, and a second copy for a node is faint', () => {
+  const hop = { t: 0, from_pos: -1, to_pos: -1, kind: 0, lost: '', on_route: false }
+  const hops = hopsOf([
+    { ...hop, sender: 0, receiver: 1, on_route: true },
+    { ...hop, sender: 1, receiver: 0 },
+    { ...hop, sender: 1, receiver: 2, lost: 'dead-link' },
+  ])
+  expect(hops.map(({ u, isFaint }) => [u, isFaint])).toEqual([
+    [1, false],
+    [1, true],
+    [0.5, false],
+  ])
+})
+
+describe('after a cut at 60 s', () => {
+  const CUT: ScenarioEvent = { t: 60, do: 'fail-link', link: ['e', 'c'] }
+  const publish = (t: number): ScenarioEvent => ({ t, do: 'publish', node: 'd' })
+  const published = (t: number): Partial<Situation> => ({
+    events: [CUT, publish(t)],
+    latest: { t, on_its_way: [] },
+  })
+  const QUIET: Situation = {
+    t: 61,
+    speed: 1,
+    events: [publish(40), CUT],
+    hasWorkload: false,
+    latest: { t: 40, on_its_way: [] },
+    isWrong: true,
+    healedAt: null,
+  }
+
+  it.each<[string, Partial<Situation>, ReturnType<typeof afterFault>]>([
+    ['the run is quiet', {}, 'live'],
+    ['the cut is yet to come', { t: 59 }, null],
+    ['a publication is due', { events: [CUT, publish(65)] }, null],
+    ['a workload has just published', { hasWorkload: true, latest: { t: 58, on_its_way: [] } }, null],
+    ['a publication is travelling', { latest: { t: 59, on_its_way: ['a'] } }, null],
+    ['the user has published in the same pause', { t: 60, ...published(60) }, null],
+    ['that route has faded during the healing', { t: 70, ...published(60) }, 'live'],
+    ['the network has just healed', { t: 80, isWrong: false, healedAt: 75 }, 'live'],
+    ['the network healed long ago', { t: 100, isWrong: false, healedAt: 75 }, 'offer'],
+    [
+      'a publication has followed the healing',
+      { t: 100, isWrong: false, healedAt: 75, ...published(80) },
+      null,
+    ],
+  ])('if %s', (_, change, expected) => {
+    expect(afterFault({ ...QUIET, ...change })).toBe(expected)
+  })
+})
