@@ -279,8 +279,11 @@ test.describe('a newcomer', () => {
     const isAsLeft = await leaveWithFault(page, '1')
     await expect(page).toHaveURL(/#s1\.[\w-]+&node=1$/)
     await arrive(/^A line/, [], isAsLeft, true)
+    const left = await page.evaluate(() => window.ringcast.t)
     await clickMark(page, 2)
-    await arrive(/^Why\? — A line/, ['why'], isAsLeft, true)
+    const isRewound = (): Promise<unknown> =>
+      page.waitForFunction((t) => Math.abs((window.ringcast.present ?? 0) - t) < 0.01, left)
+    await arrive(/^Why\? — A line/, ['why'], isRewound, true)
     await openSweepPage(page)
     await arrive(/^New sweep/, ['sweep'], isAsLeft)
     await marks.sweep.getByRole('button', { name: /^tiny/ }).click()

@@ -46,9 +46,12 @@
     const commands = withOwnLabels(run.measures.marks, ui.ownMarks)
     const all = session.difference ? [...commands, session.difference] : commands
     const found = eventMarks(all, deliveryRatio, (number) => publishers.get(number))
-    // The steps of *Why?* need the room of the marks between them.
-    const times = ui.whySteps?.steps.map(({ t }) => t) ?? []
-    return found.filter(({ t }) => t < Math.min(...times) || t > Math.max(...times))
+    if (!ui.whySteps) return found
+    // The steps of *Why?* need the room of the labels, and of the marks between them.
+    const times = ui.whySteps.steps.map(({ t }) => t)
+    return found.flatMap((mark) =>
+      mark.t < Math.min(...times) || mark.t > Math.max(...times) ? { ...mark, label: '' } : [],
+    )
   }
 
   $effect(() => {

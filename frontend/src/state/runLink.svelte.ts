@@ -10,6 +10,7 @@ import { session } from '../run/session.svelte'
 import { api } from '../wire/api'
 import { inPage } from '../wire/connection'
 import { opening } from './open.svelte'
+import { ui } from './openPanels.svelte'
 import { visitedRuns } from './visitedRuns'
 
 /** Changes that follow each other more quickly get one link. */
@@ -55,10 +56,11 @@ export function followRun(): void {
 
   session.onLinked = (fragment) => opening.relink(fragment)
   $effect(() => {
-    if (!needsLink) return
+    // The link stays at the moment that *Why?* has interrupted, so it is made before the rewinding.
+    if (!needsLink || (ui.why !== null && run.looksBack)) return
     void [run.session, run.events, session.compared, moment]
     const { length } = untrack(() => opening.link)
-    const wait = length && REST_MS + length / CHARACTERS_PER_MS
+    const wait = ui.why === null && length ? REST_MS + length / CHARACTERS_PER_MS : 0
     const timer = setTimeout(() => run.send({ type: 'link' }), wait)
     return () => clearTimeout(timer)
   })

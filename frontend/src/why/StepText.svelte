@@ -5,7 +5,7 @@
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import { embedding } from '../util/embedding'
-  import { capitalise, durationText } from '../util/format'
+  import { capitalise, durationText, secondsText } from '../util/format'
   import type { Why } from '../wire/messages.gen'
   import { beliefAt } from './account'
   import { explanation, nameOf } from './explanation.svelte'
@@ -30,7 +30,7 @@
     tabindex="0"
   >
     {#if step}
-      <p class="head"><b>{step.title}</b> <span class="mute">at {step.t.toFixed(1)} s</span></p>
+      <p class="head"><b>{step.title}</b> <span class="mute">at {secondsText(step.t)}</span></p>
       {#if belief}
         <dl data-testid="belief">
           <div class="believed">
@@ -38,7 +38,7 @@
               {nameOf(why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''))} believed
             </dt>
             <dd class={{ long: belief.believed.length > 22 }}>{belief.believed}</dd>
-            {#if belief.since !== null}<dd class="when">since {belief.since.toFixed(1)} s</dd>{/if}
+            {#if belief.since !== null}<dd class="when">since {secondsText(belief.since)}</dd>{/if}
           </div>
           <div class="truth">
             <dt>In truth</dt>

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { question } from '../story/question'
   import Origin from '../ui/Origin.svelte'
   import { momentText } from '../util/format'
   import { explanation, nameOf } from './explanation.svelte'
   import { faultsBefore } from './faultsBefore'
   import Messages from './Messages.svelte'
-  import { question } from './waterfall'
   import Waterfall from './Waterfall.svelte'
 
   let view = $state<'routes' | 'messages'>('routes')

@@ -158,7 +158,7 @@ function paintVeil(ctx: CanvasRenderingContext2D, sheet: Sheet, node: number): v
     ctx.beginPath()
     ctx.rect(0, 0, sheet.size.width, sheet.size.height)
   } else return
-  ctx.globalAlpha = 0.55
+  ctx.globalAlpha = sheet.namedRadius ? 0.55 : 0.25
   fill(ctx, sheet.theme.color.paper)
   ctx.globalAlpha = 1
 }
@@ -225,7 +225,7 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
         labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
       // A large network has no names inside its nodes.
       for (const v of sheet.namedRadius || !sheet.isMap ? [] : new Set([actor, ...others, nodes[0]?.node]))
-        for (const at of v === undefined ? [] : sheet.anchorsOf(v))
+        for (const at of v === undefined || v === publisher ? [] : sheet.anchorsOf(v))
           labels.push([
             { ...at, r: Math.max(at.r, 13) },
             { text: shown.world.names[v!] ?? '', ink: 'ink' },

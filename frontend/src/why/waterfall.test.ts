@@ -1,7 +1,8 @@
 /** Tests the bars, the scale and the heading of the waterfall chart. */
 
 import { expect, test } from 'vitest'
-import { barsOf, duration, question, seconds, ticks } from './waterfall'
+import { question } from '../story/question'
+import { barsOf, duration, seconds, ticks } from './waterfall'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 
 const hop = (sender: string, receiver: string, start: number, parent: number | null): WhyHop => ({
@@ -36,6 +37,7 @@ const why: Why = {
   expected: 2,
   out_of_reach: 0,
   ring: null,
+  cause: null,
   failed_nodes: [],
   failed_links: [],
   network: { ids: [], x: [], y: [], links: [], absent: [] },

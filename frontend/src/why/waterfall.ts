@@ -1,5 +1,4 @@
 /** Computes the waterfall chart, which shows the route of a publication to each subscriber. */
-import { plural } from '../util/format'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 
 /**
@@ -50,19 +49,6 @@ export function ticks(end: number): { t: number; label: string }[] {
     t: k * step,
     label: k ? `${Number(((k * step) / size).toPrecision(6))} ${name}` : '0',
   }))
-}
-
-/** Returns the heading of the details, such as "Why did 1 of 2 miss it?" */
-export function question(why: Why): string {
-  const inState = (state: WhyRow['state']): number => why.rows.filter((row) => row.state === state).length
-  const [lost, coming, kept] = [inState('missed'), inState('on-its-way'), inState('kept')]
-  if (lost && coming + kept)
-    return `Why ${lost > 1 ? 'have' : 'has'} ${lost} of ${why.expected} missed it so far?`
-  if (lost) return `Why did ${lost} of ${why.expected} miss it?`
-  if (coming) return `It is still on its way to ${coming} of ${why.expected}`
-  if (kept) return `It is kept for ${kept} of ${why.expected}`
-  if (why.rows.length) return `How it reached ${plural(why.rows.length, 'node')}`
-  return why.out_of_reach ? 'No subscriber was in reach' : 'Nobody had subscribed'
 }
 
 /** Formats a delay as 0.36 s, or below 10 ms as 4.5 ms. */
