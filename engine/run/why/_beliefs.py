@@ -13,7 +13,7 @@ from engine.core.value_text import text_of
 from engine.run import views
 from engine.run.simulation import Simulation
 from engine.run.why._replays import Restored
-from engine.run.why._variables import Place, value_at
+from engine.run.why._variables import ABSENT, Place, value_at
 
 _TELLING_KINDS = ("position", "node", "slot", "flag", "hops", "int", "seconds")
 """The kinds of variable, from the kind that says most to a reader."""
@@ -49,7 +49,7 @@ class _Words:
 
     def __init__(self, real: Simulation, correction: Restored, names: Sequence[str], subscriber: int) -> None:
         self.real, self.source, self.names, self.subscriber = real, correction.source, names, subscriber
-        self.v, self.name = correction.node, names[correction.node]
+        self.v, self.name, self.corrected = correction.node, names[correction.node], correction.places
 
     def rank(self, place: Place) -> int:
         """Return a number that is the smaller, the more the value says to a reader."""
@@ -71,7 +71,20 @@ class _Words:
         indices = dict(zip(place.field.axes if place.field else (), place.path, strict=False))
         if "slot" in indices:
             return self.real.sim.peers[self.v][indices["slot"]]
-        return int(indices.get("node", NONE))
+        if "node" in indices or place.field is None or len(place.path) != 1 or "pos" in indices:
+            return int(indices.get("node", NONE))
+        # In a table of records, the first column of nodes says whom a record is about.
+        columns = (f for f in self._fields(place) if f.axes == place.field.axes and f.kind.name == "node")
+        first = next(columns, place.field)
+        if first is place.field or first.name == place.name:
+            return NONE
+        key = Place(place.layer, first.name, first, place.path)
+        w = self.source.value(self.v, key) if key in self.corrected else value_at(self.real, self.v, key)
+        return int(w) if 0 <= w < len(self.names) else NONE
+
+    def _fields(self, place: Place) -> Sequence[Field]:
+        """Return the declared variables of the place's layer."""
+        return fields(next(x for x in self.real.spec.layers if x.key == place.layer).state)
 
     def _is_record(self, place: Place) -> bool:
         """Whether the value is an entry of a list of nodes, and should name the subscriber."""
@@ -86,11 +99,10 @@ class _Words:
         """Return the names of a list of a node's positions and of its length, if the place belongs to either."""
         ring = self.real.spec.overlays.get("ring", {})
         pairs = [(ring.get("positions", ""), ring.get("size", ""))]
-        layer = next(x for x in self.real.spec.layers if x.key == place.layer)
-        declared = {f.name: f.axes for f in fields(layer.state)}
+        declared = {f.name: f.axes for f in self._fields(place)}
         # The positions of a neighbour have the axis `near`.
         pairs += [
-            (f"{layer.key}.{name}", f"{layer.key}.{name}_size")
+            (f"{place.layer}.{name}", f"{place.layer}.{name}_size")
             for name, axes in declared.items()
             if axes == ("slot", "near") and f"{name}_size" in declared
         ]
@@ -137,7 +149,7 @@ class _Words:
         """Describe an entry of a declared variable."""
         kind, about = field.kind, self._about(place)
         label = kind.label or field.name
-        label = label if label[:2].isupper() else label[0].lower() + label[1:]
+        label = label[0].lower() + label[1:] if label.split()[0].istitle() else label
         values = value_at(self.real, self.v, place), self.source.value(self.v, place)
         is_position = kind.name == "position" and not re.search("length|steps", label)
         believed, true = (self._shown(field, x, is_position=is_position) for x in values)
@@ -195,6 +207,8 @@ class _Words:
             entry, (was, right) = f"{label}[{key}]" if key else label, (text_of(x, 40) for x in values)
             believed, true = f"{entry} is {was}", f"{entry} is {right}"
             clause = f"{self.name}'s {entry} was {was} instead of {right}"
+            if key and values[0] is ABSENT:
+                believed, clause = f"{entry} is missing", f"{self.name} had no entry for {key} in {label}"
         return Belief(place, label, about, believed, true, clause, "learns the right value")
 
 

@@ -96,12 +96,15 @@ class _Teller:
         observed, name = self.observed, self.names[self.v]
         arrivals = {hop.to: hop.end for hop in reversed(self.hops) if hop.end is not None and not hop.lost}
         arrivals[self.case.publisher] = self.replays.publication.t
-        node = next((w for w in [self.v, *reversed(self.search.route)] if w in arrivals), self.case.publisher)
+        links = sorted(self.case.network.links) if self.case.network else []
+        # Without a route, the best observation is a neighbour that had the publication.
+        towards = self.search.route[::-1] or [a + b - self.v for a, b in links if self.v in (a, b)]
+        node = next((w for w in [self.v, *towards] if w in arrivals), self.case.publisher)
         sentence = f"{name} missed the publication, and no cause is confirmed."
         if self.v in self.case.waiting:
             sentence = f"{name} has not received the publication yet."
-        elif self.search.route and node != self.v:
-            sentence = f"{name} missed the publication, which got as far as {self.names[node]} on its route."
+        elif node in towards and node != self.v:
+            sentence = f"{name} missed the publication, which got as far as {self.names[node]}."
         text = f"{observed.title} {observed.text}".strip()
         step = self._step("observed", arrivals[node], observed.title.rstrip("."), text, [node, self.v])
         return Cause(self._plain(sentence, note, node, step, [step]), observed)
@@ -113,7 +116,7 @@ class _Teller:
         first = next((x for x in told if self._was_observed(x.correction)), told[0])
         correction, name, node = first.correction, self.names[self.v], first.correction.node
         steps, belief = [first.step], None
-        if isinstance(correction, Restored):
+        if isinstance(correction, Restored) and first.beliefs:
             since, until, has_learnt = self._period(correction, first.beliefs[0])
             belief = self._belief(first.beliefs[0], since, until)
             steps = self._belief_steps(correction, first, since, until, has_learnt=has_learnt)
@@ -121,9 +124,17 @@ class _Teller:
             steps[:0] = self._fault_of_loss(correction, first.step["t"])
         more = len(told) - 1
         sentence = f"{name} missed the publication because {first.clause}"
-        sentence += f", and {more} more {'things' if more > 1 else 'thing'} went wrong." if more else "."
+        others = f"{more} more things" if more > 1 else "one more thing"
+        sentence += f", and {others} went wrong." if more else "."
         what = f"these {len(told)} things" if more else "this"
         note = f"In a replay with only {what} corrected, {name} receives the publication."
+        for source in dict.fromkeys(c.source for c in self.search.found if isinstance(c, Restored)):
+            origin = (
+                f"{source.ahead_s:.0f} s later, if nothing else happens"
+                if source.ahead_s
+                else "without faults"
+            )
+            note += f" The corrected values are those of the run {origin}."
         if self.search.is_too_long:
             note += " Fewer corrections may suffice, but further replays take too long in this network."
         plain = self._plain(sentence, note, node, first.step, steps)
@@ -189,9 +200,11 @@ class _Teller:
     def _told_state(self, restored: Restored) -> _Told:
         """Describe a node's wrong values, and what the node did because of them."""
         node, name, t = restored.node, self.names[restored.node], restored.t
-        others = [c for c in self.search.found if c is not restored]
-        real = self.replays.just_before(t, others).simulation
-        wrong = beliefs(real, restored, self.names, self.v)
+        wrong, clause = [], f"{name}'s state was wrong"
+        if node in self.search.narrowed:
+            others = [c for c in self.search.found if c is not restored]
+            wrong = beliefs(self.replays.just_before(t, others).simulation, restored, self.names, self.v)
+            clause = wrong[0].clause
         onward = next((h for h in self.search.outcome.way_to(self.v) if h.node == node and h.sent >= t), None)
         rejected = next((h for h in self.hops if (h.to, h.end, h.outcome) == (node, t, "filtered")), None)
         link, to = None, NONE
@@ -205,8 +218,8 @@ class _Teller:
                 title = f"{name} sends {self.names[to]} no copy that leads to {self.names[self.v]}"
         else:
             title = f"{name} does not deliver it" if node == self.v else f"{name} acts on the wrong value"
-        step = self._step("omitted", t, title, f"{title}, because {wrong[0].clause}.", [node, to], link)
-        return _Told(restored, wrong[0].clause, step, to, wrong)
+        step = self._step("omitted", t, title, f"{title}, because {clause}.", [node, to], link)
+        return _Told(restored, clause, step, to, wrong)
 
     # --- the steps around a wrong value
 
@@ -242,7 +255,7 @@ class _Teller:
         # A value that was wrong from `since` on goes back to a fault before that time, if there is such a fault.
         faults = [c for c in faults if since is not None and c.t <= since] or faults
         own = [c for c in faults if c.corrupts and node in self._nodes_of(c) and c.t == since]
-        steps = [self._fault(c) for c in (own or faults)[-1:]]
+        steps = [self._fault(c) for c in own[-1:] or [c for c in faults[-2:] if c.t == faults[-1].t]]
         if since is not None and all(step["t"] <= since for step in steps):
             text = f"From this moment on, {belief.clause}."
             title = f"{name} believes {belief.believed}".replace(f"believes {name} ", "believes it ")

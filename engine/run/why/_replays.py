@@ -27,7 +27,7 @@ CAN_BE_SAVED = (*BY_CHANCE, "dead-link", "dead-node", "command")
 FIRST_STEP_S = 0.25
 LONGER_S = 20.0
 """How much longer than in the run a publication may travel in a replay."""
-EVENTS_PER_COPIED_NODE = 100
+EVENTS_PER_COPIED_NODE = 300
 """Copying a run counts as this many events for each node."""
 
 

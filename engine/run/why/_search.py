@@ -48,6 +48,8 @@ class Search:
         """The outcome of that replay."""
         self.route: list[int] = []
         """The route in the first reference run that reached the subscriber."""
+        self.narrowed: set[int] = set()
+        """The nodes whose corrected state has been reduced to the entries that are needed."""
         self._latest = Outcome()
         self.is_too_long = self.arrives_later = False
 
@@ -192,6 +194,7 @@ class Search:
         places = _needed([place for group in variables for place in group], works)
         if not works(places):
             return
+        self.narrowed.add(whole.node)
         # A node may handle the publication several times, and decides at the last time that a correction still helps.
         ends = {hop.end or 0.0 for hop in self.outcome.story.hops if hop.to == whole.node and not hop.lost}
         for t in sorted(ends, reverse=True):

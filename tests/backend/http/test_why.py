@@ -50,6 +50,28 @@ def test_the_why_endpoint_explains_the_route_of_a_delivery_and_the_cause_of_a_lo
     assert second["hops"][row["way"][-1]]["outcome"] == "dead-link"
 
 
+def test_the_why_endpoint_confirms_a_cause_only_for_the_subscriber_that_is_asked_about(
+    server: Serving,
+) -> None:
+    session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
+    assert ask(server, session, 2).json()["cause"] is None
+    path = f"/api/sessions/{session['id']}/publications/{{}}/why?subscriber={{}}"
+    cause = server.http.get(path.format(2, "4")).json()["cause"]
+    assert (cause["confirmed"], cause["node"], cause["link"], cause["belief"]) == (
+        True,
+        "2",
+        ["2", "3"],
+        None,
+    )
+    assert [(step["kind"], step["link"]) for step in cause["steps"]] == [
+        ("fault", ["2", "3"]),
+        ("lost", ["2", "3"]),
+    ]
+    assert ask(server, session, 2).json()["cause"] is None
+    assert server.http.get(path.format(1, "4")).json()["cause"] is None
+    assert server.http.get(path.format(2, "nobody")).status_code == 422
+
+
 def test_a_background_request_to_explain_an_unknown_publication_gets_204_instead_of_422(
     server: Serving,
 ) -> None:

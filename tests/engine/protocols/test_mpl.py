@@ -214,9 +214,8 @@ def test_mpl_guarantees_no_delivery_by_default_because_trickle_suppression_can_s
 
 def test_the_explanation_of_a_missed_delivery_names_the_suppressed_neighbour():
     run = play(BREAK_IT["mpl"].scenario, 19)
-    (reason,) = why(again(run), run.publications[0], run.now).reasons.values()
-    assert reason.title == "Nobody sent it to s."
-    assert reason.text == "Its neighbour m received it, but has not forwarded it."
+    answer = why(again(run), run.publications[0], run.now, subscriber=run.network.ids.index("s"))
+    assert answer.cause.plain["sentence"] == "s missed the publication, which got as far as m."
 
 
 @pytest.mark.parametrize(

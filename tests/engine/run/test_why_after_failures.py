@@ -1,6 +1,5 @@
 """Tests that after any single node failure, Why? finds a cause for each missed delivery, which a replay confirms."""
 
-from collections import Counter
 from collections.abc import Iterator
 
 import pytest
@@ -9,10 +8,9 @@ from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.run.why.origin import Start
 from engine.scenario.scenario import load_scenario
+from tests.engine.run import why_study
 from tests.engine.run.test_why import again
-from tests.engine.run.why_facts import Facts
 
-WITHOUT_CAUSE = {"not-sent", "not-reached", "relayed", "passed-through"}
 FAILS_AT_S, DELAYS_S = 30, (0.5, 3.5, 5, 8)
 
 
@@ -47,31 +45,18 @@ def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("protocol", "expected"),
-    [
-        ("psvr", {"off-ring", "publisher-off-ring", "other-ring"}),
-        ("shen", {"publisher-circle"}),
-        ("hash", {"no-record"}),
-        ("rb", {"no-record", "unroutable"}),
-    ],
-)
-def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(
-    protocol: str, expected: set[str]
-) -> None:
-    kinds: Counter[str] = Counter()
+@pytest.mark.parametrize("protocol", ["psvr", "shen", "hash", "rb"])
+def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(protocol: str) -> None:
+    """Each run contributes one miss: that of its last publication with a miss, when the repair is under way."""
+    confirmed = []
     for network in ("psvr-fig5", "mesh-17"):
         for run, start in after_each_failure(network, protocol):
-            for publication in (p for p in run.publications if p.missing()):
-                answer = why(start, publication, run.now)
-                kinds.update(reason.kind for reason in answer.reasons.values())
-                # test_why.py checks the other kinds, which need many more replays.
-                if reasons := {v: r for v, r in answer.reasons.items() if r.kind in expected}:
-                    facts = Facts(answer, start)
-                    for v, reason in reasons.items():
-                        facts.check(v, reason)
-    assert kinds.keys() >= expected
-    assert not kinds.keys() & WITHOUT_CAUSE, kinds
+            for publication in [p for p in run.publications if p.missing()][-1:]:
+                answer = why(start, publication, run.now, subscriber=min(publication.missing()))
+                why_study.check(run, answer)
+                confirmed.append(answer.cause.plain["confirmed"])
+    assert confirmed
+    assert all(confirmed)
 
 
 @pytest.mark.slow
@@ -91,6 +76,6 @@ def test_a_lost_flood_message_is_reported_as_the_cause_of_every_missed_delivery_
     answers = [why(again(run), p, run.now) for p in run.publications if p.missing()]
     lost_at_once = [answer for answer in answers if [hop.outcome for hop in answer.story.hops] == ["loss"]]
     given = [{(reason.kind, reason.hop) for reason in answer.reasons.values()} for answer in lost_at_once]
-    assert all(len(reasons) == 1 for reasons in given)
+    assert all(len(reasons) == 1 for reasons in given), given
     # The loss is not the only cause if lost hellos have also made a node reject its neighbour.
     assert given.count({("lost", 0)}) >= len(given) - 1 >= 5

@@ -55,7 +55,8 @@ def test_delivery_explanations_accept_plug_in_messages_with_only_some_ring_routi
     register(tmp_path / "once.py")
     document = scenario({"kind": "line", "n": 3}, [subscribe("2"), publish("0", 20.0)], 21.0)
     run = play(document | {"protocol": {"name": "once"}})
-    plain = as_plain(why(again(run), run.publications[0], run.now, waiting={}))
+    plain = as_plain(why(again(run), run.publications[0], run.now, waiting={}, subscriber=2))
     (hop,), (row,) = plain["hops"], plain["rows"]
     assert hop["positions"] == ([1, 1] if {"from_pos", "goal"} <= set(names) else None)
-    assert (row["node"], row["kind"]) == ("2", "ended" if has_ring else "not-sent")
+    assert (row["node"], row["kind"]) == ("2", "not-sent")
+    assert plain["cause"]["sentence"] == "Node 2 missed the publication, and no cause is confirmed."

@@ -1,0 +1,128 @@
+"""Tests the causes that Why? confirms for one subscriber. An independent replay verifies each confirmed cause."""
+
+import json
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from engine.core.profile import Family
+from engine.registry import profile_of, protocol, register
+from engine.run.why import _cause
+from engine.run.why.answer import why
+from tests.engine.run import why_study
+from tests.engine.run.test_why import again, cause_of
+from tests.engine.support import play, publish, scenario, subscribe
+
+FIRST_SEED = 1_000
+"""The search was developed on other seeds."""
+UNSAVED = """
+from ringcast import Protocol, Publication, message
+
+class Unsaved(Protocol):
+    def start(self):
+        self.numbers = (k for k in range(9))
+
+    def publish(self, p: Publication):
+        self.all.data(p)
+
+    @message
+    def data(self, sender, p: Publication):
+        self.deliver(p)
+"""
+
+
+def case(name, until):
+    return play(json.loads((Path(__file__).parent / "why_cases" / f"{name}.json").read_text()), until)
+
+
+@pytest.mark.slow
+def test_the_cause_is_the_node_whose_correction_delivers_and_not_the_first_node_with_a_stale_entry():
+    run = case("wrong-node", 40)
+    cause = cause_of(run, run.network.ids.index("b"))
+    assert (
+        cause["sentence"] == "b missed the publication because d believed b to be at position 1 instead of 7."
+    )
+    assert (cause["node"], cause["t"], cause["link"]) == ("d", pytest.approx(32.8), ["d", "b"])
+    belief = cause["belief"]
+    assert (belief["about"], belief["believed_positions"], belief["true_positions"]) == ("b", [1], [7])
+    assert [(round(step["t"], 1), step["title"]) for step in cause["steps"]] == [
+        (23.8, "The link e–c fails"),
+        (30.8, "d believes b is at 1"),
+        (32.8, "d sends no copy to b"),
+        (33.8, "d learns of position 7"),
+    ]
+    # No step lies in the future of the run.
+    earlier = cause_of(case("wrong-node", 33.7), run.network.ids.index("b"))
+    assert [step["kind"] for step in earlier["steps"]] == ["fault", "belief", "omitted"]
+
+
+@pytest.mark.slow
+def test_the_cause_is_narrowed_to_one_variable_of_a_publisher_that_had_no_position():
+    run = case("no-node", 60)
+    (correction,) = cause_of(run, run.network.ids.index("f"))["corrections"]
+    (belief,) = correction["beliefs"]
+    assert (correction["node"], belief["layer"], belief["variable"]) == ("d", "ring", "size")
+    assert belief["believed"] == "d has no position"
+
+
+@pytest.mark.slow
+def test_a_loss_is_confirmed_in_a_class_that_repairs_its_tree_with_other_messages(own_registry):
+    register(why_study.EXAMPLES / "plumtree.py")
+    run = case("plumtree", 90)
+    cause = cause_of(run, run.network.ids.index("h"))
+    assert cause["sentence"] == "h missed the publication because the copy from i to c was lost on the radio."
+    assert (cause["link"], cause["belief"], len(cause["corrections"])) == (["i", "c"], None, 1)
+
+
+@pytest.mark.slow
+def test_a_search_that_exceeds_its_budget_of_events_reports_only_what_was_observed(monkeypatch):
+    monkeypatch.setattr(_cause, "MOST_EVENTS", 100)
+    run = case("wrong-node", 40)
+    cause = cause_of(run, run.network.ids.index("b"))
+    assert not cause["confirmed"]
+    assert "take too long" in cause["note"]
+    assert [step["kind"] for step in cause["steps"]] == ["observed"]
+
+
+@pytest.mark.slow
+def test_the_answer_says_so_if_the_nodes_of_a_class_cannot_be_copied(tmp_path, own_registry):
+    (tmp_path / "unsaved.py").write_text(UNSAVED)
+    register(tmp_path / "unsaved.py")
+    document = scenario({"kind": "line", "n": 3}, [subscribe("2"), publish("0", 5.0)], 60.0)
+    cause = cause_of(play(document | {"protocol": {"name": "unsaved"}}), 2)
+    assert not cause["confirmed"]
+    assert "cannot be copied" in cause["note"]
+
+
+def study(names, count):
+    """Verify `count` missed deliveries of each protocol, and count them by family and by whether they are confirmed."""
+    counts = Counter()
+    for name in names:
+        for run, answer in why_study.misses(name, count, FIRST_SEED):
+            why_study.check(run, answer)
+            cause, v = answer.cause.plain, run.network.ids.index(answer.cause.plain["subscriber"])
+            counts[profile_of(protocol(name)).family, cause["confirmed"]] += 1
+            # The answer without a subscriber must not blame another node.
+            cheap = why(again(run), answer.publication, run.now).reasons[v]
+            assert [run.network.ids[w] for w in cheap.nodes[:1]] in ([], [cause["node"]])
+    assert {family for family, _ in counts} == set(Family)
+    return sum(counts[family, True] for family in Family), counts.total()
+
+
+@pytest.mark.slow
+def test_a_cause_is_confirmed_for_most_of_a_sample_of_missed_deliveries(own_registry):
+    why_study.protocol_names()
+    confirmed, total = study(["psvr", "shen", "sb", "simple-routing", "plumtree"], 2)
+    assert total == 10
+    assert confirmed >= 9
+
+
+@pytest.mark.long
+def test_a_cause_is_confirmed_for_85_percent_of_the_missed_deliveries_of_all_protocols(
+    own_registry, record_property
+):
+    confirmed, total = study(why_study.protocol_names(), 6)
+    record_property("confirmed", f"{confirmed} of {total}")
+    assert total >= 100
+    assert confirmed >= 0.85 * total
