@@ -140,7 +140,7 @@ function trailOver({ world, walk }: Example, link: number): Paths {
   const [p, q] = step < 0 ? [walk.indexOf(a), walk.indexOf(b)] : [step, step + 1]
   const [flights, paths] = [createFlights(4), new Paths()]
   for (const publication of [0, 1]) pushFlight(flights, publication, 0.1, a, b, p, q, publication, 0)
-  paths.read(flights, [{ name: 'PUB', shape: 'publication' }], 9)
+  paths.read(flights, [{ name: 'PUB', shape: 'publication' }], 2)
   return paths
 }
 
@@ -203,7 +203,8 @@ it('a trail from before the ring was renumbered is not drawn on the links that n
   const strokes = (trail: Paths): unknown[] =>
     paint(PICTURES.ring, light, made, trail, NO_FOCUS).ctx.strokes.map(({ points }) => points)
   expect(paths.path).toMatchObject([{ from: 0, fromPos: 1 }])
-  expect(strokes(paths)).toEqual(strokes(trailOver(made, 0)))
+  expect(strokes(paths)).toEqual(strokes(new Paths()))
+  expect(strokes(trailOver(made, 0))).not.toEqual(strokes(new Paths()))
 })
 
 it.each(Object.entries(FAILURES))('a trail is never drawn in pieces when a link is %s', (_, fail) => {

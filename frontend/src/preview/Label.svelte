@@ -14,7 +14,7 @@
   let { text, shown, hit, follows }: { text: PreviewText; shown: Run; hit: Hit; follows: boolean } = $props()
 
   const hasKeys = !matchMedia('(hover: none)').matches
-  const [key, effect] = $derived('node' in hit ? ['P', 'publishes'] : ['F', 'cuts'])
+  const [key, verb] = $derived('node' in hit ? ['P', 'publishes'] : ['F', 'cuts'])
   let label: HTMLElement
 
   $effect(() => {
@@ -32,7 +32,7 @@
   <PreviewSentence {text}>
     {#if text.parts.length && hasKeys && session.owner}<span class="key">
         <kbd>{key}</kbd>
-        {effect}.
+        {verb}.
       </span>{/if}
   </PreviewSentence>
 </div>

@@ -1,7 +1,7 @@
 <!-- Shows the pictures of all runs side by side, or one above the other on an upright screen. -->
 <script lang="ts">
-  import { run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { media } from '../util/media.svelte'
@@ -19,6 +19,17 @@
       (ui.drawer !== null && media.phone),
   )
   const runs = $derived(crowded || ui.why !== null ? [comparison.inspected] : comparison.runs)
+
+  /** The first screen does not need the preview, so it is loaded when something is pointed at, selected or changed. */
+  let isLoaded = false
+  const previews = $derived(
+    (isLoaded ||=
+      !introduction.chapter &&
+      comparison.runs.some(
+        (one) =>
+          one.hovered ?? one.selection ?? (one.changed || one.summary?.stopwatch.cause?.effect === 'fault'),
+      )),
+  )
 
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
@@ -39,7 +50,7 @@
     </section>
   {/each}
 </div>
-{#if run.summary}
+{#if previews}
   {#await import('../preview/Preview.svelte') then { default: Preview }}<Preview />{:catch}{/await}
 {/if}
 

@@ -3,7 +3,6 @@
  * The pictures know only these types, so the code that paints a sketch is loaded when it is first needed.
  */
 import type { Box } from '../../util/box'
-import type { DrawnLink } from '../failures'
 import type { Curve } from '../overlay/curve'
 import type { Theme } from '../theme'
 import type { Anchor, Point } from '../types'
@@ -22,7 +21,7 @@ export interface SketchHop {
 
 /** The lines of a route. On a ring, `steps` join the position at which it reached a node to those it left from. */
 export interface RouteLines {
-  ways: (DrawnLink & { u: number })[]
+  ways: { link: number; from: number; curve: Curve; u: number }[]
   steps: Curve[]
 }
 
