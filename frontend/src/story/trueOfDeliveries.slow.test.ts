@@ -4,7 +4,7 @@
 import { expect, it } from 'vitest'
 import { folded, textOf } from '../run/measures/eventLog'
 import { DeliveryRatio, WINDOW_S } from '../run/measures/deliveryRatio'
-import { question, rowText } from './question'
+import { question, rowText } from './whyWords'
 import { printedBy } from '../util/pythonFixture'
 import type { CompletionLine, Publication, Reached, Why } from '../wire/messages.gen'
 import { missedBy } from './misses'

@@ -6,7 +6,8 @@
   import { plural } from '../util/format'
   import type { MessageHop } from '../wire/messages.gen'
   import { arrowsOf, causes, isLost, nearest, nodesOf, pathOf, step } from './diagram'
-  import { seconds, ticks } from './waterfall'
+  import { seconds } from '../story/whyWords'
+  import { ticks } from './waterfall'
 
   interface Props {
     hops: readonly MessageHop[]

@@ -9,7 +9,7 @@
   import type { Why } from '../wire/messages.gen'
   import { beliefAt } from './account'
   import { explanation, nameOf } from './explanation.svelte'
-  import { rowText } from './waterfall'
+  import { rowText } from '../story/whyWords'
 
   let { why }: { why: Why } = $props()
 

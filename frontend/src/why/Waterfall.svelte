@@ -2,7 +2,8 @@
 <script lang="ts">
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import type { Why } from '../wire/messages.gen'
-  import { barsOf, duration, missed, rowText, seconds, ticks } from './waterfall'
+  import { rowText, seconds } from '../story/whyWords'
+  import { barsOf, duration, missed, ticks } from './waterfall'
 
   interface Props {
     why: Why

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import { question } from '../story/question'
+  import { question } from '../story/whyWords'
   import Origin from '../ui/Origin.svelte'
   import { momentText } from '../util/format'
   import { explanation, nameOf } from './explanation.svelte'

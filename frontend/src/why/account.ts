@@ -3,7 +3,7 @@ import type { OwnMark } from '../state/openPanels.svelte'
 import { nodeWords, plainText, say, sentence, type Name, type NamedNode, type Words } from '../story/words'
 import { capitalise, plural } from '../util/format'
 import type { Why, WhyBelief, WhyRow, WhyStep } from '../wire/messages.gen'
-import { seconds } from './waterfall'
+import { seconds } from '../story/whyWords'
 
 /** A delivery that succeeded has steps too, which the server does not supply. */
 export type Step = Omit<WhyStep, 'kind'> & { kind: WhyStep['kind'] | 'published' | 'arrived' }

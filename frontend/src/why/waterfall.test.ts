@@ -1,8 +1,8 @@
 /** Tests the bars, the scale and the heading of the waterfall chart. */
 
 import { expect, test } from 'vitest'
-import { question } from '../story/question'
-import { barsOf, duration, seconds, ticks } from './waterfall'
+import { question, seconds } from '../story/whyWords'
+import { barsOf, duration, ticks } from './waterfall'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 
 const hop = (sender: string, receiver: string, start: number, parent: number | null): WhyHop => ({

@@ -13,10 +13,6 @@ export interface Bar {
 
 export const missed = (row: WhyRow): boolean => row.state === 'missed'
 
-/** Returns a subscriber's delay, or else the state of its delivery. */
-export const rowText = ({ t, state }: WhyRow): string =>
-  t === null ? state.replaceAll('-', ' ') : seconds(t)
-
 /** The hops on the routes to these subscribers, each once. */
 export const hopsTo = (why: Why, rows: readonly WhyRow[]): WhyHop[] =>
   [...new Set(rows.flatMap(({ way }) => way))].map((k) => why.hops[k]!)
@@ -50,9 +46,3 @@ export function ticks(end: number): { t: number; label: string }[] {
     label: k ? `${Number(((k * step) / size).toPrecision(6))} ${name}` : '0',
   }))
 }
-
-/** Formats a delay as 0.36 s, or below 10 ms as 4.5 ms. */
-export const seconds = (t: number): string =>
-  t > 0 && t < 0.01
-    ? `${Number((1000 * t).toPrecision(2))} ms`
-    : `${t < 0.1 && t > 0 ? t.toPrecision(2) : t.toFixed(2)} s`

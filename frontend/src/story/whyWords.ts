@@ -1,4 +1,4 @@
-/** Sums up the server's answer to *Why?* over all subscribers. */
+/** Words the outcome of a publication from the server's answer to *Why?*. */
 import { plural } from '../util/format'
 import type { Why, WhyRow } from '../wire/messages.gen'
 
@@ -14,3 +14,13 @@ export function question(why: Why): string {
   if (why.rows.length) return `How it reached ${plural(why.rows.length, 'node')}`
   return why.out_of_reach ? 'No subscriber was in reach' : 'Nobody had subscribed'
 }
+
+/** Returns a subscriber's delay, or else the state of its delivery. */
+export const rowText = ({ t, state }: WhyRow): string =>
+  t === null ? state.replaceAll('-', ' ') : seconds(t)
+
+/** Formats a delay as 0.36 s, or below 10 ms as 4.5 ms. */
+export const seconds = (t: number): string =>
+  t > 0 && t < 0.01
+    ? `${Number((1000 * t).toPrecision(2))} ms`
+    : `${t < 0.1 && t > 0 ? t.toPrecision(2) : t.toFixed(2)} s`
