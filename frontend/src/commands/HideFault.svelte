@@ -1,7 +1,8 @@
 <!-- Plants a hidden fault at the selected node or link, or else at random, so that the projector gives nothing away. -->
 <script lang="ts">
   import { LinkKind, linkKind } from '../canvas/tree'
-  import { act, alive, isClient, sample } from './actions'
+  import { act, alive, isClient } from './actions'
+  import { sample } from './networkActions'
   import { fits } from '../run/commands'
   import { hasFlag, FLAG } from '../run/model'
   import { run } from '../run/run.svelte'

@@ -3,7 +3,7 @@
   import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
   import { submit } from '../util/forms'
-  import { subscribeSome } from './actions'
+  import { subscribeSome } from './networkActions'
   import ChannelChoice from './ChannelChoice.svelte'
 
   let { ondone }: { ondone: () => void } = $props()

@@ -1,5 +1,6 @@
 /** Defines the commands that act on the whole network, or on the selected node or link. */
-import { allActionsOn, act, cutInTwo, publishSome, restoreAll } from '../commands/actions'
+import { allActionsOn, act } from '../commands/actions'
+import { cutInTwo, publishSome, restoreAll } from '../commands/networkActions'
 import { COMMANDS } from '../run/commands'
 import { stopsOrStarts } from '../run/mobility'
 import { run } from '../run/run.svelte'
