@@ -53,7 +53,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await expect(label).toContainText('From d: reaches both subscribers, 3 transmissions')
     await expect(page.getByTestId('preview-aloud')).toContainText('From d: reaches both subscribers')
     await expect(legend).toContainText('the route it would take')
-    expect(await routePixels(page)).toBeGreaterThan(0)
+    await expect.poll(() => routePixels(page)).toBeGreaterThan(0)
     await expect(label).toHaveCSS('pointer-events', 'none')
     expect(await violations(page)).toEqual([])
     await page.mouse.move(5, 5)
