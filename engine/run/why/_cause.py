@@ -22,7 +22,7 @@ from engine.run.why.change_watch import ChangeWatch
 from engine.run.why.node_names import capitalised
 from engine.run.why.story import Hop
 
-MOST_EVENTS = 2_000_000
+MOST_EVENTS = 1_500_000
 """The budget of all replays that search for one subscriber's cause."""
 WORDING_EVENTS = 600_000
 """The budget of the replays that find out since when and until when the deciding node was wrong."""
@@ -190,7 +190,8 @@ class _Teller:
         node, to = (self.names[w] for w in link)
         clause = f"the copy from {node} to {to} {_HOW_LOST[how]}"
         if how == "dead-node":
-            clause = f"{node} sent the copy to {to}, which was off"
+            is_removed = hop is not None and saved.to in self.case.left.removed_at(hop.end or 0.0).nodes
+            clause = f"{node} sent the copy to {to}, which {'had been removed' if is_removed else 'was off'}"
         text = how_lost(self.case, hop) if hop and hop.lost else f"{clause[0].upper()}{clause[1:]}."
         t = self.replays.publication.t if hop is None else hop.end or hop.sent
         return _Told(

@@ -34,6 +34,8 @@ MOST_CORRECTIONS = 6
 MOST_SINGLES = 20
 """The number of single losses, and of single nodes for each reference run, that are tried."""
 MOST_FAULTS = 3
+NARROWING_EVENTS = 2_000_000
+"""The budget for narrowing the corrections, once a replay has succeeded."""
 T = TypeVar("T")
 
 
@@ -59,6 +61,7 @@ class Search:
             self.replays.prepare()
             self.arrives_later = self._works([])
             if not self.arrives_later and any(map(self._works, self._attempts())):
+                self.replays.events_left = NARROWING_EVENTS
                 self._narrow()
         except TooLong:
             self.is_too_long = True

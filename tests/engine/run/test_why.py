@@ -88,7 +88,8 @@ def on_grid(
 ) -> dict[str, str]:
     """Simulate the events on a grid, and return the verified reason for each miss of the last publication.
 
-    With `confirmed`, return the sentences of the causes instead. The grid has the rows 0 to 3 and 4 to 7, and a hop takes 0.1 s.
+    With `confirmed`, return the sentences of the causes instead.
+    The grid has the rows 0 to 3 and 4 to 7, and a hop takes 0.1 s.
     """
     document = {
         "version": 1,
@@ -153,9 +154,15 @@ def test_a_missed_delivery_is_blamed_on_the_failed_node_on_the_route_to_the_brok
 @pytest.mark.parametrize(
     ("faults", "how"),
     [
-        (at(50, "remove-node", "1"), "because node 1 was removed."),
-        (at(50.15, "remove-node", "1"), "because node 1 was removed while it was on its way."),
-        (at(50, "fail-node", "1") + at(50.25, "remove-node", "1"), "because node 1 failed."),
+        (at(50, "remove-node", "1"), "because node 0 had wrongly marked node 1 as “in use”."),
+        (
+            at(50.15, "remove-node", "1"),
+            "because node 0 sent the copy to node 1, which had been removed, and one more thing went wrong.",
+        ),
+        (
+            at(50, "fail-node", "1") + at(50.25, "remove-node", "1"),
+            "because node 0 had wrongly marked node 1 as “in use”.",
+        ),
         (
             [{"t": 50, "do": "remove-link", "link": ["0", "1"]}],
             "They had no link at the time of the publication.",

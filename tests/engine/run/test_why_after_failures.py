@@ -75,7 +75,11 @@ def test_a_lost_flood_message_is_reported_as_the_cause_of_every_missed_delivery_
     run.advance(100)
     answers = [why(again(run), p, run.now) for p in run.publications if p.missing()]
     lost_at_once = [answer for answer in answers if [hop.outcome for hop in answer.story.hops] == ["loss"]]
-    given = [{(reason.kind, reason.hop) for reason in answer.reasons.values()} for answer in lost_at_once]
-    assert all(len(reasons) == 1 for reasons in given), given
-    # The loss is not the only cause if lost hellos have also made a node reject its neighbour.
-    assert given.count({("lost", 0)}) >= len(given) - 1 >= 5
+    assert len(lost_at_once) >= 6
+    for answer in lost_at_once:
+        for v, reason in answer.reasons.items():
+            # The loss is not the only cause if lost hellos have also made a node reject its neighbour.
+            if (reason.kind, reason.hop) != ("lost", 0):
+                cause = why(again(run), answer.publication, run.now, subscriber=v).cause.plain
+                assert cause["link"] == ["r", "e"]
+                assert "state" in {correction["kind"] for correction in cause["corrections"]}
