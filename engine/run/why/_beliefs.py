@@ -70,7 +70,7 @@ class _Words:
         """Return the node that an entry is about, according to its axes, or NONE."""
         indices = dict(zip(place.field.axes if place.field else (), place.path, strict=False))
         if "slot" in indices:
-            return self.real.sim.peers[self.v][indices["slot"]]
+            return int(self.real.sim.peers[self.v][indices["slot"]])
         if "node" in indices or place.field is None or len(place.path) != 1 or "pos" in indices:
             return int(indices.get("node", NONE))
         # In a table of records, the first column of nodes says whom a record is about.

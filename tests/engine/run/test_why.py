@@ -282,7 +282,11 @@ def test_missed_deliveries_are_explained_by_an_outdated_ring_position_or_a_paren
     start = again(run, *kept)
     answer = why(start, p, run.now)
     causes = [why(start, p, run.now, subscriber=v).cause.plain for v in answer.reasons]
-    print(*[cause["sentence"] + cause["note"] for cause in causes], sep="\n")
+    assert [cause["sentence"] for cause in causes] == [
+        "R34 missed the publication, which got as far as R164.",
+        "R174 missed the publication because R176 believed R164 to be at positions 95 and 131 instead of 95 and 171.",
+    ]
+    assert "take too long" in causes[0]["note"]
     facts = Facts(answer, start)
     facts.check_hops()
     for v, reason in answer.reasons.items():

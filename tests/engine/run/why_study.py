@@ -117,23 +117,34 @@ def is_delivered(original: Run, publication, v: int, corrections) -> bool:
     sim, copies = run.simulation.sim, {}
     links = {(c.node, c.to) for c in corrections if isinstance(c, Saved)}
     states = sorted((c for c in corrections if isinstance(c, Restored)), key=lambda c: c.t)
+    return_message = sim.return_message
+
+    def unless_saved(sender, slot, kind, m, *seq):
+        """A copy that arrives is acknowledged, so it does not return to its sender."""
+        if publication.number not in publications_in(m) or (sender, sim.peers[sender][slot]) not in links:
+            return_message(sender, slot, kind, m, *seq)
+
+    sim.return_message = unless_saved
     run.advance(nextafter(publication.t, 0.0))
     while run.now < publication.last + 25:
         next_t = min(t for t in (sim.next_time(), run.schedule.due, run.now + 1) if t is not None)
         while states and states[0].t <= next_t:
             set_values(sim.st, states.pop(0))
-        run.advance(next_t)
+        if next_t == sim.next_time():
+            run.step_event()
+        else:
+            run.advance(next_t)
         for record in run.drain():
             if record[0] == SEND and publication.number in publications_in(record[7]):
                 copies[record[2]] = record[7]
             elif record[0] == DROP and record[2] in copies and (record[4], record[3]) in links:
                 sender, to = record[4], record[3]
                 if REASONS[record[6]] != "filtered":
-                    sim.alive[to] = True
+                    sim.alive[to], sim.crash_seq[to] = True, 0
                     sim.update_receivers_around(to)
-                    sim.inject(
-                        to, copies[record[2]], sim.peers[to].index(sender) if sender in sim.peers[to] else -1
-                    )
+                    # The copy keeps its place among the events of this instant, which decides later random numbers.
+                    slot = sim.peers[to].index(sender) if sender in sim.peers[to] else -1
+                    sim.event_queue.push((sim.now, record[2], to, slot, record[5], copies[record[2]]))
         if v in run.publications[publication.number - 1].delivered:
             return True
     return False
