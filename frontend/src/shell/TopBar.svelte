@@ -3,7 +3,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import SetupButton from '../setup/SetupButton.svelte'
-  import PageInfo from '../stage/PageInfo.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { introduction } from '../state/introduction.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -100,7 +100,7 @@
       <div class="desk">
         <Popover label="About this page" align="right" width={400} buttonClass="outline">
           {#snippet button()}Runs in this page{/snippet}
-          <PageInfo />
+          <Lazy part={import('../stage/PageInfo.svelte')} />
         </Popover>
       </div>
     {:else if !isPlain}

@@ -6,8 +6,8 @@
   import { OWN_PAGE } from '../wire/api'
   import DocsLink from '../ui/DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
-  import PageInfo from './PageInfo.svelte'
 
   const obstacle = $derived(opening.obstacle)
   const failure = $derived(engine.start.state === 'failed' ? engine.start.reason : null)
@@ -44,7 +44,7 @@
   <div class="obstacle cover" data-testid="obstacle">
     {#if obstacle.kind === 'needs-server'}
       <h2>Watching together needs a server</h2>
-      <PageInfo />
+      <Lazy part={import('./PageInfo.svelte')} />
       <div class="buttons">
         <button class="solid" onclick={() => void opening.startExample()}>Start with an example</button>
       </div>

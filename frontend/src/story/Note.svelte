@@ -10,7 +10,9 @@
   import { onReflow } from './fit'
   import Panel from './Panel.svelte'
 
-  interface Props extends HTMLAttributes<HTMLDivElement> {
+  // The attributes are listed, because a spread on any element adds about 4 kB of Svelte to the first screen's script.
+  interface Props extends Pick<HTMLAttributes<HTMLDivElement>, 'role' | 'aria-label'> {
+    'data-testid'?: string
     glyph?: Glyph | 'branch' | 'info'
     details?: readonly string[]
     /** The children show more of themselves in the panel. */
@@ -26,7 +28,9 @@
     children,
     actions,
     ondismiss,
-    ...rest
+    role,
+    'aria-label': label,
+    'data-testid': testId,
   }: Props = $props()
 
   let clamped = $state(false)
@@ -35,7 +39,7 @@
     onReflow(text, text, () => (clamped = text.scrollHeight > text.clientHeight + 3))
 </script>
 
-<div class="note" {...rest}>
+<div class="note" {role} aria-label={label} data-testid={testId}>
   <span class="sign">
     {#if glyph === 'branch' || glyph === 'info'}<Icon name={glyph === 'info' ? glyph : 'fork'} />
     {:else}<GlyphIcon name={glyph} size={15} />{/if}
