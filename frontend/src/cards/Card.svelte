@@ -11,7 +11,6 @@
   import { picked } from '../state/picked.svelte'
   import { media } from '../util/media.svelte'
   import { Follower } from './follower'
-  import './tail.css'
 
   interface Props {
     pointed: Pointed

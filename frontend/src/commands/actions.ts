@@ -151,16 +151,14 @@ export function keysFor(target: 'node' | 'link'): [key: string, what: string][] 
 
 /**
  * Runs the action that `key` has for the selected node or link, and returns whether there was such an action. P and F act
- * on a previewed node or link instead.
+ * on a previewed node or link instead. If neither can publish, P uses the publisher that is previewed after a fault.
  */
 export function press(key: string, shown = run): boolean {
   if (!session.owner) return false
   const { pointed, offer, isLive } = previewing
   const subject = pointed && (key === 'p' || key === 'f') ? pointed : { shown, hit: shown.selection }
-  const action =
-    key === 'p' && isLive
-      ? offer?.publish
-      : subject.hit && allActionsOn(subject.hit, subject.shown).find((a) => a.key === key)?.run
+  const own = subject.hit && allActionsOn(subject.hit, subject.shown).find((a) => a.key === key)?.run
+  const action = own ?? (key === 'p' && isLive ? offer?.publish : undefined)
   action?.()
   return Boolean(action)
 }

@@ -4,7 +4,6 @@
   import type { Hit } from '../canvas/types'
   import { Follower } from '../cards/follower'
   import PreviewSentence from '../cards/PreviewSentence.svelte'
-  import '../cards/tail.css'
   import type { Run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
@@ -14,6 +13,8 @@
   let { text, shown, hit, follows }: { text: PreviewText; shown: Run; hit: Hit; follows: boolean } = $props()
 
   const hasKeys = !matchMedia('(hover: none)').matches
+  /** Unless the pointer is on the subject, P acts on the selected node. */
+  const offersKey = $derived(hasKeys && session.owner && (follows || shown.node < 0))
   const [key, verb] = $derived('node' in hit ? ['P', 'publishes'] : ['F', 'cuts'])
   let label: HTMLElement
 
@@ -30,7 +31,7 @@
 
 <div class="label popup tailed" data-testid="preview" aria-hidden="true" bind:this={label}>
   <PreviewSentence {text}>
-    {#if text.parts.length && hasKeys && session.owner}<span class="key">
+    {#if text.parts.length && offersKey}<span class="key">
         <kbd>{key}</kbd>
         {verb}.
       </span>{/if}

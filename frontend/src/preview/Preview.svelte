@@ -1,13 +1,13 @@
 <!-- Previews what a publication would do: it draws the route on the pictures, and shows and announces the sentence. -->
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { ask } from './asking.svelte'
   import { drawingOf } from './drawing'
   import Label from './Label.svelte'
   import { selected, watchSubject } from './subject.svelte'
-  import { aloud, textOf } from './words'
+  import { aloud, gistOf, textOf } from './words'
 
   const wanted = $derived.by(watchSubject())
   const answer = $derived.by(ask(() => wanted))
@@ -44,18 +44,23 @@
     void subject
     previewing.pointed = source === 'pointer' ? untrack(() => wanted) : null
     previewing.isLive = source === 'fault'
-    return () => (previewing.pointed = null)
+    return () => {
+      previewing.pointed = null
+      previewing.isLive = false
+    }
   })
   $effect(() => {
     // An open card keeps its sentence, and so its size, while the pointer previews something else.
     if (source !== 'pointer') previewing.onCard = isOnCard ? (answer ? text : 'awaited') : null
   })
 
-  /** A screen reader hears the first answer about a subject. After a fault, it also hears when the outcome changes. */
+  onDestroy(() => (previewing.onCard = null))
+
+  /** A screen reader hears a sentence only if the subject or the gist has changed. */
   let heard = $state('')
   let heardAbout = ''
   $effect(() => {
-    const about = text ? subject + (source === 'fault' ? text.parts[1]?.text : '') : ''
+    const about = text ? subject + gistOf(text, source === 'fault') : ''
     if (about !== heardAbout) heard = text ? aloud(text) : ''
     heardAbout = about
   })

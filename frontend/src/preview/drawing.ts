@@ -59,7 +59,7 @@ export function drawingOf(
     isHypothetical: true,
     hops: hopsOf(outcome.hops),
     nodes,
-    links: b === undefined ? [] : [{ link: linkBetween(world, a, b), look: 'fails' }],
+    cut: b === undefined ? undefined : linkBetween(world, a, b),
   })
   const legend: ShownSketch['legend'][number][] = [['possible-route', 'the route it would take']]
   if (gets.length) legend.push(['would-get', 'would get it'])

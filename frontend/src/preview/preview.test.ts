@@ -4,7 +4,7 @@ import type { ScenarioEvent } from '../run/scenario'
 import type { Previewed, PreviewOutcome } from '../wire/messages.gen'
 import { hopsOf } from './drawing'
 import { afterFault, type Situation } from './quiet'
-import { aloud, textOf } from './words'
+import { aloud, gistOf, textOf } from './words'
 
 const got = (...ids: string[]): PreviewOutcome['delivered'] =>
   Object.fromEntries(ids.map((id) => [id, { t: 1, hops: 1 }]))
@@ -21,11 +21,7 @@ const OUTCOME: PreviewOutcome = {
   hops: [],
   left_out: 0,
 }
-function said(
-  outcomes: Partial<PreviewOutcome>[],
-  fail: string[] = [],
-  rest: Partial<Previewed> = {},
-): string {
+function worded(outcomes: Partial<PreviewOutcome>[], fail: string[] = [], rest: Partial<Previewed> = {}) {
   const answer: Previewed = {
     type: 'previewed',
     ref: 1,
@@ -35,8 +31,10 @@ function said(
     outcomes: outcomes.map((one) => ({ ...OUTCOME, ...one })),
     ...rest,
   }
-  return aloud(textOf(answer, fail, (id) => id)).replaceAll('\u00a0', ' ')
+  return textOf(answer, fail, (id) => id)
 }
+const said = (...answer: Parameters<typeof worded>): string =>
+  aloud(worded(...answer)).replaceAll('\u00a0', ' ')
 
 describe('the words of a preview', () => {
   it.each<[Partial<PreviewOutcome>, string]>([
@@ -59,6 +57,22 @@ describe('the words of a preview', () => {
     expect(said(outcomes, ['e', 'c'], { by_chance: true })).toBe(
       'Preview. If you cut e–c and r publishes now, a misses it. From d, it would reach both. This is one possible outcome.',
     )
+  })
+
+  it('count the hops that are not drawn', () => {
+    expect(said([{ left_out: 12 }])).toContain('The drawing leaves out 12 hops.')
+  })
+
+  it('are announced when a preview replaces a refusal, and after a fault when the misses change', () => {
+    const refused = worded([], [], { none: { reason: 'playing', message: 'Pause first.' } })
+    const [reaches, costsMore] = [3, 4].map((transmissions) =>
+      worded([{ delivered: got('a'), transmissions }]),
+    )
+    const misses = worded([{ missed: ['a'] }])
+    expect(gistOf(reaches!, false)).not.toBe(gistOf(refused, false))
+    expect(gistOf(reaches!, false)).toBe(gistOf(misses, false))
+    expect(gistOf(reaches!, true)).not.toBe(gistOf(misses, true))
+    expect(gistOf(reaches!, true)).toBe(gistOf(costsMore!, true))
   })
 
   it('say why there is none', () => {

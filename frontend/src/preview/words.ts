@@ -65,6 +65,7 @@ export function textOf(
   const better = unreached(worst) ? others.find((one) => reached(one) && !unreached(one)) : undefined
   const notes = [
     better && `From ${name(better.node)}, it would reach ${everybody(better, name, '')}.`,
+    worst.left_out && `The drawing leaves out ${plural(worst.left_out, 'hop')}.`,
     by_chance && 'This is one possible outcome.',
   ]
   return { parts: [lead, ...result], note: notes.filter(Boolean).join(' ') }
@@ -73,3 +74,12 @@ export function textOf(
 /** Returns the text as a screen reader says it. */
 export const aloud = ({ parts, note }: PreviewText): string =>
   parts.length ? `Preview. ${parts.map(({ text }) => text).join('')}. ${note}`.trim() : note
+
+/**
+ * Returns the part of a text whose change is worth announcing: whether there is a preview at all, and with `followsMisses`
+ * also who misses the publication. The cost is left out, because on a lossy radio it changes with every refresh.
+ */
+export function gistOf({ parts, note }: PreviewText, followsMisses: boolean): string {
+  if (!parts.length) return note
+  return (followsMisses && parts.find(({ tone }) => tone === 'miss')?.text) || ''
+}

@@ -89,7 +89,7 @@ class Explanation {
         ),
     )
     $effect.pre(() => {
-      void subject
+      void [subject, isPending]
       this.why = this.hop = null
     })
     $effect(() => {

@@ -184,7 +184,7 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const [actor, ...others] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
   const nodes = subscriberMark(scene)
   const publisher = t >= why.t ? shown.indexOf(why.node) : -1
-  const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes, links: [] })
+  const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes })
   const gapLabel = LINK_LABELS[step.kind]
   const curvesOf = (sheet: Sheet, hops: SketchHop[]): Curve[] =>
     sheet.linesOf(hops).ways.map(({ curve }) => curve)

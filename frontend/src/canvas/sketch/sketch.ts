@@ -8,15 +8,14 @@ import { writeLabel, type Label } from './labels'
 import { bandWidth, paintFaint, paintRoute, pale } from './route'
 import type { Sheet, Sketch, SketchHop } from './types'
 
-type Painter<At> = (ctx: CanvasRenderingContext2D, sheet: Sheet, at: At) => void
+type Painter = (ctx: CanvasRenderingContext2D, sheet: Sheet, at: Anchor) => void
 
-/** A mark has its label on the map, and with `everywhere` also in the structures. */
-interface Labelled {
+export interface NodeMark {
+  node: number
+  look: keyof typeof NODE_LOOKS
+  /** Only the map shows it. */
   label?: Label | undefined
-  everywhere?: boolean
 }
-export type NodeMark = Labelled & { node: number; look: keyof typeof NODE_LOOKS }
-export type LinkMark = Labelled & { link: number; look: keyof typeof LINK_LOOKS }
 
 export interface Plan {
   publisher: number
@@ -24,7 +23,8 @@ export interface Plan {
   isHypothetical: boolean
   hops: readonly SketchHop[]
   nodes: readonly NodeMark[]
-  links: readonly LinkMark[]
+  /** The link that would fail. */
+  cut?: number | undefined
 }
 
 /** More labels would hide the network. */
@@ -39,7 +39,7 @@ function halo(ctx: CanvasRenderingContext2D, { x, y, r }: Anchor, inside: string
 }
 
 /** Paints the cross of a failure that has not happened yet. */
-const cross: Painter<Anchor> = (ctx, { theme: { color } }, { x, y, r }) => {
+const cross: Painter = (ctx, { theme: { color } }, { x, y, r }) => {
   halo(ctx, { x, y, r }, color.panel, color.sub)
   ctx.beginPath()
   for (const side of [-1, 1]) line(ctx, x - 0.4 * r, y - side * 0.4 * r, x + 0.4 * r, y + side * 0.4 * r)
@@ -66,59 +66,46 @@ const NODE_LOOKS = {
       cross(ctx, sheet, { x: x + away, y: y - away, r: Math.max(7, 0.34 * r) })
     },
   },
-} satisfies Record<string, Look<Anchor>>
+} satisfies Record<string, Look>
 
-const LINK_LOOKS = {
-  fails: {
-    below(ctx, sheet, curve) {
-      ctx.beginPath()
-      trace(ctx, curve)
-      stroke(ctx, pale(sheet.theme, 'sub'), bandWidth(sheet))
-      stroke(ctx, sheet.theme.color.ghost, 1.4, [5, 5])
-    },
-    above: (ctx, sheet, curve) => cross(ctx, sheet, signAt(sheet, curve)),
-  },
-} satisfies Record<string, Look<Curve>>
-
-interface Look<At> {
-  below?: Painter<At>
-  above?: Painter<At>
+interface Look {
+  below: Painter
+  above?: Painter
 }
 
-export function sketchOf({ publisher, isHypothetical, hops, nodes, links }: Plan): Sketch {
+export function sketchOf({ publisher, isHypothetical, hops, nodes, cut }: Plan): Sketch {
   const [strong, faint] = [hops.filter((hop) => !hop.isFaint), hops.filter((hop) => hop.isFaint)]
   const marked = new Set(nodes.map(({ node }) => node))
-  function paintMarks(ctx: CanvasRenderingContext2D, sheet: Sheet, layer: keyof Look<never>): void {
+  function paintMarks(ctx: CanvasRenderingContext2D, sheet: Sheet, layer: keyof Look): void {
     for (const { node, look } of nodes)
-      for (const at of sheet.anchorsOf(node)) (NODE_LOOKS[look] as Look<Anchor>)[layer]?.(ctx, sheet, at)
+      for (const at of sheet.anchorsOf(node)) (NODE_LOOKS[look] as Look)[layer]?.(ctx, sheet, at)
   }
-  function paintLinks(ctx: CanvasRenderingContext2D, sheet: Sheet, layer: keyof Look<never>): void {
-    for (const { link, look } of links)
-      for (const curve of sheet.curvesOf(link)) (LINK_LOOKS[look] as Look<Curve>)[layer]?.(ctx, sheet, curve)
-  }
+  const cutCurves = (sheet: Sheet): Curve[] => (cut === undefined ? [] : sheet.curvesOf(cut))
   return {
     publisher,
     hops: strong,
     isHypothetical,
     marks: (node) => marked.has(node),
     below(ctx, sheet) {
-      paintLinks(ctx, sheet, 'below')
+      for (const curve of cutCurves(sheet)) {
+        ctx.beginPath()
+        trace(ctx, curve)
+        stroke(ctx, pale(sheet.theme, 'sub'), bandWidth(sheet))
+        stroke(ctx, sheet.theme.color.ghost, 1.4, [5, 5])
+      }
       paintFaint(ctx, sheet, sheet.linesOf(faint))
       paintRoute(ctx, sheet, sheet.linesOf(strong), isHypothetical)
       paintMarks(ctx, sheet, 'below')
     },
     above(ctx, sheet, taken) {
-      paintLinks(ctx, sheet, 'above')
+      const signs = cutCurves(sheet).map((curve) => signAt(sheet, curve))
+      for (const at of signs) cross(ctx, sheet, at)
       paintMarks(ctx, sheet, 'above')
-      const labelled = [...nodes, ...links].filter((mark) => mark.label && (sheet.isMap || mark.everywhere))
+      const labelled = sheet.isMap ? nodes.filter((mark) => mark.label) : []
       const lines = labelled.length ? sheet.linesOf(strong).ways.map(({ curve }) => curve) : []
-      const signs = links.flatMap(({ link }) => sheet.curvesOf(link).map((curve) => signAt(sheet, curve)))
       const boxes: Box[] = signs.map((at) => boxAround(at, at.r))
       for (const mark of labelled.slice(0, MOST_LABELS)) {
-        const [at] =
-          'node' in mark
-            ? sheet.anchorsOf(mark.node)
-            : sheet.curvesOf(mark.link).map((curve) => signAt(sheet, curve))
+        const [at] = sheet.anchorsOf(mark.node)
         const box = at && writeLabel(ctx, sheet, at, mark.label!, [...taken, ...boxes], lines)
         if (box) boxes.push(box)
       }
