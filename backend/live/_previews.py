@@ -9,7 +9,7 @@ between two slices. The watchers' previews may use only a share of the CPU time.
 import asyncio
 import logging
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, redirect_stdout, suppress
+from contextlib import redirect_stdout, suppress
 from dataclasses import dataclass
 from functools import partial
 from io import StringIO
@@ -23,9 +23,8 @@ from backend.live.messages import Preview, Previewed
 from backend.live.session import Session
 from backend.live.track import Track
 from backend.live.viewer import Viewer
-from backend.live.why import ANSWERING
+from backend.live.why import _unnoticed
 from engine.core.errors import PluginError, ScenarioError
-from engine.plugins.blame import HYPOTHETICAL
 from engine.run._preview import Document, Trial, failure, publish_commands
 
 log = logging.getLogger("ringcast")
@@ -60,17 +59,6 @@ class _Request:
             return work()
         finally:
             self.cost_s += cpu_time() - start
-
-
-@contextmanager
-def _unnoticed() -> Iterator[None]:
-    """Keep what the protocol's code prints and raises out of the editor's output."""
-    answering, hypothetical = ANSWERING.set(True), HYPOTHETICAL.set(True)
-    try:
-        yield
-    finally:
-        ANSWERING.reset(answering)
-        HYPOTHETICAL.reset(hypothetical)
 
 
 class Previews:

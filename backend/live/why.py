@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import asyncio
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from math import nextafter
@@ -16,6 +17,7 @@ from backend.live.snapshots import Snapshots
 from backend.live.track import Track
 from engine.core.declare import Layer
 from engine.core.errors import ScenarioError
+from engine.plugins.blame import HYPOTHETICAL
 from engine.run.code.files import Files
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, pending
@@ -35,6 +37,17 @@ SAID_S = 1.0
 """The length of the period of virtual time for which a layer's messages are listed."""
 ANSWERING = ContextVar("answering", default=False)
 """Whether rules run in a replay that answers a question, and not in a run that somebody sees."""
+
+
+@contextmanager
+def _unnoticed() -> Iterator[None]:
+    """Keep what the protocol's code prints and raises out of the editor's output."""
+    answering, hypothetical = ANSWERING.set(True), HYPOTHETICAL.set(True)
+    try:
+        yield
+    finally:
+        ANSWERING.reset(answering)
+        HYPOTHETICAL.reset(hypothetical)
 
 
 @dataclass(frozen=True)
@@ -163,6 +176,8 @@ class Kept:
     waiting: dict[int, DeliveryState]
     answer: Why
     subscriber: int | None = None
+    only_at: float | None = None
+    """The run's time at the question, if the answer may change once the run continues."""
 
     def fits(self, question: Question) -> bool:
         """Whether the question is about the same publication in the same state, so that the answer still holds."""
@@ -172,7 +187,7 @@ class Kept:
             new.duplicates,
             new.delivered,
         )
-        same &= self.subscriber == question.subscriber
+        same &= self.subscriber == question.subscriber and self.only_at in (None, question.now)
         return same and self.waiting == question.waiting and self.publication() is question.publication
 
 
@@ -200,28 +215,29 @@ class Answers:
 
     async def to(self, question: Question) -> Why:
         """Return the explanation of a publication as plain data, from the cache if possible. Raises ScenarioError."""
-        async with self._working:
-            for kept in self._kept:
-                if kept.fits(question):
-                    return kept.answer
-            answer = await self._replay(question.answer)
-            # A hop without an end is still in flight, so the explanation will change and is not cached.
-            if all(hop["end"] is not None for hop in answer["hops"]) and not _may_learn(answer, question.now):
-                kept = Kept(
-                    ref(question.publication), question.copy, question.waiting, answer, question.subscriber
-                )
-                self._kept.append(kept)
+        if (answer := self._cached(question)) is not None:  # it need not wait for another viewer's replays
             return answer
+        async with self._working:
+            if (answer := self._cached(question)) is not None:
+                return answer
+            with _unnoticed():  # a replay with corrections may raise errors that the run never had
+                answer = await self._load.build(question.answer)
+            # A hop without an end is still in flight, so the explanation will change and is not cached.
+            if all(hop["end"] is not None for hop in answer["hops"]):
+                only_at = question.now if _may_learn(answer, question.now) else None
+                asked = ref(question.publication), question.copy, question.waiting
+                self._kept.append(Kept(*asked, answer, question.subscriber, only_at))
+            return answer
+
+    def _cached(self, question: Question) -> Why | None:
+        """Return the cached answer to the question, or None."""
+        return next((kept.answer for kept in self._kept if kept.fits(question)), None)
 
     async def find(self, search: Callable[[], T]) -> T:
         """Run `search` in a worker thread once no other replay is running, and return its result. Raises ScenarioError."""
         async with self._working:
-            return await self._replay(search)
-
-    async def _replay(self, search: Callable[[], T]) -> T:
-        """Run `search` in a worker thread, with ANSWERING set."""
-        token = ANSWERING.set(True)
-        try:
-            return await self._load.build(search)
-        finally:
-            ANSWERING.reset(token)
+            token = ANSWERING.set(True)
+            try:
+                return await self._load.build(search)
+            finally:
+                ANSWERING.reset(token)

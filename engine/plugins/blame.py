@@ -43,7 +43,7 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
 LISTENERS: list[Callable[[PluginError], None]] = []
 """Callbacks that receive every plug-in error of a run, whichever code simulates it."""
 HYPOTHETICAL = ContextVar("hypothetical", default=False)
-"""Whether the rules run in a preview, whose errors have not happened in any run and so reach no listener."""
+"""Whether the rules run in a preview or for *Why?*, whose errors may not be those of any run and so reach no listener."""
 
 
 def while_loading(
