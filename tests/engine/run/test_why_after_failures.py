@@ -75,7 +75,8 @@ def test_a_lost_flood_message_is_reported_as_the_cause_of_every_missed_delivery_
     run.advance(100)
     answers = [why(again(run), p, run.now) for p in run.publications if p.missing()]
     lost_at_once = [answer for answer in answers if [hop.outcome for hop in answer.story.hops] == ["loss"]]
-    assert len(lost_at_once) >= 6
+    given = [{(reason.kind, reason.hop) for reason in answer.reasons.values()} for answer in lost_at_once]
+    assert given.count({("lost", 0)}) >= len(given) - 2 >= 5
     for answer in lost_at_once:
         for v, reason in answer.reasons.items():
             # The loss is not the only cause if lost hellos have also made a node reject its neighbour.
