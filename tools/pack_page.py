@@ -23,12 +23,13 @@ SERVER = Path("/server")
 STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/real/", "backend/research/",
-    "backend/_common/", "backend/_server/", "backend/live/real_session", "engine/compiled/", "engine/kernels/",
+    "backend/_common/", "backend/_server/", "backend/python/",
+    "backend/live/real_session", "engine/compiled/", "engine/kernels/",
     "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
     "numpy/fft/",
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",
-    "pydantic/mypy", "ringcast/_runs", "ringcast/_sweeps",
+    "pydantic/mypy", "ringcast/_runs", "ringcast/_statistics", "ringcast/_sweeps",
     "starlette/testclient", "_yaml/", "yaml/_yaml", "yaml/cyaml",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
