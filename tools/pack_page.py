@@ -129,6 +129,8 @@ def _packed(path: Path, name: str) -> dict[str, bytes]:
     if name.startswith("backend/originals/") and path.suffix == ".gz":
         # The versions of a protocol are nearly equal, so they shrink far more when they are compressed together.
         return {name: gzip.compress(gzip.decompress(path.read_bytes()), compresslevel=0, mtime=0)}
+    if name.endswith("dist-info/METADATA"):  # the package's README follows the first empty line
+        return {name: path.read_bytes().partition(b"\n\n")[0]}
     if path.suffix != ".py":
         return {name: path.read_bytes()}
     level = 0 if name.startswith(OURS) else 2
