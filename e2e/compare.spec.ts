@@ -246,8 +246,6 @@ test('the second run has its own ring, events, messages and inspector @slow', as
 
   // A watcher on a phone; then before the publication.
   const watcher = await watcherOf(page)
-  // Above the drawer, a phone has room only for the first run, which has no ring.
-  await watcher.getByRole('button', { name: 'Close the drawer' }).click()
   await watcher.setViewportSize({ width: 390, height: 844 })
   await showPane(watcher, 'overlay')
   await expect(watcher.getByRole('application', { name: 'Virtual ring of PSVR' })).toBeVisible()
