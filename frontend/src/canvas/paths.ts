@@ -20,7 +20,7 @@ interface Published {
 }
 
 /** The path of a lost message is drawn to this share of its hop. */
-export const LOST_AT = 0.8
+const LOST_AT = 0.8
 
 /** Paths kept: the current one and a few older ones, which are drawn thin. */
 const KEPT = 4

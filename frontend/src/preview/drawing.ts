@@ -1,8 +1,8 @@
 /** Turns the outcome of a preview into a sketch and its legend. */
 import { isAlive, linkBetween } from '../canvas/failures'
-import { LOST_AT } from '../canvas/paths'
 import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
 import type { SketchHop } from '../canvas/sketch/types'
+import { lossReasons } from '../run/measures/losses'
 import type { Run } from '../run/run.svelte'
 import type { ShownSketch } from '../state/sketches.svelte'
 import { plural } from '../util/format'
@@ -12,15 +12,24 @@ import type { PreviewHop, PreviewOutcome } from '../wire/messages.gen'
 const FEW_HOPS = 24
 /** With more subscribers, the numbers of hops would hide the network. */
 const FEW_SUBSCRIBERS = 6
+/** With more losses, their marks would hide the network. */
+const FEW_LOSSES = 12
 
-/** Returns the hops to draw. A hop ends at the cross of a failed link, and a second copy for a node is drawn faint. */
+/**
+ * Returns the hops to draw. A second copy for a node is faint, and a lost copy ends halfway. The loss is marked if no other
+ * copy reaches that node and there are few such losses. A failed link has its cross there already.
+ */
 export function hopsOf(hops: readonly PreviewHop[]): SketchHop[] {
   const reached = new Set([hops[0]?.sender, ...hops.filter((hop) => hop.on_route).map((hop) => hop.receiver)])
-  return hops.map(({ sender, receiver, from_pos, to_pos, lost, on_route }) => {
+  const served = new Set([...reached, ...hops.filter((hop) => !hop.lost).map((hop) => hop.receiver)])
+  const fatal = hops.filter(({ lost, receiver }) => lost !== 'dead-link' && !served.has(receiver))
+  return hops.map((hop) => {
+    const { sender, receiver, from_pos, to_pos, lost, on_route } = hop
     const isFaint = !on_route && (hops.length > FEW_HOPS || (!lost && reached.has(receiver)))
     if (!lost) reached.add(receiver)
-    const u = !lost ? 1 : lost === 'dead-link' ? 0.5 : LOST_AT
-    return { from: sender, to: receiver, fromPos: from_pos, toPos: to_pos, u, isFaint }
+    const isMarked = fatal.length <= FEW_LOSSES && fatal.includes(hop)
+    const loss = isMarked ? lossReasons.find(({ reason }) => reason === lost)?.glyph : undefined
+    return { from: sender, to: receiver, fromPos: from_pos, toPos: to_pos, u: lost ? 0.5 : 1, isFaint, loss }
   })
 }
 
@@ -54,15 +63,18 @@ export function drawingOf(
     ...gets,
   ]
   if (a >= 0 && b === undefined) nodes.push({ node: a, look: 'fails' })
+  const hops = hopsOf(outcome.hops)
   const sketch = sketchOf({
     publisher,
     isHypothetical: true,
-    hops: hopsOf(outcome.hops),
+    hops,
     nodes,
     cut: b === undefined ? undefined : linkBetween(world, a, b),
   })
   const legend: ShownSketch['legend'][number][] = [['possible-route', 'the route it would take']]
   if (gets.length) legend.push(['would-get', 'would get it'])
   if (misses.length) legend.push(['missed', 'would miss it'])
+  const loss = hops.find((hop) => hop.loss)?.loss
+  if (loss) legend.push([loss, 'would be lost'])
   return { shown, world, sketch: { ...sketch, marksHovered }, legend }
 }

@@ -59,6 +59,15 @@ describe('the words of a preview', () => {
     )
   })
 
+  it('do not blame a failure for the lack of subscribers', () => {
+    expect(said([{}], ['e', 'c'])).toBe(
+      'Preview. No delivery depends on e–c, because d has no subscriber to reach.',
+    )
+    expect(said([{}], ['e'])).toBe(
+      'Preview. No delivery depends on e, because d has no other subscriber to reach.',
+    )
+  })
+
   it('count the hops that are not drawn', () => {
     expect(said([{ left_out: 12 }])).toContain('The drawing leaves out 12 hops.')
   })
@@ -92,6 +101,20 @@ it('a hop ends at a cut, and a second copy for a node is faint', () => {
     [1, true],
     [0.5, false],
   ])
+})
+
+it('a lost copy ends halfway, with a mark if its receiver gets no other copy and such losses are few', () => {
+  const hop = { t: 0, sender: 0, from_pos: -1, to_pos: -1, kind: 0, lost: 'loss', on_route: false }
+  const hops = hopsOf([
+    { ...hop, receiver: 1 },
+    { ...hop, receiver: 2 },
+    { ...hop, receiver: 2, lost: '' },
+    { ...hop, receiver: 3, lost: 'dead-link' },
+  ])
+  expect(hops.map(({ u }) => u)).toEqual([0.5, 0.5, 1, 0.5])
+  expect(hops.map(({ loss }) => loss)).toEqual(['loss', undefined, undefined, undefined])
+  const flood = Array.from({ length: 30 }, (_, k) => ({ ...hop, receiver: k + 1 }))
+  expect(hopsOf(flood).filter(({ loss }) => loss)).toEqual([])
 })
 
 describe('after a cut at 60 s', () => {

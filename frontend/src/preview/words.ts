@@ -49,7 +49,15 @@ export function textOf(
   const [worst, ...others] = outcomes
   if (!worst) return { parts: [], note: none?.message ?? '' }
   const from = name(worst.node)
-  const failure = fail.length > 1 ? `cut ${fail.map(name).join('–')}` : `switch ${fail.map(name).join()} off`
+  const failing = fail.map(name).join('–')
+  if (failing && !reached(worst) && !unreached(worst)) {
+    const nobody = fail.length > 1 ? 'no subscriber' : 'no other subscriber'
+    return {
+      parts: [{ text: `No delivery depends on ${failing}, because ${from} has ${nobody} to reach` }],
+      note: '',
+    }
+  }
+  const failure = fail.length > 1 ? `cut ${failing}` : `switch ${failing} off`
   const lead: PreviewText['parts'][number] = fail.length
     ? { text: `If you ${failure} and ${from} publishes now, ` }
     : { text: `From ${from}: `, tone: 'pub' }

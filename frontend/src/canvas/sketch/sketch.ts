@@ -1,6 +1,8 @@
 /** Turns a route, marks on nodes and links, and their labels into a sketch that the map and every structure can draw. */
 import type { Box } from '../../util/box'
+import { lossShape } from '../glyphs'
 import { along, trace, type Curve } from '../overlay/curve'
+import { paint } from '../paint'
 import { circle, fill, line, stroke } from '../pen'
 import { boxAround } from '../room'
 import type { Anchor } from '../types'
@@ -52,6 +54,18 @@ const signAt = ({ namedRadius }: Sheet, curve: Curve): Anchor => ({
   r: namedRadius ? 5 + 0.42 * namedRadius : 8,
 })
 
+/** Paints the symbol of a loss at the end of a hop. */
+function paintLoss(ctx: CanvasRenderingContext2D, sheet: Sheet, hop: SketchHop): void {
+  if (!hop.loss) return
+  const { color } = sheet.theme
+  for (const { curve } of sheet.linesOf([hop]).ways) {
+    const at = signAt(sheet, curve)
+    halo(ctx, at, color['wrong-soft'], color['wrong-ink'])
+    const parts = [{ d: lossShape(hop.loss, 0.6 * at.r), stroke: 'wrong-ink', width: 1.6 }] as const
+    paint(ctx, parts, sheet.theme, at.x, at.y, along(curve, 0.5).angle, 1)
+  }
+}
+
 /** How each look is painted below and above the nodes. */
 const NODE_LOOKS = {
   publishes: { below: (ctx, { theme }, at) => halo(ctx, at, pale(theme, 'pub')) },
@@ -95,6 +109,7 @@ export function sketchOf({ publisher, isHypothetical, hops, nodes, cut }: Plan):
       }
       paintFaint(ctx, sheet, sheet.linesOf(faint))
       paintRoute(ctx, sheet, sheet.linesOf(strong), isHypothetical)
+      for (const hop of hops) paintLoss(ctx, sheet, hop)
       paintMarks(ctx, sheet, 'below')
     },
     above(ctx, sheet, taken) {

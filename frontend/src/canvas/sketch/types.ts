@@ -2,6 +2,7 @@
  * Defines a sketch: a route with marks and labels, which a picture draws instead of the route of the real publication.
  * The pictures know only these types, so the code that paints a sketch is loaded when it is first needed.
  */
+import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'
 import type { Curve } from '../overlay/curve'
 import type { Theme } from '../theme'
@@ -17,6 +18,8 @@ export interface SketchHop {
   u: number
   /** It is drawn thin and pale, because it leads to no subscriber. */
   isFaint?: boolean
+  /** The symbol of a loss that marks its end. */
+  loss?: Loss | undefined
 }
 
 /** The lines of a route. On a ring, `steps` join the position at which it reached a node to those it left from. */
