@@ -8,6 +8,7 @@ import { along, apart, distanceToCurve } from './curve'
 import { Figure } from './figure'
 import { RING } from './ring'
 import { DAMAGES, example, failNode, sceneOf } from './ringFixture'
+import { routeAlong } from './traffic'
 import { TREE } from './tree'
 
 const SIZES = [
@@ -206,4 +207,14 @@ it('a ring without names marks each subscriber once, and a click on the mark sel
   expect(discs.map(({ x, y }) => figure.pick({ x: x + 1, y: y + 1 }, 'mouse')?.hit)).toEqual(
     expect.arrayContaining(subscribers.map((node) => ({ node }))),
   )
+})
+
+it('draws a copy for a switched-off node from its sender in the tree', () => {
+  const made = example(6)
+  const [from, to] = [made.state.parent[5]!, 5]
+  failNode(made, to)
+  made.state.part[to] = -1
+  const figure = new Figure(TREE, sceneOf(made, 1100, 560))
+  const { ways } = routeAlong(figure, [{ from, to, fromPos: -1, toPos: -1, u: 0.5 }], new Set())
+  expect(ways.map(({ seats }) => seats.map((at) => figure.seats[at]?.node))).toEqual([[from, to]])
 })

@@ -1,7 +1,7 @@
 /** Draws messages and routes in a structure, as one line from seat to seat however many hops the network needs. */
 import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
-import { intactHops, linkBetween, type DrawnLink } from '../failures'
+import { intactHops, isAlive, linkBetween, type DrawnLink } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { fill, polyline, stroke, strokeCurves } from '../pen'
@@ -73,15 +73,18 @@ function positionsOf(picture: Picture, { from, to, fromPos, toPos }: Ends): [num
 /** Returns the line of a message that has completed `u` of its current hop; null: it does not travel between seats. */
 function wayOf(picture: Picture, hop: Ends, u: number): Way | null {
   const { ends, scene, drawing } = picture
+  // A switched-off node stands aside, and a copy for it is drawn from its sender towards that seat.
+  const isInVain = ends === 'neighbours' && u < 1 && !isAlive(scene.state, hop.to)
   const [from, to] =
     ends === 'positions'
       ? positionsOf(picture, hop)
       : ends === 'peers'
         ? [hop.fromPos, hop.toPos]
-        : [hop.from, hop.to]
-  const { seats } = ends === 'positions' ? picture : drawing
+        : [hop.from, isInVain ? (picture.seatsOf(hop.to)[0] ?? -1) : hop.to]
+  const { seats } = ends === 'positions' || isInVain ? picture : drawing
   const [a, b] = [seats[from], seats[to]]
-  if (!a || !b || from === to || !scene.parts.includes(scene.state.part[hop.to]!)) return null
+  const part = scene.state.part[isInVain ? hop.from : hop.to]!
+  if (!a || !b || from === to || !scene.parts.includes(part)) return null
   return {
     link: linkBetween(scene.world, a.node, b.node),
     from: a.node,
