@@ -50,7 +50,7 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await expect(clock(page)).toContainText('9.0')
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await play(page)
-  await expect(story(page)).toContainText(/missed (the|an earlier) publication/, { timeout: PYTHON_MS })
+  await expect(story(page)).toContainText(/missed the publication/, { timeout: PYTHON_MS })
   await expect(stage).not.toContainText(/not checked|judge|Press Check/)
   await expect(stage).not.toContainText(/all correct|nodes are correct/i)
   for (const [width, height] of [

@@ -83,7 +83,7 @@ const isEarlierMiss = ({ pictured, publications }: Scene, p: Publication): boole
   missedBy(p).length > 0 && (pictured ?? publications.at(-1)?.number ?? 0) > p.number
 
 /**
- * Adds that the latest publication was missed too, if it was. "An earlier publication" alone would suggest that the
+ * Adds that the latest publication was missed too, if it was. The earlier miss alone would suggest that the
  * latest arrived, and a cause of the earlier miss does not cover it.
  */
 function withLatestMiss(scene: Scene, p: Publication, words: Words): Words {

@@ -1,6 +1,6 @@
 /** Words the outcome of a publication. A count that may still grow is in the present perfect, or says "so far". */
 import { isTraced, outcomeOf, soFar } from '../run/measures/outcome'
-import { count, plural } from '../util/format'
+import { count, plural, secondsText } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 import { missedBy } from './misses'
 import { nodeList, nodeWords, say, type Name, type Words } from './words'
@@ -16,7 +16,7 @@ const everySubscriber = (k: number, noun: string): string =>
 interface Circumstances {
   /** The viewer has published it. */
   own?: boolean
-  /** It was missed, and the pictures show a later publication. */
+  /** It was missed, and the pictures show a later publication, so its time is named. */
   earlier?: boolean
   /** The publisher subscribes too. No count includes the publisher. */
   bySubscriber?: boolean
@@ -29,8 +29,8 @@ export function publicationClause(
   { own, earlier, bySubscriber }: Circumstances = {},
 ): Words {
   const noun = bySubscriber ? 'other subscriber' : 'subscriber'
-  const which = earlier ? `${own ? 'your' : 'an'} earlier` : own ? 'your' : 'the'
-  const it = say`${which} publication from ${nodeWords(p.node, name)}`
+  const when = earlier ? ` at ${secondsText(p.t)}` : ''
+  const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}${when}`
   const { expected, arrived, onItsWay, kept } = outcomeOf(p)
   const missed = missedBy(p)
   const inReach = p.out_of_reach.length ? ' in reach' : ''

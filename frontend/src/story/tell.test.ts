@@ -168,7 +168,7 @@ describe('a missed publication', () => {
   it('stays in the story while later publications travel, arrive or are missed too', () => {
     const travelling = published(3, 33.3, 'd', [], { on_its_way: ['a', 'b'], final: false })
     const after = (p: Publication): string => said(afterCut({ publications: [MISSED, p] }))
-    const earlier = 'You cut e–c. Node a missed an earlier publication from node r.'
+    const earlier = 'You cut e–c. Node a missed the publication from node r at 32.0 s.'
     for (const p of [travelling, published(3, 33, 'd', ['a', 'b'])]) expect(after(p)).toBe(earlier)
     for (const got of [[], ['a'], ['b']])
       expect(after(published(3, 33, 'd', got))).toBe(`${earlier} The latest was missed too.`)
@@ -184,7 +184,7 @@ describe('a missed publication', () => {
   it('does not extend its cause to the miss of the latest publication', () => {
     const publications = [MISSED, published(3, 33, 'd', [])]
     expect(said(afterCut({ publications, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
-      'You cut e–c, so node a missed an earlier publication from node r. The latest was missed too.',
+      'You cut e–c, so node a missed the publication from node r at 32.0 s. The latest was missed too.',
     )
   })
 

@@ -57,13 +57,10 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
         if (found) expect(end !== undefined && claim(...found), `at ${t} s: ${main}`).toBe(true)
       }
       holds(/publication from (?:node )?([^\s,.]+)/, (node) => node === end?.node)
-      holds(/(?:([^\s,]+) and )?([^\s,]+)(?<!subscribers|have) missed (?:the|an earlier)/, (...ids) =>
+      holds(/(?:([^\s,]+) and )?([^\s,]+)(?<!subscribers|have) missed the/, (...ids) =>
         ids.every((id) => missed.includes(id)),
       )
-      holds(
-        /(\d+)(?: of \d+)? subscribers (?:have )?missed (?:the|an earlier)/,
-        (k) => Number(k) <= missed.length,
-      )
+      holds(/(\d+)(?: of \d+)? subscribers (?:have )?missed the/, (k) => Number(k) <= missed.length)
       holds(/reached (\d+) of (\d+)/, (k, n) => Number(k) === had && Number(n) === end?.expected.length)
       holds(/reached (its only|both|all)/, () => had === end?.expected.length)
       holds(/subscribers?(?: in reach)? with ([\d,]+) transmission/, (k) => k === count(end?.messages ?? -1))
