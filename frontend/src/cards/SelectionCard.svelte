@@ -34,10 +34,11 @@
     return () => aimAtSwitch(false)
   })
 
+  const ENDED = { parts: [], note: 'The preview has ended. The pictures show the real run.' }
   /** The room of a preview that has ended stays until the pointer has left, so that the card keeps its size. */
   let hasRoom = false
   function sentenceOf(isHeld: boolean): typeof previewing.onCard {
-    const said = previewing.onCard ?? (isHeld && hasRoom ? 'awaited' : null)
+    const said = previewing.onCard ?? (isHeld && hasRoom ? ENDED : null)
     hasRoom = said !== null
     return said
   }

@@ -8,7 +8,7 @@ import { along } from '../canvas/overlay/curve'
 import { Picture } from '../canvas/picture'
 import { overlap } from '../canvas/room'
 import type { Anchor, Point, Pointed } from '../canvas/types'
-import { nodesAt } from '../run/model'
+import { FLAG, hasFlag, nodesAt } from '../run/model'
 import type { Run } from '../run/run.svelte'
 import { pictures } from '../state/hook'
 import { picked } from '../state/picked.svelte'
@@ -147,7 +147,7 @@ export class Follower {
   /** Returns the nodes, links and messages near the subject, each with the cost of covering it. */
   private spots(picture: Picture, box: Box, { subject, size }: Surroundings): Obstacles['spots'] {
     const pointed = this.pointed()
-    const { world } = this.shown
+    const { world, model } = this.shown
     const { sketch } = picture.paths
     const own = nodesAt(world, pointed)
     const isOwn = (k: number): boolean => own.includes(world.from[k]!) || own.includes(world.to[k]!)
@@ -162,14 +162,10 @@ export class Follower {
     const labels = picture.spots().filter(({ node }) => sketch?.marks(node) && !own.includes(node))
     // The second half of a double click must not hit a button.
     const pointer = picture === picked.picture && picked.at ? [{ ...picked.at, r: 8, cost: 50 }] : []
+    // A card is placed before its preview arrives, which will mark the subscribers.
     const costOf = (node: number): number =>
-      own.includes(node)
-        ? 8
-        : neighbours.has(node) || sketch?.marks(node)
-          ? 5
-          : picture.marked.missed.has(node)
-            ? 3
-            : 2
+      (own.includes(node) ? 8 : neighbours.has(node) || sketch?.marks(node) ? 5 : 2) +
+      (hasFlag(model, node, FLAG.subscriber) || picture.marked.missed.has(node) ? 5 : 0)
     return [
       ...picture.spots().map(({ x, y, r, node }) => ({ x, y, r: r + 3, cost: costOf(node) })),
       // Even two crosses cost less than a node, which the user may want to click next.

@@ -15,7 +15,7 @@
   const hasKeys = !matchMedia('(hover: none)').matches
   /** Unless the pointer is on the subject, P acts on the selected node. */
   const offersKey = $derived(hasKeys && session.owner && (follows || shown.node < 0))
-  const [key, verb] = $derived('node' in hit ? ['P', 'publishes'] : ['F', 'cuts'])
+  const [key, verb] = $derived('node' in hit ? ['P', 'publish'] : ['F', 'cut'])
   let label: HTMLElement
 
   $effect(() => {
@@ -32,8 +32,7 @@
 <div class="label popup tailed" data-testid="preview" aria-hidden="true" bind:this={label}>
   <PreviewSentence {text}>
     {#if text.parts.length && offersKey}<span class="key">
-        <kbd>{key}</kbd>
-        {verb}.
+        Press <kbd>{key}</kbd> to {verb}.
       </span>{/if}
   </PreviewSentence>
 </div>
