@@ -83,7 +83,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await test.step('a link shows the worst outcome of its failure, and nothing has changed the run', async () => {
     await pointAt(page, 'e', 'c')
     await expect(label).toContainText('If you cut e–c and r publishes now, a misses it')
-    await expect(label).toContainText('From d, it would reach both.')
+    await expect(label).toContainText('From d, it would reach both. Press F to cut.')
     await expect(legend).toContainText('would miss it')
     expect(await page.evaluate(() => window.ringcast.digest)).toBe(digest)
   })
@@ -106,5 +106,20 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await expect(label).toContainText('From d:')
     await page.keyboard.press('p')
     await until(page, () => window.ringcast.publications.at(-1)?.node === 'd')
+  })
+
+  await test.step('a command that is confirmed late does not end the preview of the next node', async () => {
+    await pointAt(page, 'd', 'b')
+    await expect(label).toContainText('If you cut')
+    await page.evaluate(() => {
+      const { send } = WebSocket.prototype
+      WebSocket.prototype.send = function (data) {
+        setTimeout(() => send.call(this, data), 500)
+      }
+    })
+    await page.keyboard.press('f')
+    await pointAt(page, 'c')
+    await expect(sentence(page)).toContainText(/You cut (d–b|2 links)/)
+    await expect(label).toContainText(/From c:.*Press P to publish/s)
   })
 })

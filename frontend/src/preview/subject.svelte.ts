@@ -6,15 +6,14 @@ import { untrack } from 'svelte'
 import { hasFailed, isAlive } from '../canvas/failures'
 import { act, subscribes } from '../commands/actions'
 import { current } from '../lessons/lesson.svelte'
+import { allowsPreview } from '../lessons/previews'
 import { idsAt } from '../run/model'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { pictures } from '../state/hook'
-import { introduction } from '../state/introduction.svelte'
 import { ui } from '../state/openPanels.svelte'
-import { picked } from '../state/picked.svelte'
-import { previewing, type Subject } from '../state/previewing.svelte'
+import { isPreviewOff, previewing, type Subject } from '../state/previewing.svelte'
 import type { Question } from './asking.svelte'
 import { afterFault } from './quiet'
 
@@ -25,14 +24,9 @@ const READ_MS = 5000
 
 export type Wanted = Subject & Question & { source: 'pointer' | 'selection' | 'fault' }
 
-/** Whether a preview would give an answer away, or be in the way of something else. */
 function isOff(): boolean {
-  if (!run.welcomed || !run.offers('publish') || run.hurrying || run.state?.replaying !== null) return true
-  if (introduction.chapter || ui.placing || ui.why !== null || picked.message) return true
-  if (run.hunting || session.poll || session.moment?.question || session.followedStep) return true
-  const lesson = ui.lesson === null ? null : current.lesson
-  if (!lesson || lesson.left) return false
-  return lesson.isChallenge ? !lesson.lesson.challenge?.allows_preview : lesson.question !== null
+  if (!run.welcomed || run.state?.replaying !== null || isPreviewOff()) return true
+  return ui.lesson !== null && current.lesson !== null && !allowsPreview(current.lesson)
 }
 
 /** Whether a node or link works. The model is not reactive, but the summary changes with it. */
@@ -74,6 +68,9 @@ export function watchSubject(): () => Wanted | null {
   /** The preview of the selection has given way to the real run. */
   let hasYielded = $state(false)
   let since = 0
+  let pointedAt = 0
+  /** A command's effect must stay visible, unless the pointer has moved on since, even before the server's answer. */
+  const isCommandLater = (): boolean => session.commandSentAt >= pointedAt
 
   /** Calls `then` after the pointer's rest, and returns a function that cancels this. */
   function rest(then: () => void): () => void {
@@ -88,9 +85,8 @@ export function watchSubject(): () => Wanted | null {
   $effect(() => {
     const subject = hovered()
     rested = null
-    // A click on the subject may have given a command meanwhile, whose effect must stay visible.
-    const given = untrack(() => session.commandsGiven)
-    return subject ? rest(() => (rested = given === session.commandsGiven ? subject : null)) : undefined
+    pointedAt = performance.now()
+    return subject ? rest(() => (rested = isCommandLater() ? null : subject)) : undefined
   })
   $effect(() => {
     restsOnSwitch = false
@@ -109,18 +105,16 @@ export function watchSubject(): () => Wanted | null {
     hasYielded = false
     since = performance.now()
   })
-  function giveWay(): void {
-    rested = null
-    restsOnSwitch = false
-    hasYielded = true
-  }
   const latest = $derived(run.publications.at(-1)?.number)
   let before = untrack(() => ({ given: session.commandsGiven, latest }))
   $effect(() => {
     const [was, now] = [before, { given: session.commandsGiven, latest }]
     before = now
-    if (now.given !== was.given || (now.latest !== was.latest && performance.now() - since > READ_MS))
-      giveWay()
+    const isCommanded = now.given !== was.given
+    if (!isCommanded && (now.latest === was.latest || performance.now() - since <= READ_MS)) return
+    if (!isCommanded || isCommandLater()) rested = null
+    restsOnSwitch = false
+    hasYielded = true
   })
 
   const aftermath = $derived.by(() => {

@@ -85,6 +85,19 @@ describe('Seeking', () => {
     expect(asked).toEqual([1, 3, null])
   })
 
+  it('sends the queued request before a command', () => {
+    const asked: (number | null)[] = []
+    const seeking = new Seeking((t) => asked.push(t) > 0, shown)
+    seeking.to(1)
+    seeking.flush()
+    seeking.to(null)
+    expect(asked).toEqual([1])
+    seeking.flush()
+    expect(asked).toEqual([1, null])
+    seeking.arrived(1)
+    expect(asked).toEqual([1, null])
+  })
+
   it('reports the arrival of the latest request only', () => {
     const arrivals: number[] = []
     const seeking = new Seeking(() => true, shown)

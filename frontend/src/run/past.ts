@@ -56,6 +56,11 @@ export class Seeking {
     }
   }
 
+  /** Sends the queued request now, so that a command which follows applies at that moment and does not overtake it. */
+  flush(): void {
+    if (this.next !== undefined) this.arrived()
+  }
+
   /** Goes some seconds on or back: from the latest moment asked for, else from `t`, which is shown. */
   by(seconds: number, t: number): void {
     const { present } = this.shown()

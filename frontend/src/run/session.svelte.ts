@@ -72,6 +72,8 @@ class Session {
   firstOwn = $state(0)
   /** How many commands of this page have taken effect. */
   commandsGiven = $state(0)
+  /** When the latest of these commands was sent, as `performance.now()`. */
+  commandSentAt = -Infinity
   /**
    * Set while the editor shows other code than the run executes. `run` starts the scenario again with that code. `load`
    * repeats the run with it up to the moment shown, and returns false if that fails.
@@ -194,8 +196,11 @@ class Session {
 
   /** Applies a scenario event at the current virtual time. `seq`: of the message in flight that it is meant for. */
   async command(event: ScenarioEvent, seq: number | null = null): Promise<Outcome> {
+    const sentAt = performance.now()
     const outcome = await this.edit((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
-    if (outcome.ok) this.commandsGiven++
+    if (!outcome.ok) return outcome
+    this.commandSentAt = sentAt
+    this.commandsGiven++
     return outcome
   }
 
@@ -226,6 +231,7 @@ class Session {
 
   /** Sends a message with a new reference number, and resolves with the server's answer. */
   private ask(message: (ref: number) => ClientMessage): Promise<Outcome> {
+    this.seeking.flush()
     return this.pending.ask((ref) => run.send(message(ref)))
   }
 

@@ -14,6 +14,7 @@
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { isPreviewOff } from '../state/previewing.svelte'
   import { countOf, panes } from '../structure/panes.svelte'
   import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
@@ -39,7 +40,7 @@
   /** The introduction, a poll and a phone's row for the card say what a click does. */
   const explains = $derived(!introduction.chapter && !session.poll && !ui.presenting && !media.phone)
   const size = $derived(shown.summary ? plural(nodeCount(shown.world), 'node') : '')
-  const previews = $derived(verb === 'Click' && run.offers('publish') && !run.real && !run.hunting)
+  const previews = $derived(verb === 'Click' && !run.real && ui.lesson === null && !isPreviewOff())
   const hint = $derived(
     previews
       ? `Point at a node or link to try it out. Click to ${acts ? 'act' : 'inspect it'}.`

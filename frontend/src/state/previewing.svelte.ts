@@ -1,6 +1,10 @@
 /** Holds what the preview shares with the cards, the keys and the story line. The folder `preview` does the work. */
 import type { Hit } from '../canvas/types'
-import type { Run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { introduction } from './introduction.svelte'
+import { ui } from './openPanels.svelte'
+import { picked } from './picked.svelte'
 
 /** A node or link of a run. */
 export interface Subject {
@@ -13,6 +17,13 @@ export interface PreviewText {
   /** The sentence, in parts that are coloured like the route or like a miss. */
   parts: { text: string; tone?: 'pub' | 'miss' }[]
   note: string
+}
+
+/** Whether a preview would give an answer away, or be in the way of something else. Lessons have their own rule. */
+export function isPreviewOff(): boolean {
+  if (!run.offers('publish') || run.hurrying) return true
+  if (introduction.chapter || ui.placing || ui.why !== null || picked.message) return true
+  return Boolean(run.hunting || session.poll || session.moment?.question || session.followedStep)
 }
 
 class Previewing {
