@@ -173,6 +173,8 @@ class _Words:
             clause = f"{self.name} believed the {subject}{whose} to be {believed} instead of {true}"
         positions = [[x] if is_position and x != NONE else [] for x in values]
         shown = [f"{subject}{whose}: {x}" for x in (believed, true)]
+        # A position that is stored for a node is not the position of that node.
+        about = NONE if is_position else about
         return Belief(place, label, about, shown[0], shown[1], clause, "learns the right value", *positions)
 
     def _of(self, w: int) -> Any:

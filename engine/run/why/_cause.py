@@ -57,6 +57,8 @@ class _Told:
     step: WhyStep
     to: int = NONE
     beliefs: list[Belief] = field(default_factory=list)
+    misdirected: int = NONE
+    """The index of the hop that the node has sent instead of the right copy."""
 
 
 def cause(replays: Replays, run: Run, case: Case, v: int, observed: Reason, now: float) -> Cause:
@@ -81,6 +83,11 @@ def cause(replays: Replays, run: Run, case: Case, v: int, observed: Reason, now:
             "The nodes of this class cannot be copied, so no replay can correct their state."
         )
     return teller.unconfirmed("No replay with a corrected message or node delivered the publication.")
+
+
+def _moment(t: float) -> str:
+    """Return a time as the clock of the web UI shows it, which never rounds up."""
+    return f"{round(t * 1000) // 100 / 10:.1f} s"
 
 
 class _Teller:
@@ -121,13 +128,15 @@ class _Teller:
             belief = self._belief(first.beliefs[0], since, until)
             steps = self._belief_steps(correction, first, since, until, has_learnt=has_learnt)
         elif isinstance(correction, Saved):
+            steps[0] = first.step | {"text": first.step["text"] + self._other_losses(correction)}
             steps[:0] = self._fault_of_loss(correction, first.step["t"])
+        deciding = steps[-1] if isinstance(correction, Saved) else first.step
         more = len(told) - 1
         sentence = f"{name} missed the publication because {first.clause}"
         others = f"{more} more things" if more > 1 else "one more thing"
         sentence += f", and {others} went wrong." if more else "."
-        what = f"these {len(told)} things" if more else "this"
-        note = f"In a replay with only {what} corrected, {name} receives the publication."
+        change = f"these {len(told)} things are corrected" if more else self._change(first)
+        note = f"{name} receives the publication in a replay in which {change}, and nothing else is changed."
         for source in dict.fromkeys(c.source for c in self.search.found if isinstance(c, Restored)):
             origin = (
                 f"{source.ahead_s:.0f} s later, if nothing else happens"
@@ -137,10 +146,31 @@ class _Teller:
             note += f" The corrected values are those of the run {origin}."
         if self.search.is_too_long:
             note += " Fewer corrections may suffice, but further replays take too long in this network."
-        plain = self._plain(sentence, note, node, first.step, steps)
+        plain = self._plain(sentence, capitalised(note), node, deciding, steps)
         plain["confirmed"], plain["belief"] = True, belief
         plain["corrections"] = [self._correction(x, belief if x is first else None) for x in told]
         return Cause(plain, self._reason(first, plain), [x.correction for x in told])
+
+    def _change(self, told: _Told) -> str:
+        """Return a clause that says what a correction changes in the replay."""
+        correction, name = told.correction, self.names[told.correction.node]
+        if isinstance(correction, Saved):
+            return f"the copy from {name} to {self.names[correction.to]} arrives"
+        if isinstance(correction, LeftOut):
+            return f"the command at {_moment(correction.command.t)} is left out"
+        labels = {belief.label for belief in told.beliefs}
+        what = f"value of “{labels.pop()}”" if len(labels) == 1 else "state"
+        return f"{name}'s {what} is corrected"
+
+    def _other_losses(self, saved: Saved) -> str:
+        """Return sentences that count the publication's other lost copies, and describe a copy to the subscriber."""
+        lost = [hop for hop in self.hops if hop.lost]
+        others = [hop for hop in lost if (hop.node, hop.to) != (saved.node, saved.to)]
+        if not others:
+            return ""
+        count = f" In all, {len(lost)} copies did not arrive." if len(lost) > 1 else ""
+        direct = [capitalised(how_lost(self.case, hop)) for hop in others if hop.to == self.v]
+        return count + "".join(f" {text.replace(' sent it ', ' also sent it ', 1)}" for text in direct[:1])
 
     def _was_observed(self, correction: Correction) -> bool:
         """Whether the observed reason names what this correction undoes."""
@@ -149,7 +179,7 @@ class _Teller:
         return isinstance(correction, LeftOut) and self.observed.kind in ("off", "unsubscribed", "holder-off")
 
     def _reason(self, told: _Told, plain: WhyCause) -> Reason:
-        """Return the subscriber's row, whose route ends with the lost hop or at the deciding node."""
+        """Return the subscriber's row, whose route ends with the lost or misdirected hop, or at the deciding node."""
         correction, node = told.correction, told.correction.node
         if self._was_observed(correction):
             return self.observed
@@ -159,6 +189,7 @@ class _Teller:
         else:
             kind = "belief" if isinstance(correction, Restored) else "fault"
             ends = [k for k, hop in ended if hop.to == node]
+            ends += [told.misdirected] if told.misdirected != NONE else []
         nodes = tuple(w for w in (node, told.to) if w != NONE)
         return Reason(kind, plain["sentence"], plain["note"], nodes, ends[-1] if ends else NONE)
 
@@ -208,19 +239,20 @@ class _Teller:
             clause = wrong[0].clause
         onward = next((h for h in self.search.outcome.way_to(self.v) if h.node == node and h.sent >= t), None)
         rejected = next((h for h in self.hops if (h.to, h.end, h.outcome) == (node, t, "filtered")), None)
-        link, to = None, NONE
+        link, to, sent = None, NONE, NONE
         if rejected is not None:
             title, link = f"{name} rejects the copy from {self.names[rejected.node]}", (rejected.node, node)
         elif onward is not None:
             link, to = (node, onward.to), onward.to
-            was_sent = any((h.node, h.to) == link and h.sent >= t for h in self.hops)
+            sent = next((k for k, h in enumerate(self.hops) if (h.node, h.to) == link and h.sent >= t), NONE)
             title = f"{name} sends no copy to {self.names[to]}"
-            if was_sent:
-                title = f"{name} sends {self.names[to]} no copy that leads to {self.names[self.v]}"
+            if sent != NONE:
+                title = f"{name}'s copy to {self.names[to]} is not meant for {self.names[self.v]}"
         else:
             title = f"{name} does not deliver it" if node == self.v else f"{name} acts on the wrong value"
-        step = self._step("omitted", t, title, f"{title}, because {clause}.", [node, to], link)
-        return _Told(restored, clause, step, to, wrong)
+        kind = "omitted" if sent == NONE else "misdirected"
+        step = self._step(kind, t, title, f"{title}, because {clause}.", [node, to], link)
+        return _Told(restored, clause, step, to, wrong, sent)
 
     # --- the steps around a wrong value
 
@@ -343,7 +375,7 @@ class _Teller:
             title,
         )
         link = (nodes[0], nodes[1]) if getattr(command, "link", None) else None
-        text = f"At {command.t:.1f} s, {self._worded(command)}."
+        text = f"At {_moment(command.t)}, {self._worded(command)}."
         return self._step("fault", command.t, title, text, nodes, link)
 
     # --- JSON data

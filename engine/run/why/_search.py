@@ -83,6 +83,12 @@ class Search:
             yield base
         unchanged, tried = self._latest, []
         lost = [Saved(hop.node, hop.to) for hop in unchanged.story.hops if hop.outcome in CAN_BE_SAVED]
+        # A lost copy to the subscriber itself is the plainest cause. The answer without a subscriber has chosen it.
+        if (
+            self.v in self.case.rescued
+            and (hop := self.case.story.hops[self.case.rescued[self.v]]).to == self.v
+        ):
+            yield [*base, Saved(hop.node, hop.to)]
         if lost:
             yield from self._losses(base, lost)
         for reference in references(self.replays, self.v, self.commands):

@@ -111,7 +111,7 @@ class WhyCorrection(TypedDict):
 class WhyStep(TypedDict):
     """A moment on the way from a fault to a missed delivery."""
 
-    kind: Literal["fault", "belief", "omitted", "lost", "observed", "learns"]
+    kind: Literal["fault", "belief", "omitted", "misdirected", "lost", "observed", "learns"]
     t: float
     title: Annotated[str, Field(description="a few words, without a full stop")]
     text: str
@@ -133,7 +133,7 @@ class WhyCause(TypedDict):
     ]
     t: Annotated[float, Field(description="the deciding moment")]
     link: Annotated[
-        list[str] | None, Field(description="sender and receiver of the copy that was lost or not sent")
+        list[str] | None, Field(description="the ends of the link of the lost, misdirected or omitted copy")
     ]
     belief: Annotated[WhyBelief | None, Field(description="of the deciding node; null for a loss")]
     steps: Annotated[list[WhyStep], Field(description="in the order of time; at least one")]

@@ -247,15 +247,24 @@ def _replay_publication(
 
 
 def _rescued(replays: Replays, story: Story, missed: set[int]) -> dict[int, int]:
-    """Replay without the losses. Map each subscriber that now gets the publication to the last lost hop on its route."""
+    """Replay without the losses. Map each subscriber that now gets the publication to the last lost hop on its route.
+
+    A lost copy to the subscriber itself is preferred, even if a copy on another route would have come earlier.
+    """
     lost = {
         (hop.node, hop.to): k
         for k, hop in reversed(list(enumerate(story.hops)))
         if hop.outcome in CAN_BE_SAVED
     }
+    rescued: dict[int, int] = {}
     with suppress(TooLong):
         if lost:
             outcome = replays.replay([Saved(*link) for link in lost], missed, lucky=True)
             ways = ((v, (hop.node, hop.to)) for v in missed for hop in outcome.saved_on_way_to(v))
-            return {v: lost[link] for v, link in ways if link in lost}
-    return {}
+            rescued = {v: lost[link] for v, link in ways if link in lost}
+        if direct := [Saved(w, v) for w, v in lost if v in rescued and story.hops[rescued[v]].to != v]:
+            outcome = replays.replay(direct, {saved.to for saved in direct})
+            for v in missed:
+                if [hop.to for hop in outcome.saved_on_way_to(v)] == [v]:
+                    rescued[v] = lost[outcome.saved_on_way_to(v)[0].node, v]
+    return rescued

@@ -41,7 +41,9 @@
               onclick={() => onpick(k, bar.hop)}
             ></button>
           {/each}
-          {#if missed(subscriber)}
+          {#if missed(subscriber) && !subscriber.way.length && k !== row}
+            <button class="link unknown" onclick={() => onpick(k)}>Find the cause</button>
+          {:else if missed(subscriber)}
             <i style:left={left(bars[k]?.at(-1)?.end ?? 0)}><GlyphIcon name="cross" size={14} /></i>
           {:else if subscriber.kind === 'route-unknown'}
             <span class="mute unknown">Route unknown</span>

@@ -16,7 +16,7 @@
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
   import { claimSwipes } from '../util/swipes'
-  import { beliefAt } from './account'
+  import { beliefAt, isDecision } from './account'
   import { explanation } from './explanation.svelte'
   import { marksActor, sketchOfStep, type Drawn } from './marks'
   import { placeCard, tailFor } from './placeCard'
@@ -45,7 +45,7 @@
       drawn.set(isMap, what),
     )
     const legend: [Glyph, string][] = [['route', 'the route so far']]
-    if (marksActor(step)) legend.push(['decides', step.kind === 'omitted' ? 'decides' : 'this step'])
+    if (marksActor(step)) legend.push(['decides', isDecision(step.kind) ? 'decides' : 'this step'])
     if (beliefAt(why, step)?.believed_positions.length) legend.push(['believed', 'what it believed'])
     if (row?.state === 'missed') legend.push(['missed', 'misses it'])
     drawn.clear()
@@ -88,7 +88,7 @@
       const size = { width: element.offsetWidth, height: element.offsetHeight }
       const key = [width, height, size.width, size.height, picture.framing].join()
       if (!box || key !== placedFor || what.boxes.some((other) => overlap(box!, other)))
-        box = placeCard(size, { width, height }, subject, what.boxes, picture.spots())
+        box = placeCard(size, { width, height }, subject, what.boxes, picture.spots(), what.marked)
       placedFor = key
       if (!box) return void (crowdedFor = layout)
       const tail = tailFor(box, subject)

@@ -5,6 +5,7 @@
   import { question } from '../story/whyWords'
   import Origin from '../ui/Origin.svelte'
   import { momentText } from '../util/format'
+  import { entryAt } from './account'
   import { explanation, nameOf } from './explanation.svelte'
   import { faultsBefore } from './faultsBefore'
   import Messages from './Messages.svelte'
@@ -17,7 +18,7 @@
   const data = $derived(shown.publications.find(({ number }) => number === ui.why)?.data)
   const faults = $derived(why && faultsBefore(shown.events, why.t, shown))
   /** The routing entry that decided the chosen hop, or the entry that the reason for a miss names. */
-  const entry = $derived((row && hop === (row.way.at(-1) ?? null) ? row.entry : null) ?? lit?.entry ?? null)
+  const entry = $derived(why && entryAt(why, row, hop))
 </script>
 
 {#if why}

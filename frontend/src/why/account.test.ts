@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { boxAround, overlap } from '../canvas/room'
 import { plainText } from '../story/words'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
-import { accountOf, withNodes } from './account'
-import { hopsUntil } from './marks'
+import { accountOf, entryAt, withNodes, type Step } from './account'
+import { hopsUntil, linkLabel, otherLosses } from './marks'
 import { placeCard, tailFor } from './placeCard'
 
 const hops = [
@@ -66,4 +66,30 @@ test('the card points at its subject without covering the route, or finds no roo
       [],
     ),
   ).toBeUndefined()
+})
+
+test('the card covers no marked node, even if it must lie far away or below the picture', () => {
+  const [card, picture] = [
+    { width: 300, height: 200 },
+    { width: 1200, height: 220 },
+  ]
+  const [subject, subscriber] = [100, 300].map((x) => ({ x, y: 110, r: 20 }))
+  const nodes = [subscriber!, ...[500, 600, 700, 800, 900, 1000, 1100].map((x) => ({ x, y: 110, r: 20 }))]
+  const hides = (marked: typeof nodes): boolean =>
+    overlap(placeCard(card, picture, subject!, [], nodes, marked)!, boxAround(subscriber!, 20))
+  expect([hides([]), hides([subscriber!])]).toEqual([true, false])
+  expect(placeCard(card, picture, subject!, [], nodes, nodes)).toBeUndefined()
+})
+
+test('a copy that crosses the link is not called unsent, and a loss marks the other lost copies', () => {
+  expect(linkLabel('misdirected', 'J')).toBe('not meant for J')
+  expect(otherLosses(why, { kind: 'lost', link: ['a', 'c'] } as Step)).toEqual([hops[1]])
+  expect(otherLosses(why, { kind: 'lost', link: ['b', 'c'] } as Step)).toEqual([])
+})
+
+test('the end of a route shows a table only if it belongs to the blamed node', () => {
+  const entry = { node: 'a' }
+  const tableOf = (node: string) =>
+    entryAt({ hops: [{ entry }], cause: { node, belief: {} } } as Why, { way: [0] } as WhyRow, 0)
+  expect([tableOf('a'), tableOf('b')]).toEqual([entry, null])
 })

@@ -2,7 +2,7 @@
 import type { OwnMark } from '../state/openPanels.svelte'
 import { nodeWords, plainText, say, sentence, type Name, type NamedNode, type Words } from '../story/words'
 import { capitalise, plural } from '../util/format'
-import type { Why, WhyBelief, WhyRow, WhyStep } from '../wire/messages.gen'
+import type { Why, WhyBelief, WhyEntry, WhyRow, WhyStep } from '../wire/messages.gen'
 import { seconds } from '../story/whyWords'
 
 /** A delivery that succeeded has steps too, which the server does not supply. */
@@ -83,9 +83,20 @@ export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: re
   return { words, steps: [published, arrived], deciding: 1 }
 }
 
+/** Whether a step of this kind shows what a node did because of a wrong value. */
+export const isDecision = (kind: Step['kind']): boolean => kind === 'omitted' || kind === 'misdirected'
+
 /** Returns the belief that a step shows: that of the deciding node, when it acquires the belief or acts on it. */
 export function beliefAt({ cause }: Why, { kind, t, nodes }: Step): WhyBelief | null {
-  if (!cause || (kind !== 'belief' && kind !== 'omitted')) return null
+  if (!cause || (kind !== 'belief' && !isDecision(kind))) return null
   if (kind === 'belief' || (nodes[0] === cause.node && t === cause.t)) return cause.belief
   return cause.corrections.find((one) => one.node === nodes[0] && one.t === t)?.beliefs[0] ?? null
+}
+
+/** Returns the table entry for a hop. At the end of a route, the entry of a node that is not to blame would mislead. */
+export function entryAt({ cause, hops }: Why, row: WhyRow | undefined, hop: number | null): WhyEntry | null {
+  const ofHop = hop === null ? null : (hops[hop]?.entry ?? null)
+  if (!row || hop !== (row.way.at(-1) ?? null)) return ofHop
+  const entry = row.entry ?? ofHop
+  return cause?.belief && entry?.node !== cause.node ? null : entry
 }

@@ -33,10 +33,23 @@ export interface Scene {
 export interface Drawn {
   subject: Anchor | undefined
   boxes: Box[]
+  /** The subscribers, the failures and the lost copies, which the card avoids. */
+  marked: Anchor[]
 }
 
-const LINK_LABELS: Partial<Record<Step['kind'], string>> = { omitted: 'no copy sent', lost: 'lost here' }
 const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
+
+/** Returns the label of a step's link, if a copy is missing there. */
+export function linkLabel(kind: Step['kind'], subscriber: string): string | undefined {
+  if (kind === 'misdirected') return `not meant for ${subscriber}`
+  return kind === 'omitted' ? 'no copy sent' : kind === 'lost' ? 'lost here' : undefined
+}
+
+/** Returns the lost copies that a step marks beside the copy on its own link. */
+export const otherLosses = ({ hops }: Why, { kind, link }: Step): WhyHop[] =>
+  kind === 'lost'
+    ? hops.filter((hop) => isLost(hop) && (hop.sender !== link?.[0] || hop.receiver !== link[1]))
+    : []
 
 /** Returns the parts of these hops that lie before time `t`. A lost message gets halfway. */
 export function hopsUntil(
@@ -57,7 +70,11 @@ export function hopsUntil(
 }
 
 /** Returns the line of the step's link, from its first node. On a ring, that is the line in the ring's direction. */
-function lineOf(sheet: Sheet, { shown, step }: Scene): Curve | undefined {
+function lineOf(sheet: Sheet, { shown, why, row, step }: Scene): Curve | undefined {
+  // A misdirected copy ends the route, and may skip positions on a ring.
+  const sent = step.kind === 'misdirected' ? hopsTo(why, row ? [row] : []).slice(-1) : []
+  const [way] = sheet.linesOf(hopsUntil(why, sent, Infinity, (id) => shown.indexOf(id))).ways
+  if (way) return way.curve
   const [from = -1, to = -1] = step.link?.map((id) => shown.indexOf(id)) ?? []
   const link = from < 0 || to < 0 ? -1 : linkBetween(shown.world, from, to)
   const curves = link < 0 ? [] : sheet.curvesOf(link)
@@ -65,7 +82,13 @@ function lineOf(sheet: Sheet, { shown, step }: Scene): Curve | undefined {
   return curves.find(starts) ?? curves.map(({ a, b, c }) => ({ a: b, b: a, c })).find(starts)
 }
 
-/** Paints the first half of a link in amber, with a bar where a copy was not sent or a cross where it was lost. */
+function paintCross(ctx: CanvasRenderingContext2D, { x, y }: Point, r: number, ink: string): void {
+  ctx.beginPath()
+  for (const side of [-r, r]) line(ctx, x - r, y - side, x + r, y + side)
+  stroke(ctx, ink, 2.4)
+}
+
+/** Marks the middle of a link in amber: with a bar for an omitted copy, an arrow for a misdirected copy, or a cross. */
 function paintGap(
   ctx: CanvasRenderingContext2D,
   { theme: { color } }: Sheet,
@@ -74,20 +97,20 @@ function paintGap(
 ): void {
   const { x, y, angle } = along(curve, 0.5)
   ctx.lineCap = 'round'
-  if (kind === 'omitted') {
-    ctx.beginPath()
-    trace(ctx, curve, 0.5)
-    stroke(ctx, color.paper, 5)
-    stroke(ctx, color.wrong, 3.5, [6, 7])
-  } else {
+  if (kind === 'lost') {
     circle(ctx, x, y, 12)
     fill(ctx, color['wrong-soft'])
     stroke(ctx, color['wrong-ink'], 1.2)
+    return paintCross(ctx, { x, y }, 5, color['wrong-ink'])
   }
+  const isSent = kind === 'misdirected'
   ctx.beginPath()
-  if (kind === 'omitted') polyline(ctx, [0, -1, 0, 1], x, y, angle, 11)
-  else for (const side of [-5, 5]) line(ctx, x - 5, y - side, x + 5, y + side)
-  stroke(ctx, color['wrong-ink'], kind === 'omitted' ? 3.5 : 2.4)
+  trace(ctx, curve, isSent ? 1 : 0.5)
+  stroke(ctx, color.paper, 5)
+  stroke(ctx, color.wrong, 3.5, isSent ? [] : [6, 7])
+  ctx.beginPath()
+  polyline(ctx, isSent ? [-0.6, -0.6, 0.3, 0, -0.6, 0.6] : [0, -1, 0, 1], x, y, angle, 11)
+  stroke(ctx, color['wrong-ink'], 3.5)
 }
 
 function paintDecider(
@@ -119,10 +142,11 @@ function paintBelief(
   if (!wrong || !right) return []
   const { theme, namedRadius } = sheet
   const { color } = theme
-  const about = belief.about === null ? holder : shown.indexOf(belief.about)
+  /** The node whose positions these are. Any other position, such as that of the next subscriber, names no node. */
+  const about = belief.about === null ? undefined : shown.indexOf(belief.about)
   const towards = (from: Point, to: Point, px: number): Point =>
     along(straight(from, to), px / (apart(from, to) || 1))
-  /** Paints the node with a dashed outline, unless the ring shows it there already. Beside another node, it moves inwards. */
+  /** Paints a dashed circle, unless the ring shows the node there already. Beside another node, it moves inwards. */
   function ghostAt(at: RingPosition, ink: 'wrong-ink' | 'legit'): Anchor {
     if (at.holder === about) return at
     const r = namedRadius || 9
@@ -133,7 +157,7 @@ function paintBelief(
     stroke(ctx, color[ink], 1.6, [4, 3])
     setFont(ctx, theme, 650, 0.8 * r)
     ctx.fillStyle = color[ink]
-    if (namedRadius) ctx.fillText(shown.world.names[about] ?? '', x, y + 0.5)
+    if (namedRadius && about !== undefined) ctx.fillText(shown.world.names[about] ?? '', x, y + 0.5)
     return { x, y, r }
   }
   const [from, to] = [ghostAt(wrong, 'wrong-ink'), ghostAt(right, 'legit')]
@@ -185,9 +209,10 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const nodes = subscriberMark(scene)
   const publisher = t >= why.t ? shown.indexOf(why.node) : -1
   const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes })
-  const gapLabel = LINK_LABELS[step.kind]
+  const gapLabel = linkLabel(step.kind, shown.name(row?.node ?? ''))
   const curvesOf = (sheet: Sheet, hops: SketchHop[]): Curve[] =>
     sheet.linesOf(hops).ways.map(({ curve }) => curve)
+  const lost = until(otherLosses(why, step), Infinity)
   /** Of the actor's positions on a ring, only the position that the step's link leaves from is marked. */
   function actorsIn(sheet: Sheet, gap: Curve | undefined): Anchor[] {
     const all = actor === undefined ? [] : sheet.anchorsOf(actor)
@@ -208,6 +233,12 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       ctx.beginPath()
       for (const { curve, u } of sheet.linesOf(until(hopsTo(why, why.rows))).ways) trace(ctx, curve, u)
       stroke(ctx, theme.color.pub, 1.3)
+      for (const curve of curvesOf(sheet, lost)) {
+        ctx.beginPath()
+        trace(ctx, curve, 0.5)
+        stroke(ctx, theme.color.pub, 1.3)
+        paintCross(ctx, along(curve, 0.5), 4, theme.color['wrong-ink'])
+      }
       const gap = lineOf(sheet, scene)
       if (marksActor(step)) for (const at of actorsIn(sheet, gap)) paintDecider(ctx, sheet, at)
       base.below(ctx, sheet)
@@ -238,11 +269,15 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
         if (box) boxes.push(box)
       }
       const ends = [why.node, row?.node ?? '', ...step.nodes, ...way.map(({ sender }) => sender)]
-      const anchors = ends.flatMap((id) => (shown.indexOf(id) < 0 ? [] : sheet.anchorsOf(shown.indexOf(id))))
+      const anchorsOf = (ids: string[]): Anchor[] =>
+        ids.flatMap((id) => (shown.indexOf(id) < 0 ? [] : sheet.anchorsOf(shown.indexOf(id))))
+      const anchors = anchorsOf(ends)
+      const crosses = curvesOf(sheet, lost).map((curve) => Object.assign(along(curve, 0.5), { r: 6 }))
       const points = lines.flatMap((curve) => ON_CURVE.map((u) => boxAround(along(curve, u), 8)))
       report(sheet.isMap, {
         subject: (marksActor(step) ? undefined : middle) ?? actors[0] ?? anchors[0],
         boxes: [...boxes, ...points, ...anchors.map((at) => boxAround(at, at.r + 6))],
+        marked: [...anchorsOf([...why.rows.map(({ node }) => node), ...why.failed_nodes]), ...crosses],
       })
       return boxes
     },

@@ -10,6 +10,8 @@ const SIDES: readonly Side[] = ['left', 'right', 'above', 'below']
 const [GRID, MARGIN] = [12, 8]
 /** The card would rather lie this much further away than cover a node or lose its tail, px. */
 const COST = { node: 250, noTail: 60 }
+/** A picture with more marks than this rarely has a gap between them, so the card may then cover some. */
+const MOST_MARKED = 24
 
 /** Returns the side on which the card lies and the position of its tail, if a tail can point at the subject. */
 export function tailFor(card: Box, subject: Anchor): { side: Side; at: number } | undefined {
@@ -20,8 +22,8 @@ export function tailFor(card: Box, subject: Anchor): { side: Side; at: number } 
 }
 
 /**
- * Returns the box nearest to the subject that covers nothing of the `route`, and few `nodes`. Returns undefined if the
- * picture has no such room.
+ * Returns the box nearest to the subject that covers nothing of the `route`, nothing that is `marked`,
+ * and few `nodes`. Returns undefined if the picture has no such room.
  */
 export function placeCard(
   card: { width: number; height: number },
@@ -29,6 +31,7 @@ export function placeCard(
   subject: Anchor,
   route: readonly Box[],
   nodes: readonly Anchor[],
+  marked: readonly Anchor[] = [],
 ): Box | undefined {
   const offsets = (room: number): number[] =>
     room < 2 * MARGIN ? [] : range(Math.floor((room - 2 * MARGIN) / GRID) + 1).map((k) => MARGIN + k * GRID)
@@ -44,6 +47,7 @@ export function placeCard(
       })),
     )
     .filter((box) => !overlap(box, halo) && isFree(box, bounds, route))
+    .filter((box) => marked.length > MOST_MARKED || !marked.some((node) => covers(box, node)))
   // Among many nodes, a single node matters less.
   const perNode = COST.node * Math.min(1, 12 / nodes.length)
   return minBy(

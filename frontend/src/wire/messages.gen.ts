@@ -2477,7 +2477,7 @@ export interface WhyCause {
   node: string;
   /** the deciding moment */
   t: number;
-  /** sender and receiver of the copy that was lost or not sent */
+  /** the ends of the link of the lost, misdirected or omitted copy */
   link: string[] | null;
   /** of the deciding node; null for a loss */
   belief: WhyBelief | null;
@@ -2569,7 +2569,7 @@ export interface WhyRow {
 
 /** A moment on the way from a fault to a missed delivery. */
 export interface WhyStep {
-  kind: 'fault' | 'belief' | 'omitted' | 'lost' | 'observed' | 'learns';
+  kind: 'fault' | 'belief' | 'omitted' | 'misdirected' | 'lost' | 'observed' | 'learns';
   t: number;
   /** a few words, without a full stop */
   title: string;

@@ -10,6 +10,7 @@ from engine.core.profile import Family
 from engine.registry import profile_of, protocol, register
 from engine.run.why import _cause
 from engine.run.why.answer import why
+from engine.run.why.plain import as_plain
 from tests.engine.run import why_study
 from tests.engine.run.test_why import again, cause_of
 from tests.engine.support import play, publish, scenario, subscribe
@@ -126,3 +127,50 @@ def test_a_cause_is_confirmed_for_85_percent_of_the_missed_deliveries_of_all_pro
     record_property("confirmed", f"{confirmed} of {total}")
     assert total >= 100
     assert confirmed >= 0.85 * total
+
+
+@pytest.mark.slow
+def test_a_copy_that_crosses_the_link_is_called_misdirected_and_ends_the_route():
+    events = [subscribe(v, t=1.0) for v in "FHJM"]
+    events += [{"t": 40.46, "do": "fail-link", "link": ["G", "J"]}, publish("B", 48.2)]
+    radio = {"kind": "ideal", "delay_s": 0.12}
+    document = scenario({"kind": "builtin", "name": "mesh-17"}, events, radio=radio, seed=7)
+    run = play(document | {"protocol": {"name": "psvr", "params": {"root": "G"}}})
+    answer = why(again(run), run.publications[-1], run.now, subscriber=run.network.ids.index("J"))
+    why_study.check(run, answer)
+    plain = as_plain(answer)
+    cause, (row,) = plain["cause"], (row for row in plain["rows"] if row["node"] == "J")
+    step, last = cause["steps"][cause["deciding_step"]], plain["hops"][row["way"][-1]]
+    assert (step["kind"], step["title"]) == ("misdirected", "F's copy to K is not meant for J")
+    assert (last["sender"], last["receiver"], last["entry"]["node"]) == ("F", "K", "F")
+    assert cause["belief"]["about"] is None
+    assert "F's value of “next subscriber” is corrected" in cause["note"]
+    # The clock of the web UI never rounds up.
+    assert cause["steps"][0]["text"] == "At 40.4 s, the link G–J failed."
+
+
+@pytest.mark.slow
+def test_a_lost_copy_to_the_subscriber_is_preferred_to_a_loss_on_a_faster_route():
+    nodes = [{"id": v, "x": k, "y": k % 2} for k, v in enumerate("pabcs")]
+    topology = {
+        "kind": "explicit",
+        "nodes": nodes,
+        "links": [list(x) for x in ("pa", "as", "pb", "bc", "cs")],
+    }
+    cuts = [{"t": 20.001, "do": "fail-link", "link": list(link)} for link in ("pa", "cs")]
+    document = scenario(topology, [subscribe("s"), publish("p", 20.0), *cuts], 30.0)
+    run = play(document | {"protocol": {"name": "flooding"}})
+    cause = cause_of(run, 4)
+    assert cause["link"] == ["c", "s"]
+    assert why(again(run), run.publications[-1], run.now).reasons[4].nodes == (3, 4)
+    assert cause["steps"][-1]["text"].endswith("In all, 2 copies did not arrive.")
+
+
+@pytest.mark.slow
+def test_a_loss_elsewhere_mentions_the_copy_that_the_subscriber_rejected():
+    radio, events = {"kind": "ideal", "delay_s": 0.12, "loss": 0.25}, [subscribe("J"), publish("B", 20.0)]
+    document = scenario({"kind": "builtin", "name": "mesh-17"}, events, 23.0, seed=7, radio=radio)
+    run = play(document | {"protocol": {"name": "flooding"}})
+    cause = cause_of(run, run.network.ids.index("J"))
+    assert cause["link"] == ["G", "F"]
+    assert cause["steps"][-1]["text"].endswith("G also sent it to J. J did not accept G as a neighbour.")
