@@ -10,8 +10,10 @@ from engine.run.why.origin import Start
 from engine.scenario.scenario import load_scenario
 from tests.engine.run import why_study
 from tests.engine.run.test_why import again
+from tests.engine.run.why_facts import Facts
 
 FAILS_AT_S, DELAYS_S = 30, (0.5, 3.5, 5, 8)
+NETWORKS, PROTOCOLS = ("psvr-fig5", "mesh-17"), ("psvr", "shen", "hash", "rb")
 
 
 def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start]]:
@@ -45,14 +47,35 @@ def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["psvr", "shen", "hash", "rb"])
-def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(protocol: str) -> None:
-    """Each run contributes one miss: that of its last publication with a miss, when the repair is under way."""
-    confirmed = []
-    for network in ("psvr-fig5", "mesh-17"):
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_the_observation_about_every_missed_delivery_after_a_node_failure_is_true(protocol: str) -> None:
+    checked = 0
+    for network in NETWORKS:
         for run, start in after_each_failure(network, protocol):
-            for publication in [p for p in run.publications if p.missing()][-1:]:
-                answer = why(start, publication, run.now, subscriber=min(publication.missing()))
+            for publication in (p for p in run.publications if p.missing()):
+                answer = why(start, publication, run.now)
+                assert answer.reasons.keys() == publication.missing()
+                facts = Facts(answer, start)
+                for v, reason in answer.reasons.items():
+                    facts.check(v, reason)
+                    checked += 1
+    assert checked
+
+
+@pytest.mark.parametrize(
+    "count", [pytest.param(1, marks=pytest.mark.slow), pytest.param(None, marks=pytest.mark.long)]
+)
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(
+    protocol: str, count: int | None
+) -> None:
+    """Each run contributes `count` misses, or all. Its last publication comes first, when the repair is under way."""
+    confirmed = []
+    for network in NETWORKS:
+        for run, start in after_each_failure(network, protocol):
+            misses = [(p, v) for p in reversed(run.publications) for v in sorted(p.missing())]
+            for publication, v in misses[:count]:
+                answer = why(start, publication, run.now, subscriber=v)
                 why_study.check(run, answer)
                 confirmed.append(answer.cause.plain["confirmed"])
     assert confirmed

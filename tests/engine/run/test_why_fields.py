@@ -59,4 +59,5 @@ def test_delivery_explanations_accept_plug_in_messages_with_only_some_ring_routi
     (hop,), (row,) = plain["hops"], plain["rows"]
     assert hop["positions"] == ([1, 1] if {"from_pos", "goal"} <= set(names) else None)
     assert (row["node"], row["kind"]) == ("2", "not-sent")
-    assert plain["cause"]["sentence"] == "Node 2 missed the publication, and no cause is confirmed."
+    assert plain["cause"]["sentence"] == "Node 2 missed the publication, which got as far as node 1."
+    assert not plain["cause"]["confirmed"]
