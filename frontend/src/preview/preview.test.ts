@@ -68,6 +68,12 @@ describe('the words of a preview', () => {
     )
   })
 
+  it('say if a miss happens although no copy meets the failure', () => {
+    const note = (lost: string): string =>
+      worded([{ missed: ['a'], hops: [{ lost }] as PreviewOutcome['hops'] }], ['e', 'c']).note
+    expect(['', 'dead-link'].map(note)).toEqual(['No copy would be lost at e–c.', ''])
+  })
+
   it('count the hops that are not drawn', () => {
     expect(said([{ left_out: 12 }])).toContain('The drawing leaves out 12 hops.')
   })

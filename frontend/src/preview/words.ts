@@ -71,7 +71,13 @@ export function textOf(
         ]
       : [{ text: `no other node subscribes${cost(worst)}` }]
   const better = unreached(worst) ? others.find((one) => reached(one) && !unreached(one)) : undefined
+  const isUntouched = !worst.left_out && !worst.hops.some(({ lost }) => lost.startsWith('dead-'))
   const notes = [
+    failing &&
+      worst.missed.length &&
+      worst.hops.length &&
+      isUntouched &&
+      `No copy would be lost at ${failing}.`,
     better && `From ${name(better.node)}, it would reach ${everybody(better, name, '')}.`,
     worst.left_out && `The drawing leaves out ${plural(worst.left_out, 'hop')}.`,
     by_chance && 'This is one possible outcome.',

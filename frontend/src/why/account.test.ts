@@ -12,7 +12,15 @@ const hops = [
   { sender: 'a', receiver: 'b', start: 0, end: 0.4, outcome: 'passed-on', positions: [0, 1] },
   { sender: 'b', receiver: 'c', start: 0.4, end: 0.8, outcome: 'loss', positions: null },
 ] as WhyHop[]
-const why = { t: 10, node: 'a', expected: 1, out_of_reach: 0, hops, cause: null } as Why
+const why = {
+  failed_nodes: [] as string[],
+  t: 10,
+  node: 'a',
+  expected: 1,
+  out_of_reach: 0,
+  hops,
+  cause: null,
+} as Why
 
 test.each([
   ['b missed it because a believed b to be at 1.', '<b> missed it because <a> believed b to be at 1.'],
@@ -85,6 +93,8 @@ test('a copy that crosses the link is not called unsent, and a loss marks the ot
   expect(linkLabel('misdirected', 'J')).toBe('not meant for J')
   expect(otherLosses(why, { kind: 'lost', link: ['a', 'c'] } as Step)).toEqual([hops[1]])
   expect(otherLosses(why, { kind: 'lost', link: ['b', 'c'] } as Step)).toEqual([])
+  const served = { ...why, hops: [...hops, { ...hops[1]!, outcome: 'delivered' }] }
+  expect(otherLosses(served, { kind: 'lost', link: ['a', 'c'] } as Step)).toEqual([])
 })
 
 test('the end of a route shows a table only if it belongs to the blamed node', () => {
@@ -92,4 +102,9 @@ test('the end of a route shows a table only if it belongs to the blamed node', (
   const tableOf = (node: string) =>
     entryAt({ hops: [{ entry }], cause: { node, belief: {} } } as Why, { way: [0] } as WhyRow, 0)
   expect([tableOf('a'), tableOf('b')]).toEqual([entry, null])
+})
+
+test('a copy for a failed node ends near that node', () => {
+  const drawn = hopsUntil({ ...why, failed_nodes: ['c'] }, hops, 20, (id) => 'abc'.indexOf(id))
+  expect(drawn.map(({ u }) => u)).toEqual([1, 0.8])
 })

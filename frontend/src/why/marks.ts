@@ -13,7 +13,7 @@ import type { Box } from '../util/box'
 import { minBy } from '../util/lists'
 import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
 import { beliefAt, type Step } from './account'
-import { isLost } from './diagram'
+import { causes, isLost } from './diagram'
 import { hopsTo } from './waterfall'
 
 export interface Scene {
@@ -45,13 +45,19 @@ export function linkLabel(kind: Step['kind'], subscriber: string): string | unde
   return kind === 'omitted' ? 'no copy sent' : kind === 'lost' ? 'lost here' : undefined
 }
 
-/** Returns the lost copies that a step marks beside the copy on its own link. */
-export const otherLosses = ({ hops }: Why, { kind, link }: Step): WhyHop[] =>
-  kind === 'lost'
-    ? hops.filter((hop) => isLost(hop) && (hop.sender !== link?.[0] || hop.receiver !== link[1]))
-    : []
+/** Returns the lost copies that a step marks beside the copy on its own link: those whose receivers got no other copy. */
+export function otherLosses({ node, hops }: Why, { kind, link }: Step): WhyHop[] {
+  if (kind !== 'lost') return []
+  const reached = new Set([node, ...hops.filter((hop) => !isLost(hop)).map(({ receiver }) => receiver)])
+  const isOwn = ({ sender, receiver }: WhyHop): boolean => sender === link?.[0] && receiver === link[1]
+  return hops.filter((hop) => !reached.has(hop.receiver) && !isOwn(hop))
+}
 
-/** Returns the parts of these hops that lie before time `t`. A lost message gets halfway. */
+/** Returns how far a lost copy is drawn. A structure moves a failed node far away, so the middle may lie at another node. */
+const shareTo = ({ failed_nodes }: Why, receiver: string | null | undefined): number =>
+  failed_nodes.includes(receiver ?? '') ? 0.8 : 0.5
+
+/** Returns the parts of these hops that lie before time `t`. A lost message gets only a part of the way. */
 export function hopsUntil(
   why: Why,
   hops: readonly WhyHop[],
@@ -65,7 +71,7 @@ export function hopsUntil(
     if (from < 0 || to < 0 || start > since) return []
     const share = end === null ? 0.5 : end <= since ? 1 : (since - start) / (end - start)
     const [fromPos = -1, toPos = -1] = positions ?? []
-    return [{ from, to, fromPos, toPos, u: isLost(hop) ? Math.min(0.5, share) : share }]
+    return [{ from, to, fromPos, toPos, u: isLost(hop) ? Math.min(shareTo(why, receiver), share) : share }]
   })
 }
 
@@ -88,14 +94,15 @@ function paintCross(ctx: CanvasRenderingContext2D, { x, y }: Point, r: number, i
   stroke(ctx, ink, 2.4)
 }
 
-/** Marks the middle of a link in amber: with a bar for an omitted copy, an arrow for a misdirected copy, or a cross. */
+/** Marks a link at the share `u` in amber: with a bar for an omitted copy, an arrow for a misdirected copy, or a cross. */
 function paintGap(
   ctx: CanvasRenderingContext2D,
   { theme: { color } }: Sheet,
   curve: Curve,
   kind: Step['kind'],
+  u: number,
 ): void {
-  const { x, y, angle } = along(curve, 0.5)
+  const { x, y, angle } = along(curve, u)
   ctx.lineCap = 'round'
   if (kind === 'lost') {
     circle(ctx, x, y, 12)
@@ -212,7 +219,10 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const gapLabel = linkLabel(step.kind, shown.name(row?.node ?? ''))
   const curvesOf = (sheet: Sheet, hops: SketchHop[]): Curve[] =>
     sheet.linesOf(hops).ways.map(({ curve }) => curve)
-  const lost = until(otherLosses(why, step), Infinity)
+  const losses = otherLosses(why, step)
+  const lost = until(losses, Infinity)
+  const toLosses = losses.flatMap(({ parent }) => causes(why.hops, parent).map((k) => why.hops[k]!))
+  const gapAt = step.kind === 'lost' ? shareTo(why, step.link?.[1]) : 0.5
   /** Of the actor's positions on a ring, only the position that the step's link leaves from is marked. */
   function actorsIn(sheet: Sheet, gap: Curve | undefined): Anchor[] {
     const all = actor === undefined ? [] : sheet.anchorsOf(actor)
@@ -229,9 +239,13 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       ctx.lineCap = 'round'
       if (lit)
         strokeCurves(ctx, curvesOf(sheet, until([lit], Infinity)), pale(theme, 'pub'), 1.4 * bandWidth(sheet))
-      // The routes to the other subscribers are thin.
+      // The routes to the other subscribers and to the other losses are thin.
       ctx.beginPath()
-      for (const { curve, u } of sheet.linesOf(until(hopsTo(why, why.rows))).ways) trace(ctx, curve, u)
+      for (const { curve, u } of sheet.linesOf([
+        ...until(hopsTo(why, why.rows)),
+        ...until(toLosses, Infinity),
+      ]).ways)
+        trace(ctx, curve, u)
       stroke(ctx, theme.color.pub, 1.3)
       for (const curve of curvesOf(sheet, lost)) {
         ctx.beginPath()
@@ -242,12 +256,12 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       const gap = lineOf(sheet, scene)
       if (marksActor(step)) for (const at of actorsIn(sheet, gap)) paintDecider(ctx, sheet, at)
       base.below(ctx, sheet)
-      if (gap && gapLabel) paintGap(ctx, sheet, gap, step.kind)
+      if (gap && gapLabel) paintGap(ctx, sheet, gap, step.kind, gapAt)
     },
     above(ctx, sheet, taken) {
       if (!sheet.isMap && !isThen) return []
       const gap = lineOf(sheet, scene)
-      const middle = gap && { ...along(gap, 0.5), r: 14 }
+      const middle = gap && { ...along(gap, gapAt), r: 14 }
       const actors = actorsIn(sheet, gap)
       const belief = beliefAt(why, step)
       const labels = belief ? paintBelief(ctx, sheet, scene, belief) : []
