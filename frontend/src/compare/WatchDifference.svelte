@@ -5,5 +5,6 @@
   let { tell }: { tell: (comparing: Comparing | null) => void } = $props()
 
   const comparing = watchDifference()
-  $effect.pre(() => tell(comparing()))
+  // An earlier effect would change the story line in the middle of its update, which Svelte cannot reconcile.
+  $effect(() => tell(comparing()))
 </script>
