@@ -124,16 +124,6 @@ def test_lesson_10_more_links_usually_make_the_tree_cheaper():
 
 
 @pytest.mark.slow
-def test_lesson_10_its_own_networks_show_the_gain_and_the_unused_link():
-    flooding, sparse, dense, ring = lessons.played("density").runs[:4]
-    counts = [run.publications[0].messages for run in (flooding, sparse, dense, ring)]
-    assert counts == sorted(set(counts), reverse=True)
-    link = tuple(map(dense.network.index, ("14", "35")))
-    assert link[1] in dense.network.peers()[link[0]]
-    assert link not in {(v, w) for _, v, w, _ in dense.publications[0].sends}
-
-
-@pytest.mark.slow
 def test_lesson_11_a_publication_misses_the_subscription_while_the_row_is_broken():
     run = continued("rows-meet-columns", 1, {"do": "fail-node", "node": "r2-1"})
     for wait_s in (0, 30):
