@@ -121,7 +121,7 @@ test('the keyboard alone seeks back and forward, undoes and redoes @slow', async
   await alive(page, victim, false)
   for (const seconds of [1, 2]) {
     await page.keyboard.press('Shift+L')
-    await page.waitForFunction((t) => window.ringcast.t > t - 0.01, fault + seconds)
+    await page.waitForFunction((t) => window.ringcast.digestAt > t - 0.01, fault + seconds)
   }
   const now = await moment(page)
 

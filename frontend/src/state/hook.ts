@@ -86,6 +86,10 @@ const view = {
   get digest() {
     return run.state?.digest ?? null
   },
+  /** The time of `digest`, which arrives after the frame that gives `t`. */
+  get digestAt() {
+    return run.state?.t ?? 0
+  },
   get verified() {
     return run.state?.verified ?? null
   },
