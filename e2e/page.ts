@@ -23,6 +23,7 @@ interface Ringcast {
   readonly frame: number
   readonly replaying: boolean
   readonly digest: string | null
+  readonly digestAt: number
   readonly verified: boolean | null
   readonly session: string
   readonly live: boolean

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from importlib.util import find_spec
 from types import CodeType, FunctionType, ModuleType
-from typing import Any
+from typing import Any, cast
 
 PRIVATE = "ringcast_plugin_"
 NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
@@ -164,7 +164,7 @@ class _Uses:
 
     def imported(self, function: FunctionType, name: str, names: Sequence[str] | None, level: int) -> None:
         """Execute an import statement of a function if it concerns the author's modules, and record what it gives."""
-        load = function.__builtins__["__import__"]  # type: ignore[attr-defined]
+        load = cast("Any", function).__builtins__["__import__"]
         package, *parts = _absolute(name, function.__globals__, level).split(".")
         if not (isinstance(load, Importer) and load.has(package)) and (
             self._is_file or not _can_import_own(package)

@@ -18,7 +18,7 @@ from enum import Enum
 from functools import _lru_cache_wrapper, cached_property, lru_cache, partial, singledispatch
 from inspect import get_annotations, ismemberdescriptor
 from types import FunctionType, ModuleType
-from typing import Any, NewType, TypeVar
+from typing import Any, NewType, TypeVar, cast
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -236,7 +236,7 @@ def _set_function(
     set_state(function, state)
     if definition is not None:
         _loaded_source.remember(function, definition)
-    function.__globals__["__builtins__"] = function.__builtins__  # type: ignore[attr-defined]
+    function.__globals__["__builtins__"] = cast("Any", function).__builtins__
 
 
 def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
