@@ -1,6 +1,7 @@
 """Tests the causes that Why? confirms for one subscriber. An independent replay verifies each confirmed cause."""
 
 import json
+import sys
 from collections import Counter
 from pathlib import Path
 
@@ -120,11 +121,10 @@ def test_a_cause_is_confirmed_for_most_of_a_sample_of_missed_deliveries(own_regi
 
 
 @pytest.mark.long
-def test_a_cause_is_confirmed_for_85_percent_of_the_missed_deliveries_of_all_protocols(
-    own_registry, record_property
-):
+def test_a_cause_is_confirmed_for_85_percent_of_the_missed_deliveries_of_all_protocols(own_registry, capsys):
     confirmed, total = study(why_study.protocol_names(), 6)
-    record_property("confirmed", f"{confirmed} of {total}")
+    with capsys.disabled():
+        sys.stdout.write(f"confirmed: {confirmed} of {total}\n")
     assert total >= 100
     assert confirmed >= 0.85 * total
 
