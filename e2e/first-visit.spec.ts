@@ -78,6 +78,10 @@ for (const visitor of ['newcomer', 'returning'] as const)
     test.use({ newcomer: visitor === 'newcomer' })
 
     test('loads no more script than its limit @slow', async ({ page }) => {
+      // The first input loads the actions in advance, and Chromium sometimes moves the pointer by itself.
+      await page.addInitScript(() =>
+        addEventListener('pointermove', (event) => event.stopImmediatePropagation(), true),
+      )
       const sizes = new Map<string, Promise<number>>()
       page.on('request', (request) => {
         if (request.resourceType() !== 'script') return
