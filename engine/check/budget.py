@@ -84,7 +84,7 @@ def _built_in(run: Run) -> int:
         sim.kinds[message]
         for layer in sim.spec.layers
         for message, rule in layer.on.items()
-        if layer.objects is None and message in sim.kinds and not any(map(is_foreign, reachable([rule])))
+        if not layer.nodes.functions and message in sim.kinds and not any(map(is_foreign, reachable([rule])))
     }
     # `counts` has a message to a distant node once, and `travel` has its hops.
     return sum(
