@@ -188,13 +188,12 @@ def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) 
     argument_steps = [step for step in following if opening <= span(step)[0] and span(step)[1] < closing]
     if any(step.opname.startswith("FORMAT") for step in argument_steps):
         return []
-    # An instruction directly before a binary operation or a comparison loads its operand.
+    # An instruction directly before a binary operation or a comparison loads its operand. A watched comparison loads
+    # it a second time, with the same position in the source.
     operands = {
-        step.offset
-        for step, then in pairwise(argument_steps)
-        if then.opname.startswith(("BINARY", "COMPARE"))
+        span(step) for step, then in pairwise(argument_steps) if then.opname.startswith(("BINARY", "COMPARE"))
     }
     constants = [
-        step.argval for step in argument_steps if step.opname == "LOAD_CONST" and step.offset not in operands
+        step.argval for step in argument_steps if step.opname == "LOAD_CONST" and span(step) not in operands
     ]
     return [value for value in constants if isinstance(value, str)]
