@@ -11,7 +11,7 @@ const ORDER = [
   ['state'],
   ['ui'],
   ['structure', 'radioUse', 'playback', 'commands', 'share', 'setup', 'draw', 'sweep', 'compare'],
-  ['sandbox', 'code', 'lessons', 'learn', 'hall', 'story', 'guide', 'cards', 'why', 'inspector'],
+  ['sandbox', 'code', 'lessons', 'learn', 'hall', 'story', 'guide', 'cards', 'preview', 'why', 'inspector'],
   ['stage', 'palette', 'shell'],
 ].flat()
 
