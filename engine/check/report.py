@@ -94,7 +94,6 @@ class MessageCount(BaseModel):
 
     sent: int
     budget: int
-    built_in: int = Field(0, description="the part of `sent` that belongs to built-in layers, such as hellos")
 
 
 class CheckReport(BaseModel):
@@ -123,6 +122,9 @@ class CheckReport(BaseModel):
     )
     goals: list[Goal] = Field(
         [], description="all goals of an exercise; otherwise the promises that have passed or failed"
+    )
+    built_in_messages: int = Field(
+        0, description="the part of `messages.sent` that belongs to built-in layers"
     )
 
 
@@ -279,9 +281,10 @@ def _grade(
     task, goal = grading.task, {goal.name: goal for goal in report.goals}
     if (cost := grading.cost) is not None and (allowed := task.budget) is not None:
         report.messages, sentence = (
-            MessageCount(sent=cost.sent, budget=allowed, built_in=cost.built_in),
+            MessageCount(sent=cost.sent, budget=allowed),
             goals.messages_sent(cost, allowed),
         )
+        report.built_in_messages = cost.built_in
         if cost.sent <= allowed:
             goal[goals.BUDGET].passes(sentence)
         else:

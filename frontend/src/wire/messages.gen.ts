@@ -172,6 +172,8 @@ export interface CheckReport {
   assumptions: Record<string, string>;
   /** all goals of an exercise; otherwise the promises that have passed or failed */
   goals: Goal[];
+  /** the part of `messages.sent` that belongs to built-in layers */
+  built_in_messages: number;
 }
 
 /** The progress of a check. The check has finished when it has a report. */
@@ -1045,8 +1047,6 @@ export interface LossLine {
 export interface MessageCount {
   sent: number;
   budget: number;
-  /** the part of `sent` that belongs to built-in layers, such as hellos */
-  built_in: number;
 }
 
 /** A message to one receiver. Times are seconds after the answer's `t`. */

@@ -28,7 +28,7 @@ export const SHAPES = {
 
   CheckProgress: {"stage": {"is": ["cases", "search", "budget", "memory", "shrinking"]}, "done": "number", "total": "number", "states": "number"},
 
-  CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}, "short_cases": "number", "exhaustive": "boolean", "searches": {"list": "SearchResult"}, "assumptions": {"map": "string"}, "goals": {"list": "Goal"}},
+  CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}, "short_cases": "number", "exhaustive": "boolean", "searches": {"list": "SearchResult"}, "assumptions": {"map": "string"}, "goals": {"list": "Goal"}, "built_in_messages": "number"},
 
   CheckState: {"progress": "CheckProgress", "report": {"any": ["CheckReport", "null"]}, "open": {"any": ["NewSession", "null"]}, "mistake": {"any": ["Mistake", "null"]}},
 
@@ -180,7 +180,7 @@ export const SHAPES = {
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
 
-  MessageCount: {"sent": "number", "budget": "number", "built_in": "number"},
+  MessageCount: {"sent": "number", "budget": "number"},
 
   MessageHop: {"message": "string", "sender": "string", "receiver": {"any": ["string", "null"]}, "start": "number", "end": {"any": ["number", "null"]}, "outcome": "string", "parent": {"any": ["number", "null"]}},
 

@@ -150,8 +150,9 @@ def test_a_solution_that_prints_still_gives_a_valid_json_report(tmp_path):
     assert (status, report["outcome"], report["messages"]) == (
         0,
         "passed",
-        {"sent": 33, "budget": 40, "built_in": 21},
+        {"sent": 33, "budget": 40},
     )
+    assert report["built_in_messages"] == 21
     assert [one["state"] for one in report["promises"]] == ["ok"] * 3 + ["not tested"] * 9
 
 

@@ -53,8 +53,9 @@ class Checking {
       }
       if (attempt !== this.attempts || !state.report) return
       this.result = { ...readResult(state.report), text: code.text }
-      const { sent = 0, built_in = 0 } = state.report.messages ?? {}
-      if (exercise && this.result.passed) solvedExercises.note(exercise, sent - built_in)
+      const { messages, built_in_messages } = state.report
+      if (exercise && this.result.passed)
+        solvedExercises.note(exercise, (messages?.sent ?? 0) - built_in_messages)
     } catch (error) {
       // The editor says why the sandbox was stopped.
       const isKnown = sandbox.stopped || (error instanceof ApiError && error.status === OVERTAKEN)
