@@ -99,7 +99,7 @@ def add_to(commands: Any) -> None:
         "--position",
         type=_position,
         metavar="X,Y",
-        help="the coordinates of this node, for a protocol that reads self.position; write --position=-3,4 if X < 0",
+        help="the coordinates of this node, for a protocol that reads self.position; use --position=-3,4 if X < 0",
     )
     node.set_defaults(run=_node)
 

@@ -28,6 +28,7 @@ INPUTS = {
         "--lessons",
         "--cacert",
         "--against",
+        "--beside",
         "--format",
         "--columns",
         "--sheet",
