@@ -5,7 +5,7 @@
 import { untrack } from 'svelte'
 import { hasFailed, isAlive } from '../canvas/failures'
 import { act, subscribes } from '../commands/actions'
-import { current } from '../lessons/lesson.svelte'
+import { current } from '../lessons/lesson.svelte.js'
 import { allowsPreview } from '../lessons/previews'
 import { idsAt } from '../run/model'
 import { run } from '../run/run.svelte'
