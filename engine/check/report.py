@@ -124,7 +124,7 @@ class CheckReport(BaseModel):
         [], description="all goals of an exercise; otherwise the promises that have passed or failed"
     )
     built_in_messages: int = Field(
-        0, description="the part of `messages.sent` that belongs to built-in layers"
+        default=0, description="the part of `messages.sent` that belongs to built-in layers"
     )
 
 
