@@ -59,9 +59,8 @@ class Labels:
 
         is_new: the node joins the graph, so its label is remembered.
         """
-        if (
-            given_as(label) is Given.NODE
-        ):  # from an earlier run; it equals its index, which may be another node's label
+        # A node from an earlier run equals its index, which may be another node's label.
+        if given_as(label) is Given.NODE:
             return label.name
         label = _hashable(label)
         # True equals 1 as a dict key, so a bool matches only a label that is itself a bool.

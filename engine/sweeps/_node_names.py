@@ -50,15 +50,11 @@ class _Networks:
     def check(self, scenario: Scenario) -> None:
         """Raise ScenarioError if a parameter of this scenario names a node that is in none of the networks."""
         spec, given = protocol(scenario.protocol.name), scenario.protocol.params
+        joining = {x.id for x in scenario.events if isinstance(x, AddNode)}
         for p in (p for p in spec.all_params() if p.gives_nodes):
             for name in map(str, names_in(p, given.get(p.name, p.default))):
-                # A set of nodes may list nodes that join later, and a class may use a node's name instead of its id.
-                joins = p.chooses_nodes and any(
-                    isinstance(x, AddNode) and x.id == name for x in scenario.events
-                )
-                if (
-                    not joins
-                    and self._networks
-                    and not any(name in x.ids or name in x.names for x in self._networks)
-                ):
+                if p.chooses_nodes and name in joining:  # a set of nodes may list nodes that join later
+                    continue
+                # A class may use a node's name instead of its id.
+                if self._networks and not any(name in x.ids or name in x.names for x in self._networks):
                     self._networks[0].index(name, f"protocol.params.{p.name}")  # this raises the error
