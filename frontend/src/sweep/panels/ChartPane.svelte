@@ -11,7 +11,7 @@
   import type { Result } from '../result.svelte'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
-  import ResultTable from './ResultTable.svelte'
+  import Exports from './Exports.svelte'
 
   let { result }: { result: Result } = $props()
   const { view, cells, dots, measure, shown, progress, job } = $derived(result)
@@ -107,25 +107,14 @@
   </div>
 {:else if view && spec}
   <h1 class="page-title" data-testid="finding">{withoutBreaks(finding.headline)}</h1>
-  {#if finding.details.length || finding.uncertainty || finding.open}
-    <div class="lead answer">
-      <p data-testid="finding-details">{[...finding.details, finding.uncertainty ?? ''].join(' ').trim()}</p>
-      {#if finding.open}
-        <button class="solid" disabled={adding} onclick={() => void addSeeds()}>
-          Run with {plural(result.moreSeeds, 'seed')}
-        </button>
-      {/if}
-    </div>
-    {#if refused}<ErrorMessage problem={refused} />{/if}
-  {/if}
-  <p class="lead caption">
-    {under}{thinned}
-    {coverage(progress, drawn?.of ?? null)}{#if result.summary?.truncated}{' '}Only the first points are
-      drawn; the export has them all.{/if}
-  </p>
-  <ChartControls {result} {view} />
-  <Chart {result} {spec} title={finding.headline} caption="{under} Engine {job?.engine}." />
-  <ResultTable {result} />
+  <p class="lead">{coverage(progress, drawn?.of ?? null)} Each dot is one run. Click it to watch it.</p>
+  <div class="figure">
+    <Chart {result} {spec} title={finding.headline} caption="{under} Engine {job?.engine}." />
+  </div>
+  <div class="bottom">
+    <ChartControls {result} {view} />
+    <Exports {result} />
+  </div>
 {/if}
 
 <style>
@@ -144,6 +133,20 @@
   }
   .answer p:empty {
     display: none;
+  }
+  .figure {
+    flex: 1 1 0;
+    min-height: 320px;
+    display: flex;
+    flex-direction: column;
+    margin-top: 12px;
+  }
+  .bottom {
+    display: flex;
+    align-items: end;
+    justify-content: space-between;
+    gap: 12px;
+    margin-top: 8px;
   }
   .empty {
     margin: auto 0;

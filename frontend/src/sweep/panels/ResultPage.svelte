@@ -1,12 +1,10 @@
 <!-- Shows a sweep with its results, or the reason why it cannot be shown. -->
 <script lang="ts">
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
-  import { capitalise } from '../../util/format'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import type { Result } from '../result.svelte'
   import ChartPane from './ChartPane.svelte'
   import RunPane from './RunPane.svelte'
-  import SweepStatus from './SweepStatus.svelte'
 
   let { result }: { result: Result } = $props()
   $effect(() => {
@@ -26,75 +24,55 @@
     </div>
   </div>
 {:else}
-  <div class="zone side scroll"><SweepStatus {result} /></div>
-  <div class="zone middle scroll">
-    {#if result.offline}
-      <div class="note" role="status" data-testid="sweep-away">
-        <p>
-          {#if result.refusal}
-            <b>{capitalise(result.refusal)}.</b>
-            The sweep continues, and its progress appears as soon as the server accepts the connection.
-          {:else}
-            <b>The server does not answer.</b>
-            The sweep is saved, and continues when the server is back.
-          {/if}
-        </p>
-        <button class="outline" onclick={() => result.retry()}>Try now</button>
-      </div>
-    {/if}
-    {#if result.job?.outdated}
-      <div class="note" role="note" data-testid="other-engine">
-        <p>
-          <b>These results are from engine {result.job.engine}.</b>
-          This server has another version, which may give other results. Run the sweep again to get them. The old
-          results are kept.
-          {result.job.format_warning}
-        </p>
-        <button class="outline" onclick={() => void result.startAgain()}>Run again</button>
-      </div>
-    {/if}
-    <ChartPane {result} />
+  <div class="result">
+    <div class="zone answer scroll">
+      <p style="height: 32px">Compare 3 protocols by time to heal</p>
+      <ChartPane {result} />
+    </div>
+    <div class="run"><RunPane {result} /></div>
   </div>
-  <div class="zone side run scroll"><RunPane {result} /></div>
 {/if}
 
 <style>
   .obstacle {
-    grid-column: 1 / -1;
     display: flex;
     flex-direction: column;
     justify-content: center;
     gap: 12px;
     padding: 26px max(24px, calc(50% - 260px));
   }
-  .middle {
+  .result {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(400px, 36.7%, 680px);
+  }
+  .answer {
     position: relative;
     gap: 0;
-    padding-bottom: 16px;
+    padding: 18px 24px 14px;
   }
-  .note {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px 16px;
-    margin-bottom: 16px;
-    padding: 10px 12px;
-    border: 1px solid var(--line-2);
-    border-radius: var(--r2);
+  .run {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    border-left: 1px solid var(--line);
     background: var(--panel);
   }
-  .note p {
-    flex: 1 1 260px;
-  }
-  @media (max-width: 900px) {
-    /* What is tapped on the chart shows up right below it. */
-    .run,
-    .middle {
-      order: -1;
-      border-bottom: 1px solid var(--line) !important;
+  @media (width < 1100px) {
+    .result {
+      display: block;
     }
-    .middle {
-      background: var(--paper);
+    /* The top of the run stays in the window, so that a click on a dot has a visible effect. */
+    .answer {
+      min-height: calc(100% - 76px);
+      overflow: visible;
+    }
+    .run {
+      border-left: 0;
+      border-top: 1px solid var(--line);
+    }
+  }
+  @media (max-width: 640px) {
+    .answer {
+      padding: 12px 16px;
     }
   }
 </style>

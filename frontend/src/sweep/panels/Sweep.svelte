@@ -35,19 +35,6 @@
     min-height: 0;
     min-width: 0;
     display: grid;
-    grid-template-columns: 280px minmax(0, 1fr) 300px;
-    grid-template-rows: minmax(0, 1fr);
-  }
-  @media (max-width: 1320px) {
-    .sweep {
-      grid-template-columns: 256px minmax(0, 1fr) 264px;
-    }
-  }
-  @media (max-width: 900px) {
-    .sweep {
-      display: flex;
-      flex-direction: column;
-      background: var(--panel);
-    }
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
 </style>
