@@ -1,4 +1,6 @@
 /** Converts the axes of a sweep to dimensions of a chart, with names for their values. */
+import { protocolColors } from '../canvas/protocolColors'
+import type { ThemeName } from '../util/embedding'
 import { isComposite } from './fields'
 import { isObject, isZip, labelOf, lengthOf, formatNumber, plainAxes, valueText, valuesOf } from './document'
 import type { Axis, PlainAxis, Value } from './document'
@@ -17,6 +19,8 @@ export interface Dimension {
   values: (string | number)[]
   /** Names of the values. */
   names: string[]
+  /** The name of the protocol at each value; missing if the protocol does not change along this axis. */
+  protocols?: string[]
 }
 
 type Title = (path: string) => { title: string; unit: string; integer?: boolean }
@@ -49,7 +53,9 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
     const names = rounded.map((text, i) =>
       [text, ...told.map((o) => `with ${title(o.path).title.toLowerCase()} ${shown(o, i)}`)].join(' '),
     )
+    const protocols = plainAxes(axis).find(({ path }) => /^protocol(\.name)?$/.test(path))
     return {
+      ...(protocols && { protocols: valuesOf(protocols).slice(0, n).map(valueText) }),
       key: first.path,
       title: name,
       along: others.map(
@@ -120,6 +126,10 @@ function brief(raw: readonly unknown[], names: readonly string[]): string[] {
 /** Returns the names of an axis's values. Numbers are prefixed with the axis title, as in "mean degree 16". */
 export const fullNames = (dim: Dimension): string[] =>
   dim.names.map((name, i) => (dim.numeric ? valueName(dim, i) : name))
+
+/** Returns the colour of each value of an axis. If the protocol does not change, the values are variants of `base`. */
+export const colorsOf = (dim: Dimension | null, base: string, theme: ThemeName): string[] =>
+  protocolColors(dim?.protocols ?? dim?.names.map(() => base) ?? [base], theme)
 
 /** A key for comparing values: 0.30000000000000004 equals 0.3. */
 export const valueKey = (value: unknown): string =>
