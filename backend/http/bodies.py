@@ -67,6 +67,12 @@ class NewSession(Asked):
         return self
 
 
+class RestartAsked(NewSession):
+    """Another run for an existing session."""
+
+    token: str = Field(max_length=100, description="the session's token")
+
+
 class FragmentBody(Asked):
     """A share link's fragment."""
 

@@ -82,21 +82,42 @@ class Sessions(SessionHost[Session]):
                 403, "testbed", self._testbed, allowed, message
             )  # the web UI then opens this session
         async with self._place():
-            id, token = secrets.token_hex(8), secrets.token_urlsafe(24)
-            run, start, key = await self._begin(scenario, start, example)
-            session = Session(
-                id,
-                token,
-                run,
-                self.settings,
-                start,
-                self.load,
-                self.clock,
-                prepared=self.prepared,
-                replay_key=key,
+            session = await self._build(
+                secrets.token_hex(8), secrets.token_urlsafe(24), scenario, start, example
             )
             await self.saving.everything(session.record)
             return self._admit(session)
+
+    async def restart(self, id: str, scenario: Scenario, start: Start, example: str | None = None) -> Session:
+        """Replace the run of a session in memory, and disconnect its viewers.
+
+        Raises ScenarioError or Refusal, and then keeps the present run.
+        """
+        async with self._lock(id):
+            if (old := self.live.get(id)) is None or old.real_commands:
+                raise unknown(id)
+            session = self._admit(await self._build(id, old.token, scenario, start, example))
+            old.record.sound = False  # a late write of the old run must not replace the new run
+            await old.stop("the session has started another run", Close.GOING_AWAY)
+            await self.saving.everything(session.record)
+            return session
+
+    async def _build(
+        self, id: str, token: str, scenario: Scenario, start: Start, example: str | None
+    ) -> Session:
+        """Build a session with a new run, without starting it. Raises ScenarioError."""
+        run, start, key = await self._begin(scenario, start, example)
+        return Session(
+            id,
+            token,
+            run,
+            self.settings,
+            start,
+            self.load,
+            self.clock,
+            prepared=self.prepared,
+            replay_key=key,
+        )
 
     def add_testbed(self, session: Session) -> None:
         """Run a testbed's session until the server stops, and refuse new sessions. Only the command line calls this."""

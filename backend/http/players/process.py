@@ -139,7 +139,9 @@ class PlayerProcess:
         """Kill the process. Its viewers get `fault` as the reason, with this close code."""
         if not (self.fault or self.task.done()):
             self.fault, self._close_code = fault, close_code
-            log.error("session process %s was killed: %s", self.pid, fault)
+            # The operator or the owner has asked for `Close.ENDED`, so it is no error.
+            level = logging.INFO if close_code == Close.ENDED else logging.ERROR
+            log.log(level, "session process %s was killed: %s", self.pid, fault)
             self._process.kill()
 
     async def park(self) -> bool:

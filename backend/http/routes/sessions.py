@@ -1,16 +1,19 @@
 """Serves the routes that create a session, and return its status, scenario, report, metrics and share link."""
 
 import asyncio
+import secrets
 from typing import Annotated
 
-from fastapi import Path, Query, Response
+from fastapi import Header, Path, Query, Response
 
 from backend import examples
+from backend.errors import Refusal
 from backend.http import share_links
-from backend.http.bodies import Created, Document, NewSession, SessionInfo, SharedLink
+from backend.http.bodies import Created, Document, NewSession, RestartAsked, SessionInfo, SharedLink
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
+from backend.live.host import unknown
 from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
@@ -21,7 +24,7 @@ from engine.run.figures import compared_figures
 from engine.run.figures import figures as run_figures
 from engine.run.report import run_report
 from engine.run.why._types import LayerMessages, Origin, Why
-from engine.scenario.scenario import load_scenario
+from engine.scenario.scenario import Scenario, load_scenario
 
 _REPORT_EVENTS = 50_000
 """The most engine events that a report simulates ahead. The session's viewers wait meanwhile."""
@@ -33,6 +36,38 @@ Id = Annotated[str, Path(max_length=64, description="the session's id")]
 @router.post("", Where.NEW_SESSION, Cost.COUNTED, status_code=201, responses=refusals(413, 503))
 async def create(server: Server, body: NewSession) -> Created:
     """Make a session from a scenario, a share link or an example."""
+    session = await server.sessions.create(*await _beginning(server, body))
+    return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)
+
+
+@router.post("/{id}/restart", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
+async def restart(server: Server, id: Id, body: RestartAsked) -> Created:
+    """Replace the run of a session, which keeps its id, its token and its slot. Its viewers must reconnect."""
+    _check_token(body.token, (await server.sessions.visit(id)).token)
+    session = await server.sessions.restart(id, *await _beginning(server, body))
+    return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)
+
+
+@router.delete("/{id}", Where.SERVER, Cost.FREE, status_code=204, responses=refusals(404))
+async def delete(
+    server: Server, id: Id, ringcast_token: Annotated[str, Header(description="the session's token")] = ""
+) -> None:
+    """End a session and delete it, which frees its slot at once."""
+    if (stored := await asyncio.to_thread(server.store.load, id, False)) is None:
+        raise unknown(id)
+    _check_token(ringcast_token, stored.token)
+    await server.session_host.delete(id, "the owner has ended this run")
+
+
+def _check_token(given: str, token: str) -> None:
+    """Raise Refusal (403) unless the given token is the session's token."""
+    if not secrets.compare_digest(given.encode(errors="replace"), token.encode()):
+        allowed = "the token that came with the new session"
+        raise Refusal(403, "token", "", allowed, "only the owner of the session can do that")
+
+
+async def _beginning(server: Server, body: NewSession) -> tuple[Scenario, Start, str | None]:
+    """Return the scenario that a request asks for, how it starts, and the example whose start is cached, if any."""
     # An example that begins at its default time may be restored from a cached state instead of being simulated again.
     cached_example = body.example if body.from_s is None else None
     if body.link is not None:
@@ -51,8 +86,7 @@ async def create(server: Server, body: NewSession) -> Created:
     if len(scenario.events) > server.settings.max_events:
         allowed = f"at most {server.settings.max_events:,} events on this server"
         raise ScenarioError("events", len(scenario.events), allowed, "too many events")
-    session = await server.sessions.create(scenario, start, cached_example)
-    return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)
+    return scenario, start, cached_example
 
 
 def from_s(start_s: float | None, most_s: float) -> float | None:

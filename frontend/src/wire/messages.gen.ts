@@ -1683,6 +1683,23 @@ export interface Reset {
   type: 'reset';
 }
 
+/** Another run for an existing session. */
+export interface RestartAsked {
+  scenario: Record<string, unknown> | null;
+  link: string | null;
+  example: string | null;
+  /** start the run when the first viewer connects; default: true, but false for a link */
+  play: boolean | null;
+  /** simulate the start-up at a higher speed, and return to the usual speed shortly before the first publication or command */
+  hurry: boolean;
+  /** first simulate a scenario or an example up to this virtual time at full speed; default: 0, or for an example shortly before its main event */
+  from_s: number | null;
+  /** the expected digest of a scenario or an example at its duration_s; `run.verified` reports whether it matched */
+  digest: string | null;
+  /** the session's token */
+  token: string;
+}
+
 /** The verdict and the score of an attempt at a lesson's challenge. */
 export interface Result {
   /** refused: it has ended and not reached the goal; other run: not one of the challenge */

@@ -290,6 +290,8 @@ export const SHAPES = {
 
   Reset: {"type": {"is": ["reset"]}},
 
+  RestartAsked: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}, "token": "string"},
+
   Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": "number", "text": "string", "reason": "string"},
 
   Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number"},
