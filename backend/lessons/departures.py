@@ -20,7 +20,7 @@ def commands_from(run: Run, publication: Publication) -> list[Command]:
         is_its_command = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
         return command.t < publication.t or (command.t == publication.t and not is_its_command)
 
-    executed = (run.schedule.played.get(index) or run.event(index)[1] for index in run.applied)
+    executed = (run._executed(index) for index in run.applied)
     return list(dropwhile(is_earlier, executed))
 
 

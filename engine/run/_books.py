@@ -119,8 +119,7 @@ class Books:
         for p in chosen:
             for state_counts, subscribers in ((expected, p.expected), (out_of_reach, p.out_of_reach)):
                 if missing := subscribers - p.delivered.keys():
-                    pending_states = self._pending.get(p.number, {})
-                    state_counts.update(pending_states.get(v, DeliveryState.MISSED) for v in missing)
+                    state_counts.update(self.state(p, v) for v in missing)
                 if arrived := len(subscribers) - len(missing):
                     state_counts[DeliveryState.ARRIVED] += arrived
             after_end += sum(t > self._end_s and v in p.expected for v, (t, _) in p.delivered.items())
@@ -132,6 +131,10 @@ class Books:
             "after_end": after_end,
             "out_of_reach": {"pairs": out_of_reach.total(), **_by_name(out_of_reach)},
         }
+
+    def state(self, p: Publication, v: int) -> DeliveryState:
+        """Return the final state of a publication that subscriber v has not received."""
+        return self._pending.get(p.number, {}).get(v, DeliveryState.MISSED)
 
     def sums(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
         """Return the delivery counts and the totals of hops, duplicates and transmissions as the columns of a result row.

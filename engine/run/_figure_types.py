@@ -152,3 +152,29 @@ class ComparisonFigures(TypedDict):
     runs: Annotated[
         dict[str, Figures], Field(description="by track id; a track that has stopped has an earlier `t`")
     ]
+
+
+class MetricMoment(TypedDict):
+    """The moment of a finished run that a metric is about."""
+
+    t: Annotated[float, Field(description="the virtual time to show")]
+    from_s: Annotated[
+        float | None, Field(description="the beginning of the measured interval, such as a recovery")
+    ]
+    to_s: Annotated[float | None, Field(description="its end, which may follow the end of the run")]
+    healed: Annotated[
+        bool | None,
+        Field(description="whether the recovery had ended; null: the metric measures no recovery"),
+    ]
+    fault: Annotated[
+        dict[str, Any] | None,
+        Field(description="the command that began the recovery, with the nodes that it chose"),
+    ]
+    more: Annotated[int, Field(description="other faults of the same moment")]
+    cause: Annotated[str, Field(description="a sentence about the moment; empty if there is a `fault`")]
+    detail: Annotated[str, Field(description="a further sentence, or empty")]
+    publication: Annotated[int | None, Field(description="the number of the publication to explain")]
+    node: Annotated[
+        str | None,
+        Field(description="the id of its subscriber, or without a publication of the busiest node"),
+    ]

@@ -169,6 +169,13 @@ class Metric(NamedTuple):
     """
     is_offered: bool = True
     """Whether users can choose the metric. A name that is not offered still works in documents and programs."""
+    moment: str = ""
+    """The search in `engine.run._moments` that finds the moment of a run that the metric is about.
+
+    Without a search, or if it finds nothing, the moment follows from `covers`.
+    """
+    says: str = ""
+    """A sentence about one run, in which `{}` stands for the value. By default the value follows the title."""
 
     def names(self, spec: ProtocolSpec) -> list[str]:
         """Return this metric's column names for a protocol: one per member of a family, and none if it does not apply."""
@@ -211,6 +218,7 @@ class Metric(NamedTuple):
             "family",
             "of_delivered",
             "is_offered",
+            "says",
         )
         return {name: getattr(self, name) for name in shown}
 
@@ -344,46 +352,48 @@ METRICS = (
         "delivery_ratio", "delivery ratio", "Outcome", "more", ratio=("delivered", "expected"), unit="%",
         counted=False,
         help="The share of expected deliveries that took place. A delivery is expected if the subscriber was reachable.",
-        covers="publications",
+        covers="publications", moment="undelivered", says="The delivery ratio was {}.",
     ),
     Metric(
         "delivery_of_published", "delivery to all subscribers", "Outcome", "more",
         ratio=("received", "subscribed"), unit="%", counted=False,
         help="The share of all subscribers that were reached, counting unreachable subscribers too.",
-        covers="publications",
+        covers="publications", moment="unreceived",
     ),
     Metric(
         "delivery_of_routed", "delivery to known subscribers", "Outcome", "more",
         ratio=("received", "routed"), unit="%", counted=False, of_routed=True,
         help="The share that was reached of the subscribers known to a broker on the publication's route.",
-        covers="publications",
+        covers="publications", moment="routed",
     ),
     Metric(
         "delay_s", "time until delivery", "Outcome", "less", _mean_delay, unit="s", counted=False,
         help="From publication to subscriber, on average.", of_delivered=True, covers="publications",
+        moment="slowest", says="The average delivery took {}.",
     ),
     Metric(
         "last_delivery_s", "time until the last delivery", "Outcome", "less", lambda r: r.last_delivery_s,
         unit="s", counted=False, help="From publication to its last subscriber, on average.", of_delivered=True,
-        covers="publications",
+        covers="publications", moment="slowest",
     ),
     Metric(
         "late_ratio", "late deliveries", "Outcome", "less", _late, unit="%", counted=False,
         help=f"More than {LATE_S:g} s after publication: a node stored the event until there was a route.",
-        of_delivered=True, covers="publications",
+        of_delivered=True, covers="publications", moment="slowest",
     ),
     Metric(
         "hops_per_delivery", "hops per delivery", "Outcome", "less", ratio=("hops", "received"),
-        of_delivered=True, covers="publications",
+        of_delivered=True, covers="publications", moment="longest",
     ),
     Metric(
         "most_hops", "most hops of a delivery", "Outcome", "less", _most_hops, help="The longest route of any delivery.",
-        of_delivered=True, covers="publications",
+        of_delivered=True, covers="publications", moment="longest",
     ),
     Metric(
         "transmissions_per_publication", "transmissions per publication", "Cost", "less",
         ratio=("transmissions", "publications"), covers="publications",
         help="How often all nodes together send one publication, on average. Control messages do not count.",
+        moment="costliest",
     ),
     _ALL_MESSAGES,
     # The comparison has a field of this name, which holds `transmissions_per_publication`.
@@ -391,6 +401,7 @@ METRICS = (
     Metric(
         "transmissions_per_delivery", "transmissions per delivery", "Cost", "less",
         ratio=("transmissions", "received"), help="Only transmissions of publications count.", covers="publications",
+        moment="costliest",
     ),
     Metric(
         "messages", "messages", "Cost", "less", lambda r: sum(r.window.counts.values()),
@@ -398,7 +409,7 @@ METRICS = (
     ),
     Metric(
         "sent_by", "messages sent by a node ({})", "Cost", "less", _sent_by, family="senders",
-        help="A multi-hop message counts at every hop. A broadcast counts once.",
+        help="A multi-hop message counts at every hop. A broadcast counts once.", moment="most messages",
     ),
     Metric(
         "upkeep_per_s", "control overhead per second", "Cost", "less", _overhead, counted=False,
@@ -442,51 +453,60 @@ METRICS = (
     ),
     Metric(
         "most_bytes", "bytes sent by the busiest node", "Cost", "less", lambda r: max(r.radio_use.bytes),
-        unit="B", help="The most that one node has sent.",
+        unit="B", help="The most that one node has sent.", moment="most bytes",
     ),
     Metric(
         "most_air_time_s", "air time of the busiest node", "Cost", "less",
         lambda r: max(r.radio_use.air_time_s), unit="s", counted=False, help="The longest that one node has sent.",
+        moment="most air time",
     ),
     Metric(
         "most_energy_j", "energy use of the busiest node", "Cost", "less", lambda r: max(r.radio_use.energy_j),
-        unit="J", counted=False, help="The most that one node has used to send and receive.",
+        unit="J", counted=False, help="The most that one node has used to send and receive.", moment="most energy",
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications"), covers="publications"),
     Metric(
         "unfinished", "unfinished publications", "Outcome", "less", _tally("unfinished"),
         help="Still on their way to a subscriber when the run ends. The simulation continues to find their outcome.",
-        covers="publications",
+        covers="publications", moment="unfinished",
     ),
     Metric(
         "kept", "kept deliveries", "Outcome", "less", _tally("kept"),
         help="Expected deliveries that a node still stores. The delivery ratio counts them as not delivered.",
-        covers="publications",
+        covers="publications", moment="kept",
     ),
     Metric(
         "missed", "missed deliveries", "Outcome", "less", _tally("missed"),
         help="Expected deliveries for which no copy of the publication is left.", covers="publications",
+        moment="missed",
     ),
     Metric(
         "on_its_way", "deliveries still on their way", "Outcome", "less", _tally("on_its_way"),
         help="Expected deliveries without an outcome, even after the simulation was continued.",
-        covers="publications",
+        covers="publications", moment="on its way",
     ),
     Metric(
         "out_of_reach", "subscribers out of reach", "Outcome", "", _tally("out_of_reach"),
         help="The sum over all publications of the subscribers that had failed or were in another partition.",
-        covers="publications",
+        covers="publications", moment="out of reach",
     ),
     Metric("expected", "deliveries expected", "Outcome", "", _tally("expected"), covers="publications"),
-    Metric("delivered", "deliveries", "Outcome", "more", _tally("delivered"), covers="publications"),
+    Metric(
+        "delivered", "deliveries", "Outcome", "more", _tally("delivered"), covers="publications", moment="undelivered",
+    ),
     Metric(
         "subscribed", "subscribers of all publications", "Outcome", "", _tally("subscribed"), covers="publications",
     ),
-    Metric("received", "deliveries to all subscribers", "Outcome", "more", _tally("received"), covers="publications"),
+    Metric(
+        "received", "deliveries to all subscribers", "Outcome", "more", _tally("received"), covers="publications",
+        moment="unreceived",
+    ),
     Metric(
         "routed", "subscribers that brokers knew", "Outcome", "", _tally("routed"), of_routed=True, covers="publications",
     ),
-    Metric("duplicates", "duplicates", "Outcome", "less", _tally("duplicates"), covers="publications"),
+    Metric(
+        "duplicates", "duplicates", "Outcome", "less", _tally("duplicates"), covers="publications", moment="duplicate",
+    ),
     # An entry that was lost during the warm-up can spoil the results afterwards, so this covers the whole run.
     Metric(
         "overflows", "overflows of tables", "Outcome", "less", lambda r: sum(r.run.overflows().values()),
@@ -495,32 +515,35 @@ METRICS = (
     ),
     Metric(
         "transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions"), covers="publications",
+        moment="costliest",
     ),
-    Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications"),
+    Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications", moment="longest"),
     Metric("events", "engine events", "Cost", "less", lambda r: r.run.events, covers="run"),
     Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False, covers="run"),
     Metric(
         "healed_s", "time to heal", "Healing", "less", lambda r: r.healed_s, unit="s", counted=False,
         help="From the last fault until all layers are correct.", null_is_worst=True, covers="run",
+        moment="healing", says="Healing took {}.",
     ),
     Metric(
         "delivery_while_healing", "delivery ratio while healing", "Healing", "more", _while_healing, unit="%",
         counted=False, help="Of the publications from the last fault until all layers are correct.", covers="run",
-        on_request=True,
+        on_request=True, moment="missed while healing", says="The delivery ratio while healing was {}.",
     ),
     Metric(
         "stabilised_s", "time until the {} is stable", "Healing", "less", lambda r: r.stabilised_s,
         family="layer", unit="s", counted=False, help="After the last fault.", null_is_worst=True, covers="run",
+        moment="healing",
     ),
     Metric(
         "stabilised_rounds", "rounds until the {} is stable", "Healing", "less",
         lambda r: {name: rounds(s, r.run.round_s) for name, s in r.stabilised_s.items()},
-        family="layer", help="After the last fault.", null_is_worst=True, covers="run",
+        family="layer", help="After the last fault.", null_is_worst=True, covers="run", moment="healing",
     ),
     Metric(
         "legitimate_s", "time since when the {} is legitimate", "Healing", "less",
         lambda r: dict(zip(r.run.layers, r.run.since, strict=True)), family="layer", unit="s", counted=False,
-        null_is_worst=True, covers="run",
+        null_is_worst=True, covers="run", moment="legitimate",
     ),
     Metric(
         "wrong", "wrong variables of the {}", "Healing", "less", _wrong, family="layer", help="At the end.", covers="state",

@@ -165,6 +165,10 @@ class RunState:
         written = self.schedule.written[-1 - index]
         return written.of, written.event
 
+    def _executed(self, index: int) -> Command:
+        """Return the command with this index as it was executed: a random choice of nodes has become their ids."""
+        return self.schedule.played.get(index) or self.event(index)[1]
+
     def disturbances(self) -> list[Command]:
         """The commands so far that can make a variable wrong, in order."""
         commands = (self.event(index)[1] for index in self.applied[self._filtered :])

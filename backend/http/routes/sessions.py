@@ -13,12 +13,12 @@ from backend.http.bodies import Created, Document, NewSession, RestartAsked, Ses
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
-from backend.live.host import unknown
+from backend.live._metric_moment import moment_search
 from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
-from engine.run._figure_types import ComparisonFigures, Figures
+from engine.run._figure_types import ComparisonFigures, Figures, MetricMoment
 from engine.run._report_types import Report
 from engine.run.figures import compared_figures
 from engine.run.figures import figures as run_figures
@@ -160,6 +160,15 @@ async def comparison(server: Server, id: Id) -> ComparisonFigures:
         return {track.id: metrics for track, metrics in zip(tracks, metrics_by_run, strict=True)}
 
     return {"runs": await server.sessions.on_all(id, count)}
+
+
+@router.get("/{id}/moment", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
+async def _moment(
+    server: Server, id: Id, metric: Annotated[str, Query(max_length=100, description="a metric of sweeps")]
+) -> MetricMoment:
+    """The moment that a metric is about, from a replay until the end of the scenario. The session does not move."""
+    search = await server.sessions.on(id, lambda session: moment_search(session, metric))
+    return await server.sessions.answers.find(search)
 
 
 @router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

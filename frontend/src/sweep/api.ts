@@ -4,6 +4,7 @@ import { json, part, post } from '../wire/api'
 import { socketUrl } from '../wire/connection'
 import type {
   Job,
+  MetricMoment,
   SweepAvailability,
   SweepDots,
   SweepEstimate,
@@ -58,6 +59,8 @@ export const sweepsApi = {
   run: (id: string, run: number) => json<SweepRun>(at(id, `/runs/${run}`)),
   network: (id: string, run: number, signal: AbortSignal) =>
     json<SweepNetwork>(at(id, `/runs/${run}/network`), { signal }),
+  moment: (session: string, metric: string, signal: AbortSignal) =>
+    json<MetricMoment>(`/api/sessions/${part(session)}/moment?metric=${part(metric)}`, { signal }),
   failures: (id: string) => json<SweepFailure[]>(at(id, '/failures?limit=20')),
   file: (id: string, rest: string): string => publicPath(at(id, rest)),
   live: (id: string): string => socketUrl(at(id, '/live')),

@@ -20,6 +20,8 @@ export interface Measure {
   of_delivered: boolean
   /** False for an older name of another metric. */
   is_offered: boolean
+  /** A sentence about one run, in which {} stands for the value, or empty. */
+  says: string
 }
 
 type Declared = Omit<Measure, 'name'> & { family: string }
@@ -34,6 +36,7 @@ const UNKNOWN: Declared = {
   family: 'other',
   of_delivered: false,
   is_offered: true,
+  says: '',
 }
 
 /** Describes the metrics in `names`, which the server offers. Until these are known, it uses defaults for the protocol. */
@@ -62,7 +65,7 @@ export function measureOf(
 ): Measure {
   const [family = '', member = ''] = name.split(/\.(.*)/s)
   const { family: members, title, ...rest } = DECLARED[family] ?? UNKNOWN
-  if (!members && member) return { ...rest, name, ...percentileWords(Number(member.slice(1)), title) }
+  if (!members && member) return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
   const usual = title.replace('{}', () => memberTitle(members, member || name, protocol))
   return { ...rest, name, title: own?.title || usual, unit: own?.unit ?? rest.unit }

@@ -1085,6 +1085,30 @@ export interface MessageValue {
   fields: FieldValue[];
 }
 
+/** The moment of a finished run that a metric is about. */
+export interface MetricMoment {
+  /** the virtual time to show */
+  t: number;
+  /** the beginning of the measured interval, such as a recovery */
+  from_s: number | null;
+  /** its end, which may follow the end of the run */
+  to_s: number | null;
+  /** whether the recovery had ended; null: the metric measures no recovery */
+  healed: boolean | null;
+  /** the command that began the recovery, with the nodes that it chose */
+  fault: Record<string, unknown> | null;
+  /** other faults of the same moment */
+  more: number;
+  /** a sentence about the moment; empty if there is a `fault` */
+  cause: string;
+  /** a further sentence, or empty */
+  detail: string;
+  /** the number of the publication to explain */
+  publication: number | null;
+  /** the id of its subscriber, or without a publication of the busiest node */
+  node: string | null;
+}
+
 /** What is wrong at a line of the edited file, and what to do. */
 export interface Mistake {
   line: number;

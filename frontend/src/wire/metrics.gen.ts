@@ -11,7 +11,8 @@ export const METRICS = {
     "help": "The share of expected deliveries that took place. A delivery is expected if the subscriber was reachable.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": "The delivery ratio was {}."
   },
   "delivery_of_published": {
     "title": "delivery to all subscribers",
@@ -22,7 +23,8 @@ export const METRICS = {
     "help": "The share of all subscribers that were reached, counting unreachable subscribers too.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "delivery_of_routed": {
     "title": "delivery to known subscribers",
@@ -33,7 +35,8 @@ export const METRICS = {
     "help": "The share that was reached of the subscribers known to a broker on the publication's route.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "delay_s": {
     "title": "time until delivery",
@@ -44,7 +47,8 @@ export const METRICS = {
     "help": "From publication to subscriber, on average.",
     "family": "",
     "of_delivered": true,
-    "is_offered": true
+    "is_offered": true,
+    "says": "The average delivery took {}."
   },
   "last_delivery_s": {
     "title": "time until the last delivery",
@@ -55,7 +59,8 @@ export const METRICS = {
     "help": "From publication to its last subscriber, on average.",
     "family": "",
     "of_delivered": true,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "late_ratio": {
     "title": "late deliveries",
@@ -66,7 +71,8 @@ export const METRICS = {
     "help": "More than 1 s after publication: a node stored the event until there was a route.",
     "family": "",
     "of_delivered": true,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "hops_per_delivery": {
     "title": "hops per delivery",
@@ -77,7 +83,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": true,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "most_hops": {
     "title": "most hops of a delivery",
@@ -88,7 +95,8 @@ export const METRICS = {
     "help": "The longest route of any delivery.",
     "family": "",
     "of_delivered": true,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "transmissions_per_publication": {
     "title": "transmissions per publication",
@@ -99,7 +107,8 @@ export const METRICS = {
     "help": "How often all nodes together send one publication, on average. Control messages do not count.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "all_messages_per_publication": {
     "title": "messages of all kinds per publication",
@@ -110,7 +119,8 @@ export const METRICS = {
     "help": "All messages, including control messages, divided by the publications.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "messages_per_publication": {
     "title": "messages of all kinds per publication",
@@ -121,7 +131,8 @@ export const METRICS = {
     "help": "All messages, including control messages, divided by the publications.",
     "family": "",
     "of_delivered": false,
-    "is_offered": false
+    "is_offered": false,
+    "says": ""
   },
   "transmissions_per_delivery": {
     "title": "transmissions per delivery",
@@ -132,7 +143,8 @@ export const METRICS = {
     "help": "Only transmissions of publications count.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "messages": {
     "title": "messages",
@@ -143,7 +155,8 @@ export const METRICS = {
     "help": "All messages sent, of every kind.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "sent_by": {
     "title": "messages sent by a node ({})",
@@ -154,7 +167,8 @@ export const METRICS = {
     "help": "A multi-hop message counts at every hop. A broadcast counts once.",
     "family": "senders",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "upkeep_per_s": {
     "title": "control overhead per second",
@@ -165,7 +179,8 @@ export const METRICS = {
     "help": "The transmissions of all nodes that carry no publication.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "subscription_upkeep_per_s": {
     "title": "subscription messages per second",
@@ -176,7 +191,8 @@ export const METRICS = {
     "help": "The part of the control overhead that is about subscriptions.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "transmissions_per_subscription": {
     "title": "transmissions per subscription and minute",
@@ -187,7 +203,8 @@ export const METRICS = {
     "help": "An equal share of all messages about subscriptions.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "upkeep": {
     "title": "transmissions per node for {}",
@@ -198,7 +215,8 @@ export const METRICS = {
     "help": "The average per node. A multi-hop message counts at every hop.",
     "family": "purpose",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "memory": {
     "title": "numbers kept for {}",
@@ -209,7 +227,8 @@ export const METRICS = {
     "help": "The average per node, at the end of the run.",
     "family": "purpose",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "bytes": {
     "title": "bytes sent",
@@ -220,7 +239,8 @@ export const METRICS = {
     "help": "By all nodes, with headers, retries and ACKs. A multi-hop message counts at every hop.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "bytes_for": {
     "title": "bytes sent for {}",
@@ -231,7 +251,8 @@ export const METRICS = {
     "help": "By all nodes.",
     "family": "traffic",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "air_time_s": {
     "title": "air time",
@@ -242,7 +263,8 @@ export const METRICS = {
     "help": "The total transmission time of all nodes.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "energy_j": {
     "title": "energy use",
@@ -253,7 +275,8 @@ export const METRICS = {
     "help": "Of all nodes, to send and receive with a CC2420. Overheard frames count.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "listening_j": {
     "title": "energy use for listening",
@@ -264,7 +287,8 @@ export const METRICS = {
     "help": "Of all nodes, while they neither send nor receive: radios never sleep.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "most_bytes": {
     "title": "bytes sent by the busiest node",
@@ -275,7 +299,8 @@ export const METRICS = {
     "help": "The most that one node has sent.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "most_air_time_s": {
     "title": "air time of the busiest node",
@@ -286,7 +311,8 @@ export const METRICS = {
     "help": "The longest that one node has sent.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "most_energy_j": {
     "title": "energy use of the busiest node",
@@ -297,7 +323,8 @@ export const METRICS = {
     "help": "The most that one node has used to send and receive.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "publications": {
     "title": "publications",
@@ -308,7 +335,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "unfinished": {
     "title": "unfinished publications",
@@ -319,7 +347,8 @@ export const METRICS = {
     "help": "Still on their way to a subscriber when the run ends. The simulation continues to find their outcome.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "kept": {
     "title": "kept deliveries",
@@ -330,7 +359,8 @@ export const METRICS = {
     "help": "Expected deliveries that a node still stores. The delivery ratio counts them as not delivered.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "missed": {
     "title": "missed deliveries",
@@ -341,7 +371,8 @@ export const METRICS = {
     "help": "Expected deliveries for which no copy of the publication is left.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "on_its_way": {
     "title": "deliveries still on their way",
@@ -352,7 +383,8 @@ export const METRICS = {
     "help": "Expected deliveries without an outcome, even after the simulation was continued.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "out_of_reach": {
     "title": "subscribers out of reach",
@@ -363,7 +395,8 @@ export const METRICS = {
     "help": "The sum over all publications of the subscribers that had failed or were in another partition.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "expected": {
     "title": "deliveries expected",
@@ -374,7 +407,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "delivered": {
     "title": "deliveries",
@@ -385,7 +419,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "subscribed": {
     "title": "subscribers of all publications",
@@ -396,7 +431,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "received": {
     "title": "deliveries to all subscribers",
@@ -407,7 +443,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "routed": {
     "title": "subscribers that brokers knew",
@@ -418,7 +455,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "duplicates": {
     "title": "duplicates",
@@ -429,7 +467,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "overflows": {
     "title": "overflows of tables",
@@ -440,7 +479,8 @@ export const METRICS = {
     "help": "The live entries and messages that bounded tables and rate limits have lost, also during a warm-up.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "transmissions": {
     "title": "transmissions of publications",
@@ -451,7 +491,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "hops": {
     "title": "hops of all deliveries",
@@ -462,7 +503,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "events": {
     "title": "engine events",
@@ -473,7 +515,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "end_s": {
     "title": "virtual time simulated",
@@ -484,7 +527,8 @@ export const METRICS = {
     "help": "",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "healed_s": {
     "title": "time to heal",
@@ -495,7 +539,8 @@ export const METRICS = {
     "help": "From the last fault until all layers are correct.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": "Healing took {}."
   },
   "delivery_while_healing": {
     "title": "delivery ratio while healing",
@@ -506,7 +551,8 @@ export const METRICS = {
     "help": "Of the publications from the last fault until all layers are correct.",
     "family": "",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": "The delivery ratio while healing was {}."
   },
   "stabilised_s": {
     "title": "time until the {} is stable",
@@ -517,7 +563,8 @@ export const METRICS = {
     "help": "After the last fault.",
     "family": "layer",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "stabilised_rounds": {
     "title": "rounds until the {} is stable",
@@ -528,7 +575,8 @@ export const METRICS = {
     "help": "After the last fault.",
     "family": "layer",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "legitimate_s": {
     "title": "time since when the {} is legitimate",
@@ -539,7 +587,8 @@ export const METRICS = {
     "help": "",
     "family": "layer",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "wrong": {
     "title": "wrong variables of the {}",
@@ -550,7 +599,8 @@ export const METRICS = {
     "help": "At the end.",
     "family": "layer",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "sent": {
     "title": "{} messages",
@@ -561,7 +611,8 @@ export const METRICS = {
     "help": "",
     "family": "message",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "records": {
     "title": "subscriptions kept by a node ({})",
@@ -572,7 +623,8 @@ export const METRICS = {
     "help": "Subscriptions stored for other nodes, at the end of the run.",
     "family": "nodes",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "count": {
     "title": "count of {}",
@@ -583,7 +635,8 @@ export const METRICS = {
     "help": "What the protocol itself counts, summed over all nodes.",
     "family": "counter",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "mean": {
     "title": "mean of {}",
@@ -594,7 +647,8 @@ export const METRICS = {
     "help": "The mean of the values that the protocol itself observes, at all nodes.",
     "family": "observed",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "travel": {
     "title": "{} messages",
@@ -605,7 +659,8 @@ export const METRICS = {
     "help": "",
     "family": "cost",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   },
   "dropped": {
     "title": "messages lost ({})",
@@ -616,6 +671,7 @@ export const METRICS = {
     "help": "",
     "family": "reason",
     "of_delivered": false,
-    "is_offered": true
+    "is_offered": true,
+    "says": ""
   }
 } as const;

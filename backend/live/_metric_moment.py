@@ -1,0 +1,50 @@
+"""Replays a session's scenario until its end, to find the moment that a metric is about."""
+
+from collections.abc import Callable
+
+from backend.live.clock import cpu_time
+from backend.live.track import Track
+from engine.core.errors import ScenarioError
+from engine.documents.wording import one_of
+from engine.run._books import books_of
+from engine.run._columns import declaration
+from engine.run._figure_types import MetricMoment
+from engine.run._moments import moment_of
+from engine.run.metrics import METRICS, Results
+
+MOST_CPU_S = 5.0
+SLICE = 5_000
+"""The engine events between two checks of the CPU time."""
+CONTINUED_EVENTS = 200_000
+"""The most events that are simulated after the end, for the publications that are still on their way."""
+
+
+def moment_search(track: Track, metric: str) -> Callable[[], MetricMoment]:
+    """Return a function for a worker thread that finds the moment. Call this in the session's task.
+
+    Both raise ScenarioError.
+    """
+    try:
+        declaration(metric)
+    except KeyError:
+        raise ScenarioError(
+            "metric", metric, one_of(metric, [m.name for m in METRICS]), "no such metric"
+        ) from None
+    scenario, snapshots = track.present.scenario, track.snapshots
+
+    def search() -> MetricMoment:
+        deadline = cpu_time() + MOST_CPU_S
+        run = snapshots.run_towards(scenario, scenario.duration_s)
+        # A run without engine events still takes samples, so a slice is also limited in virtual time.
+        while not run.advance(min(scenario.duration_s, run.now + 10), SLICE) or run.now < scenario.duration_s:
+            # A visitor who has chosen another run must not wait for this replay.
+            if track.snapshots is not snapshots:
+                raise ScenarioError("session", track.id, "another request", "the session has another run now")
+            if cpu_time() > deadline:
+                allowed = f"a run that can be replayed in {MOST_CPU_S:g} s"
+                raise ScenarioError(
+                    "duration_s", scenario.duration_s, allowed, "the run is too long to search"
+                )
+        return moment_of(Results(run, books=books_of(run, CONTINUED_EVENTS)), metric)
+
+    return search
