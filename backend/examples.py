@@ -41,20 +41,21 @@ SWEEPS_FOLDER = built("sweeps", ROOT / "examples" / "sweeps")
 SWEEPS = {
     "protocols": "Each protocol's publication cost, control overhead and memory use, and how long it needs to "
     "heal when a node restarts. The networks, subscribers and publications are the same for all.",
-    "protocols-root": "The first sweep, but the node that restarts is each protocol's root, leader or rendezvous.",
+    "protocols-root": "Each protocol's delivery ratio and time to heal when its root, leader or rendezvous restarts.",
     "protocols-rates": "The total bytes that each protocol sends at two publication rates. Flooding falls behind "
     "as the rate grows.",
-    "protocols-large": "The first sweep on 64 nodes instead of 36, with as many neighbours and subscribers.",
-    "protocols-dense": "The first sweep with twelve neighbours instead of six.",
+    "protocols-large": "Each protocol's cost and time to heal on 64 nodes, with six neighbours per node.",
+    "protocols-dense": "Each protocol's cost and time to heal on 36 nodes, with twelve neighbours per node.",
     "protocols-lattice": "The setting that Hash and SPINE were designed for: routers in rows and columns, clients, "
     "and filters on content.",
     "protocols-clients-walk": "The setting that Phoenix was designed for: static brokers and publishers, "
     "and mobile subscribers.",
     "protocols-all-walk": "The setting that MFT-PubSub and AODV were designed for: all nodes move at 1 m/s.",
-    "protocols-radio": "The first sweep on the IEEE 802.15.4 radio, where frames collide.",
-    "protocols-weak-filtered": "The first sweep with weak, asymmetric links added, like those of a real testbed.",
-    "protocols-weak": "The same weak links without automatic link selection, so that trees and rings use them too.",
-    "protocols-lossy": "The first sweep on links that all lose 30 % of their frames.",
+    "protocols-radio": "Each protocol's delivery ratio and cost on the IEEE 802.15.4 radio, where frames collide.",
+    "protocols-weak-filtered": "Each protocol's delivery ratio and cost with weak, asymmetric links, like those of "
+    "a real testbed.",
+    "protocols-weak": "Weak, asymmetric links without automatic link selection, so that trees and rings use them too.",
+    "protocols-lossy": "Each protocol's delivery ratio and cost on links that all lose 30 % of their frames.",
     "everybody-walks": "The table of the MFT paper: brokers, subscribers and publishers are all mobile, in five "
     "network sizes and at five speeds. The figures mft-2 to mft-5 show these runs.",
     "density": "PSVR and a single tree in random networks with more and more links, and with loss.",

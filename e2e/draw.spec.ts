@@ -106,7 +106,7 @@ test(
 
     if (withoutServer) return // sweeps need one
     await openSweepPage(page)
-    await page.getByRole('button', { name: 'Set up your own' }).click()
+    await page.getByRole('button', { name: 'Your own question' }).click()
     await page.getByRole('searchbox', { name: 'Search parameters' }).fill('loss')
     await page.getByRole('button', { name: /^Loss/ }).first().click()
     const estimated = page.waitForResponse(/sweeps\/estimate/)

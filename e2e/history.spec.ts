@@ -157,7 +157,7 @@ test('a reload keeps the view and the session if the URL changes meanwhile @slow
 test('Forward returns to the draft of a sweep @slow', async ({ page }) => {
   await openMesh(page)
   await openSweepPage(page)
-  await page.getByRole('button', { name: 'Set up your own sweep' }).click()
+  await page.getByRole('button', { name: 'Your own question' }).click()
   const seeds = page.locator('#sweep-seeds')
   await seeds.fill('7')
   await page.goBack()

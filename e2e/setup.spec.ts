@@ -231,15 +231,20 @@ test('the panel is usable on a projector and on a phone @slow', async ({ page })
 
 test('the sweep page lists every prepared sweep @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
+  // Every request that simulates, including an estimate, is a POST.
+  const posted: string[] = []
+  page.on('request', (request) => request.method() === 'POST' && posted.push(request.url()))
   await openSweepPage(page)
+  await expect(page.getByRole('button', { name: 'Edit question 1' })).toBeVisible()
   const files = (await readdir(new URL('../examples/sweeps', import.meta.url))).filter((name) =>
     name.endsWith('.json'),
   )
-  await expect(page.getByRole('region', { name: 'Prepared sweeps' }).getByRole('button')).toHaveCount(
-    files.length,
-  )
-  await page.getByRole('button', { name: /^All protocols on 64 nodes/ }).click()
-  await expect(page.getByRole('main', { name: 'Sweep' })).toContainText('Prepared sweep')
+  const prepared = page.getByRole('region', { name: 'Prepared sweeps' })
+  await prepared.getByRole('button', { name: `All ${files.length} sweeps` }).click()
+  await expect(prepared.getByRole('listitem')).toHaveCount(files.length)
+  expect(posted.filter((url) => url.includes('/api/sweeps'))).toEqual([])
+  await prepared.getByRole('button', { name: 'What does a larger network cost?' }).click()
+  await expect(page.getByRole('main', { name: 'Sweep' })).toContainText('All protocols on 64 nodes')
   await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeVisible()
   await goTo(page, 'Play')
   await expect(page.getByRole('application', { name: 'Network', exact: true })).toBeVisible()

@@ -83,7 +83,7 @@ test('without a cookie, the tab that started a sweep may still resume it @slow',
   })
   await openMesh(page)
   await page.getByRole('button', { name: 'Sweep' }).click()
-  await page.getByRole('button', { name: 'Set up your own' }).click()
+  await page.getByRole('button', { name: 'Your own question' }).click()
   await page.getByRole('button', { name: /^Lease s\b/ }).click()
   await page.getByRole('button', { name: 'Start the sweep' }).click()
   // This server has no Spark, so the sweep fails. Only its owner may resume it.

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { paintThumbnail } from '../canvas/thumbnail'
   import NetworkPicture from '../setup/network/NetworkPicture.svelte'
+  import CardFrame from '../ui/CardFrame.svelte'
   import Icon from '../ui/Icon.svelte'
   import type { GalleryCard } from '../wire/messages.gen'
 
@@ -29,8 +30,8 @@
   }
 </script>
 
-<li class={{ continues }}>
-  <div class="figure">
+<CardFrame marked={continues}>
+  {#snippet figure()}
     <div class="picture">
       {#key card.picture}<NetworkPicture
           network={card.picture}
@@ -39,57 +40,33 @@
         />{/key}
     </div>
     {#if card.code}<code class="mono ellipsis">{card.code}</code>{/if}
-  </div>
-  <div class="text">
-    <h3>
-      {#if breakIt}{card.title}
-      {:else}
-        <button class="opens" onclick={() => follow(open)}>
-          <span class="mute">{number}</span>
-          {card.title}
-          {#if continues}<span class="badge">Continue</span>{/if}
-        </button>
-      {/if}
-    </h3>
-    <p>{card.summary}</p>
-    {#if best}<p class="best"><Icon name="tick" small />Solved: {best}</p>{/if}
-    {#if breakIt}
-      <div class="buttons">
-        <button class="outline opens" aria-label="Show me: {card.title}" onclick={() => follow(open)}>
-          Show me
-        </button>
-        <button class="outline breaks" aria-label="Break it: {card.title}" onclick={() => follow(breakIt)}>
-          Break it
-        </button>
-      </div>
+  {/snippet}
+  <h3>
+    {#if breakIt}{card.title}
+    {:else}
+      <button class="opens" onclick={() => follow(open)}>
+        <span class="mute">{number}</span>
+        {card.title}
+        {#if continues}<span class="badge">Continue</span>{/if}
+      </button>
     {/if}
-    {#if isOpening}<span class="badge opening" role="status">Opening…</span>{/if}
-  </div>
-</li>
+  </h3>
+  <p>{card.summary}</p>
+  {#if best}<p class="best"><Icon name="tick" small />Solved: {best}</p>{/if}
+  {#if breakIt}
+    <div class="buttons">
+      <button class="outline opens" aria-label="Show me: {card.title}" onclick={() => follow(open)}>
+        Show me
+      </button>
+      <button class="outline breaks" aria-label="Break it: {card.title}" onclick={() => follow(breakIt)}>
+        Break it
+      </button>
+    </div>
+  {/if}
+  {#if isOpening}<span class="badge opening" role="status">Opening…</span>{/if}
+</CardFrame>
 
 <style>
-  li {
-    position: relative;
-    display: flex;
-    flex-direction: column;
-    background: var(--panel);
-    border: 1px solid var(--line);
-    border-radius: var(--r2);
-  }
-  li:hover {
-    border-color: var(--ink-3);
-    box-shadow: var(--shadow);
-  }
-  .continues {
-    border-color: var(--ink);
-    outline: 1px solid var(--ink);
-  }
-  .figure {
-    display: grid;
-    grid-template: 1fr auto / minmax(0, 1fr);
-    height: 10.1em;
-    border-bottom: 1px solid var(--line);
-  }
   .picture {
     position: relative;
   }
@@ -100,40 +77,7 @@
     font-size: 0.85em;
     white-space: nowrap;
   }
-  .text {
-    flex: 1;
-    display: flex;
-    flex-direction: column;
-    gap: 2px;
-    min-height: 6.4em;
-    padding: 9px 12px;
-    overflow-wrap: anywhere;
-  }
-  h3 {
-    font-size: 1.08em;
-    font-weight: 600;
-  }
-  h3 button {
-    width: 100%;
-    text-align: left;
-    outline: none;
-  }
-  .opens::after {
-    content: '';
-    position: absolute;
-    inset: 0;
-    border-radius: var(--r2);
-  }
-  h3 :focus-visible::after {
-    outline: 2px solid var(--focus);
-    outline-offset: 3px;
-  }
-  p {
-    color: var(--ink-2);
-    font-size: 0.93em;
-    line-height: 1.35;
-  }
-  .best {
+  p.best {
     display: flex;
     gap: 4px;
     align-items: center;

@@ -6,11 +6,11 @@
   import { pauseHiddenRun } from '../state/hiddenRun.svelte'
   import { learn, readLeftLesson } from '../state/learn.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import CardRow from '../ui/CardRow.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { api, asProblem } from '../wire/api'
   import type { GalleryCard } from '../wire/messages.gen'
   import Card from './Card.svelte'
-  import Row from './Row.svelte'
 
   /** The least width of a card with its gap, px. */
   const CARD = 216
@@ -58,7 +58,7 @@
       columns - exercises.length >= 2 && !learn.expanded['Protocols'] ? columns - exercises.length : 0,
     )}
     <div class="rows" style:--columns={columns}>
-      <Row
+      <CardRow
         title="Lessons"
         about="Predict what the network will do, and then watch it."
         cards={lessons}
@@ -66,14 +66,14 @@
         needed={lessons.findIndex(continues)}
         card={lesson}
       />
-      <Row
+      <CardRow
         title="Exercises"
         about="Write or fix a protocol in Python, in your browser."
         cards={exercises}
         columns={columns - rest}
         card={lesson}
       />
-      <Row
+      <CardRow
         title="Protocols"
         about="See each one work, and break it."
         cards={protocols}
@@ -86,8 +86,8 @@
             breakIt={() => playDemoOf(card.name, 'break_it')}
           />
         {/snippet}
-      </Row>
-      <Row
+      </CardRow>
+      <CardRow
         title="Examples"
         about="Prepared runs, which open in Play."
         cards={withIntroduction(examples)}
@@ -96,7 +96,7 @@
         {#snippet card(card, i)}
           <Card {card} open={i ? () => playExample(card) : showIntroduction} />
         {/snippet}
-      </Row>
+      </CardRow>
     </div>
   {:catch error}
     <div class="error">

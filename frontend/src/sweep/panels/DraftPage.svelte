@@ -1,41 +1,35 @@
-<!-- Shows the page for a new sweep: the ready questions or the full form, and the earlier sweeps. -->
+<!-- Shows the page for a new sweep: the cards of the start page, or a question that is ready to run. -->
 <script lang="ts">
   import { tick } from 'svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
-  import Icon from '../../ui/Icon.svelte'
   import Warning from '../../ui/Warning.svelte'
-  import { plural } from '../../util/format'
-  import { asProblem } from '../../wire/api'
   import type { SweepAvailability } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
   import { draft } from '../draft.svelte'
+  import { EarlierSweeps } from '../earlierSweeps.svelte'
   import { sweepKey } from '../key.svelte'
-  import { writeNetwork } from '../writtenNetwork.svelte'
-  import DraftForm from './DraftForm.svelte'
-  import FieldList from './FieldList.svelte'
+  import DraftQuestion from './DraftQuestion.svelte'
   import PreparedSweeps from './PreparedSweeps.svelte'
   import Questions from './Questions.svelte'
   import SavedSweeps from './SavedSweeps.svelte'
 
+  /** The least widths of the cards with their gaps, px. */
+  const CARD = { question: 240, prepared: 240 }
+
+  const earlier = new EarlierSweeps()
   let availability = $state.raw<SweepAvailability | null>(null)
-  let switcher = $state<HTMLElement>()
+  let page = $state<HTMLElement>()
+  let width = $state(innerWidth)
+  const fitting = (card: number): number => Math.max(1, Math.min(5, Math.floor((width - 32) / card)))
 
   void draft.load()
+  void earlier.load()
   // Without an answer, the click on a question reports what is wrong.
   sweepsApi.availability().then(
     (answer) => (availability = answer),
     () => null,
   )
   sweepPage.title = 'New sweep'
-  $effect(() => {
-    const { source, lacksNetwork } = draft.scenario
-    if (draft.editing && source && lacksNetwork)
-      writeNetwork(source).catch((error: unknown) => (draft.problem = asProblem(error)))
-  })
-  $effect(() => {
-    if (draft.editing && draft.document && draft.ready) return draft.requestEstimate(draft.document)
-    return undefined
-  })
   // A history entry that was left with the form unfolded shows the form again.
   if (sweepPage.chart === 'form') draft.editing = true
   $effect(() => {
@@ -43,12 +37,11 @@
   })
   // The Sweep button always opens the questions. The draft stays in the folded form.
   $effect(() => () => (draft.editing = false))
-  // The button that opened or folded the form is gone, so the button for the way back takes the focus.
+  // The button for the way back is gone, so the start page takes the focus.
   let wasEditing = draft.editing
   $effect(() => {
-    if (draft.editing === wasEditing) return
+    if (wasEditing && !draft.editing) void tick().then(() => page?.focus())
     wasEditing = draft.editing
-    void tick().then(() => switcher?.focus())
   })
 </script>
 
@@ -61,67 +54,39 @@
 {/snippet}
 
 {#if draft.editing}
-  <div class="zone side scroll"><DraftForm /></div>
-  <div class="zone scroll">
-    <button class="link back" bind:this={switcher} onclick={() => (draft.editing = false)}>
-      Show the ready questions
-    </button>
-    {@render keyNotice()}
-    <FieldList />
-  </div>
+  <DraftQuestion>{@render keyNotice()}</DraftQuestion>
 {:else}
-  <div class="zone asking scroll">
-    <header>
-      <h1 class="page-title">What do you want to know?</h1>
-      <p class="lead">
-        A sweep simulates many variations of this run and draws a chart. Click a question to start it.
-      </p>
-    </header>
+  <div class="start scroll" tabindex="-1" bind:this={page} bind:offsetWidth={width}>
+    <h1 class="aloud">New sweep</h1>
     {#if availability?.refusal ?? availability?.warning}
       <Warning text={availability.refusal ?? availability.warning ?? ''} />
     {/if}
     {@render keyNotice()}
-    <Questions refused={Boolean(availability?.refusal)} />
-    <button class="fold" bind:this={switcher} onclick={() => (draft.editing = true)}>
-      <Icon name="plus" small />
-      <b>Set up your own sweep</b>
-      <span class="mute">
-        {#if draft.fields.length}{plural(draft.fields.length, 'parameter')} can vary{/if}
-      </span>
-    </button>
-    <PreparedSweeps />
+    <Questions
+      refused={Boolean(availability?.refusal)}
+      jobs={earlier.jobs}
+      columns={fitting(CARD.question) > 3 ? 4 : Math.min(2, fitting(CARD.question))}
+    />
+    <PreparedSweeps columns={fitting(CARD.prepared)} />
+    <SavedSweeps {earlier} columns={fitting(CARD.prepared)} />
   </div>
 {/if}
-<div class="zone side scroll"><SavedSweeps /></div>
 
 <style>
-  .asking {
-    grid-column: span 2;
-    padding: clamp(20px, 5vh, 48px) max(20px, calc(50% - 380px)) 24px;
+  .start {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: max-content;
+    gap: 20px;
+    padding: 18px max(clamp(12px, 2.2vw, 32px), 50% - 930px);
+    background: var(--paper);
+    font-size: clamp(13px, 0.86vw, 17px);
+    outline: none;
   }
-  .fold {
-    flex: none;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 2px 10px;
-    padding: 12px 16px;
-    border: 1px solid var(--line);
-    border-radius: var(--r2);
-    text-align: left;
-  }
-  .fold:hover {
-    background: var(--sunk);
-  }
-  .fold b {
-    font-weight: 600;
-  }
-  .back {
-    align-self: start;
-  }
-  @media (max-width: 900px) {
-    .asking {
-      padding: 16px;
-    }
+  .start :global(.cards) {
+    display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+    column-gap: clamp(10px, 1.1vw, 20px);
   }
 </style>

@@ -1,10 +1,17 @@
-<!-- Lists the sweeps that come with Ringcast. Each opens as a copy in the form. -->
+<!-- Shows the sweeps that come with Ringcast as cards. A click opens a copy of the sweep, ready to run. -->
 <script lang="ts">
+  import CardFrame from '../../ui/CardFrame.svelte'
+  import CardRow from '../../ui/CardRow.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { api, asProblem } from '../../wire/api'
-  import type { Problem } from '../../wire/messages.gen'
+  import type { Example, Problem } from '../../wire/messages.gen'
+  import type { PreparedCard } from '../cards'
+  import { CARDS } from '../cards.gen'
   import { asSweep } from '../document'
   import { draft } from '../draft.svelte'
+  import CardChart from './CardChart.svelte'
+
+  let { columns }: { columns: number } = $props()
 
   let problem = $state.raw<Problem | null>(null)
 
@@ -15,39 +22,53 @@
       problem = asProblem(error)
     }
   }
+
+  /** Returns the cards with published results, followed by a card for each other sweep of the server. */
+  const cardsOf = (examples: Example[]): PreparedCard[] => [
+    ...CARDS,
+    ...examples
+      .filter(({ name, is_sweep }) => is_sweep && !CARDS.some((card) => card.name === name))
+      .map(({ name, title, summary }) => ({ name, title, sentence: summary })),
+  ]
 </script>
 
-<section aria-labelledby="prepared-sweeps">
-  <h2 id="prepared-sweeps">Prepared sweeps</h2>
-  <p class="mute">They bring their own networks and protocols. You can change a sweep before you start it.</p>
-  <ErrorMessage {problem} />
-  {#await api.examples() then examples}
-    <ul>
-      {#each examples.filter(({ is_sweep }) => is_sweep) as { name, title, summary } (name)}
-        <li>
-          <button class="entry" onclick={() => void open(name)}>
-            <b>{title}</b><span class="help">{summary}</span>
-          </button>
-        </li>
-      {/each}
-    </ul>
-  {:catch error}
-    <ErrorMessage problem={asProblem(error)} />
-  {/await}
-</section>
+<ErrorMessage {problem} />
+{#await api.examples() then examples}
+  <div class="cards" style:--columns={columns}>
+    <CardRow
+      title="Prepared sweeps"
+      about="The pictures show mean results of selected protocols. Open a sweep to change it and run it."
+      cards={cardsOf(examples)}
+      {columns}
+      most={Math.max(4, 2 * columns)}
+    >
+      {#snippet card({ name, title, sentence, picture })}
+        <CardFrame>
+          {#snippet figure()}
+            {#if picture}<CardChart chart={picture} />
+            {:else}<div class="unknown mute">Run this sweep to see its results.</div>{/if}
+          {/snippet}
+          <h3><button class="opens" onclick={() => void open(name)}>{title}</button></h3>
+          <p>{sentence}</p>
+        </CardFrame>
+      {/snippet}
+    </CardRow>
+  </div>
+{:catch error}
+  <ErrorMessage problem={asProblem(error)} />
+{/await}
 
 <style>
-  section {
-    margin-top: 12px;
-  }
-  ul {
+  /* An empty chart: two axes, with grid lines. */
+  .unknown {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(300px, 100%), 1fr));
-    gap: 2px 12px;
-    margin: 6px -8px 0;
-  }
-  .entry {
-    height: 100%;
-    align-content: start;
+    place-items: center;
+    margin: 14px 14px 12px;
+    padding: 8px;
+    border: solid var(--line-2);
+    border-width: 0 0 1px 1px;
+    background: linear-gradient(var(--line) 1px, transparent 0) 0 0 / 100% 33.4%;
+    font-size: 0.87em;
+    text-align: center;
   }
 </style>

@@ -1,24 +1,27 @@
-<!-- Lists the ready questions about the current run. One click starts the sweep that answers a question. -->
+<!-- Shows the ready questions about the current run as cards, followed by the card for the user's own question. -->
 <script lang="ts">
-  import { untrack } from 'svelte'
   import { run } from '../../run/run.svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
+  import CardFrame from '../../ui/CardFrame.svelte'
+  import CardRow from '../../ui/CardRow.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { plural } from '../../util/format'
   import { asProblem } from '../../wire/api'
-  import type { Problem } from '../../wire/messages.gen'
+  import type { Job, Problem } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
-  import { runsOf } from '../document'
   import { draft } from '../draft.svelte'
+  import { answerTo, rememberSweep } from '../questions/answered'
+  import { illustrationOf } from '../questions/illustration'
   import { questionsAbout } from '../questions/questions'
   import type { Question } from '../questions/questions'
-  import { needsWriting } from '../questions/setting'
+  import { isMobile, needsWriting } from '../questions/setting'
   import { shapeOf } from '../questions/situation'
   import { writeNetwork, writtenNetwork } from '../writtenNetwork.svelte'
+  import QuestionCard from './QuestionCard.svelte'
 
   /** `refused`: the server cannot run sweeps. */
-  let { refused }: { refused: boolean } = $props()
+  let { refused, jobs, columns }: { refused: boolean; jobs: Job[]; columns: number } = $props()
 
   let starting = $state('')
   let problem = $state.raw<Problem | null>(null)
@@ -42,19 +45,15 @@
       written,
     })
   })
-  const loaded = $derived(questions.length > 0)
+  const about = $derived(
+    `A sweep repeats ${run.protocol?.title ?? 'the run'} with many variations, and draws the answer.`,
+  )
+  const usesThisNetwork = ({ document: { base } }: Question): boolean =>
+    !isMobile(base) && base.topology === (written ?? run.scenario?.topology)
 
   $effect(() => {
     if (lacksNetwork && run.scenario)
       writeNetwork(run.scenario).catch((error: unknown) => (problem = asProblem(error)))
-  })
-  // An estimate makes the server start Spark while the user reads. If it fails, the click reports the reason.
-  $effect(() => {
-    const first = loaded ? untrack(() => questions[0]) : undefined
-    if (!first) return undefined
-    const request = new AbortController()
-    sweepsApi.estimate(first.document, request.signal).catch(() => null)
-    return () => request.abort()
   })
 
   let shown = true
@@ -66,6 +65,7 @@
     ;[starting, problem] = [document.name, null]
     try {
       const { id } = await sweepsApi.start(document)
+      rememberSweep(document, id)
       if (shown) sweepPage.open(id)
     } catch (error) {
       problem = asProblem(error)
@@ -75,111 +75,70 @@
 </script>
 
 <ErrorMessage problem={problem ?? draft.loadProblem} />
-<ul aria-label="Ready questions">
-  {#each questions as question, i (question.document.name)}
-    {const { name } = $derived(question.document)}
-    <li>
-      <button class="ask" disabled={refused} aria-busy={starting === name} onclick={() => void ask(question)}>
-        <b>{name}</b>
-        <span class="go" aria-hidden="true"><Icon name="play" small /></span>
-        <span class="about">
-          {question.varies}
-          <span class="runs">
-            {starting === name ? 'Starting…' : `${plural(runsOf(question.document), 'run')}.`}
-          </span>
-          {#if question.notes.length}<span class="help">{question.notes.join(' ')}</span>{/if}
-        </span>
-      </button>
-      <button
-        class="link edit"
-        aria-label="Edit question {i + 1}"
-        onclick={() => draft.copyDocument({ ...question.document, method: 'auto' }, 'A ready question')}
-      >
-        Edit
-      </button>
-    </li>
-  {:else}
-    {#if !problem && !draft.loadProblem}<li class="loading mute">Loading the run…</li>{/if}
-  {/each}
-</ul>
+{#if !questions.length && !problem && !draft.loadProblem}<p class="mute" role="status">
+    Loading the run…
+  </p>{/if}
+<div class="cards" style:--columns={columns}>
+  <CardRow title="Ask about this run" {about} cards={[...questions, null]} {columns} most={Infinity}>
+    {#snippet card(question, i)}
+      {#if question}
+        <QuestionCard
+          {question}
+          {refused}
+          number={i + 1}
+          illustration={illustrationOf(question.document, usesThisNetwork(question) ? run.world : null)}
+          answer={answerTo(question.document, jobs)?.id}
+          starting={starting === question.document.name}
+          start={() => void ask(question)}
+        />
+      {:else}
+        <CardFrame blank>
+          {#snippet figure()}
+            <div class="sentence" aria-hidden="true">
+              {#each [['Compare', 'anything'], ['by', 'any measure'], ['with', 'many seeds']] as [word, choice]}
+                {word}<span>{choice}<Icon name="chevron" small /></span>
+              {/each}
+            </div>
+          {/snippet}
+          <h3>
+            <button class="opens own" onclick={() => (draft.editing = true)}>
+              <Icon name="plus" small />Your own question
+            </button>
+          </h3>
+          <p>
+            Complete one sentence.
+            {#if draft.fields.length}{plural(draft.fields.length, 'parameter')} can vary.{/if}
+          </p>
+        </CardFrame>
+      {/if}
+    {/snippet}
+  </CardRow>
+</div>
 
 <style>
-  ul {
+  .sentence {
     display: grid;
-    gap: 10px;
-  }
-  li {
-    display: flex;
-    border: 1px solid var(--line-2);
-    border-radius: var(--r2);
-    background: var(--panel);
-  }
-  .loading {
-    padding: 16px;
-  }
-  .ask {
-    flex: 1;
-    min-width: 0;
-    display: grid;
-    grid-template-columns: 34px minmax(0, 1fr);
-    align-content: start;
-    gap: 4px 14px;
-    padding: 14px 16px;
-    border-radius: var(--r2) 0 0 var(--r2);
-    text-align: left;
-  }
-  .ask:hover:enabled,
-  .edit:hover {
-    background: var(--sunk);
-  }
-  b {
-    grid-area: 1 / 2;
-    font-size: var(--t3);
-    font-weight: 650;
-    letter-spacing: -0.015em;
-    line-height: 1.22;
-  }
-  .go {
-    grid-area: 1 / 1 / 3;
-    display: grid;
-    place-items: center;
-    height: 34px;
-    border-radius: 50%;
-    background: var(--ink);
-    color: var(--paper);
-  }
-  .about {
-    grid-area: 2 / 2;
+    grid-template-columns: auto auto;
+    place-content: center;
+    align-items: center;
+    gap: 8px;
     color: var(--ink-2);
-    overflow-wrap: anywhere;
+    font-size: 1.08em;
+    text-align: right;
   }
-  .runs {
-    font-weight: 600;
-    white-space: nowrap;
+  .sentence span,
+  .own {
+    display: flex;
+    align-items: center;
+    gap: 4px;
   }
-  .help {
-    display: block;
-    margin-top: 3px;
+  .sentence span {
+    justify-self: start;
+    padding: 3px 7px 3px 10px;
+    border-radius: var(--r2);
+    background: color-mix(in srgb, var(--ink) 6%, transparent);
   }
-  .edit {
-    padding: 0 16px;
-    border-left: 1px solid var(--line);
-    border-radius: 0 var(--r2) var(--r2) 0;
-  }
-  @media (max-width: 640px) {
-    .ask {
-      grid-template-columns: 28px minmax(0, 1fr);
-      column-gap: 10px;
-      padding: 12px 10px;
-    }
-    .go {
-      height: 28px;
-    }
-    b {
-      font-size: var(--t2);
-    }
-    .edit {
-      padding: 0 11px;
-    }
+  .own {
+    padding-block: 2px;
   }
 </style>

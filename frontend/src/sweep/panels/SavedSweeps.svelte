@@ -1,41 +1,24 @@
 <!-- Lists the earlier sweeps on this server. -->
 <script lang="ts">
-  import { asProblem } from '../../wire/api'
   import { count, plural } from '../../util/format'
+  import CardFrame from '../../ui/CardFrame.svelte'
+  import CardRow from '../../ui/CardRow.svelte'
   import Icon from '../../ui/Icon.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
-  import type { Job, Problem } from '../../wire/messages.gen'
-  import { sweepsApi } from '../api'
+  import type { Job } from '../../wire/messages.gen'
+  import type { EarlierSweeps } from '../earlierSweeps.svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import StateSign from './StateSign.svelte'
 
-  let jobs = $state.raw<Job[] | null>(null)
-  let problem = $state.raw<Problem | null>(null)
+  let { earlier, columns }: { earlier: EarlierSweeps; columns: number } = $props()
+
   /** Id of the sweep whose deletion must be confirmed. */
   let doomed = $state('')
 
-  void load()
-  async function load(): Promise<void> {
-    try {
-      jobs = await sweepsApi.all()
-      problem = null
-    } catch (error) {
-      problem = asProblem(error)
-    }
-  }
-
   /** Asks for confirmation on the first click, and deletes the sweep on the second. */
-  async function remove(id: string): Promise<void> {
-    if (doomed !== id) {
-      doomed = id
-      return
-    }
-    try {
-      await sweepsApi.remove(id)
-      await load()
-    } catch (error) {
-      problem = asProblem(error)
-    }
+  function remove(id: string): void {
+    if (doomed === id) void earlier.remove(id)
+    else doomed = id
   }
 
   const when = (iso: string): string =>
@@ -50,59 +33,65 @@
     job.state === 'done' ? plural(job.runs, 'run') : `${count(job.done)} of ${plural(job.runs, 'run')}`
 </script>
 
-<h2 class="minor">Earlier sweeps</h2>
-{#if problem}
-  <ErrorMessage {problem} />
-  <button class="outline" onclick={() => void load()}>Try again</button>
+{#if earlier.problem}
+  <ErrorMessage problem={earlier.problem} />
+  <div><button class="outline" onclick={() => void earlier.load()}>Try again</button></div>
 {/if}
-{#if jobs?.length}
-  <ul>
-    {#each jobs as job (job.id)}
-      <li>
-        <button class="entry" onclick={() => sweepPage.open(job.id)}>
-          <b>{job.name || 'Untitled sweep'}</b>
-          <span class="help"><StateSign state={job.state} />{how(job)} · {when(job.made)}</span>
-          {#if job.outdated}<span class="help">Engine {job.engine}</span>{/if}
-        </button>
-        {#if job.yours}
-          <button
-            class={doomed === job.id ? 'outline' : 'icon'}
-            aria-label="Delete {job.name}"
-            onclick={() => void remove(job.id)}
-            onblur={() => (doomed = '')}
-          >
-            {#if doomed === job.id}Delete{:else}<Icon name="close" small />{/if}
-          </button>
-        {/if}
-      </li>
-    {/each}
-  </ul>
-{:else if jobs}
-  <p class="mute">None yet. The server keeps your sweeps here.</p>
+{#if earlier.jobs.length}
+  <div class="cards" style:--columns={columns}>
+    <CardRow
+      title="Earlier sweeps"
+      about="This server keeps their results."
+      cards={earlier.jobs}
+      {columns}
+      most={2 * columns}
+    >
+      {#snippet card(job)}
+        <CardFrame>
+          <div class="top">
+            <h3>
+              <button class="opens" onclick={() => sweepPage.open(job.id)}>
+                {job.name || 'Untitled sweep'}
+              </button>
+            </h3>
+            {#if job.yours}
+              <button
+                class={['delete', doomed === job.id ? 'outline' : 'icon']}
+                aria-label="Delete {job.name}"
+                onclick={() => remove(job.id)}
+                onblur={() => (doomed = '')}
+              >
+                {#if doomed === job.id}Delete{:else}<Icon name="close" small />{/if}
+              </button>
+            {/if}
+          </div>
+          <p><StateSign state={job.state} /> {how(job)} · {when(job.made)}</p>
+          {#if job.outdated}<p>Engine {job.engine}</p>{/if}
+        </CardFrame>
+      {/snippet}
+    </CardRow>
+  </div>
 {/if}
 
 <style>
-  ul {
-    display: grid;
-    gap: 2px;
-    margin: -8px -8px 0;
-  }
-  li {
-    display: flex;
-    align-items: center;
-  }
-  .entry {
+  .top {
     flex: 1;
-    min-width: 0;
-  }
-  .help {
     display: flex;
-    gap: 6px;
-    align-items: center;
+    justify-content: space-between;
+    gap: 4px;
+  }
+  .delete {
+    position: relative;
+    flex: none;
+    height: 28px;
+    margin: -4px -7px 0 0;
   }
   .icon {
-    color: var(--ink-3);
     width: 28px;
-    height: 28px;
+    color: var(--ink-3);
+  }
+  p :global(svg) {
+    display: inline;
+    vertical-align: -1px;
   }
 </style>

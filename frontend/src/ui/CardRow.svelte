@@ -1,23 +1,24 @@
-<!-- Shows a section of the gallery: one row of cards, or two on a phone, until it is expanded. -->
-<script lang="ts">
+<!-- Shows a section of cards in a grid: the first rows, or all cards when it is expanded. -->
+<script lang="ts" generics="Item">
   import type { Snippet } from 'svelte'
   import { learn } from '../state/learn.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import Icon from './Icon.svelte'
   import { media } from '../util/media.svelte'
-  import type { GalleryCard } from '../wire/messages.gen'
 
   interface Props {
     title: string
     about: string
-    cards: GalleryCard[]
+    cards: Item[]
     columns: number
+    /** How many cards the collapsed section shows. By default, they fill one row, or two rows on a phone. */
+    most?: number
     /** The index of a card that is shown unless the user collapses the section. */
     needed?: number
-    card: Snippet<[GalleryCard, number]>
+    card: Snippet<[Item, number]>
   }
-  let { title, about, cards, columns, needed = 0, card }: Props = $props()
+  let { title, about, cards, columns, most, needed = 0, card }: Props = $props()
 
-  const few = $derived(media.phone ? 2 * columns : columns)
+  const few = $derived(most ?? (media.phone ? 2 * columns : columns))
   const isExpanded = $derived(learn.expanded[title] ?? needed >= few)
 </script>
 
@@ -28,7 +29,10 @@
     {#if cards.length > few}
       <button aria-expanded={isExpanded} onclick={() => (learn.expanded[title] = !isExpanded)}>
         All {cards.length}
-        <span class={{ aloud: columns < 3 }}>{title.toLowerCase()}</span><Icon name="chevron" small />
+        <span class={{ aloud: columns < 3 }}>{title.toLowerCase().split(' ').at(-1)}</span><Icon
+          name="chevron"
+          small
+        />
       </button>
     {/if}
   </div>
@@ -63,6 +67,7 @@
     font-size: 1.54em;
     font-weight: 700;
     letter-spacing: -0.02em;
+    white-space: nowrap;
   }
   button {
     display: flex;

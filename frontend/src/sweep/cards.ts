@@ -1,0 +1,28 @@
+/** Defines the small charts on the cards of the start page. */
+
+export interface CardSeries {
+  /** The protocol that gives the series its colour. */
+  protocol: string
+  label: string
+  values: number[]
+  /** The value of a bar, with its unit. */
+  text?: string
+}
+
+/** A chart with a bar for each series, or with a line for each series if it has `ends`. */
+export interface CardChart {
+  measure: string
+  series: CardSeries[]
+  /** The value of a full bar, if the measure has a limit. */
+  most?: number | null
+  /** The names of the first and the last value of the x axis. */
+  ends?: string[]
+}
+
+export interface PreparedCard {
+  /** The name of the example sweep. */
+  name: string
+  title: string
+  sentence: string
+  picture?: CardChart
+}

@@ -1,0 +1,55 @@
+"""Tests that the cards of the prepared sweeps are up to date, and true of their sweeps."""
+
+import pytest
+
+from backend import examples
+from engine.sweeps import load_sweep
+from tools import gen_sweep_cards
+
+CARDS = {card["name"]: card for card in gen_sweep_cards.cards()}
+
+
+def test_the_generated_cards_are_up_to_date():
+    stored = gen_sweep_cards.TARGET.read_text("utf-8")
+    assert stored == gen_sweep_cards.source(), "python -m tools.gen_sweep_cards"
+
+
+def test_every_sweep_with_published_results_has_a_card_with_its_own_title():
+    published = {row["sweep"] for row in gen_sweep_cards._rows("systems")} | {"everybody-walks"}
+    assert set(CARDS) == published <= set(examples.SWEEPS)
+    assert len({card["title"] for card in CARDS.values()}) == len(CARDS)
+
+
+@pytest.mark.parametrize(
+    ("name", "words", "path", "value"),
+    [
+        ("protocols", "36 nodes", "topology.n", 36),
+        ("protocols-large", "64 nodes", "topology.n", 64),
+        ("protocols-dense", "twelve neighbours", "topology.mean_degree", 12),
+        ("protocols-lossy", "30 %", "radio.loss", 0.3),
+        ("protocols-all-walk", "1 m/s", "mobility.speed_m_per_s", 1),
+        ("protocols-all-walk", "every node moves", "mobility.nodes", None),
+        ("protocols-clients-walk", "only subscribers move", "mobility.nodes", "s*"),
+        ("protocols-radio", "IEEE 802.15.4", "radio.mac", "ieee802.15.4"),
+        ("protocols-lattice", "lattice", "topology.kind", "zones"),
+        ("protocols-weak", "Without link selection", "link_selection", "off"),
+        ("protocols-weak-filtered", "nodes select their links", "link_selection", None),
+    ],
+)
+def test_a_card_names_the_setting_of_its_sweep(name, words, path, value):
+    assert words in f"{CARDS[name]['title']} {CARDS[name]['sentence']}".replace("\xa0", " ")
+    found = examples.document(name)["base"]
+    for key in path.split("."):
+        found = found.get(key)
+    assert found == value
+
+
+def test_the_card_of_mobile_brokers_names_the_sizes_of_its_sweep():
+    sweep = load_sweep(examples.document("everybody-walks"), checked=True)
+    few, many = (sum(sweep.point(k)["topology.groups"].values()) for k in (0, sweep.points - 1))
+    assert CARDS["everybody-walks"]["picture"]["ends"] == [f"{few} nodes", f"{many}"]
+
+
+@pytest.mark.parametrize(("share", "text"), [(100, "100"), (99.979, "99.9"), (99.29, "99.3"), (98.6, "99")])
+def test_only_a_complete_delivery_is_shown_as_100_percent(share, text):
+    assert gen_sweep_cards._text("delivered", share) == f"{text}\xa0%"

@@ -1,0 +1,162 @@
+"""Write the cards of the prepared sweeps, with results from docs/figures, to frontend/src/sweep/cards.gen.ts.
+
+    python -m tools.gen_sweep_cards
+
+A card shows only results that its own sweep produced, with the protocols' default parameters. Its sentence takes every
+number from those results. A prepared sweep without a card here appears with its name and summary, and has no picture.
+"""
+
+import csv
+import json
+from collections.abc import Callable
+from functools import cache
+from typing import Any
+
+from backend.research import system_sweeps as sweeps
+from backend.settings import ROOT
+from engine.registry import PROTOCOLS
+
+TARGET = ROOT / "frontend" / "src" / "sweep" / "cards.gen.ts"
+FIGURES = ROOT / "docs" / "figures"
+USUAL = ("psvr", "psvr2", "single-tree", "flooding", "mpl")
+SHORT_TITLES = {"single-tree": "Single tree", "sb": "SB", "brokers": "Brokers", "mft": "MFT"}
+MEASURES = {"delivered": "Delivered", "publication": "Bytes per publication", "healed_s": "Time to heal"}
+
+Card = dict[str, Any]
+
+
+@cache
+def _rows(figure: str) -> list[dict[str, str]]:
+    with (FIGURES / f"{figure}.csv").open(encoding="utf-8") as table:
+        return list(csv.DictReader(table))
+
+
+def _mean(figure: str, **columns: str) -> float:
+    """Return the mean in the only row of the figure's data that has these values."""
+    (row,) = (row for row in _rows(figure) if columns.items() <= row.items())
+    return float(row["mean"])
+
+
+def _compared(sweep: str, protocol: str, metric: str, rate: str = "") -> float:
+    """Return a mean of the figure `systems`."""
+    return _mean(
+        "systems", series=protocol, sweep=sweep, parameters=sweeps.DEFAULT, metric=metric, rate_per_s=rate
+    )
+
+
+def _text(metric: str, value: float) -> str:
+    """Format a value. A share is never rounded up to 100 %."""
+    if metric == "delivered":
+        return f"{min(value, 99.9):.1f}\xa0%" if 99 <= value < 100 else f"{value:.0f}\xa0%"
+    return f"{value:.1f}\xa0s" if metric == "healed_s" else f"{value:,.0f}"
+
+
+def _series(protocol: str, values: list[float]) -> Card:
+    label = SHORT_TITLES.get(protocol, PROTOCOLS[protocol].title)
+    return {"protocol": protocol, "label": label, "values": [float(f"{value:.4g}") for value in values]}
+
+
+def _bars(sweep: str, title: str, metric: str, sentence: str, protocols: tuple[str, ...] = USUAL) -> Card:
+    """Return a card with a bar for each protocol, the best first. `sentence` has the values as `{protocol}`."""
+    is_share = metric == "delivered"
+    means = {protocol: _compared(sweep, protocol, metric) for protocol in protocols}
+    texts = {protocol: _text(metric, mean) for protocol, mean in means.items()}
+    ranked = sorted(protocols, key=means.__getitem__, reverse=is_share)
+    picture = {
+        "measure": MEASURES[metric],
+        "most": 100 if is_share else None,
+        "series": [_series(protocol, [means[protocol]]) | {"text": texts[protocol]} for protocol in ranked],
+    }
+    return {"name": sweep, "title": title, "sentence": sentence.format_map(texts), "picture": picture}
+
+
+def _lines(measure: str, ends: list[str], protocols: list[str], values: Callable[[str], list[float]]) -> Card:
+    """Return a picture with a line for each protocol. `ends` names the first and the last value of the x axis."""
+    return {"measure": measure, "ends": ends, "series": [_series(name, values(name)) for name in protocols]}
+
+
+def _by_rate() -> Card:
+    rates = [str(rate) for rate in sweeps.RATES_PER_S]
+    low, high = (_compared(sweeps.RATES, "flooding", "publications_per_s", rate) for rate in rates)
+
+    def totals(protocol: str) -> list[float]:
+        return [_compared(sweeps.RATES, protocol, "total", rate) for rate in rates]
+
+    first, last = (
+        f"{a / b:.0%}".replace("%", "\xa0%") for a, b in zip(totals("psvr2"), totals("flooding"), strict=True)
+    )
+    return {
+        "name": sweeps.RATES,
+        "title": "When does routing pay off?",
+        "sentence": f"PSVR\xa02 sends {first} of flooding’s bytes at the low rate, and {last} at the high rate.",
+        "picture": _lines(
+            "Total bytes", [f"{low:.0f} publication/s", f"{high:.0f}"], list(USUAL[:4]), totals
+        ),
+    }
+
+
+def _by_size() -> Card:
+    """Return the card of the MFT paper's table, whose size Cn has n brokers, n subscribers and 2 publishers."""
+    sizes, speed = (2, 4, 8, 16, 32), "8"
+
+    def delivered(protocol: str) -> list[float]:
+        columns = {"series": protocol, "speed": speed, "metric": "delivery_of_published"}
+        return [100 * _mean("mft-2", configuration=f"C{n}", **columns) for n in sizes]
+
+    few, *_, many = (2 * n + 2 for n in sizes)
+    first, *_, last = (_text("delivered", value) for value in delivered("mft"))
+    return {
+        "name": "everybody-walks",
+        "title": "Do mobile brokers scale?",
+        "sentence": f"MFT-PubSub delivers {first} with {few} nodes, and {last} with {many} nodes.",
+        "picture": _lines(
+            f"Delivered at {speed} m/s", [f"{few} nodes", f"{many}"], ["mft", "aodv"], delivered
+        ),
+    }
+
+
+def cards() -> list[Card]:
+    """Return the cards in the order of the start page."""
+    return [
+        _bars(sweeps.FIRST, "What does a publication cost?", "publication",
+              "PSVR needs {psvr} bytes on 36 nodes, and flooding needs {flooding}."),
+        _by_rate(),
+        _bars(sweeps.ROOT, "What if the root fails?", "delivered",
+              "Flooding still delivers {flooding}, and PSVR delivers {psvr}."),
+        _bars(sweeps.LOSSY, "What if 30\xa0% of frames are lost?", "delivered",
+              "MPL still delivers {mpl}, and PSVR delivers {psvr}."),
+        _bars(sweeps.ALL_WALK, "What if every node moves?", "delivered",
+              "At 1\xa0m/s, PSVR delivers {psvr}, and PSVR\xa02 delivers {psvr2}."),
+        _bars(sweeps.FILTERED, "Do weak links hurt?", "delivered",
+              "If nodes select their links, a single tree delivers {single-tree}, and PSVR {psvr}."),
+        _bars(sweeps.RADIO, "What if frames collide?", "delivered",
+              "On IEEE 802.15.4, flooding delivers {flooding}, and PSVR delivers {psvr}."),
+        _bars(sweeps.LARGE, "What does a larger network cost?", "publication",
+              "On 64 nodes, PSVR needs {psvr} bytes, and flooding needs {flooding}."),
+        _bars(sweeps.CLIENTS_WALK, "What if only subscribers move?", "delivered",
+              "Phoenix was designed for this, and delivers {phoenix}. PSVR delivers {psvr}.",
+              ("phoenix", *USUAL[:4])),
+        _bars(sweeps.LATTICE, "What do content filters cost?", "publication",
+              "On a lattice, Hash needs {hash} bytes, and flooded subscriptions (SB) {sb}.",
+              ("brokers", "sb", "hash", "spine", "rb")),
+        _bars(sweeps.WEAK, "What if nodes use every weak link?", "delivered",
+              "Without link selection, a single tree delivers {single-tree}, and PSVR {psvr}."),
+        _bars(sweeps.DENSE, "How fast does a dense network heal?", "healed_s",
+              "With twelve neighbours per node, PSVR needs {psvr}, and PSVR\xa02 needs {psvr2}.",
+              ("shen", *USUAL[:4])),
+        _by_size(),
+    ]  # fmt: skip
+
+
+def source() -> str:
+    """Return the text of the generated module, with one line for each card."""
+    lines = (json.dumps(card, ensure_ascii=False, separators=(",", ":")) for card in cards())
+    return (
+        "// Generated by `python -m tools.gen_sweep_cards`. Do not edit.\n"
+        "import type { PreparedCard } from './cards'\n\n"
+        "export const CARDS: PreparedCard[] = [\n" + "".join(f"  {line},\n" for line in lines) + "]\n"
+    )
+
+
+if __name__ == "__main__":
+    TARGET.write_text(source(), "utf-8")
