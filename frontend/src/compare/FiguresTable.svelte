@@ -3,6 +3,8 @@
 -->
 <script lang="ts">
   import { capitalise, secondsText } from '../util/format'
+  import { protocolColors } from '../canvas/protocolColors'
+  import { theme } from '../util/theme.svelte'
   import { run } from '../run/run.svelte'
   import { draft } from '../sweep/draft.svelte'
   import { withoutBreaks } from '../sweep/measures'
@@ -15,6 +17,12 @@
   let { runs }: { runs: readonly ComparedFigures[] } = $props()
 
   const rows = $derived(rowsOf(runs, (id) => run.name(id)))
+  const colors = $derived(
+    protocolColors(
+      runs.map(({ figures }) => String(figures.protocol['name'])),
+      theme.name,
+    ),
+  )
   const finding = $derived(findingOf(runs))
   const totals = $derived(totalsOf(runs))
   const worth = $derived(worthFrom(runs))
@@ -49,7 +57,7 @@
       <thead>
         <tr>
           <td></td>
-          {#each runs as { title }, i (i)}<th scope="col" class="run{i}">{title}</th>{/each}
+          {#each runs as { title }, i (i)}<th scope="col" style:color={colors[i]}>{title}</th>{/each}
         </tr>
       </thead>
       <tbody>
@@ -127,7 +135,6 @@
   }
   th[scope='col'] {
     font-weight: 600;
-    color: var(--ink);
   }
   /* The name of a row stands above its values, which share the whole width. */
   .many tr {
@@ -148,12 +155,6 @@
   }
   .many thead td {
     display: none;
-  }
-  th.run1 {
-    color: var(--run-b);
-  }
-  th.run2 {
-    color: var(--run-c);
   }
   .pending {
     font-style: italic;

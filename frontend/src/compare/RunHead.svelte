@@ -1,5 +1,7 @@
 <!-- Shows the title of a compared run above its map, with the number of transmissions that the publication took. -->
 <script lang="ts">
+  import { protocolColors } from '../canvas/protocolColors'
+  import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
   import { capitalise, count } from '../util/format'
   import { media } from '../util/media.svelte'
@@ -15,6 +17,8 @@
   let { of }: { of: Run } = $props()
 
   const title = $derived(comparison.titleOf(of))
+  const names = $derived(comparison.runs.map(({ protocol }) => protocol?.name ?? ''))
+  const color = $derived(protocolColors(names, theme.name)[comparison.runs.indexOf(of)])
   const number = $derived(shownNumber())
   const publication = $derived(shownPublication(of))
   const sent = $derived(Object.values(of.state?.counts ?? {}).reduce((sum, messages) => sum + messages, 0))
@@ -52,7 +56,11 @@
 <header class={[ui.presenting && 'large']} data-testid="compared">
   <div class="who">
     <div class="title">
-      <h2 title={of.protocol?.summary} class={[of === comparison.inspected && !ui.presenting && 'inspected']}>
+      <h2
+        style:color
+        title={of.protocol?.summary}
+        class={[of === comparison.inspected && !ui.presenting && 'inspected']}
+      >
         {title}
       </h2>
       {#if of !== run && session.owner && comparison.runs.length > 2}

@@ -167,6 +167,7 @@ export function caption(
     histogram: 'How the values of the runs are distributed.',
     ecdf: 'Share of runs at or below each value.',
     heat: 'Colour: the mean.',
+    table: '',
   }
   const held = fixedAxes(view, dims).map(({ dim, at }) => valueName(dim, at))
   const first = [base, ...held].filter(Boolean).join(', ')
@@ -176,7 +177,7 @@ export function caption(
   return [
     first && `${capitalise(first)}.`,
     how[view.chart],
-    view.dots && view.chart !== 'heat' && 'Each dot is a run you can open.',
+    view.dots && view.chart !== 'heat' && view.chart !== 'table' && 'Each dot is a run you can open.',
     cells.some(({ biased }) => biased) && `Hollow marks and *: ${why}, so the value looks better than it is.`,
   ]
     .filter(Boolean)

@@ -18,6 +18,16 @@ export function withInterval(cell: Cell, measure: Measure): string {
   return [value, margin && `± ${margin}`, name].filter(Boolean).join(' ')
 }
 
+/** Formats a difference with half its confidence interval: "0.42 ± 0.51 s". The larger number sets the decimals. */
+export function differenceText(difference: number, half: number | null, measure: Measure): string {
+  const largest = Math.max(Math.abs(difference), half ?? 0)
+  const { name, size } = unitOf(measure, [largest])
+  const like = (value: number): string => formatMean(largest, value, measure, size)[1].replace('-', '−')
+  return [like(difference), half && `± ${like(half)}`, name === '%' ? 'points' : name]
+    .filter(Boolean)
+    .join(' ')
+}
+
 /** Returns whether two numbers are equal apart from rounding errors. */
 export const equal = (a: number, b: number): boolean =>
   Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a), Math.abs(b))

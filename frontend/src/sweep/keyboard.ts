@@ -1,5 +1,6 @@
 /** Moves between the runs of a chart with the keyboard. */
 import { minBy } from '../util/lists'
+import type { ChartSpec } from './charts/spec'
 
 export interface RunPosition {
   run: number
@@ -20,9 +21,9 @@ const byValue = (a: RunPosition, b: RunPosition): number => a.y - b.y || a.run -
 const like = (stops: readonly RunPosition[], from: RunPosition, ...dimensions: Dimension[]): RunPosition[] =>
   stops.filter((stop) => dimensions.every((dimension) => stop[dimension] === from[dimension]))
 
-/** The runs at the same point, the lowest first. */
+/** The runs of all series at the same x value, the lowest first. */
 const column = (stops: readonly RunPosition[], from: RunPosition): RunPosition[] =>
-  like(stops, from, 'x', 's', 'f').toSorted(byValue)
+  like(stops, from, 'x', 'f').toSorted(byValue)
 
 /** Steps to the next x value, series or facet in direction `way`, and returns the run there whose value is nearest. */
 function across(
@@ -39,18 +40,26 @@ function across(
   return next && minBy(like(stops, next, along), ({ y }) => Math.abs(y - from.y))
 }
 
-/** Returns the move to the next higher (1) or lower (-1) run of the same point. */
+/** Returns the move to the next higher (1) or lower (-1) run at the same x value. */
 const vertically =
   (way: number): Move =>
   (stops, from) => {
     const own = column(stops, from)
     return own[own.indexOf(from) + way] ?? from
   }
-/** Returns the move to the next (1) or previous (-1) x value of the same series. */
+/**
+ * Returns the move to the next (1) or previous (-1) x value, and after the last value to the next facet. It stays in
+ * its series if it can, but skips no x value, so that the arrow keys reach every run.
+ */
 const sideways =
   (way: number): Move =>
-  (stops, from) =>
-    across(like(stops, from, 's', 'f'), from, 'x', way)
+  (stops, from) => {
+    const order = (a: RunPosition, b: RunPosition): number => (a.f - b.f || a.x - b.x) * way
+    const [next] = stops.filter((stop) => order(stop, from) > 0).toSorted(order)
+    const there = next ? column(stops, next) : []
+    const same = like(there, from, 's')
+    return minBy(same.length ? same : there, ({ y }) => Math.abs(y - from.y))
+  }
 const toOtherSeries =
   (way: number): Move =>
   (stops, from) =>
@@ -68,6 +77,31 @@ const MOVES: Record<string, Move> = {
 }
 
 export const isNavigationKey = (key: string): boolean => key in MOVES
+
+/** In rows of dots, the values run from left to right, and the points from top to bottom. */
+const IN_ROWS: Record<string, string> = {
+  ArrowRight: 'ArrowUp',
+  ArrowLeft: 'ArrowDown',
+  ArrowDown: 'ArrowRight',
+  ArrowUp: 'ArrowLeft',
+}
+
+/** Returns the run that a key selects in a chart, or null. */
+export function nextInChart(
+  { kind, rows, series, dots }: ChartSpec,
+  selected: number | null,
+  key: string,
+): number | null {
+  if (kind === 'heat')
+    return nextRun(
+      dots.map((dot) => ({ ...dot, y: -dot.y })),
+      selected,
+      key,
+    )
+  if (!rows.length) return nextRun(dots, selected, key)
+  const stops = dots.map((dot) => ({ ...dot, x: dot.x * Math.max(1, series.length) + dot.s }))
+  return nextRun(stops, selected, IN_ROWS[key] ?? key)
+}
 
 /** The next run in the direction of a key; null: none. */
 export function nextRun(stops: readonly RunPosition[], selected: number | null, key: string): number | null {

@@ -7,13 +7,14 @@ import { plainAxes } from './document'
 import { DELIVERY_RATIO, measureOf } from './measures'
 import type { SweepDocument } from './document'
 
-export type ChartKind = 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat'
+export type ChartKind = 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
 export const CHARTS: readonly (readonly [ChartKind, string])[] = [
-  ['lines', 'Means'],
+  ['lines', 'Lines'],
   ['box', 'Boxes'],
   ['histogram', 'Histogram'],
   ['ecdf', 'ECDF'],
   ['heat', 'Heat map'],
+  ['table', 'Table'],
 ]
 
 /** The settings of a chart. */

@@ -8,8 +8,6 @@ export interface Dot {
   run: number
   s: number
   f: number
-  /** Horizontal offset, −½ … ½, which keeps dots of one value apart. */
-  aside: number
 }
 /** One step of a distribution. */
 export interface Step {

@@ -2,7 +2,7 @@
 import { validXml } from '../../util/xml'
 import type { Chart } from './chart'
 import type { ChartTheme } from './style'
-import { svgElement, svgText } from './svg'
+import { svgElement, svgText, wrapped } from './svg'
 
 const PAD = 16
 const TITLE = 20
@@ -32,24 +32,12 @@ export function asSvg({ layers, words, theme: { color, sans } }: DrawnChart): st
   const picture = svgElement(
     'svg',
     { ...size, viewBox: `0 0 ${size.width} ${size.height}`, 'font-family': sans },
-    svgElement('rect', { ...size, fill: color.paper }),
+    svgElement('rect', { ...size, fill: color.panel }),
     ...heading,
     ...below,
     svgElement('g', { transform: `translate(${PAD} ${y + PAD})` }, ...copies),
   )
   return validXml(new XMLSerializer().serializeToString(picture))
-}
-
-/** Breaks text between words into lines of about `most` characters, because SVG does not wrap text. */
-export function wrapped(text: string, most: number): string[] {
-  const lines: string[] = []
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1)
-    if (last !== undefined && last.length + 1 + word.length <= most)
-      lines[lines.length - 1] = `${last} ${word}`
-    else lines.push(word)
-  }
-  return lines
 }
 
 /** Renders an SVG as a PNG at twice the size. Rejects if the browser cannot do that. */

@@ -1,9 +1,8 @@
 /** Builds the Observable Plot marks for each kind of chart. */
 import * as Plot from '@observablehq/plot'
 import { luminance, mix } from '../../canvas/theme'
-import { range } from '../../util/lists'
-import type { Dot } from './distributions'
-import type { ChartSpec, Tile } from './spec'
+import { maxBy, minBy, range } from '../../util/lists'
+import { hueOf, type ChartSpec, type Tile } from './spec'
 import { styleOf, type ChartTheme, type SeriesStyle } from './style'
 
 type Marks = Plot.Markish[]
@@ -19,81 +18,59 @@ export interface Context {
 
 interface Series extends SeriesStyle {
   /** The options that select the data of this series and put them into their facets. */
-  own: Context['facet'] & { filter: (datum: { s: number }) => boolean }
+  own: Context['facet'] & { filter: (datum: Parameters<typeof hueOf>[1]) => boolean }
   dx: number
 }
 
 const seriesCount = (spec: ChartSpec): number => Math.max(1, spec.series.length)
 
-/** Returns the horizontal distance between neighbouring series at the same x value, in pixels. */
-const stride = ({ spec, gap }: Context): number =>
-  Math.min(spec.kind === 'box' ? 26 : spec.kind === 'lines' ? 10 : 0, gap / (seriesCount(spec) + 1))
+/** Returns the horizontal distance between neighbouring boxes at the same x value, in pixels. */
+export const stride = ({ spec, gap }: Context): number =>
+  spec.kind === 'box' ? Math.min(90, (0.85 * gap) / seriesCount(spec)) : 0
 
-/** Horizontal offset of a series, so that series do not overlap, px. */
-const shift = (context: Context, s: number): number =>
+/** Horizontal offset of a series, so that boxes do not overlap, px. */
+export const shift = (context: Context, s: number): number =>
   (s - (seriesCount(context.spec) - 1) / 2) * stride(context)
-
-/** Horizontal offset of a run's dot from its value, px. */
-export const offsetOf = (context: Context, { s, aside }: Dot): number =>
-  shift(context, s) + aside * Math.min(8, stride(context))
 
 export function marksOf(context: Context): Marks {
   const { spec, theme, facet } = context
   if (spec.kind === 'heat') return heat(context)
   const draw = { lines, box, histogram, ecdf }[spec.kind]
-  const series = range(seriesCount(spec)).map((s) => ({
-    ...styleOf(theme, s),
-    own: { ...facet, filter: (datum: { s: number }) => datum.s === s },
-    dx: shift(context, s),
-  }))
-  return [dots(context), series.map((one) => draw(context, one))]
+  const series = range(theme.hues.length).map((k) =>
+    draw(context, {
+      ...styleOf(theme, k),
+      ...(!spec.series.length && { dash: 'none' }),
+      own: { ...facet, filter: (datum) => hueOf(spec, datum) === k },
+      dx: spec.series.length && shift(context, k),
+    }),
+  )
+  // The dots are drawn later, but the scales must include them.
+  const extremes = (['x', 'y'] as const).flatMap((axis) =>
+    spec.dots.length ? [minBy(spec.dots, (dot) => dot[axis]), maxBy(spec.dots, (dot) => dot[axis])] : [],
+  )
+  return [Plot.dot(extremes, { ...facet, x: 'x', y: 'y', r: 0 }), series]
 }
 
-/** Draws one dot for each run. */
-function dots(context: Context): Plot.Markish {
-  const { spec, theme, facet } = context
-  return Plot.dot(spec.dots, {
-    ...facet,
-    x: 'x',
-    y: 'y',
-    r: spec.dots.length < 300 ? 3.2 : spec.dots.length < 1500 ? 2.6 : 2.1,
-    symbol: ({ s }: Dot) => styleOf(theme, s).symbol,
-    fill: ({ s }: Dot) => styleOf(theme, s).color,
-    fillOpacity: spec.kind === 'box' ? 0.24 : theme.dark ? 0.42 : 0.34,
-    // The option dx would move all dots by the same distance.
-    render(index, scales, values, dimensions, plot, next) {
-      const x = spec.dots.map((dot, i) => values.x?.[i] + offsetOf(context, dot))
-      return next!(index, scales, Object.assign({}, values, { x }), dimensions, plot)
-    },
-  })
-}
-
-/** Draws the means with confidence bands, or with error bars if x is categorical. Biased means are hollow. */
-function lines({ spec, theme }: Context, { own, dx, color, dash, symbol }: Series): Marks {
-  const { paper } = theme.color
-  const mean = { ...own, x: 'x', y: 'y' }
+/** Draws the means with confidence bands, or with an error bar if there is only one mean. Biased means are hollow. */
+function lines({ spec, theme }: Context, { own, color, dash }: Series): Marks {
+  const mean = { ...own, x: 'x', y: 'y', stroke: color, strokeWidth: 2.4 }
   const interval = { ...own, x: 'x', y1: 'low', y2: 'high' }
-  const point = { ...mean, symbol, r: 4.6 }
-  const hollow = { ...point, fill: paper, stroke: color, strokeWidth: 2 }
   const biased = spec.means.filter((m) => m.biased)
-  const fair = spec.means.filter((m) => !m.biased)
-  if (spec.x.names || spec.means.filter(own.filter).length < 2)
+  const hollow = Plot.dot(biased, { ...mean, r: 8, fill: theme.color.panel, strokeWidth: 2 })
+  if (spec.means.filter(own.filter).length < 2)
     return [
-      Plot.ruleX(spec.means, { ...interval, dx, stroke: color, strokeWidth: 2 }),
-      Plot.dot(fair, { ...point, dx, fill: color, stroke: paper }),
-      Plot.dot(biased, { ...hollow, dx }),
+      Plot.ruleX(spec.means, { ...interval, stroke: color, strokeWidth: 2 }),
+      Plot.ruleY(spec.means, { ...mean, x1: 'x', x2: 'x', inset: -16 }),
+      hollow,
     ]
   return [
-    Plot.areaY(spec.means, { ...interval, fill: color, fillOpacity: theme.dark ? 0.26 : 0.2 }),
-    Plot.line(spec.means, { ...mean, stroke: paper, strokeWidth: 5, strokeOpacity: 0.85 }),
+    Plot.areaY(spec.means, { ...interval, fill: color, fillOpacity: theme.dark ? 0.18 : 0.12 }),
     Plot.line(spec.means, {
       ...mean,
-      stroke: color,
-      strokeWidth: 2.4,
       strokeDasharray: dash,
       strokeLinecap: dash.startsWith('2') ? 'butt' : 'round',
     }),
-    Plot.dot(biased, hollow),
+    hollow,
   ]
 }
 
@@ -136,7 +113,7 @@ function heat({ spec: { tiles }, theme, facet, gap }: Context): Marks {
   const means = tiles.map(({ mean }) => mean)
   const [lo, hi] = [Math.min(...means), Math.max(...means)]
   const tone = ({ mean }: Tile): string =>
-    mix(panel, styleOf(theme, 1).color, hi > lo ? 0.06 + (0.9 * (mean - lo)) / (hi - lo) : 0.4)
+    mix(panel, styleOf(theme, 0).color, hi > lo ? 0.06 + (0.9 * (mean - lo)) / (hi - lo) : 0.4)
   const legible = (tile: Tile): string =>
     contrast(tone(tile), ink) > contrast(tone(tile), panel) ? ink : panel
   const place = { ...facet, x: 'x', y: 'y' }
@@ -151,12 +128,4 @@ function heat({ spec: { tiles }, theme, facet, gap }: Context): Marks {
 function contrast(a: string, b: string): number {
   const ratio = (luminance(a) + 0.05) / (luminance(b) + 0.05)
   return Math.max(ratio, 1 / ratio)
-}
-
-/** The markup of a short line with the symbol of a series, for legends. */
-export function swatchOf(theme: ChartTheme, series: number): string {
-  const { color, dash, symbol } = styleOf(theme, series)
-  const line = Plot.ruleY([0], { stroke: color, strokeWidth: 2.4, strokeDasharray: dash })
-  const dot = Plot.dotY([0], { symbol, r: 3.4, fill: color, stroke: theme.color.paper, strokeWidth: 1 })
-  return Plot.plot({ width: 26, height: 12, margin: 1, axis: null, marks: [line, dot] }).outerHTML
 }

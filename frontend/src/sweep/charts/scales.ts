@@ -26,12 +26,13 @@ export function columnsOf(n: number, { width, height }: Size): number {
 export const leftOf = (scale: Scale): number =>
   Math.min(170, 24 + 7 * Math.max(...(scale.names ?? ['']).map((name) => Math.min(22, name.length))))
 
-export function scalesOf(spec: ChartSpec): Record<'x' | 'y', Plot.ScaleOptions> {
+/** `inset` is the room that the dots need beside the first and the last x value, px. */
+export function scalesOf(spec: ChartSpec, inset: number): Record<'x' | 'y', Plot.ScaleOptions> {
   const { kind, x, y } = spec
   if (kind === 'heat') return { x: bands(x), y: bands(y) }
   const type = y.log ? 'log' : 'linear'
   const zero = kind === 'histogram'
-  return { x: scaleX(spec), y: { type, nice: true, zero, ...(y.extent && { domain: y.extent }) } }
+  return { x: scaleX(spec, inset), y: { type, nice: true, zero, ...(y.extent && { domain: y.extent }) } }
 }
 
 const bands = ({ names }: Scale): Plot.ScaleOptions => ({
@@ -40,10 +41,10 @@ const bands = ({ names }: Scale): Plot.ScaleOptions => ({
   domain: range(names?.length ?? 1),
 })
 
-function scaleX({ kind, x: { names, log, extent } }: ChartSpec): Plot.ScaleOptions {
+function scaleX({ kind, x: { names, log, extent } }: ChartSpec, inset: number): Plot.ScaleOptions {
   if (names) return { type: 'linear', domain: [-0.5, names.length - 0.5] }
-  if (kind === 'histogram') return { type: 'linear', nice: true }
-  const scale = { type: log ? 'log' : 'linear', inset: kind === 'ecdf' ? 4 : 20 } as const
+  if (kind === 'histogram') return { type: 'linear', nice: true, inset }
+  const scale = { type: log ? 'log' : 'linear', inset } as const
   if (!extent) return scale
   const [lo, hi] = extent
   // Centre a single value.
@@ -73,12 +74,14 @@ export function ticksOf({ names, at, log, share }: Scale, inner: number): Plot.A
 }
 
 /** The least distance between neighbouring values, px. */
-export function gapOf({ names, at, extent, log }: Scale, inner: number): number {
+export function gapOf({ x: { names, extent, log }, means, boxes }: ChartSpec, inner: number): number {
   if (names) return inner / Math.max(1, names.length)
-  if (!at || !extent || at.length < 2) return 60
+  const at = [...new Set([...means, ...boxes].map(({ x }) => x))]
+  if (!extent || at.length < 2) return inner / 2
   const on = (v: number): number => (log ? Math.log(v) : v)
   const span = on(extent[1]) - on(extent[0]) || 1
   const sorted = at.map(on).toSorted((a, b) => a - b)
   const least = Math.min(...sorted.slice(1).map((v, i) => v - (sorted[i] ?? 0)))
-  return Math.max(6, (least / span) * (inner - 32))
+  // Half of this distance also stays free at each end.
+  return Math.max(8, (inner * least) / (span + least))
 }

@@ -4,7 +4,7 @@ import type { SweepDots, SweepSpread } from '../../wire/messages.gen'
 import { measureOf } from '../measures'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
-import { wrapped } from './export'
+import { wrapped } from './svg'
 import { specOf } from './spec'
 import type { ChartSpec } from './spec'
 
@@ -106,11 +106,8 @@ describe('the data of a chart', () => {
 
   it('ratios are scaled to per cent', () => expect(spec('lines', {}, 'delivery_ratio').means[0]?.y).toBe(200))
 
-  it('dots can be left out, and never overlap for one value', () => {
+  it('dots can be left out', () => {
     expect(spec('lines', { dots: false }).dots).toEqual([])
-    const aside = spec('lines').dots.map((d) => d.aside)
-    expect(new Set(aside).size).toBe(aside.length)
-    expect(Math.max(...aside.map(Math.abs))).toBeLessThanOrEqual(0.5)
   })
 
   it('box plots use the 5th, 25th, 50th, 75th and 95th percentiles', () =>

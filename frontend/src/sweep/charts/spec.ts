@@ -2,7 +2,7 @@
 import type { SweepDots } from '../../wire/messages.gen'
 import { formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
-import { capitalise } from '../../util/format'
+import { capitalise, count } from '../../util/format'
 import { fullNames, isShare } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
@@ -36,6 +36,21 @@ export interface Tile {
   f: number
 }
 
+/** A point of a categorical axis, with the text beside its dots. */
+export interface Row {
+  x: number
+  s: number
+  f: number
+  cell: Cell
+  name: string
+  /** The heading above neighbouring rows; empty: none. */
+  group: string
+  /** "14.8 s", "± 1.7 s" and "2 did not heal" */
+  value: string
+  margin: string
+  note: string
+}
+
 export interface Scale {
   label: string
   log?: boolean
@@ -50,12 +65,19 @@ export interface Scale {
 }
 
 export interface ChartSpec {
-  kind: ChartKind
+  kind: Exclude<ChartKind, 'table'>
+  /** The title and the unit of the measure. */
+  title: string
+  unit: string
+  /** The axis whose values have different colours, and the coordinate that indexes it; null: all have one colour. */
+  colored: { dim: Dimension; by: 'x' | 's' | 'f' } | null
   x: Scale
   y: Scale
   /** Names of the series; empty: a single one. */
   series: string[]
   facets: string[]
+  /** If there are rows, the chart shows the means in them instead of as lines. */
+  rows: Row[]
   means: Mean[]
   boxes: Box[]
   bins: Bin[]
@@ -79,6 +101,21 @@ interface Given {
 
 const MOST_TICKS = 24
 
+/** Returns the index of a datum's colour. */
+export const hueOf = ({ colored }: ChartSpec, datum: { x?: number; s: number; f: number }): number =>
+  (colored && datum[colored.by]) ?? 0
+
+/** Chooses the coloured axis. Series need their colours, except in rows, which have names. Otherwise protocols come first. */
+function coloredOf({ view, x, series, facet }: Given, inRows: boolean): ChartSpec['colored'] {
+  if (view.chart === 'heat') return null
+  const roles = [
+    ...(series ? [{ dim: series, by: 's' } as const] : []),
+    ...(x && !x.numeric ? [{ dim: x, by: 'x' } as const] : []),
+    ...(facet?.protocols ? [{ dim: facet, by: 'f' } as const] : []),
+  ]
+  return (series && !inRows ? null : roles.find(({ dim }) => dim.protocols)) ?? roles[0] ?? null
+}
+
 export function specOf(given: Given): ChartSpec {
   const { view, cells, measure, x, series, facet } = given
   const { name, size } = unitOf(
@@ -89,12 +126,18 @@ export function specOf(given: Given): ChartSpec {
   const unit = measure.unit === '%' ? 100 : 1 / size
   const outcome = name ? `${measure.title} (${name})` : measure.title
   const place = (cell: Cell): number => (x ? (x.numeric ? Number(x.values[cell.xi]) : cell.xi) : 0)
+  const kind = view.chart === 'table' ? 'lines' : view.chart
+  const inRows = kind === 'lines' && !x?.numeric
   const spec: ChartSpec = {
-    kind: view.chart,
+    kind,
+    title: measure.title,
+    unit: name,
+    colored: coloredOf(given, inRows),
     x: alongX(x, view.logX),
     y: { label: outcome, log: view.logY },
     series: series ? fullNames(series) : [],
     facets: facet ? fullNames(facet).map(capitalise) : [],
+    rows: inRows ? rowsOf(given, name, size) : [],
     means: [],
     boxes: [],
     bins: [],
@@ -106,7 +149,7 @@ export function specOf(given: Given): ChartSpec {
         .filter(Boolean)
         .join(' ± '),
   }
-  switch (view.chart) {
+  switch (kind) {
     case 'lines':
       spec.means = cells.flatMap((c) => meanOf(c, place(c), unit))
       break
@@ -127,14 +170,12 @@ export function specOf(given: Given): ChartSpec {
       spec.x = { label: spec.x.label, names: x?.names ?? [''] }
       spec.y = { label: series?.title ?? '', names: series?.names ?? [''] }
       spec.tiles = cells.flatMap((c) => tileOf(c, unit, measure))
-      spec.dots = spec.tiles.flatMap(({ run, ...tile }) =>
-        run === null ? [] : { ...tile, run, s: 0, aside: 0 },
-      )
+      spec.dots = spec.tiles.flatMap(({ run, ...tile }) => (run === null ? [] : { ...tile, run, s: 0 }))
       return { ...spec, series: [] }
   }
   if (!view.dots) spec.dots = []
   if (spec.y.log) keepPositive(spec)
-  else if (view.chart === 'lines' || view.chart === 'box') spec.y.extent = aroundOne(spec, measure)
+  else if (kind === 'lines' || kind === 'box') spec.y.extent = aroundOne(spec, measure)
   if (spec.kind === 'ecdf' && spec.x.log) {
     spec.steps = spec.steps.filter((b) => b.from > 0)
     spec.dots = spec.dots.filter((d) => d.x > 0)
@@ -183,6 +224,31 @@ function meanOf({ spread, si, fi, biased }: Cell, x: number, unit: number): Mean
   return [{ x, y: spread.mean * unit, low: low * unit, high: high * unit, half, s: si, f: fi, biased }]
 }
 
+/** Returns a row for each cell. With series, the values of x become headings. */
+function rowsOf({ cells, measure, x, series, facet }: Given, unit: string, size: number): Row[] {
+  const [seriesNames, facetNames] = [series && fullNames(series), facet && fullNames(facet)]
+  return cells
+    .toSorted((a, b) => a.fi - b.fi || a.xi - b.xi || a.si - b.si)
+    .map((cell) => {
+      const { xi, si, fi, biased, spread } = cell
+      const { mean, ci95_high, min, max, unhealed } = spread
+      const names = [facetNames?.[fi], x?.names[xi], seriesNames?.[si]].filter(Boolean)
+      const half = mean === null || ci95_high === null || min === max ? null : ci95_high - mean
+      const [value, margin] = mean === null ? [] : formatMean(mean, half, measure, size)
+      return {
+        x: xi,
+        s: si,
+        f: fi,
+        cell,
+        name: names.pop() ?? 'All runs',
+        group: capitalise(names.join(', ')),
+        value: value ? `${value} ${unit}`.trim() + (biased ? '*' : '') : '–',
+        margin: margin ? `± ${margin} ${unit}`.trim() : '',
+        note: unhealed ? `${count(unhealed)} did not heal` : '',
+      }
+    })
+}
+
 function boxOf({ spread, si, fi }: Cell, x: number, unit: number): Box[] {
   const q = [5, 25, 50, 75, 95].map((p) => spread.q?.[p])
   if (q.some((v) => v === null || v === undefined)) return []
@@ -204,12 +270,9 @@ function dotsOf({ cells, dots }: Given, place: (c: Cell) => number, unit: number
     const cell = byPoint.get(dots.point[i] ?? -1)
     const value = dots.value[i]
     if (!cell || value === undefined || !Number.isFinite(value)) return []
-    return [{ x: place(cell), y: value * unit, run, s: cell.si, f: cell.fi, aside: asideOf(run) }]
+    return [{ x: place(cell), y: value * unit, run, s: cell.si, f: cell.fi }]
   })
 }
-
-/** Returns a run's horizontal jitter, from −0.5 to 0.5. Multiples of the golden ratio spread the runs evenly. */
-const asideOf = (run: number): number => ((run * 0.6180339887498949) % 1) - 0.5
 
 /** Removes zeros, which a logarithmic axis cannot show. */
 function keepPositive(spec: ChartSpec): void {

@@ -1,36 +1,51 @@
-/** Gives each series of a chart its own combination of dash pattern, symbol and colour. */
-import { readTheme, type Theme } from '../../canvas/theme'
+/** Gives each series of a chart its colour, and also a dash pattern and a symbol, so that colour is never the only cue. */
+import type { Theme } from '../../canvas/theme'
+import { range } from '../../util/lists'
 
 export interface ChartTheme extends Theme {
+  /** The colours of the values of the chart's coloured axis. */
   hues: string[]
 }
 
-const PATTERNS = [
-  { dash: 'none', symbol: 'circle' },
-  { dash: '8 4', symbol: 'diamond2' },
-  { dash: '2 4', symbol: 'square' },
-  { dash: '10 3 2 3', symbol: 'triangle' },
-  { dash: '14 4', symbol: 'cross' },
-  { dash: '5 3 1 3 1 3', symbol: 'star' },
-] as const
+/** Returns the SVG path of a symbol around the origin, in relative commands, which fits into a circle of radius r. */
+type Shape = (r: number) => string
 
-/** After this many series, the styles repeat. */
-export const STYLES = PATTERNS.length
+export const circle: Shape = (r) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
+
+/** A regular polygon. Every second corner is at the share `inner` of the radius. */
+const polygon =
+  (corners: number, turn: number, inner = 1): Shape =>
+  (r) => {
+    let [x, y] = [0, 0]
+    const steps = range(corners).map((k) => {
+      const [angle, reach] = [(2 * Math.PI * (k + turn)) / corners, k % 2 ? inner * r : r]
+      const [dx, dy] = [reach * Math.sin(angle) - x, -reach * Math.cos(angle) - y]
+      ;[x, y] = [x + dx, y + dy]
+      return `${dx.toFixed(2)} ${dy.toFixed(2)}`
+    })
+    return `m${steps.join(' ')}z`
+  }
+
+export const diamond = polygon(4, 0)
+
+const PATTERNS = [
+  { dash: 'none', shape: circle },
+  { dash: '8 4', shape: diamond },
+  { dash: '2 4', shape: polygon(4, 0.5) },
+  { dash: '10 3 2 3', shape: polygon(3, 0) },
+  { dash: '14 4', shape: polygon(3, 0.5) },
+  { dash: '5 3 1 3 1 3', shape: polygon(10, 0, 0.55) },
+]
 
 export interface SeriesStyle {
   color: string
   dash: string
-  symbol: (typeof PATTERNS)[number]['symbol']
+  shape: Shape
 }
 
-export function readChartTheme(element: Element): ChartTheme {
-  const style = getComputedStyle(element)
-  const hues = ['--ink', '--run-b', '--run-c'].map((name) => style.getPropertyValue(name).trim())
-  return { ...readTheme(element), hues }
-}
-
-/** Returns the style of a series. Three colours and six pairs of dash pattern and symbol repeat in turn. */
-export const styleOf = ({ hues }: ChartTheme, series: number): SeriesStyle => ({
-  ...PATTERNS[series % STYLES]!,
-  color: hues[series % hues.length]!,
+/** Returns the style of the kth value of the coloured axis. Each further round pairs dashes and symbols differently. */
+export const styleOf = ({ hues }: ChartTheme, k: number): SeriesStyle => ({
+  color: hues[k % hues.length]!,
+  dash: PATTERNS[k % PATTERNS.length]!.dash,
+  shape: PATTERNS[(k + Math.floor(k / PATTERNS.length)) % PATTERNS.length]!.shape,
 })

@@ -1,4 +1,25 @@
 /** Creates the SVG elements that Observable Plot does not draw. */
+import type { Theme } from '../../canvas/theme'
+import type { Dot } from './distributions'
+
+export interface Point {
+  x: number
+  y: number
+}
+
+/** A chart without its dots, and the places of the dots. */
+export interface Picture {
+  svg: SVGSVGElement
+  spots: (Point & { dot: Dot })[]
+  /** The radius of the dots; 0: they are not drawn. */
+  radius: number
+  /** The largest distance of a dot from its value, px. */
+  moved: number
+  /** The height of the line that is free for a note. */
+  noteAt: number
+  /** Where the button for more seeds belongs. */
+  action?: Point
+}
 
 export type Attributes = Record<string, string | number>
 
@@ -15,3 +36,23 @@ export function svgElement<Name extends keyof SVGElementTagNameMap>(
 
 export const svgText = (text: string, attributes: Attributes): SVGTextElement =>
   svgElement('text', { 'font-size': 13, 'text-anchor': 'start', ...attributes }, text)
+
+/** Returns the attributes that keep a text legible above lines and dots. */
+export const halo = ({ color }: Theme): Attributes => ({
+  stroke: color.panel,
+  'stroke-width': 4,
+  'stroke-linejoin': 'round',
+  'paint-order': 'stroke',
+})
+
+/** Breaks text between words into lines of about `most` characters, because SVG does not wrap text. */
+export function wrapped(text: string, most: number): string[] {
+  const lines: string[] = []
+  for (const word of text.split(' ')) {
+    const last = lines.at(-1)
+    if (last !== undefined && last.length + 1 + word.length <= most)
+      lines[lines.length - 1] = `${last} ${word}`
+    else lines.push(word)
+  }
+  return lines
+}

@@ -1,45 +1,118 @@
-/** Draws the text on a chart: the names of the lines, and the label of the selected run. */
+/** Draws the text on a chart: the names of the series, and the label of the selected run. */
 import type * as Plot from '@observablehq/plot'
-import { groupsOf, maxBy, sortBy } from '../../util/lists'
+import type { Grid } from '../../canvas/grid'
+import { groupsOf, maxBy, minBy, sortBy } from '../../util/lists'
 import { cut, type Size } from './scales'
 import type { ChartSpec } from './spec'
 import { styleOf, type ChartTheme } from './style'
-import { svgElement, svgText } from './svg'
+import { halo, svgElement, svgText, type Point } from './svg'
+import { apart } from './swarm'
 
-/** Draws the name and last value of each line at its right end, without overlaps. */
-export function endLabels(spec: ChartSpec, theme: ChartTheme, x: number, scale: Plot.Scale): Element[] {
-  const ends = groupsOf(spec.means, ({ s }) => s).map((line) => maxBy(line, (mean) => mean.x)!)
-  let y = -Infinity
-  return sortBy(ends, (end) => -end.y).flatMap(({ s, y: mean, half }) => {
-    y = Math.max(scale.apply(mean), y + 36)
-    const name = cut(spec.series[s] ?? '', 20)
+/** The height of the label at the end of a line, px. */
+export const END_LABEL = 36
+const SWATCH = 32
+const MOST_LEGEND_LINES = 6
+
+/** Draws the name of a series after a sample of its line and symbol. */
+function named(name: string, series: number, { x, y }: Point, theme: ChartTheme): Element[] {
+  const { color, dash, shape } = styleOf(theme, series)
+  return [
+    svgElement('path', {
+      d: `M${x} ${y - 4}h26`,
+      stroke: color,
+      'stroke-width': 2,
+      'stroke-dasharray': dash,
+    }),
+    svgElement('path', { d: `M${x + 13} ${y - 4}${shape(6)}`, fill: color, stroke: theme.color.panel }),
+    svgText(name, { x: x + SWATCH, y, fill: color, 'font-weight': 650 }),
+  ]
+}
+
+/** Draws the names of the series in lines at the top of a chart, and counts the names that have no room. */
+export function legend(
+  names: readonly string[],
+  theme: ChartTheme,
+  width: number,
+): { elements: Element[]; height: number } {
+  const elements: Element[] = []
+  let [x, line] = [0, 1]
+  for (const [s, name] of names.entries()) {
+    const needs = SWATCH + 7.2 * name.length + 14
+    if (x && x + needs > width) [x, line] = [0, line + 1]
+    const y = 20 * line - 7
+    if (line > MOST_LEGEND_LINES) {
+      elements.push(
+        svgText(`The table names ${names.length - s} more.`, { x, y, fill: theme.color['ink-3'] }),
+      )
+      break
+    }
+    elements.push(...named(name, s, { x, y }, theme))
+    x += needs
+  }
+  return { elements, height: names.length && 20 * line + 6 }
+}
+
+/** Draws the name and last value of each line at its right end, above `bottom` and without overlaps. */
+export function endLabels(
+  spec: ChartSpec,
+  theme: ChartTheme,
+  x: number,
+  scale: Plot.Scale,
+  bottom: number,
+): Element[] {
+  const lasts = groupsOf(spec.means, ({ s }) => s).map((line) => maxBy(line, (mean) => mean.x)!)
+  const ends = sortBy(lasts, (end) => -end.y)
+  const wanted = apart(
+    ends.map((end) => scale.apply(end.y)),
+    END_LABEL,
+  )
+  return ends.flatMap(({ s, y: mean, half }, k) => {
+    const y = Math.min(Math.max(wanted[k]!, 24 + k * END_LABEL), bottom - (ends.length - 1 - k) * END_LABEL)
+    const value = `${spec.formatMean(mean, half)} ${spec.unit}`
     return [
-      svgText(name, { x, y: y - 3, fill: styleOf(theme, s).color, 'font-weight': 650 }),
-      svgText(spec.formatMean(mean, half), { x, y: y + 13, fill: theme.color['ink-2'], 'font-size': 12 }),
+      ...named(cut(spec.series[s] ?? '', 16), s, { x, y: y - 3 }, theme),
+      svgText(value, { x: x + SWATCH, y: y + 13, fill: theme.color['ink-2'], 'font-size': 12 }),
     ]
   })
 }
 
-/** Draws a ring around a dot, with a label on the side that has room for it. */
-export function ring(x: number, y: number, words: string, theme: ChartTheme, { width }: Size): Element[] {
-  const { ink, paper } = theme.color
-  const circle = svgElement('circle', { cx: x, cy: y, r: 7, fill: 'none', stroke: ink, 'stroke-width': 2 })
-  if (!words) return [circle]
-  const side = x + 46 + words.length * 6.6 < width ? 1 : -1
-  return [
-    circle,
-    svgElement('path', { d: `M${x + 7 * side} ${y}h${29 * side}`, stroke: ink }),
-    svgText(words, {
-      x: x + 41 * side,
-      y: y + 4,
-      'font-size': 12,
-      'font-weight': 600,
-      fill: ink,
-      stroke: paper,
-      'stroke-width': 4,
-      'stroke-linejoin': 'round',
-      'paint-order': 'stroke',
-      'text-anchor': side > 0 ? 'start' : 'end',
+/** Draws a ring around a dot, with a label at the nearest place where it hides the fewest dots. */
+export function ring(
+  { x, y }: Point,
+  r: number,
+  [title, value]: [string, string],
+  dots: Grid,
+  theme: ChartTheme,
+  { width, height }: Size,
+): Element[] {
+  const { ink } = theme.color
+  const [halfWidth, halfHeight] = [3.6 * Math.max(title.length, value.length) + 4, 18]
+  const places = [4, 20, 40, 64].flatMap((gap) =>
+    (
+      [
+        [0, -1],
+        [1, 0],
+        [-1, 0],
+        [0, 1],
+      ] as const
+    ).map(([dx, dy]) => {
+      const wanted = x + dx * (r + gap + halfWidth)
+      const cx = Math.max(halfWidth, Math.min(width - halfWidth, wanted))
+      const cy = y + dy * (r + gap + halfHeight)
+      const [w, h] = [halfWidth + r - 3, halfHeight + r - 3]
+      let hidden = cy < halfHeight || cy > height - 40 - halfHeight || (dx && cx !== wanted) ? Infinity : 0
+      dots.within(cx - w, cy - h, cx + w, cy + h, (i) => {
+        if (Math.abs(dots.x[i]! - cx) < w && Math.abs(dots.y[i]! - cy) < h) hidden++
+      })
+      return { cx, cy, hidden, leader: gap > 4 ? `M${x + dx * r} ${y + dy * r}l${dx * gap} ${dy * gap}` : '' }
     }),
+  )
+  const { cx, cy, leader } = minBy(places, ({ hidden }) => hidden)!
+  const text = { x: cx, 'text-anchor': 'middle', ...halo(theme) }
+  return [
+    svgElement('path', { d: leader, stroke: ink }),
+    svgText(title, { ...text, y: cy - 3, 'font-weight': 650, fill: ink }),
+    svgText(value, { ...text, y: cy + 13, fill: theme.color['ink-2'] }),
+    svgElement('circle', { cx: x, cy: y, r, fill: 'none', stroke: ink, 'stroke-width': 2 }),
   ]
 }

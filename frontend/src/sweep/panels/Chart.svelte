@@ -1,16 +1,21 @@
 <!-- Shows the chart of a sweep, in which the pointer and the keyboard select runs. -->
 <script lang="ts">
+  import { tick } from 'svelte'
   import { claimSwipes } from '../../util/swipes'
   import { asProblem } from '../../wire/api'
   import { theme } from '../../util/theme.svelte'
   import type * as Charts from '../charts/chart'
-  import { readChartTheme } from '../charts/style'
+  import { readTheme } from '../../canvas/theme'
+  import { plural } from '../../util/format'
+  import { tieOf } from '../charts/tie'
+  import { fixedAxes } from '../results'
   import type { ChartSpec } from '../charts/spec'
   import { formatMeasure } from '../measures'
-  import { pointName } from '../dimensions'
+  import { colorsOf, pointName } from '../dimensions'
   import type { Result } from '../result.svelte'
-  import { isNavigationKey, nextRun } from '../keyboard'
+  import { isNavigationKey, nextInChart } from '../keyboard'
   import { openRun } from '../openRun'
+  import ResultTable from './ResultTable.svelte'
 
   interface Props {
     result: Result
@@ -23,51 +28,71 @@
   let host = $state.raw<HTMLElement>()
   let [width, height] = $state([0, 0])
   let hovered = $state.raw<number | null>(null)
+  let mouse = true
+  let adding = $state(false)
   let charts = $state.raw<typeof Charts>()
   import('../charts/chart').then(
     (library) => (charts = library),
     (error: unknown) => (result.actionError = asProblem(error)),
   )
 
+  const isTable = $derived(result.view?.chart === 'table')
+  /** The protocol of all runs in the chart, unless they have different protocols. */
+  const protocol = $derived.by(() => {
+    const held = result.view && fixedAxes(result.view, result.dims).find(({ dim }) => dim.protocols)
+    const several = Object.values(result.shown).some((dim) => dim?.protocols)
+    return several ? '' : (held?.dim.protocols?.[held.at] ?? result.document?.base.protocol.name ?? '')
+  })
+  const hues = $derived(colorsOf(spec.colored?.dim ?? null, protocol, theme.name))
+  const isFinal = $derived(result.progress.state === 'final')
+  const tie = $derived(isFinal ? tieOf(spec.rows, result.summary?.differences ?? [], result.measure) : null)
+
   $effect(() => {
-    void theme.name // the colours are read anew
     if (!host || !charts || width < 80 || height < 80) return undefined
-    const palette = readChartTheme(host)
-    const chart = charts.drawChart(spec, { width, height }, palette)
+    const palette = { ...readTheme(host), hues }
+    const chart = charts.drawChart(spec, { width, height }, palette, tie)
     host.prepend(...chart.layers)
     result.chart = { ...chart, theme: palette, words: () => ({ title, caption }) }
-    return () => chart.layers.forEach((layer) => layer.remove())
+    return () => {
+      chart.layers.forEach((layer) => layer.remove())
+      result.chart = null
+    }
   })
-  $effect(() => () => (result.chart = null))
 
-  /** Returns the label of a run's dot: its value, and its seed or whether it is the worst or median run. */
-  function wordsOf(run: number): string {
+  /** Returns the label of a run's dot: its seed, and its value with whether it is the worst or the median run. */
+  function wordsOf(run: number): [string, string] {
     const i = result.dots?.run.indexOf(run) ?? -1
-    if (!result.dots || i < 0) return ''
+    if (!result.dots || i < 0) return ['', '']
     const spread = result.spreadAt(result.dots.point[i])
     const value = formatMeasure(result.dots.value[i], result.measure)
-    const extreme = result.measure.better ? 'worst' : 'highest'
-    if (hovered !== run && spread?.worst_run === run) return `${value}, ${extreme} of ${spread.n}`
-    if (hovered !== run && spread?.median_run === run) return `${value}, in the middle of ${spread.n}`
-    return `${value}, seed ${result.dots.seed[i]}`
+    const extreme = result.measure.better ? ', worst' : ', highest'
+    const rank = spread?.worst_run === run ? extreme : spread?.median_run === run ? ', median' : ''
+    return [`Seed ${result.dots.seed[i]}`, spread?.min === spread?.max ? value : value + rank]
   }
   $effect(() => {
-    const run = hovered ?? result.selected
-    result.chart?.mark(run, run === null ? '' : wordsOf(run))
+    const runs = [...new Set([hovered, result.selected])].filter((run) => run !== null)
+    result.chart?.mark(runs.map((run) => ({ run, words: wordsOf(run) })))
   })
+
+  async function addSeeds(): Promise<void> {
+    adding = true
+    await result.startAgain(result.moreSeeds)
+    adding = false
+  }
 
   const spoken = $derived.by(() => {
     const { run, selected } = result
     if (selected === null) return ''
+    const [seed, value] = wordsOf(selected)
     return run?.run === selected
-      ? `Seed ${run.seed}, ${pointName(run.values, result.dims)}: ${wordsOf(selected)}`
-      : wordsOf(selected)
+      ? `Seed ${run.seed}, ${pointName(run.values, result.dims)}: ${value}`
+      : `${seed}: ${value}`
   })
 
   /** Returns the number of the run near the pointer, or null. */
   function at(e: MouseEvent): number | null {
     const box = host?.getBoundingClientRect()
-    return (box && result.chart?.runAt(e.clientX - box.left, e.clientY - box.top)) ?? null
+    return (box && result.chart?.runAt(e.clientX - box.left, e.clientY - box.top, mouse)) ?? null
   }
 
   /** Moves the selection on a navigation key, and opens the selected run on Enter. */
@@ -79,65 +104,97 @@
     } else if (isNavigationKey(e.key)) {
       e.preventDefault()
       e.stopPropagation()
-      const to = nextRun(spec.dots, result.selected, e.key)
-      if (to !== null) void result.select(to)
+      const to = nextInChart(spec, result.selected, e.key)
+      if (to === null) return
+      hovered = null
+      void result.select(to)
+      void tick().then(() => result.chart?.layers[1].lastElementChild?.scrollIntoView({ block: 'nearest' }))
     }
   }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
-<div
-  class={['chart', hovered !== null && 'hit']}
-  bind:this={host}
-  bind:clientWidth={width}
-  bind:clientHeight={height}
-  role="application"
-  tabindex="0"
-  aria-roledescription="chart"
-  aria-label="{title}. {caption} Arrow keys move from run to run, Enter opens one."
-  data-testid="sweep-chart"
-  data-dots={spec.dots.length}
-  {@attach (chart) => claimSwipes(chart, 'pan-y')}
-  onkeydown={key}
-  onpointermove={(e) => e.pointerType === 'mouse' && (hovered = at(e))}
-  onpointerleave={() => (hovered = null)}
-  onclick={(e) => {
-    const run = at(e)
-    if (run !== null) void result.select(run)
-  }}
->
-  <span class="aloud" role="status">{spoken}</span>
-</div>
+{#if isTable}
+  <ResultTable {result} />
+{:else}
+  <div class="frame">
+    <!-- A chart with many rows is higher than its frame. -->
+    <div class="fill scroll" bind:clientWidth={width} bind:clientHeight={height}>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
+      <div
+        class={['chart', hovered !== null && 'hit']}
+        bind:this={host}
+        role="application"
+        tabindex="0"
+        aria-roledescription="chart"
+        aria-label="{title}. {caption} Arrow keys move from run to run, and Enter opens the run in Play."
+        data-testid="sweep-chart"
+        data-dots={spec.dots.length}
+        {@attach (chart) => claimSwipes(chart, 'pan-y')}
+        onkeydown={key}
+        onpointerdown={(e) => (mouse = e.pointerType === 'mouse')}
+        onpointermove={(e) => (mouse = e.pointerType === 'mouse') && (hovered = at(e))}
+        onpointerleave={() => (hovered = null)}
+        onclick={(e) => {
+          const run = at(e)
+          if (run !== null) void result.select(run)
+        }}
+      >
+        <span class="aloud" role="status">{spoken}</span>
+      </div>
+      {#if result.chart?.action}
+        {const { x, y } = $derived(result.chart.action)}
+        <button
+          class="link"
+          style:left="{x}px"
+          style:top="{y}px"
+          disabled={adding}
+          onclick={() => void addSeeds()}
+        >
+          Run with {plural(result.moreSeeds, 'seed')}
+        </button>
+      {/if}
+    </div>
+  </div>
+{/if}
 
 <style>
-  .chart {
-    flex: 1 0 340px;
-    min-height: 0;
+  .frame {
+    flex: 1;
     position: relative;
+  }
+  .scroll {
+    overflow-x: hidden;
+  }
+  .chart {
+    position: relative;
+    min-height: 100%;
     border-radius: var(--r1);
+    outline-offset: -2px;
   }
   .chart :global(svg) {
-    position: absolute;
-    inset: 0;
     max-width: none;
     /* Each picture is a layer, so that moving the ring does not repaint thousands of dots. */
     will-change: transform;
     user-select: none;
     pointer-events: none;
   }
+  .chart :global(svg + svg) {
+    position: absolute;
+    inset: 0;
+  }
+  .chart :global(circle) {
+    scroll-margin: 48px;
+  }
   .hit {
     cursor: pointer;
   }
-  @media (max-height: 760px) {
-    .chart {
-      flex-basis: 300px;
-    }
+  .link {
+    position: absolute;
+    height: 24px;
+    font-weight: 600;
+    white-space: nowrap;
   }
-  @media (max-width: 640px) {
-    .chart {
-      flex: none;
-      height: 320px;
-      margin: 0 -8px;
-    }
+  .link:enabled {
+    color: var(--focus);
   }
 </style>

@@ -1,6 +1,7 @@
 <!-- Lets the user choose the kind of chart, the role of each axis, and the scales. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
+  import Popover from '../../ui/Popover.svelte'
   import { CHARTS, fixedAxes, assignAxis, rolesOf } from '../results'
   import type { View } from '../results'
   import type { Result } from '../result.svelte'
@@ -14,13 +15,18 @@
   const MOST_OPTIONS = 1000
 
   const many = $derived(result.dims.length > 1)
+  const isNumeric = $derived(result.dim(view.x)?.numeric ?? false)
+  const inRows = $derived(view.chart === 'lines' && !isNumeric)
+  const hasScales = $derived(view.chart !== 'heat' && view.chart !== 'table')
 
   /** Switches to another kind of chart. */
   function chart(kind: View['chart']): void {
-    // A heat map needs a second axis.
-    const series =
-      kind === 'heat' && !roles.series ? result.dims.find((d) => d.key !== view.x)?.key : undefined
-    result.setView({ chart: kind, ...(series === undefined ? {} : { series }) })
+    // A heat map needs a second axis. A distribution has no x axis, so the rows of dots become its series.
+    const other = result.dims.find((d) => d.key !== view.x)?.key
+    const distribution = kind === 'histogram' || kind === 'ecdf'
+    const series = kind === 'heat' ? other : distribution && !isNumeric ? view.x : undefined
+    const hasSeries = rolesOf({ ...view, chart: kind }).series
+    result.setView({ chart: kind, ...(series === undefined || hasSeries ? {} : { series }) })
   }
 </script>
 
@@ -42,26 +48,24 @@
 {/snippet}
 
 {#snippet toggle(name: string, option: 'logX' | 'logY' | 'dots')}
-  <button
-    class="chip"
-    aria-pressed={view[option]}
-    onclick={() => result.setView({ [option]: !view[option] })}
-  >
+  <label class="check">
+    <input
+      type="checkbox"
+      checked={view[option]}
+      onchange={() => result.setView({ [option]: !view[option] })}
+    />
     {name}
-  </button>
+  </label>
 {/snippet}
 
 <div class="controls" role="group" aria-label="Chart options">
   <div class="kinds" role="group" aria-label="Kind of chart">
     {#each kinds as [kind, title] (kind)}
-      <button class="chip" aria-pressed={view.chart === kind} onclick={() => chart(kind)}>{title}</button>
+      <button class="chip" aria-pressed={view.chart === kind} onclick={() => chart(kind)}>
+        {kind === 'lines' && !isNumeric ? 'Dots' : title}
+      </button>
     {/each}
   </div>
-  {#if many && !spread}{@render axis('x', 'x')}{/if}
-  {#if result.dims.some(({ key }) => key !== roles.x)}
-    {@render axis(view.chart === 'heat' ? 'y' : 'series', 'series')}
-  {/if}
-  {#if many}{@render axis('facets', 'facet')}{/if}
   {#each held as { dim, at } (dim.key)}
     {@render select(
       dim.title.toLowerCase(),
@@ -70,12 +74,25 @@
       (index) => result.setView({ fixed: { ...view.fixed, [dim.key]: Number(index) } }),
     )}
   {/each}
-  {#if view.chart !== 'heat'}
-    <div class="kinds">
-      {#if view.chart === 'ecdf' || result.shown.x?.numeric}{@render toggle('log x', 'logX')}{/if}
-      {#if !spread}{@render toggle('log y', 'logY')}{/if}
-      {@render toggle('runs', 'dots')}
-    </div>
+  {#if many || hasScales}
+    <Popover label="Axes and scales" side="above" width={250} buttonClass="chip">
+      {#snippet button()}Options<Icon name="chevron" small />{/snippet}
+      <div class="stack">
+        {#if many && !spread}{@render axis(inRows ? 'rows' : 'x', 'x')}{/if}
+        {#if result.dims.some(({ key }) => key !== roles.x)}
+          {@render axis(view.chart === 'heat' ? 'y' : 'series', 'series')}
+        {/if}
+        {#if many}{@render axis('facets', 'facet')}{/if}
+        {#if hasScales}
+          {#if view.chart === 'ecdf' || result.shown.x?.numeric}{@render toggle(
+              'Logarithmic x axis',
+              'logX',
+            )}{/if}
+          {#if !spread}{@render toggle(inRows ? 'Logarithmic axis' : 'Logarithmic y axis', 'logY')}{/if}
+          {@render toggle('A dot for each run', 'dots')}
+        {/if}
+      </div>
+    </Popover>
   {/if}
 </div>
 
@@ -85,10 +102,24 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 2px 10px;
-    margin: 10px -9px 4px;
+    min-width: 0;
   }
   .kinds {
     display: flex;
+    flex-wrap: wrap;
+  }
+  .controls :global(.chip) {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    height: 32px;
+    padding: 0 11px;
+    border-radius: 16px;
+    font-size: var(--t1);
+  }
+  .stack .pick {
+    justify-content: space-between;
+    font-size: inherit;
   }
   .pick {
     display: inline-flex;
@@ -110,11 +141,9 @@
     padding-left: 6px;
   }
   @media (max-width: 640px) {
-    .controls {
-      margin-inline: -6px;
-    }
-    .chip {
+    .controls :global(.chip) {
       height: 36px;
+      padding: 0 8px;
     }
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- Tabulates the means of the chart with their confidence intervals, one row per series. -->
+<!-- Tabulates the means of the chart with their confidence intervals, one row per series, and the paired differences. -->
 <script lang="ts">
   import { groupsOf, sortBy } from '../../util/lists'
   import { blocksOf } from '../columns'
@@ -6,6 +6,7 @@
   import { fullNames } from '../dimensions'
   import type { Cell } from '../results'
   import type { Result } from '../result.svelte'
+  import Differences from './Differences.svelte'
 
   let { result }: { result: Result } = $props()
   const { x, series, facet } = $derived(result.shown)
@@ -21,7 +22,6 @@
       ? `n\u00a0=\u00a0${counts[0]}`
       : `n = ${Math.min(...counts)} to ${Math.max(...counts)}`,
   )
-  const swatches = $derived(result.view?.chart === 'heat' ? undefined : result.chart?.swatches)
   const unit = $derived(
     unitOf(
       result.measure,
@@ -70,13 +70,7 @@
 
 {#if rows.length}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div
-    class={['table scroll', blocks.length > 1 && 'divided']}
-    tabindex="0"
-    role="region"
-    aria-label="Table of results"
-    bind:offsetWidth={width}
-  >
+  <div class="table scroll" tabindex="0" role="region" aria-label="Table of results" bind:offsetWidth={width}>
     {#each blocks as block, k (k)}
       <table>
         {#if x && !k}<caption>Table by {x.title.toLowerCase()}</caption>{/if}
@@ -92,9 +86,7 @@
           {#each rows as row (row[0].point)}
             <tr>
               <th scope="row">
-                {#if swatches}<span class="swatch" aria-hidden="true">
-                    {@html swatches[row[0].si % swatches.length]}
-                  </span>{/if}{nameOf(row[0])}
+                {nameOf(row[0])}
               </th>
               {#each block as xi (xi)}
                 {const cell = $derived(row.find((one) => one.xi === xi))}
@@ -107,62 +99,14 @@
         </tbody>
       </table>
     {/each}
+    <Differences {result} />
   </div>
 {/if}
 
 <style>
   .table {
-    flex: none;
-    margin-top: 12px;
-    max-height: 240px;
-  }
-  .divided {
-    max-height: none;
-  }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    table-layout: fixed;
-    overflow-wrap: anywhere;
-  }
-  /* The columns are evenly spaced, unlike the ticks above them, so the table is set apart from the chart. */
-  caption {
-    padding-top: 6px;
-    border-top: 1px solid var(--ink-3);
-    font-weight: 600;
-    text-align: left;
-  }
-  table + table {
-    margin-top: 10px;
-  }
-  td span {
-    white-space: nowrap;
-  }
-  th {
-    font-weight: 400;
-    text-align: left;
-    padding: 5px 12px 5px 0;
-  }
-  thead th {
-    font-size: var(--t-1);
-    color: var(--ink-3);
-    position: sticky;
-    top: 0;
-    background: var(--paper);
-  }
-  .swatch {
-    display: inline-block;
-    vertical-align: middle;
-    margin-right: 8px;
-  }
-  tr {
-    border-bottom: 1px solid var(--line);
-  }
-  tbody tr:last-child {
-    border: 0;
-  }
-  td {
-    padding-block: 5px;
+    flex: 1 1 0;
+    min-height: 0;
   }
   .unhealed {
     display: block;
@@ -170,13 +114,42 @@
     min-height: 24px;
     text-decoration: underline;
   }
-  .r {
-    text-align: right;
-    padding-inline: 10px 0;
-  }
-  @media (max-width: 900px) {
-    .table {
-      max-height: none;
+  /* These rules also apply to the table of differences. */
+  .table :global {
+    table {
+      width: 100%;
+      margin-bottom: 16px;
+      border-collapse: collapse;
+      table-layout: fixed;
+      overflow-wrap: anywhere;
+    }
+    caption {
+      padding-top: 8px;
+      font-weight: 600;
+      text-align: left;
+    }
+    td span {
+      white-space: nowrap;
+    }
+    th,
+    td {
+      padding: 7px 12px 7px 0;
+      font-weight: 400;
+      text-align: left;
+    }
+    thead th {
+      font-size: var(--t0);
+      color: var(--ink-3);
+      position: sticky;
+      top: 0;
+      background: var(--panel);
+    }
+    tr {
+      border-bottom: 1px solid var(--line);
+    }
+    .r {
+      text-align: right;
+      padding-inline: 10px 0;
     }
   }
 </style>
