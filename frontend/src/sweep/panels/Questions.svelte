@@ -107,7 +107,7 @@
           </h3>
           <p>
             Complete one sentence.
-            {#if draft.fields.length}{plural(draft.fields.length, 'parameter')} can vary.{/if}
+            {#if draft.fields.length}<br />{plural(draft.fields.length, 'parameter')} can vary.{/if}
           </p>
         </CardFrame>
       {/if}

@@ -1,5 +1,5 @@
 /** Remembers the sweeps that this browser started for ready questions, and summarises their results for the cards. */
-import { plural } from '../../util/format'
+import { capitalise, plural } from '../../util/format'
 import { sumBy } from '../../util/lists'
 import { inBrowser, readJson, saveText } from '../../util/storage'
 import type { Job, Protocol, SweepSummary } from '../../wire/messages.gen'
@@ -51,7 +51,8 @@ export function chartOf(
   const measure = measureOf(document.metrics[0] ?? '', protocol)
   const unhealed = sumBy(summary.points, ({ metrics }) => metrics[measure.name]?.unhealed ?? 0)
   return {
-    measure: measure.title + (unhealed ? `, without ${plural(unhealed, 'run')} that did not heal` : ''),
+    measure:
+      capitalise(measure.title) + (unhealed ? `, without ${plural(unhealed, 'run')} that did not heal` : ''),
     most: measure.unit === '%' ? 1 : null,
     series: summary.points.map(({ point, metrics }) => {
       const mean = metrics[measure.name]?.mean

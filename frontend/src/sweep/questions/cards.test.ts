@@ -64,7 +64,7 @@ describe('the illustration of a question', () => {
 
   it.each([2, 3, 6])('shows the network of the run, which is a line of %i nodes', (n) => {
     const world = worldOf(
-      n,
+      Array.from({ length: n }, (_, v) => `${v}`),
       Array.from({ length: n - 1 }, (_, v): [number, number] => [v, v + 1]),
     )
     for (const document of [LOSS, HEALING]) {

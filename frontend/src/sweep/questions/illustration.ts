@@ -17,11 +17,11 @@ const MOST_NODES = 300
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5))
 
 function plain(x: number[], y: number[], links: number[]): Thumbnail {
-  return { x, y, links, symbols: x.map(() => 'forwards'), structure: [], route: [], is_ring: false }
+  return { x, y, links, symbols: x.map(() => 'forwards'), structure: links, route: [], is_ring: false }
 }
 
 /** Returns `n` evenly spread nodes with links of about `degree` neighbours. A grid has four neighbours. */
-function madeUp(n: number, degree = 6, subscribers = Math.ceil(n / 8), isGrid = false): Thumbnail {
+function madeUp(n: number, degree = 6, subscribers = Math.ceil(n / 7), isGrid = false): Thumbnail {
   const side = Math.round(Math.sqrt(n))
   const along = (wave: (angle: number) => number): number[] =>
     Array.from({ length: n }, (_, v) => Math.sqrt(v + 0.5) * wave(v * GOLDEN_ANGLE))
