@@ -21,7 +21,6 @@ import {
   watchPath,
 } from './url'
 import type { Address } from './url'
-import { sweepPage } from './sweepPage.svelte'
 import type { Afterwards } from './view'
 import { afterExpiry, newRunKey, visitedRuns, type Opened, type VisitedRun } from './visitedRuns'
 import { CLOSE } from '../wire/messages.gen'
@@ -316,19 +315,6 @@ class Opening {
         { label: 'Back to the previous run', run: () => this.goBack() },
         true,
       )
-  }
-
-  /** Leaves a sweep for one of its runs, simulates that run to `from_s` and compares its digest. Raises ApiError. */
-  async beginAt(
-    scenario: Scenario,
-    from_s: number,
-    digest: string | null,
-    notice: { title: string; text: string; label: string; run: () => void },
-  ): Promise<void> {
-    introduction.end()
-    if (!(await this.replace({ scenario: { ...scenario }, from_s, digest, play: true }))) return
-    sweepPage.leave()
-    notices.showWithRun(notice.title, notice.text, notice)
   }
 
   /**

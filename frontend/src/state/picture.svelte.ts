@@ -66,8 +66,8 @@ function shownKinds({ kinds }: Run): MessageKind[] {
 /** The picture that got the latest press of a key or of the pointer. */
 let pressed: Picture | null = null
 
-/** Paints a track on `view` until the returned function is called. */
-export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () => void {
+/** Paints a track on `view` until the returned function is called. `ticks` gives the time to draw. */
+export function paintRun(view: Picture, shown: Run, onWorld?: () => void, ticks = onTick): () => void {
   const stopViewing = shown.addViewer({
     world: () => {
       view.setWorld(shown.model.world)
@@ -79,7 +79,7 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
     publish: (node, publication, t) => view.paths.publish(node, publication, t),
     deliver: (node, publication) => view.paths.deliver(node, publication),
   })
-  const stopTicking = onTick((now, speed) => view.frame(now, speed))
+  const stopTicking = ticks((now, speed) => view.frame(now, speed))
   for (const type of ['pointerdown', 'keydown'])
     view.element.addEventListener(type, () => (pressed = view), true)
   pictures.set(view, shown)

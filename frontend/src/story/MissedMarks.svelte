@@ -12,7 +12,7 @@
   import { ui } from '../state/openPanels.svelte'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
-  import { inButtonOrder, missedSubscribers, type Missed } from './misses'
+  import { inButtonOrder, missedSubscribers, type Missed } from '../run/measures/misses'
   import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
   let { view }: { view: Picture } = $props()

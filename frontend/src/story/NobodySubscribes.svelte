@@ -4,7 +4,7 @@
   import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { hasSubscriptions } from './misses'
+  import { hasSubscriptions } from '../run/measures/misses'
   import Note from './Note.svelte'
 
   let dismissed = $state('')

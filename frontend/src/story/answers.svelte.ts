@@ -5,7 +5,7 @@ import { session } from '../run/session.svelte'
 import { part } from '../wire/api'
 import { request } from '../wire/connection'
 import type { Why } from '../wire/messages.gen'
-import { missedBy } from './misses'
+import { missedBy } from '../run/measures/misses'
 
 /** In a larger network the replay would slow the run down. */
 const MOST_NODES = 500

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
-import { hasSubscriptions, inButtonOrder, missedSubscribers } from './misses'
+import { hasSubscriptions, inButtonOrder, missedSubscribers } from '../run/measures/misses'
 import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>

@@ -2,7 +2,7 @@
 import { isTraced, outcomeOf, soFar } from '../run/measures/outcome'
 import { count, plural, secondsText } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
-import { missedBy } from './misses'
+import { missedBy } from '../run/measures/misses'
 import { nodeList, nodeWords, say, type Name, type Words } from './words'
 
 const MOST_NAMED = 2

@@ -1,33 +1,50 @@
-/** Opens the run of a dot, shortly before its worst moment, and compares its digest. */
-import { clock } from '../util/format'
+/** Words the chosen run, and opens it in Play, where its digest is compared. */
+import { introduction } from '../state/introduction.svelte'
+import { notices } from '../state/notices.svelte'
 import { opening } from '../state/open.svelte'
-import { asScenario } from '../run/scenario'
-import type { SweepRun } from '../wire/messages.gen'
-import { sweepsApi } from './api'
+import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
-import type { Result } from './result.svelte'
+import { capitalise } from '../util/format'
+import type { SweepRun } from '../wire/messages.gen'
 import { pointName } from './dimensions'
+import { runSentence } from './moment'
+import { replayTimes } from './replayTimes'
+import type { Result } from './result.svelte'
 
-/** How long before the worst moment, s. */
-const BEFORE_S = 2
+/** Returns what the pane beside the chart and Play say about the chosen run. */
+export function wordsOf({ runSession, measure, dims, job }: Result, run: SweepRun) {
+  const { replay } = runSession
+  // The names of the nodes come with the connection.
+  const moment = replay?.run.welcomed ? runSession.moment : null
+  const value = run.metrics[measure.name] ?? null
+  return {
+    sentence: run.error
+      ? 'This run failed.'
+      : runSentence(measure, value, moment, (id) => replay?.run.name(id) ?? id),
+    name: `${capitalise([pointName(run.values, dims), `seed ${run.seed}`].filter(Boolean).join(', '))}.`,
+    detail: moment?.detail ?? '',
+    caveat: job?.outdated ? `Engine ${run.engine} measured this dot, so its replay may differ.` : '',
+  }
+}
 
-export function openRun(result: Result, run: SweepRun): Promise<void> {
-  const { chart } = sweepPage
-  const outdated = result.job?.outdated ?? false
-  const moment =
-    run.worst_s === null
-      ? ''
-      : `The run was opened just before its worst moment, ${clock(run.worst_s, 2)}${run.worst_why ? ` (${run.worst_why})` : ''}.`
-  const warning = `Engine ${run.engine} measured this dot. This engine may simulate the run differently. Run the sweep again to get matching results.`
+/** Opens the chosen run at the moment that is shown. With `explains`, it opens *Why?* for the moment's publication. */
+export function openRun(result: Result, run: SweepRun, explains = false): Promise<void> {
+  void result.select(run.run)
+  const { chart, sweep } = sweepPage
   return result.attempt(async () => {
-    await opening.beginAt(asScenario(run.document), Math.max(0, (run.worst_s ?? 0) - BEFORE_S), run.digest, {
-      title: `Seed ${run.seed}${run.values ? ` of ${pointName(run.values, result.dims)}` : ''}`,
-      text: outdated ? warning : moment,
+    await result.runSession.settled
+    if (result.selected !== run.run || sweepPage.sweep !== sweep) return
+    const { replay, moment } = result.runSession
+    const { sentence, name, detail, caveat } = wordsOf(result, run)
+    const { at_s, to_s } = replayTimes(moment, run)
+    const from_s = explains ? to_s : replay?.ready ? (replay.run.state?.t ?? at_s) : at_s
+    introduction.end()
+    if (!(await opening.replace({ scenario: run.document, from_s, digest: run.digest, play: false }))) return
+    sweepPage.leave()
+    if (explains && moment) [ui.why, ui.whySubscriber] = [moment.publication, moment.node ?? '']
+    notices.showWithRun(sentence, [name, detail, caveat].filter(Boolean).join(' '), {
       label: 'Back to the sweep',
       run: () => sweepPage.open(result.id, chart),
     })
   })
 }
-
-export const openRunNumber = (result: Result, run: number): Promise<void> =>
-  result.attempt(async () => openRun(result, await sweepsApi.run(result.id, run)))

@@ -7,7 +7,6 @@ import type {
   Protocol,
   SweepDots,
   SweepFailure,
-  SweepNetwork,
   SweepRun,
   SweepSpread,
   SweepSummary,
@@ -22,17 +21,17 @@ import { sweepPage } from '../state/sweepPage.svelte'
 import { measureOf, defaultMeasures, importantFirst, protocolsOnAxes } from './measures'
 import type { Measure } from './measures'
 import { dimensionsOf } from './dimensions'
-import { cellsOf, summaryOfDots, defaultView, rolesOf } from './results'
+import { cellsOf, summaryOfDots, defaultView, fixedAxes, rolesOf } from './results'
 import type { View } from './results'
 import { CLOSE } from '../wire/messages.gen'
 import { parseView, formatView } from './chartUrl'
+import { RunSession } from './runSession.svelte'
+import { worstRun } from './worst'
 
 /** The server thins out more dots. */
 export const MOST_DOTS = 5000
 const RETRY_MS = [500, 1000, 2000, 4000, 8000]
 const FEWEST_SEEDS = 12
-/** Size of the cache of networks. */
-const MOST_NETWORKS = 200
 
 export class Result {
   job = $state.raw<Job | null>(null)
@@ -56,8 +55,7 @@ export class Result {
   selected = $state<number | null>(null)
   /** The selected run, or the one before while it loads. */
   run = $state.raw<SweepRun | null>(null)
-  /** Cache of networks by run. */
-  readonly networks = new Map<number, SweepNetwork>()
+  readonly runSession = new RunSession()
   private protocols = $state.raw<Protocol[]>([])
   private schema = $state.raw<Schema | null>(null)
 
@@ -68,6 +66,10 @@ export class Result {
   private summaryVersion = $state(-1)
   private fetching = false
   private dotsMetric = ''
+  /** Whether the user or the address has chosen the selected run. Otherwise it is the worst run. */
+  private isChosen = false
+  /** The chart settings and the state of the sweep for which the worst run was selected. */
+  private worstFor = ''
 
   readonly ended = $derived(this.job !== null && ['done', 'failed', 'cancelled'].includes(this.job.state))
   readonly protocol = $derived(
@@ -245,11 +247,12 @@ export class Result {
 
   private async fetchDots(): Promise<void> {
     const metric = this.view?.metric
-    if (!metric || !this.job?.done) return
+    if (!metric || !this.job?.done) return this.selectWorst()
     const dots = await sweepsApi.dots(this.id, metric, MOST_DOTS)
     if (this.closed || metric !== this.view?.metric) return
     this.dotsMetric = metric
     this.dots = dots
+    this.selectWorst()
   }
 
   setView(change: Partial<View>): void {
@@ -259,13 +262,35 @@ export class Result {
     if (this.view.metric !== this.dotsMetric) {
       this.dots = null
       this.fetchDots().catch((error: unknown) => (this.actionError = asProblem(error)))
-    }
+    } else this.selectWorst()
   }
 
-  async select(run: number | null): Promise<void> {
+  /** Selects the user's choice, which the address then names. */
+  select(run: number | null): Promise<void> {
+    this.isChosen = true
+    const loading = this.show(run)
+    this.updateUrl()
+    return loading
+  }
+
+  /** Selects the worst run of the chart, unless a run is chosen. While runs arrive, it stays until the sweep has ended. */
+  private selectWorst(): void {
+    const { view, cells, dots, measure, progress } = this
+    const key = JSON.stringify([
+      view?.metric,
+      view && fixedAxes(view, this.dims).map(({ at }) => at),
+      progress.state,
+    ])
+    if (this.isChosen || key === this.worstFor) return
+    const run = worstRun(cells, dots, measure.better) ?? (this.ended ? this.failures[0]?.run : undefined)
+    if (run === undefined) return
+    this.worstFor = key
+    void this.show(run)
+  }
+
+  private async show(run: number | null): Promise<void> {
     if (run === this.selected) return
     this.selected = run
-    this.updateUrl()
     if (run === null) {
       this.run = null
       return
@@ -281,19 +306,10 @@ export class Result {
     }
   }
 
-  /** The initial network of a run. Throws ApiError. */
-  async network(run: number, signal: AbortSignal): Promise<SweepNetwork> {
-    const found = await sweepsApi.network(this.id, run, signal)
-    const [oldest] = this.networks.keys()
-    if (this.networks.size >= MOST_NETWORKS && oldest !== undefined) this.networks.delete(oldest)
-    this.networks.set(run, found)
-    return found
-  }
-
   /** Writes the settings of the chart into the address. */
   private updateUrl(): void {
     if (!this.view || !this.firstView || this.closed) return
-    const hash = formatView(this.view, this.firstView, this.dims, this.selected)
+    const hash = formatView(this.view, this.firstView, this.dims, this.isChosen ? this.selected : null)
     this.address = `${location.pathname}${hash ? `#${hash}` : ''}`
     sweepPage.chart = hash
   }
@@ -328,6 +344,7 @@ export class Result {
 
   close(): void {
     this.closed = true
+    this.runSession.release()
     clearTimeout(this.timer)
     this.socket?.close()
     this.socket = null

@@ -40,7 +40,6 @@ def test_only_the_owner_can_delete_a_session(server, caplog):
     for headers in ({}, {"Ringcast-Token": "wrong"}):
         assert server.http.delete(path, headers=headers).status_code == 403
     with server.viewer(session) as viewer:
-        viewer.until("welcome")
         assert server.http.delete(path, headers=owner).status_code == 204
         assert viewer.until_closed()[1] == Close.ENDED
     assert server.http.get(path).status_code == server.http.delete(path, headers=owner).status_code == 404

@@ -1,123 +1,211 @@
-<!-- Shows the selected run: its network, its metrics, its rank among the seeds, and the button that opens it. -->
+<!-- Shows the chosen run beside the chart: its sentence, its stored results, and its replay on the stage. -->
 <script lang="ts">
-  import { clock, count, capitalise } from '../../util/format'
   import { opening } from '../../state/open.svelte'
-  import { titleWithUnit, formatMeasure, withoutBreaks } from '../measures'
-  import { openRunNumber, openRun } from '../openRun'
-  import { pointName } from '../dimensions'
-  import { rankOf } from '../results'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { secondsText } from '../../util/format'
+  import { theme } from '../../util/theme.svelte'
+  import { colorsOf, valueKey } from '../dimensions'
+  import { withoutBreaks } from '../measures'
+  import { openRun, wordsOf } from '../openRun'
   import type { Result } from '../result.svelte'
-  import RunNetwork from './RunNetwork.svelte'
-  import Seeds from './Seeds.svelte'
+  import RunNumbers from './RunNumbers.svelte'
+  import RunStage from './RunStage.svelte'
 
   let { result }: { result: Result } = $props()
-  const run = $derived(result.run)
-  const coming = $derived(result.selected !== null && run === null)
+
+  const { runSession } = $derived(result)
+  const { replay, moment, noMoment } = $derived(runSession)
+  /** The run before stays in the heading while the next run loads, so that the heading does not flicker. */
+  const { run } = $derived(result)
+  const isCurrent = $derived(run?.run === result.selected)
   const metric = $derived(result.measure.name)
-  const own = $derived.by(() => {
-    const { dots } = result
-    if (!dots || !run) return []
-    return dots.run.flatMap((number, i) =>
-      dots.point[i] === run.point ? { run: number, value: dots.value[i]! } : [],
-    )
+  let tries = $state(0)
+  let unfolded = $state(false)
+
+  $effect(() => {
+    void tries
+    return run && isCurrent && !run.error ? runSession.show(run, metric) : undefined
   })
-  const value = $derived(run?.metrics[metric] ?? null)
-  const spread = $derived(result.spreadAt(run?.point))
-  const median = $derived(spread?.median_run ?? null)
-  const rank = $derived.by(() => {
-    if (value === null || !own.length) return ''
-    const at = rankOf(
-      value,
-      own.map((d) => d.value),
-      result.measure.better,
-    )
-    // The dots may be only a sample of the runs.
-    const all = spread?.n ?? own.length
-    if (own.length >= all) return `${count(at)} of ${count(all)}`
-    return `about ${count((at / own.length) * all)} of ${count(all)}`
+
+  const problem = $derived.by(() => {
+    const link = replay?.run.link
+    return link?.state === 'closed'
+      ? { path: '', value: '', allowed: '', message: link.message }
+      : runSession.problem
   })
-  const figures = $derived(
-    Object.entries(run?.metrics ?? {})
-      .filter(([name]) => name !== metric)
-      .map(([name, v]) => [result.measureOf(name), v] as const),
-  )
+  const hasStage = $derived(!run?.error && !problem)
+
+  const color = $derived.by(() => {
+    const { series, x } = result.shown
+    const dim = series ?? (x?.numeric ? null : x)
+    const at = dim?.values.findIndex((value) => valueKey(value) === valueKey(run?.values[dim.key])) ?? 0
+    return colorsOf(dim, result.document?.base.protocol.name ?? '', theme.name)[at] ?? 'var(--ink)'
+  })
+  const interval = $derived.by(() => {
+    const { from_s = null, to_s = null, healed = null } = moment ?? {}
+    if (from_s === null || to_s === null) return null
+    const length = to_s - from_s < 1 ? `${Math.round(1000 * (to_s - from_s))} ms` : secondsText(to_s - from_s)
+    const label = healed === null ? `${length} measured` : healed ? `${length} to heal` : 'not healed'
+    return { from_s, to_s, label }
+  })
+
+  /** The end of the sweep must not replace a run that the user is looking into. */
+  function keep(): void {
+    if (!result.ended) void result.select(result.selected)
+  }
 </script>
 
-<header>
-  <p class="help">Selected run</p>
+<svelte:window onpagehide={() => runSession.release()} onpageshow={(e) => e.persisted && tries++} />
+
+<section
+  class={['run-pane', run && hasStage && 'staged']}
+  aria-label="Chosen run"
+  style:--color={color}
+  onfocusin={keep}
+>
   {#if run}
-    <h2 data-testid="sweep-run" data-run={run.run} data-seed={run.seed} data-digest={run.digest}>
-      {capitalise(
-        withoutBreaks([pointName(run.values, result.dims), `seed ${run.seed}`].filter(Boolean).join(', ')),
-      )}
-    </h2>
-  {:else}
-    <h2>{coming ? '…' : 'None yet'}</h2>
-  {/if}
-</header>
-{#if !run}
-  {#if !coming}
-    <p class="mute">Every dot is a run. Click one to see its network and to open it.</p>
-  {/if}
-{:else}
-  <RunNetwork {result} run={run.run} />
-  <div class="ways">
-    <button class="solid wide" disabled={opening.busy} onclick={() => void openRun(result, run)}>
-      {opening.busy ? 'Opening…' : 'Open this run'}
-    </button>
-    {#if median !== null && median !== run.run}
-      <button class="ghost wide" disabled={opening.busy} onclick={() => void openRunNumber(result, median)}>
-        Open the median run
+    {const { sentence, name, detail, caveat } = $derived(wordsOf(result, run))}
+    <header>
+      <h2 data-testid="sweep-run" data-run={run.run} data-seed={run.seed} data-digest={run.digest}>
+        {withoutBreaks(sentence)}
+      </h2>
+      <button class="outline" disabled={opening.busy} onclick={() => void openRun(result, run)}>
+        <Icon name="fit" small />Open in Play
       </button>
-    {/if}
-  </div>
-  {#if run.error}
-    <p class="error"><b>This run failed.</b> {run.error}</p>
-  {:else if own.length > 1}
-    <Seeds measure={result.measure} {own} selected={run.run} />
-  {/if}
-  {#if run.warnings}<p class="error" data-testid="run-warnings">{run.warnings}</p>{/if}
-  <dl>
-    {#if value !== null}
-      <dt>{titleWithUnit(result.measure)}</dt>
-      <dd><b>{formatMeasure(value, { unit: result.measure.unit === '%' ? '%' : '' })}</b></dd>
-      {#if rank}
-        <dt>Rank{result.measure.better ? ', best first' : ''}</dt>
-        <dd>{rank}</dd>
+      <p class="who" data-testid="run-detail">
+        <b>{withoutBreaks(name)}</b>
+        {detail}
+        {#if typeof moment?.publication === 'number'}
+          <button class="link" disabled={opening.busy} onclick={() => void openRun(result, run, true)}>
+            Why?
+          </button>
+        {/if}
+      </p>
+      {#if caveat}<p class="amber" data-testid="run-engine">{caveat}</p>{/if}
+      {#if noMoment}<p class="help">
+          The run opens at its start, because the moment was not found: {noMoment}.
+        </p>{/if}
+      {#if run.error}<p class="error" data-testid="run-error">{run.error}</p>{/if}
+      {#if problem}
+        <div class="stack" data-testid="run-problem">
+          <p>
+            This run cannot be replayed now. <button class="link" onclick={() => tries++}>Try again</button>
+          </p>
+          <ErrorMessage {problem} />
+        </div>
       {/if}
+    </header>
+    {#if !run.error || run.warnings}
+      <details
+        class="scroll"
+        bind:open={() => unfolded || !hasStage, (open) => hasStage && (unfolded = open)}
+      >
+        <summary>
+          All results of this run{#if run.warnings}<b class="amber">, with a warning</b>{/if}
+        </summary>
+        <div class="stack"><RunNumbers {result} {run} /></div>
+      </details>
     {/if}
-    {#each figures as [measure, v] (measure.name)}
-      <dt>{titleWithUnit(measure)}</dt>
-      <dd>{formatMeasure(v, { unit: measure.unit === '%' ? '%' : '' })}</dd>
-    {/each}
-  </dl>
-  {#if run.worst_s !== null}
-    <p class="worst">{capitalise(run.worst_why ?? 'its worst moment')} at {clock(run.worst_s, 2)}.</p>
+    {#if hasStage}<RunStage {replay} {interval} />{/if}
+  {:else if result.selected === null}
+    <p class="none mute">
+      {result.dots?.run.length ? 'Click a dot to watch its run.' : 'A finished run appears here.'}
+    </p>
   {/if}
-  {#if run.digest}<p class="help">Digest <span class="mono">{run.digest}</span>, {run.method}</p>{/if}
-{/if}
+</section>
 
 <style>
-  dl {
+  .run-pane {
+    --inset: 24px;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    background: var(--paper);
+  }
+  header {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
-    gap: 7px 12px;
+    align-items: center;
+    gap: 4px 12px;
+    padding: 16px var(--inset) 2px;
   }
-  dt,
-  .worst {
+  header > :is(p, div) {
+    grid-column: 1 / -1;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    font-size: var(--t3);
+    font-weight: 650;
+    line-height: 1.2;
+    letter-spacing: -0.02em;
+  }
+  .outline {
+    align-self: start;
+    background: var(--panel);
+  }
+  .who {
     color: var(--ink-2);
+    font-size: 14px;
   }
-  dd {
-    text-align: right;
+  .who b {
+    color: var(--ink);
+  }
+  .who::before {
+    content: '';
+    display: inline-block;
+    width: 11px;
+    height: 11px;
+    margin-right: 8px;
+    border-radius: 50%;
+    background: var(--color);
   }
   .error {
+    margin-block: 8px 16px;
     border-left: 3px solid var(--wrong);
     padding: 6px 10px;
     background: var(--wrong-soft);
-    overflow-wrap: anywhere;
   }
-  .ways {
-    display: grid;
-    gap: 4px;
+  details {
+    padding: 0 var(--inset);
+  }
+  .staged details {
+    flex: none;
+    max-height: 40%;
+  }
+  summary {
+    width: fit-content;
+    padding: 3px 0;
+    color: var(--ink-3);
+    cursor: pointer;
+  }
+  details .stack {
+    max-width: 420px;
+    padding: 4px 0 12px;
+  }
+  .run-pane > :global(.stage) {
+    flex: 1;
+    min-height: 0;
+  }
+  .none {
+    margin: auto;
+    padding: var(--inset);
+  }
+  @media (width < 1100px) {
+    .staged details {
+      max-height: none;
+    }
+    .run-pane > :global(.stage) {
+      flex: none;
+      height: 460px;
+    }
+  }
+  @media (max-width: 640px) {
+    .run-pane {
+      --inset: 16px;
+    }
+    .run-pane > :global(.stage) {
+      height: 600px;
+    }
   }
 </style>

@@ -1,7 +1,7 @@
 /** Finds the subscribers that have missed publications. */
-import { WINDOW_S } from '../run/measures/deliveryRatio'
-import type { ScenarioEvent } from '../run/scenario'
-import type { Publication } from '../wire/messages.gen'
+import { WINDOW_S } from './deliveryRatio'
+import type { ScenarioEvent } from '../scenario'
+import type { Publication } from '../../wire/messages.gen'
 
 const known = new WeakMap<Publication, string[]>()
 

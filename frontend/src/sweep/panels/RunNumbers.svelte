@@ -1,0 +1,76 @@
+<!-- Shows the stored results of the chosen run: its metrics, its rank among the seeds, its warnings and its digest. -->
+<script lang="ts">
+  import { count } from '../../util/format'
+  import type { SweepRun } from '../../wire/messages.gen'
+  import { titleWithUnit, formatMeasure } from '../measures'
+  import { rankOf } from '../results'
+  import type { Result } from '../result.svelte'
+  import Seeds from './Seeds.svelte'
+
+  let { result, run }: { result: Result; run: SweepRun } = $props()
+  const metric = $derived(result.measure.name)
+  const own = $derived.by(() => {
+    const { dots } = result
+    if (!dots) return []
+    return dots.run.flatMap((number, i) =>
+      dots.point[i] === run.point ? { run: number, value: dots.value[i]! } : [],
+    )
+  })
+  const value = $derived(run.metrics[metric] ?? null)
+  const spread = $derived(result.spreadAt(run.point))
+  const median = $derived(spread?.median_run ?? null)
+  const rank = $derived.by(() => {
+    if (value === null || !own.length) return ''
+    const at = rankOf(
+      value,
+      own.map((d) => d.value),
+      result.measure.better,
+    )
+    // The dots may be only a sample of the runs.
+    const all = spread?.n ?? own.length
+    if (own.length >= all) return `${count(at)} of ${count(all)}`
+    return `about ${count((at / own.length) * all)} of ${count(all)}`
+  })
+  const figures = $derived(
+    Object.entries(run.metrics)
+      .filter(([name]) => name !== metric)
+      .map(([name, v]) => [result.measureOf(name), v] as const),
+  )
+</script>
+
+{#if run.warnings}<p class="amber" data-testid="run-warnings">{run.warnings}</p>{/if}
+<dl>
+  {#if value !== null}
+    <dt>{titleWithUnit(result.measure)}</dt>
+    <dd>
+      <b>{formatMeasure(value, { ...result.measure, unit: result.measure.unit === '%' ? '%' : '' })}</b>
+    </dd>
+    {#if rank}
+      <dt>Rank{result.measure.better ? ', best first' : ''}</dt>
+      <dd>{rank}</dd>
+    {/if}
+  {/if}
+  {#each figures as [measure, v] (measure.name)}
+    <dt>{titleWithUnit(measure)}</dt>
+    <dd>{formatMeasure(v, { ...measure, unit: measure.unit === '%' ? '%' : '' })}</dd>
+  {/each}
+</dl>
+{#if !run.error && own.length > 1}<Seeds measure={result.measure} {own} selected={run.run} />{/if}
+{#if median !== null && median !== run.run}
+  <p><button class="link" onclick={() => void result.select(median)}>Show the median run</button></p>
+{/if}
+{#if run.digest}<p class="help">Digest <span class="mono">{run.digest}</span>, {run.method}</p>{/if}
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 4px 12px;
+  }
+  dt {
+    color: var(--ink-2);
+  }
+  dd {
+    text-align: right;
+  }
+</style>

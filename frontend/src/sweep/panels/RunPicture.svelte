@@ -1,0 +1,110 @@
+<!-- Shows the map or the structure of the chosen run, with the views of the stage. A click highlights a node or link. -->
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { TopologyView } from '../../canvas/map'
+  import { OverlayView } from '../../canvas/overlay'
+  import type { Overlay } from '../../canvas/overlay/drawing'
+  import { OVERLAYS } from '../../canvas/overlay/overlays'
+  import type { Picture } from '../../canvas/picture'
+  import type { PictureOptions } from '../../canvas/types'
+  import { missedSubscribers } from '../../run/measures/misses'
+  import { FLAG, hasFlag } from '../../run/model'
+  import { describeNode } from '../../state/node'
+  import { describePicture, paintRun } from '../../state/picture.svelte'
+  import PaneFrame from '../../structure/PaneFrame.svelte'
+  import { plural } from '../../util/format'
+  import { theme } from '../../util/theme.svelte'
+  import { formatShort } from '../measures'
+  import type { Replay } from '../replay.svelte'
+
+  /** The properties stay the same. Without a `structure`, the map is shown. */
+  let { replay, structure }: { replay: Replay; structure?: { name: string; overlay: Overlay } } = $props()
+  const uid = $props.id()
+
+  /** With more failed nodes, their labels would hide the network. */
+  const MOST_LABELS = 3
+
+  const { run } = $derived(replay)
+  const title = $derived(structure ? OVERLAYS[structure.name]!.title : 'Network')
+  let host: HTMLElement
+  let view = $state.raw<Picture>()
+  let zoomed = $state(false)
+  let remark = $state('')
+
+  const size = $derived.by(() => {
+    const { summary, world } = run
+    return structure || !summary ? '' : `${plural(world.n, 'node')}, ${plural(summary.links, 'link')}`
+  })
+
+  onMount(() => {
+    const input: PictureOptions = {
+      onHover: (hit) => (run.hovered = hit),
+      onPick: (hit) => (run.selection = hit),
+      onStep: (node) => (run.selection = { node }),
+      onCamera: () => (zoomed = made.isMoved),
+    }
+    const side = run.world.n <= 40 ? 40 : 20
+    const made: Picture = structure
+      ? new OverlayView(host, structure.overlay, {
+          ...input,
+          history: run.attachments,
+          onSize: (_, words) => (remark = words),
+        })
+      : new TopologyView(host, {
+          ...input,
+          padding: { top: side - 14, right: side, bottom: side, left: side },
+        })
+    view = made
+    describePicture(host, structure ? 'overlay' : 'network', `${title} of the chosen run`, uid)
+    const onWorld = (): void => {
+      made.setKinds(run.kinds)
+      const layer = run.model.curves.layers.indexOf(structure?.name ?? '')
+      if (made instanceof OverlayView) made.setWrongMask(layer < 0 ? FLAG.anyWrong : FLAG.wrong(layer))
+    }
+    return paintRun(made, run, onWorld, replay.onTick)
+  })
+
+  $effect(() => {
+    void theme.name
+    view?.setTheme()
+  })
+  $effect(() => view?.hover(run.hovered))
+  $effect(() => view?.select(run.selection))
+  $effect(() => view?.setPlaying(run.state?.playing ?? false))
+  $effect(() => {
+    const special = run.state?.special ?? []
+    view?.setRoles(special.map(({ node, role, of }) => [run.indexOf(node), `${role} for ${of}`]))
+  })
+  $effect(() => {
+    const missed = missedSubscribers(run.publications, run.state?.t ?? 0, Infinity)
+    view?.setMissed(missed.map(({ id }) => run.indexOf(id)))
+  })
+  $effect(() => {
+    const t = run.summary?.t ?? 0
+    const faults = run.measures.marks.filter(
+      (mark) => mark.effect === 'fault' && mark.node >= 0 && mark.t <= t,
+    )
+    const failedAt = new Map(faults.map((mark) => [mark.node, mark.t]))
+    const notes = [...failedAt]
+      .filter(([node]) => !hasFlag(run.model, node, FLAG.alive))
+      .map(([node, at]) => ({ at: [node], text: `failed at ${formatShort(at)} s` }))
+    if (!structure) view?.name([], notes.length > MOST_LABELS ? [] : notes)
+  })
+</script>
+
+<PaneFrame
+  kind={structure ? 'structure' : 'map'}
+  label="{title} of the chosen run"
+  {title}
+  count=""
+  hint={remark || size}
+  brief=""
+  round={structure?.name === 'ring'}
+  onfit={zoomed ? () => view?.fit() : null}
+>
+  <div class="fill" bind:this={host}></div>
+  <p id={uid} class="aloud">{remark || size} Arrow keys move from node to node.</p>
+  {#if !structure}
+    <p class="aloud" role="status">{run.node >= 0 && run.summary ? describeNode(run.node, run) : ''}</p>
+  {/if}
+</PaneFrame>
