@@ -14,7 +14,7 @@ test('a comparison shows its metrics, and offers a sweep of the same runs with o
   await expect(figures.getByRole('columnheader')).toHaveText(['PSVR', 'Flooding'])
   await until(page, () => window.ringcast.t > 5)
   // PSVR must maintain a ring, and flooding only its neighbours.
-  const upkeep = figures.getByRole('row', { name: /^Control overhead per second/ }).getByRole('cell')
+  const upkeep = figures.getByRole('row', { name: /^Control transmissions per second/ }).getByRole('cell')
   await expect(upkeep.nth(1).locator('b')).toHaveText(/^\d+/)
   await expect(upkeep.nth(0).locator('b')).toHaveCount(0)
 

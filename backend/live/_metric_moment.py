@@ -19,7 +19,7 @@ CONTINUED_EVENTS = 200_000
 """The most events that are simulated after the end, for the publications that are still on their way."""
 
 
-def moment_search(track: Track, metric: str) -> Callable[[], MetricMoment]:
+def moment_search(track: Track, metric: str, is_wanted: Callable[[], bool]) -> Callable[[], MetricMoment]:
     """Return a function for a worker thread that finds the moment. Call this in the session's task.
 
     Both raise ScenarioError.
@@ -38,7 +38,7 @@ def moment_search(track: Track, metric: str) -> Callable[[], MetricMoment]:
         # A run without engine events still takes samples, so a slice is also limited in virtual time.
         while not run.advance(min(scenario.duration_s, run.now + 10), SLICE) or run.now < scenario.duration_s:
             # A visitor who has chosen another run must not wait for this replay.
-            if track.snapshots is not snapshots:
+            if not is_wanted():
                 raise ScenarioError("session", track.id, "another request", "the session has another run now")
             if cpu_time() > deadline:
                 allowed = f"a run that can be replayed in {MOST_CPU_S:g} s"

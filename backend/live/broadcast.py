@@ -428,7 +428,12 @@ class Broadcast:
             source: By = "workload" if event_index is None else "event"
             if index >= 0:
                 source = "owner" if index >= self.first_command else "scenario"
-            self.send(EventMessage(index=event_index, event=event, by=source))
+            named = self.run._named(index)
+            self.send(
+                EventMessage(
+                    index=event_index, event=event, by=source, named=None if named == event else named
+                )
+            )
 
     def _frames(self, batch: TraceBatch) -> None:
         """Send the next state frame to every viewer, preceded by `world` if the network has changed."""

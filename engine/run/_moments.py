@@ -30,8 +30,7 @@ def moment_of(results: Results, column: str) -> MetricMoment:
     run = results.run
     if metric.covers == "state":
         return _at(run.now)
-    begin_s = 0.0 if metric.covers == "run" else min(results.window.begin_s, run.now)
-    return _at(begin_s)
+    return _at(0.0 if metric.covers == "run" else min(results.window.begin_s, run.now))
 
 
 def _at(t: float, cause: str = "", detail: str = "") -> MetricMoment:
@@ -61,7 +60,7 @@ def _tally(results: Results, pairs: Sequence[Pair], verb: str) -> str:
     by_node, first = Counter(v for _, v in pairs), pairs[0][1]
     text = f"{results.run.network.names[first]} {verb} {plural(by_node.pop(first), 'publication')}"
     return text + (
-        f", and {plural(len(by_node), 'other subscriber')} {by_node.total():,}." if by_node else "."
+        f", and {plural(len(by_node), 'other subscriber')} {verb} {by_node.total():,}." if by_node else "."
     )
 
 
@@ -182,8 +181,7 @@ def _healing(results: Results, layer: str) -> MetricMoment | None:
     )
     moment = _at(t) | {"from_s": recovery.t, "to_s": to_s, "healed": end_s is not None}
     if recovery.kind == "fault" and recovery.command is not None:
-        fault = run._executed(recovery.command).model_dump(mode="json", by_alias=True, exclude_none=True)
-        moment |= {"fault": fault, "more": recovery.faults - 1}
+        moment |= {"fault": run._named(recovery.command), "more": recovery.faults - 1}
     else:
         moment["cause"] = "The network started up."
     meanwhile = _made_between(results._books.publications, recovery.t, to_s)

@@ -17,7 +17,7 @@ def subscription_seconds(run: RunState, begin_s: float | None = None) -> float:
     registry, changes_s = NodeRegistry(run.schedule.registry.network), []
     for index in run.applied:
         # The schedule has the document's commands with the nodes that their selections have chosen.
-        command = run.schedule.played[index] if index >= 0 else run.event(index)[1]
+        command = run._executed(index)
         if isinstance(command, Subscribe | Unsubscribe):
             subscribers = registry.subscribers.setdefault(command.subject, {})
             before = len(subscribers)

@@ -220,7 +220,7 @@ class Metric(NamedTuple):
             "is_offered",
             "says",
         )
-        return {name: getattr(self, name) for name in shown}
+        return {name: getattr(self, name) for name in shown} | {"is_ratio": self.ratio is not None}
 
 
 def _tally(name: str) -> Callable[[Results], int | None]:
@@ -355,13 +355,13 @@ METRICS = (
         covers="publications", moment="undelivered", says="The delivery ratio was {}.",
     ),
     Metric(
-        "delivery_of_published", "delivery to all subscribers", "Outcome", "more",
+        "delivery_of_published", "delivery ratio of all subscribers", "Outcome", "more",
         ratio=("received", "subscribed"), unit="%", counted=False,
         help="The share of all subscribers that were reached, counting unreachable subscribers too.",
         covers="publications", moment="unreceived",
     ),
     Metric(
-        "delivery_of_routed", "delivery to known subscribers", "Outcome", "more",
+        "delivery_of_routed", "delivery ratio of known subscribers", "Outcome", "more",
         ratio=("received", "routed"), unit="%", counted=False, of_routed=True,
         help="The share that was reached of the subscribers known to a broker on the publication's route.",
         covers="publications", moment="routed",
@@ -377,8 +377,8 @@ METRICS = (
         covers="publications", moment="slowest",
     ),
     Metric(
-        "late_ratio", "late deliveries", "Outcome", "less", _late, unit="%", counted=False,
-        help=f"More than {LATE_S:g} s after publication: a node stored the event until there was a route.",
+        "late_ratio", "share of late deliveries", "Outcome", "less", _late, unit="%", counted=False,
+        help=f"More than {LATE_S:g} s after publication, for example because a node stored it.",
         of_delivered=True, covers="publications", moment="slowest",
     ),
     Metric(
@@ -386,7 +386,7 @@ METRICS = (
         of_delivered=True, covers="publications", moment="longest",
     ),
     Metric(
-        "most_hops", "most hops of a delivery", "Outcome", "less", _most_hops, help="The longest route of any delivery.",
+        "most_hops", "hops of the longest route", "Outcome", "less", _most_hops, help="The longest route of any delivery.",
         of_delivered=True, covers="publications", moment="longest",
     ),
     Metric(
@@ -408,12 +408,12 @@ METRICS = (
         help="All messages sent, of every kind.",
     ),
     Metric(
-        "sent_by", "messages sent by a node ({})", "Cost", "less", _sent_by, family="senders",
+        "sent_by", "transmissions of {}", "Cost", "less", _sent_by, family="senders",
         help="A multi-hop message counts at every hop. A broadcast counts once.", moment="most messages",
     ),
     Metric(
-        "upkeep_per_s", "control overhead per second", "Cost", "less", _overhead, counted=False,
-        help="The transmissions of all nodes that carry no publication.",
+        "upkeep_per_s", "control transmissions per second", "Cost", "less", _overhead,
+        help="The control overhead: the transmissions of all nodes that carry no publication.",
     ),
     Metric(
         "subscription_upkeep_per_s", "subscription messages per second", "Cost", "less",
@@ -424,11 +424,11 @@ METRICS = (
         _per_subscription, help="An equal share of all messages about subscriptions.", on_request=True,
     ),
     Metric(
-        "upkeep", "transmissions per node for {}", "Cost", "less", _upkeep, family="purpose", unit="a second",
+        "upkeep", "transmissions per node and second for {}", "Cost", "less", _upkeep, family="purpose",
         help="The average per node. A multi-hop message counts at every hop.",
     ),
     Metric(
-        "memory", "numbers kept for {}", "Cost", "less", _memory, family="purpose", on_request=True,
+        "memory", "numbers stored per node for {}", "Cost", "less", _memory, family="purpose", on_request=True,
         help="The average per node, at the end of the run.", covers="state",
     ),
     Metric(
@@ -486,30 +486,33 @@ METRICS = (
         covers="publications", moment="on its way",
     ),
     Metric(
-        "out_of_reach", "subscribers out of reach", "Outcome", "", _tally("out_of_reach"),
+        "out_of_reach", "publication–subscriber pairs out of reach", "Outcome", "", _tally("out_of_reach"),
         help="The sum over all publications of the subscribers that had failed or were in another partition.",
         covers="publications", moment="out of reach",
     ),
     Metric("expected", "deliveries expected", "Outcome", "", _tally("expected"), covers="publications"),
     Metric(
-        "delivered", "deliveries", "Outcome", "more", _tally("delivered"), covers="publications", moment="undelivered",
+        "delivered", "deliveries to reachable subscribers", "Outcome", "more", _tally("delivered"),
+        covers="publications", moment="undelivered",
     ),
     Metric(
-        "subscribed", "subscribers of all publications", "Outcome", "", _tally("subscribed"), covers="publications",
+        "subscribed", "publication–subscriber pairs", "Outcome", "", _tally("subscribed"), covers="publications",
     ),
     Metric(
         "received", "deliveries to all subscribers", "Outcome", "more", _tally("received"), covers="publications",
         moment="unreceived",
     ),
     Metric(
-        "routed", "subscribers that brokers knew", "Outcome", "", _tally("routed"), of_routed=True, covers="publications",
+        "routed", "publication–subscriber pairs that brokers knew", "Outcome", "", _tally("routed"), of_routed=True,
+        covers="publications",
     ),
     Metric(
-        "duplicates", "duplicates", "Outcome", "less", _tally("duplicates"), covers="publications", moment="duplicate",
+        "duplicates", "duplicate deliveries", "Outcome", "less", _tally("duplicates"),
+        covers="publications", moment="duplicate",
     ),
     # An entry that was lost during the warm-up can spoil the results afterwards, so this covers the whole run.
     Metric(
-        "overflows", "overflows of tables", "Outcome", "less", lambda r: sum(r.run.overflows().values()),
+        "overflows", "entries and messages lost to overflows", "Outcome", "less", lambda r: sum(r.run.overflows().values()),
         help="The live entries and messages that bounded tables and rate limits have lost, also during a warm-up.",
         covers="run",
     ),
@@ -550,7 +553,7 @@ METRICS = (
     ),
     Metric("sent", "{} messages", "Messages", "less", lambda r: r.window.counts, family="message"),
     Metric(
-        "records", "subscriptions kept by a node ({})", "Cost", "less", _records, family="nodes",
+        "records", "subscriptions stored by {}", "Cost", "less", _records, family="nodes",
         help="Subscriptions stored for other nodes, at the end of the run.", covers="state",
     ),
     Metric(
@@ -561,10 +564,11 @@ METRICS = (
         "mean", "mean of {}", "Cost", "", _own(Mean), family="observed", counted=False,
         help="The mean of the values that the protocol itself observes, at all nodes.",
     ),
-    Metric("travel", "{} messages", "Messages", "less", _costs, family="cost"),
+    Metric("travel", "{}", "Messages", "less", _costs, family="cost"),
     Metric(
-        "dropped", "messages lost ({})", "Messages", "less",
+        "dropped", "lost receptions ({})", "Messages", "less",
         lambda r: dict.fromkeys(REASONS, 0) | r.window.dropped, family="reason",
+        help="A broadcast counts once for each neighbour that does not receive it.",
     ),
 )  # fmt: skip
 """All metrics. Comparisons, time series and sweeps select from this table."""

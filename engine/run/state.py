@@ -9,6 +9,7 @@ from math import inf
 from typing import Any
 
 from engine.commands.command import Command
+from engine.commands.node_command import NodeCommand
 from engine.commands.reschedule import Reschedule
 from engine.core._code_warnings import CodeWarnings
 from engine.core.declare import Overflows
@@ -26,6 +27,9 @@ from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
 from engine.scenario.warnings import document_warnings
+
+_MOST_NAMED = 8
+"""A command that has chosen more nodes is described by its choice, such as a share."""
 
 
 class RunState:
@@ -168,6 +172,16 @@ class RunState:
     def _executed(self, index: int) -> Command:
         """Return the command with this index as it was executed: a random choice of nodes has become their ids."""
         return self.schedule.played.get(index) or self.event(index)[1]
+
+    def _named(self, index: int) -> dict[str, Any]:
+        """Return an executed command as JSON data, with the ids of the nodes that it chose if they are few."""
+        given, executed = self.event(index)[1], self._executed(index)
+        chosen = () if executed == given else executed.node_ids
+        shown = executed if 0 < len(chosen) <= _MOST_NAMED else given
+        plain = shown.model_dump(mode="json", by_alias=True, exclude_none=True)
+        if len(chosen) == 1 and isinstance(executed, NodeCommand):
+            plain["node"] = plain.pop("nodes")[0]
+        return plain
 
     def disturbances(self) -> list[Command]:
         """The commands so far that can make a variable wrong, in order."""

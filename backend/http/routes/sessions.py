@@ -167,7 +167,12 @@ async def _moment(
     server: Server, id: Id, metric: Annotated[str, Query(max_length=100, description="a metric of sweeps")]
 ) -> MetricMoment:
     """The moment that a metric is about, from a replay until the end of the scenario. The session does not move."""
-    search = await server.sessions.on(id, lambda session: moment_search(session, metric))
+    session = await server.sessions.visit(id)
+
+    def is_wanted() -> bool:
+        return server.sessions.live.get(session.id) is session
+
+    search = await server.sessions.on(id, lambda track: moment_search(track, metric, is_wanted))
     return await server.sessions.answers.find(search)
 
 

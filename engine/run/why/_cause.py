@@ -63,7 +63,7 @@ class _Told:
 
 def cause(replays: Replays, run: Run, case: Case, v: int, observed: Reason, now: float) -> Cause:
     """Search for the cause of subscriber v's miss. `run` has replayed the publication, and `now` is the present."""
-    commands = {k: run.schedule.played.get(k) or run.event(k)[1] for k in run.applied}
+    commands = {k: run._executed(k) for k in run.applied}
     search = Search(replays, case, commands, v)
     teller = _Teller(search, run, observed, now)
     if v in case.waiting:

@@ -206,10 +206,7 @@ function ownRows(runs: readonly ComparedFigures[]): Row[] {
         label: capitalise(title ?? measure.title),
         help: measure.help,
         value: (f) => f.own_metrics?.[name]?.value ?? null,
-        text: (value, f) => {
-          const unit = f.own_metrics?.[name]?.unit ?? ''
-          return !unit && Number.isInteger(value) ? count(value) : formatMeasure(value, { unit })
-        },
+        text: (value, f) => formatMeasure(value, { unit: f.own_metrics?.[name]?.unit ?? '' }),
         state: () => 'not comparable',
       },
       runs,

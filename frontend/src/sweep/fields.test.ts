@@ -221,7 +221,7 @@ describe('the metrics of a sweep', () => {
     const titles = measuresOf(psvr, ['messages', 'end_s', 'stabilised_s.tree', 'dropped.dead-link']).map(
       (m) => m.title,
     )
-    expect(titles).toEqual(['messages', 'time until the tree is stable', 'messages lost (dead link)'])
+    expect(titles).toEqual(['messages', 'time until the tree is stable', 'lost receptions (dead link)'])
   })
 
   it('omit delivery metrics for a protocol without publications, before the server replies', () => {

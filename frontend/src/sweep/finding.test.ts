@@ -172,7 +172,9 @@ describe('a comparison', () => {
     ))
 
   it('says "100 % fewer" if the best value is exactly zero', () =>
-    expect(find([cell(0, 0, 0), cell(0, 1, 3)], measureOf('duplicates'))).toContain('100 % fewer duplicates'))
+    expect(find([cell(0, 0, 0), cell(0, 1, 3)], measureOf('duplicates'))).toContain(
+      '100 % fewer duplicate deliveries',
+    ))
 
   it('compares the values of a categorical x axis', () => {
     const cells = [cell(0, 0, 4), cell(1, 0, 8)]

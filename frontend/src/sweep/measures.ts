@@ -22,6 +22,8 @@ export interface Measure {
   is_offered: boolean
   /** A sentence about one run, in which {} stands for the value, or empty. */
   says: string
+  /** A quotient, such as hops per delivery, keeps its decimals. */
+  is_ratio?: boolean
 }
 
 type Declared = Omit<Measure, 'name'> & { family: string }
@@ -65,7 +67,8 @@ export function measureOf(
 ): Measure {
   const [family = '', member = ''] = name.split(/\.(.*)/s)
   const { family: members, title, ...rest } = DECLARED[family] ?? UNKNOWN
-  if (!members && member) return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
+  if (!members && member)
+    return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
   const usual = title.replace('{}', () => memberTitle(members, member || name, protocol))
   return { ...rest, name, title: own?.title || usual, unit: own?.unit ?? rest.unit }
@@ -92,7 +95,16 @@ export function protocolsOnAxes(axes: SweepDocument['axes'], all: readonly Proto
 function memberTitle(family: string, member: string, protocol: Protocol | null): string {
   if (family === 'layer')
     return (protocol?.layers.find((l) => l.name === member)?.title ?? member).toLowerCase()
-  if (family === 'cost') return member.split('.').reverse().join(' ')
+  if (family === 'cost') {
+    const [message = '', part = ''] = member.split('.')
+    return part === 'overlay'
+      ? `${message} messages between peers`
+      : `hops of ${message} messages ${part === 'access' ? 'over access links' : 'between routers'}`
+  }
+  if (family === 'senders' || family === 'nodes')
+    return member === 'most'
+      ? 'the busiest node'
+      : `the average ${member === 'mean' ? 'node' : member.slice(0, -1)}`
   return family === 'message' ? member : member.replace(/[-_.]/g, ' ')
 }
 
@@ -128,12 +140,16 @@ export function unitOf(measure: Pick<Measure, 'unit'>, values: readonly (number 
   return unitFor(largest, measure.unit)
 }
 
-/** A value with its unit. */
-export function formatMeasure(value: number | null | undefined, measure: Pick<Measure, 'unit'>): string {
+/** A value with its unit. A whole count has no decimals. */
+export function formatMeasure(
+  value: number | null | undefined,
+  measure: Pick<Measure, 'unit' | 'is_ratio'>,
+): string {
   if (value === null || value === undefined || !Number.isFinite(value)) return '–'
   if (measure.unit === '%') return `${formatShort(value * 100)} %`
   const { name, size } = unitOf(measure, [value])
-  return name ? `${formatShort(value / size)} ${name}` : formatShort(value)
+  const isCount = !measure.is_ratio && (name === '' || name === 'B') && Number.isInteger(value)
+  return `${isCount ? formatNumber(value) : formatShort(value / size)} ${name}`.trimEnd()
 }
 
 /** Formats a number with about three significant digits. From 100 upwards, it rounds to a whole number. */

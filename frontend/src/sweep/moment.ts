@@ -1,5 +1,5 @@
 /** Words one run of a sweep: the cause, from the replay, and the value, from the stored row. */
-import { sentenceOf } from '../run/commands'
+import { COMMANDS, sentenceOf } from '../run/commands'
 import { asEvent } from '../run/scenario'
 import { capitalise, plural } from '../util/format'
 import type { MetricMoment } from '../wire/messages.gen'
@@ -10,16 +10,11 @@ function causeText({ fault, more, cause }: MetricMoment, name: (id: string) => s
   if (!fault) return cause
   const event = asEvent(fault)
   const { subject, past } = sentenceOf(event, name)
-  const ids = Array.isArray(event.nodes) ? event.nodes : event.node ? [event.node] : []
-  const [first] = event.link ?? ids
+  const ids = Array.isArray(event.nodes) ? event.nodes : []
+  const isNamed = /^\[?\{(node|link|id)\}/.test(COMMANDS[event.do].subject) && event.node !== '*'
+  const noun = ids.length > 1 || event.do === 'add-link' ? 'Nodes' : event.link ? 'Link' : 'Node'
   // A noun goes before a name, which must keep its letter case.
-  const isNamed = first !== undefined && first !== '*' && subject.startsWith(name(first))
-  const noun = event.link ? (event.do === 'add-link' ? 'Nodes' : 'Link') : ids.length > 1 ? 'Nodes' : 'Node'
-  const who = isNamed
-    ? `${noun} ${subject}`
-    : event.do === 'add-node'
-      ? `Node ${subject}`
-      : capitalise(subject)
+  const who = isNamed && (ids.length || !event.nodes) ? `${noun} ${subject}` : capitalise(subject)
   return `${who} ${past}${more ? `, with ${plural(more, 'other fault')}` : ''}.`
 }
 

@@ -12,10 +12,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": "The delivery ratio was {}."
+    "says": "The delivery ratio was {}.",
+    "is_ratio": true
   },
   "delivery_of_published": {
-    "title": "delivery to all subscribers",
+    "title": "delivery ratio of all subscribers",
     "group": "Outcome",
     "better": "more",
     "unit": "%",
@@ -24,10 +25,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": true
   },
   "delivery_of_routed": {
-    "title": "delivery to known subscribers",
+    "title": "delivery ratio of known subscribers",
     "group": "Outcome",
     "better": "more",
     "unit": "%",
@@ -36,7 +38,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": true
   },
   "delay_s": {
     "title": "time until delivery",
@@ -48,7 +51,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": true,
     "is_offered": true,
-    "says": "The average delivery took {}."
+    "says": "The average delivery took {}.",
+    "is_ratio": false
   },
   "last_delivery_s": {
     "title": "time until the last delivery",
@@ -60,19 +64,21 @@ export const METRICS = {
     "family": "",
     "of_delivered": true,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "late_ratio": {
-    "title": "late deliveries",
+    "title": "share of late deliveries",
     "group": "Outcome",
     "better": "less",
     "unit": "%",
     "counted": false,
-    "help": "More than 1 s after publication: a node stored the event until there was a route.",
+    "help": "More than 1 s after publication, for example because a node stored it.",
     "family": "",
     "of_delivered": true,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "hops_per_delivery": {
     "title": "hops per delivery",
@@ -84,10 +90,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": true,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": true
   },
   "most_hops": {
-    "title": "most hops of a delivery",
+    "title": "hops of the longest route",
     "group": "Outcome",
     "better": "less",
     "unit": "",
@@ -96,7 +103,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": true,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "transmissions_per_publication": {
     "title": "transmissions per publication",
@@ -108,7 +116,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": true
   },
   "all_messages_per_publication": {
     "title": "messages of all kinds per publication",
@@ -120,7 +129,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": true
   },
   "messages_per_publication": {
     "title": "messages of all kinds per publication",
@@ -132,7 +142,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": false,
-    "says": ""
+    "says": "",
+    "is_ratio": true
   },
   "transmissions_per_delivery": {
     "title": "transmissions per delivery",
@@ -144,7 +155,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": true
   },
   "messages": {
     "title": "messages",
@@ -156,10 +168,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "sent_by": {
-    "title": "messages sent by a node ({})",
+    "title": "transmissions of {}",
     "group": "Cost",
     "better": "less",
     "unit": "",
@@ -168,19 +181,21 @@ export const METRICS = {
     "family": "senders",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "upkeep_per_s": {
-    "title": "control overhead per second",
+    "title": "control transmissions per second",
     "group": "Cost",
     "better": "less",
     "unit": "",
-    "counted": false,
-    "help": "The transmissions of all nodes that carry no publication.",
+    "counted": true,
+    "help": "The control overhead: the transmissions of all nodes that carry no publication.",
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "subscription_upkeep_per_s": {
     "title": "subscription messages per second",
@@ -192,7 +207,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "transmissions_per_subscription": {
     "title": "transmissions per subscription and minute",
@@ -204,22 +220,24 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "upkeep": {
-    "title": "transmissions per node for {}",
+    "title": "transmissions per node and second for {}",
     "group": "Cost",
     "better": "less",
-    "unit": "a second",
+    "unit": "",
     "counted": true,
     "help": "The average per node. A multi-hop message counts at every hop.",
     "family": "purpose",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "memory": {
-    "title": "numbers kept for {}",
+    "title": "numbers stored per node for {}",
     "group": "Cost",
     "better": "less",
     "unit": "",
@@ -228,7 +246,8 @@ export const METRICS = {
     "family": "purpose",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "bytes": {
     "title": "bytes sent",
@@ -240,7 +259,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "bytes_for": {
     "title": "bytes sent for {}",
@@ -252,7 +272,8 @@ export const METRICS = {
     "family": "traffic",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "air_time_s": {
     "title": "air time",
@@ -264,7 +285,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "energy_j": {
     "title": "energy use",
@@ -276,7 +298,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "listening_j": {
     "title": "energy use for listening",
@@ -288,7 +311,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "most_bytes": {
     "title": "bytes sent by the busiest node",
@@ -300,7 +324,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "most_air_time_s": {
     "title": "air time of the busiest node",
@@ -312,7 +337,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "most_energy_j": {
     "title": "energy use of the busiest node",
@@ -324,7 +350,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "publications": {
     "title": "publications",
@@ -336,7 +363,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "unfinished": {
     "title": "unfinished publications",
@@ -348,7 +376,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "kept": {
     "title": "kept deliveries",
@@ -360,7 +389,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "missed": {
     "title": "missed deliveries",
@@ -372,7 +402,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "on_its_way": {
     "title": "deliveries still on their way",
@@ -384,10 +415,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "out_of_reach": {
-    "title": "subscribers out of reach",
+    "title": "publication–subscriber pairs out of reach",
     "group": "Outcome",
     "better": "",
     "unit": "",
@@ -396,7 +428,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "expected": {
     "title": "deliveries expected",
@@ -408,10 +441,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "delivered": {
-    "title": "deliveries",
+    "title": "deliveries to reachable subscribers",
     "group": "Outcome",
     "better": "more",
     "unit": "",
@@ -420,10 +454,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "subscribed": {
-    "title": "subscribers of all publications",
+    "title": "publication–subscriber pairs",
     "group": "Outcome",
     "better": "",
     "unit": "",
@@ -432,7 +467,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "received": {
     "title": "deliveries to all subscribers",
@@ -444,10 +480,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "routed": {
-    "title": "subscribers that brokers knew",
+    "title": "publication–subscriber pairs that brokers knew",
     "group": "Outcome",
     "better": "",
     "unit": "",
@@ -456,10 +493,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "duplicates": {
-    "title": "duplicates",
+    "title": "duplicate deliveries",
     "group": "Outcome",
     "better": "less",
     "unit": "",
@@ -468,10 +506,11 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "overflows": {
-    "title": "overflows of tables",
+    "title": "entries and messages lost to overflows",
     "group": "Outcome",
     "better": "less",
     "unit": "",
@@ -480,7 +519,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "transmissions": {
     "title": "transmissions of publications",
@@ -492,7 +532,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "hops": {
     "title": "hops of all deliveries",
@@ -504,7 +545,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "events": {
     "title": "engine events",
@@ -516,7 +558,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "end_s": {
     "title": "virtual time simulated",
@@ -528,7 +571,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "healed_s": {
     "title": "time to heal",
@@ -540,7 +584,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": "Healing took {}."
+    "says": "Healing took {}.",
+    "is_ratio": false
   },
   "delivery_while_healing": {
     "title": "delivery ratio while healing",
@@ -552,7 +597,8 @@ export const METRICS = {
     "family": "",
     "of_delivered": false,
     "is_offered": true,
-    "says": "The delivery ratio while healing was {}."
+    "says": "The delivery ratio while healing was {}.",
+    "is_ratio": false
   },
   "stabilised_s": {
     "title": "time until the {} is stable",
@@ -564,7 +610,8 @@ export const METRICS = {
     "family": "layer",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "stabilised_rounds": {
     "title": "rounds until the {} is stable",
@@ -576,7 +623,8 @@ export const METRICS = {
     "family": "layer",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "legitimate_s": {
     "title": "time since when the {} is legitimate",
@@ -588,7 +636,8 @@ export const METRICS = {
     "family": "layer",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "wrong": {
     "title": "wrong variables of the {}",
@@ -600,7 +649,8 @@ export const METRICS = {
     "family": "layer",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "sent": {
     "title": "{} messages",
@@ -612,10 +662,11 @@ export const METRICS = {
     "family": "message",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "records": {
-    "title": "subscriptions kept by a node ({})",
+    "title": "subscriptions stored by {}",
     "group": "Cost",
     "better": "less",
     "unit": "",
@@ -624,7 +675,8 @@ export const METRICS = {
     "family": "nodes",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "count": {
     "title": "count of {}",
@@ -636,7 +688,8 @@ export const METRICS = {
     "family": "counter",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "mean": {
     "title": "mean of {}",
@@ -648,10 +701,11 @@ export const METRICS = {
     "family": "observed",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "travel": {
-    "title": "{} messages",
+    "title": "{}",
     "group": "Messages",
     "better": "less",
     "unit": "",
@@ -660,18 +714,20 @@ export const METRICS = {
     "family": "cost",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   },
   "dropped": {
-    "title": "messages lost ({})",
+    "title": "lost receptions ({})",
     "group": "Messages",
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "",
+    "help": "A broadcast counts once for each neighbour that does not receive it.",
     "family": "reason",
     "of_delivered": false,
     "is_offered": true,
-    "says": ""
+    "says": "",
+    "is_ratio": false
   }
 } as const;

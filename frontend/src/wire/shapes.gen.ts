@@ -86,7 +86,7 @@ export const SHAPES = {
 
   ErrorMessage: {"type": {"is": ["error"]}, "ref": {"any": ["number", "null"]}, "path": "string", "value": "string", "allowed": "string", "message": "string"},
 
-  EventMessage: {"type": {"is": ["event"]}, "index": {"any": ["number", "null"]}, "event": {"map": "unknown"}, "by": {"is": ["owner", "scenario", "event", "workload"]}},
+  EventMessage: {"type": {"is": ["event"]}, "index": {"any": ["number", "null"]}, "event": {"map": "unknown"}, "by": {"is": ["owner", "scenario", "event", "workload"]}, "named": {"any": [{"map": "unknown"}, "null"]}},
 
   Example: {"name": "string", "title": "string", "summary": "string", "is_sweep": "boolean"},
 
@@ -134,7 +134,7 @@ export const SHAPES = {
 
   Hello: {"type": {"is": ["hello"]}, "v": "number", "token": {"any": ["string", "null"]}},
 
-  History: {"type": {"is": ["history"]}, "t": {"list": "number"}, "wrong": {"list": {"list": "number"}}, "since": {"list": {"any": ["number", "null"]}}, "publications": "Reached", "attached": "Attached", "log": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}},
+  History: {"type": {"is": ["history"]}, "t": {"list": "number"}, "wrong": {"list": {"list": "number"}}, "since": {"list": {"any": ["number", "null"]}}, "publications": "Reached", "attached": "Attached", "log": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "named": {"map": {"map": "unknown"}}},
 
   Hunt: {"t": "number", "state": {"is": ["open", "found", "given up"]}, "guesses": "number", "latest": {"list": "string"}, "close": "boolean"},
 

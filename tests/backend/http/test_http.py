@@ -386,6 +386,7 @@ def test_get_responses_conform_to_their_openapi_schemas(server: Serving) -> None
     queries = {
         "/api/sessions/{id}/nodes/{node}/origin": "?layer=neighbourhood&fact=Neighbours",
         "/api/sessions/{id}/layers/{layer}/messages": "?t=1",
+        "/api/sessions/{id}/moment": "?metric=healed_s",
     }
     names = {
         "/api/networks/{name}": "mesh-17",

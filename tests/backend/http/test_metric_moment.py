@@ -1,0 +1,55 @@
+"""Tests the route that finds the moment of a metric, and that a session names the nodes of a random fault."""
+
+import pytest
+
+from backend.live import _metric_moment
+from engine.core.errors import ScenarioError
+from engine.run.batch import play_one
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.backend.support import scenario
+
+pytestmark = pytest.mark.slow
+
+RANDOM = {"t": 10, "do": "fail-node", "nodes": {"role": "router", "count": 1}}
+DOCUMENT = scenario(events=[RANDOM], duration_s=40)
+
+
+def failed_node():
+    run = Run(load_scenario(DOCUMENT))
+    run.advance(10)
+    (node,) = run.schedule.registry.failed
+    return node
+
+
+@pytest.mark.hosts("local", "processes")
+def test_a_session_finds_the_recovery_that_a_sweep_has_measured_and_does_not_move(server):
+    path = f"/api/sessions/{server.create({'scenario': DOCUMENT, 'play': False})['id']}"
+    found = server.http.get(f"{path}/moment?metric=healed_s").json()
+    assert found["to_s"] - found["from_s"] == play_one(DOCUMENT, {}, "interpreted")["healed_s"]
+    assert found["fault"] == {"t": 10, "do": "fail-node", "node": failed_node()}
+    assert server.http.get(path).json()["t"] == 0
+    refused = server.http.get(f"{path}/moment?metric=heal_s")
+    assert (refused.status_code, refused.json()["error"]["message"]) == (422, "no such metric")
+
+
+@pytest.mark.hosts("local")
+def test_the_replay_for_a_moment_ends_at_its_limit_and_when_nobody_wants_it(server, monkeypatch):
+    id = server.create({"scenario": DOCUMENT, "play": False})["id"]
+    with pytest.raises(ScenarioError, match="another run"):
+        _metric_moment.moment_search(server.sessions.live[id].main, "messages", lambda: False)()
+    monkeypatch.setattr(_metric_moment, "MOST_CPU_S", -1)
+    refused = server.http.get(f"/api/sessions/{id}/moment?metric=messages")
+    assert (refused.status_code, refused.json()["error"]["message"]) == (422, "the run is too long to search")
+
+
+@pytest.mark.hosts("local")
+def test_viewers_learn_which_node_a_random_fault_has_chosen_also_if_they_come_later(server):
+    named = {"t": 10, "do": "fail-node", "node": failed_node()}
+    session = server.create({"scenario": DOCUMENT, "from_s": 9.9, "play": False})
+    with server.viewer(session) as owner:
+        owner.send(type="play")
+        event = owner.until("event")
+        assert (event["event"], event["named"]) == (RANDOM, named)
+        with server.viewer(session, owner=False) as late:
+            assert late.all("welcome")[0]["history"]["named"] == {"0": named}

@@ -1,0 +1,152 @@
+"""Tests the moment of every metric against a reading of the run's report."""
+
+from functools import cache
+
+import pytest
+
+from engine.run._books import books_of
+from engine.run._moments import moment_of
+from engine.run.metrics import METRICS, Results
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+WARMUP_S, FAULT_S = 17, 22
+
+
+def publications(nodes, times):
+    return [{"t": t, "do": "publish", "node": nodes[t % len(nodes)], "channel": "c"} for t in times]
+
+
+def played(protocol, topology, subscribers, events, duration_s, **more):
+    subscriptions = [{"t": 1, "do": "subscribe", "node": v, "channel": "c"} for v in subscribers]
+    document = {"version": 1, "seed": 2, "topology": topology, "protocol": protocol, "duration_s": duration_s}
+    run = Run(load_scenario(document | {"events": subscriptions + events, "warmup_s": WARMUP_S} | more))
+    run.advance(duration_s)
+    return run
+
+
+@cache
+def run_of(name):
+    line = {"kind": "line", "n": 5}
+    if name == "mft":  # a broker stores the publication for the subscriber behind the cut
+        events = [*publications("0", (18, 20, 22)), {"t": 20.001, "do": "fail-link", "link": ["3", "4"]}]
+        return played({"name": "mft"}, line, "24", events, 30)
+    if name == "flooding":
+        events = [*publications("0", (15, 18, 20)), {"t": 19, "do": "fail-node", "node": "3"}]
+        return played({"name": "flooding"}, line, "24", events, 25)
+    events = [*publications("dr", range(15, 36)), {"t": FAULT_S, "do": "fail-node", "node": "r"}]
+    events += [{"t": FAULT_S, "do": "fail-node", "node": "a"}] * (name == "never heals")
+    protocol = {"name": "psvr", "params": {"root": "r", "lease_s": 4, "forget_s": 12}}
+    topology, radio = {"kind": "builtin", "name": "psvr-fig5"}, {"kind": "ideal", "delay_s": 0.4}
+    if name == "never heals":
+        return played(protocol, topology, "ab", [e for e in events if e["t"] < 24], 25, radio=radio)
+    return played(protocol, topology, "ab", events, 60, radio=radio)
+
+
+def expected_moment(report, column):
+    """Return the fields that the report implies, or None for a metric that this test does not know."""
+    name, _, member = column.partition(".")
+    published = [p for p in report["publications"] if p["t"] >= WARMUP_S]
+    pairs = [(p, v) for p in published for v in p["expected"] + p["out_of_reach"]]
+    got = [(p, v) for p, v in pairs if v in p["delivered"]]
+    lacking = [(p, v) for p, v in pairs if v not in p["delivered"]]
+    missed = [(p, v) for p, v in lacking if v in p["expected"]]
+    fault, nodes = report["stabilisation"]["faults"][-1], report["radio_use"]["nodes"]
+
+    def first(found):
+        return (
+            {"t": found[0][0]["t"], "node": found[0][1]} if found else {"t": published[0]["t"], "node": None}
+        )
+
+    def delivery(size):
+        p, v = max(got, key=lambda pair: size(pair[0], pair[0]["delivered"][pair[1]]))
+        return {
+            "t": p["t"],
+            "from_s": p["t"],
+            "to_s": p["delivered"][v]["t"],
+            "publication": int(p["id"][1:]),
+        }
+
+    def healing():
+        if not report["legitimacy"]:
+            return {"t": 0, "healed": None}
+        seconds = fault["layers"][member or "all"]["seconds"]
+        to_s = report["end_s"] if seconds is None else fault["t"] + seconds
+        t = to_s - 0.1 if seconds else to_s  # the judges take a sample every 0.1 s
+        return {"t": t, "from_s": fault["t"], "to_s": to_s, "healed": seconds is not None}
+
+    def while_healing():
+        to_s = healing().get("to_s", report["end_s"])
+        times = [p["t"] for p, _ in missed if fault["t"] <= p["t"] < to_s]
+        return {"t": times[0] if times else fault["t"] if report["legitimacy"] else 0}
+
+    def legitimate():
+        since_s = report["legitimacy"][member]["since_s"]
+        return {"t": report["end_s"] if since_s is None else max(0, since_s - 0.1)}
+
+    def busiest(field):
+        return {"t": WARMUP_S, "node": nodes["node"][nodes[field].index(max(nodes[field]))]}
+
+    readings = {
+        "delivery_ratio delivered missed": lambda: first(missed),
+        "delivery_of_published received": lambda: first(lacking),
+        "out_of_reach": lambda: first([(p, v) for p, v in pairs if v in p["out_of_reach"]]),
+        "kept on_its_way": lambda: first([(p, v) for p, v in missed if v in p[name]]),
+        "delay_s last_delivery_s late_ratio": lambda: delivery(lambda p, d: round(d["t"] - p["t"], 6)),
+        "hops hops_per_delivery most_hops": lambda: delivery(lambda _, d: d["hops"]),
+        "transmissions transmissions_per_publication transmissions_per_delivery": lambda: {
+            "t": max(published, key=lambda p: p["messages"])["t"]
+        },
+        "duplicates": lambda: {"t": next((p for p in published if p["duplicates"]), published[0])["t"]},
+        "unfinished": lambda: {"t": next((p for p in published if p["on_its_way"]), published[0])["t"]},
+        "publications expected subscribed routed": lambda: first([]),
+        "healed_s stabilised_s stabilised_rounds": healing,
+        "delivery_while_healing": while_healing,
+        "legitimate_s": legitimate,
+        "most_bytes": lambda: busiest("bytes"),
+        "most_air_time_s": lambda: busiest("air_time_s"),
+        "most_energy_j": lambda: busiest("energy_j"),
+        "memory wrong records": lambda: {"t": report["end_s"]},
+        "overflows events end_s": lambda: {"t": 0},
+        "all_messages_per_publication messages_per_publication messages sent_by upkeep_per_s upkeep bytes bytes_for "
+        "subscription_upkeep_per_s transmissions_per_subscription air_time_s energy_j listening_j sent travel dropped "
+        "count mean": lambda: {"t": WARMUP_S, "publication": None},
+    }
+    return next((read() for names, read in readings.items() if name in names.split()), None)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["heals", "never heals", "flooding", "mft"])
+def test_the_moment_of_every_metric_agrees_with_the_report(name):
+    run = run_of(name)
+    report, results = run_report(run), Results(run)
+    columns = [column for metric in METRICS for column in metric.names(run.protocol)]
+    for column in [*columns, "delay_s.p95", "count.own", "mean.own"]:
+        found = moment_of(results, column)
+        if column == "delivery_of_routed":  # the report does not say which subscribers the brokers knew
+            p = report["publications"][found["publication"] - 1]
+            assert found["node"] in set(p["expected"]) - set(p["delivered"])
+            continue
+        expected = expected_moment(report, column)
+        assert expected is not None, f"{column} needs a reading"
+        assert {key: found[key] for key in expected} == pytest.approx(expected), column
+
+
+@pytest.mark.slow
+def test_the_moment_of_a_recovery_names_the_fault_and_counts_the_missed_publications():
+    run = run_of("heals")
+    found, report = moment_of(Results(run), "healed_s"), run_report(run)
+    assert found["fault"] == {"t": FAULT_S, "do": "fail-node", "node": "r"}
+    a, b = (sum(p["t"] >= FAULT_S and v not in p["delivered"] for p in report["publications"]) for v in "ab")
+    assert found["detail"] == f"a missed {a} publications, and 1 other subscriber missed {b}."
+    assert moment_of(Results(run_of("never heals")), "healed_s")["more"] == 1
+
+
+def test_a_publication_that_is_in_transit_at_the_end_is_not_called_missed():
+    run = played({"name": "flooding"}, {"kind": "line", "n": 3}, "2", publications("0", (18, 20)), 20)
+    assert moment_of(Results(run), "unfinished")["publication"] == 2
+    assert moment_of(Results(run), "delivery_ratio")["cause"] == ""
+    cut_short = Results(run, books=books_of(run, 0))
+    assert moment_of(cut_short, "on_its_way")["cause"] == "Publication p2 was still on its way to 2."
+    assert moment_of(cut_short, "missed")["publication"] is None
