@@ -21,6 +21,8 @@ export class BaseScenario {
   eventless = $state(false)
   /** Whether all seeds use the network of the run. */
   sameNetwork = $state(false)
+  /** The scenario is that of a stored sweep, whose networks change only if the user asks for it. */
+  isStored = $state(false)
 
   readonly source = $derived(this.copied ?? run.scenario)
   readonly ofThisRun = $derived(this.copied === null)
@@ -30,7 +32,9 @@ export class BaseScenario {
       generatorsOf(this.schema).some(({ kind, random }) => random && kind === this.source?.topology.kind),
   )
   /** Events name links, which the networks of other seeds do not have. */
-  readonly namesLinks = $derived(!this.eventless && (this.source?.events ?? []).some(({ link }) => link))
+  readonly namesLinks = $derived(
+    !this.eventless && !this.isStored && (this.source?.events ?? []).some(({ link }) => link),
+  )
   private readonly keepsNetwork = $derived(this.random && (this.sameNetwork || this.namesLinks))
   private readonly ownNetwork = $derived(this.source && writtenNetwork(this.source))
   /** The network of the run has yet to be written down. */
@@ -74,6 +78,6 @@ export class BaseScenario {
   start(copied: Scenario | null): void {
     this.copied = copied
     this.chosenDuration = this.chosenWarmup = undefined
-    this.traffic = this.eventless = this.sameNetwork = false
+    this.traffic = this.eventless = this.sameNetwork = this.isStored = false
   }
 }

@@ -130,6 +130,21 @@ export function valueAt(document: unknown, path: string): unknown {
   }, document)
 }
 
+/**
+ * Returns `stored` with the fields that differ between `before` and `after`. The form fills in defaults, and the server
+ * reuses the runs of a sweep only if nothing but the repetitions differs.
+ */
+export function withChanges(
+  stored: SweepDocument,
+  before: SweepDocument,
+  after: SweepDocument,
+): SweepDocument {
+  const changed = Object.keys({ ...before, ...after })
+    .filter((key) => JSON.stringify(valueAt(before, key)) !== JSON.stringify(valueAt(after, key)))
+    .map((key): [string, unknown] => [key, valueAt(after, key)])
+  return { ...stored, ...Object.fromEntries(changed) }
+}
+
 /** Reads a sweep document. Throws an Error that says what is wrong. */
 export function readSweep(text: string): SweepDocument {
   let value: unknown

@@ -5,7 +5,8 @@ import { run } from '../run/run.svelte'
 import type { CatalogueEntry, Job, Problem, Protocol, SweepEstimate } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { BaseScenario } from './baseScenario.svelte'
-import { pathOf, pathsOf, runsOf, valueAt } from './document'
+import { isSameValue } from './compositeAxes'
+import { pathOf, pathsOf, runsOf, valueAt, withChanges } from './document'
 import type { Axis, PlainAxis, SweepDocument } from './document'
 import { fieldsToVary, isComposite, titleOfPath } from './fields'
 import type { SweepField } from './fields'
@@ -17,12 +18,14 @@ import { missingTraffic, withTimeToArrive } from './traffic'
 const REPETITIONS = 60
 const SETTLED_MS = 400
 
-class Draft {
+export class Draft {
   protocols = $state.raw<Protocol[]>([])
-  private networks = $state.raw<CatalogueEntry[]>([])
+  networks = $state.raw<CatalogueEntry[]>([])
   readonly scenario = new BaseScenario()
-  /** Whether the full form is shown instead of the ready questions. */
+  /** Whether the draft is shown instead of the ready questions. */
   editing = $state(false)
+  /** What is shown below the draft's sentence. */
+  unfolded = $state<'form' | 'json' | null>(null)
   /** Why the protocols and the schema could not be loaded. */
   loadProblem = $state.raw<Problem | null>(null)
   origin = $state('')
@@ -80,7 +83,9 @@ class Draft {
       measureOf(this.measured[0] ?? 'messages', this.protocol).title,
     ),
   )
-  readonly document = $derived<SweepDocument | null>(
+  /** The stored sweep that is being revised, and what the form made of it before any change. */
+  private revised = $state.raw<{ stored: SweepDocument; copy: SweepDocument } | null>(null)
+  private readonly ofForm = $derived<SweepDocument | null>(
     this.base && {
       ...this.rest,
       version: 1,
@@ -93,15 +98,38 @@ class Draft {
       metrics: this.metrics,
     },
   )
-  readonly runs = $derived(this.document ? runsOf(this.document) : 0)
-  readonly ready = $derived(
-    this.document !== null &&
-      Object.keys(this.errors).length === 0 &&
-      (this.repetitions ?? 0) >= 1 &&
-      (this.scenario.duration ?? 0) > 0 &&
-      !this.scenario.lacksNetwork &&
-      (this.axes.length > 0 || (this.repetitions ?? 0) > 1),
+  readonly document = $derived.by(() => {
+    if (!this.revised || !this.ofForm) return this.ofForm
+    const { stored, copy } = this.revised
+    // The default title changes as the names of the fields arrive, which is no change by the user.
+    const changed = withChanges(stored, copy, { ...this.ofForm, name: copy.name })
+    // The old title would name another question.
+    const isOther = !isSameValue(pathsOf(changed.axes), pathsOf(stored.axes))
+    return isOther ? { ...changed, name: this.defaultTitle } : changed
+  })
+  readonly isRevised = $derived.by(
+    () => this.revised !== null && (this.hasErrors || !isSameValue(this.document, this.revised.stored)),
   )
+  /** The server will reuse the runs of the revised sweep. */
+  readonly onlyAddsSeeds = $derived.by(() => {
+    if (!this.revised || !this.document) return false
+    const { stored } = this.revised
+    const { repetitions } = this.document
+    return repetitions > stored.repetitions && isSameValue(this.document, { ...stored, repetitions })
+  })
+  readonly runs = $derived(this.document ? runsOf(this.document) : 0)
+  private readonly hasErrors = $derived(Object.keys(this.errors).length > 0)
+  /** What the user has to do before the sweep can run; empty: nothing. */
+  readonly obstacle = $derived.by(() => {
+    if (!this.document) return 'The run is still loading.'
+    if (this.hasErrors) return 'Some values cannot be read.'
+    if ((this.scenario.duration ?? 0) <= 0) return 'Say how long a run lasts.'
+    if (this.document.repetitions < 1) return 'Choose at least one seed.'
+    return this.axes.length || this.document.repetitions > 1
+      ? ''
+      : 'Choose a parameter to vary, or several seeds.'
+  })
+  readonly ready = $derived(!this.obstacle && !this.scenario.lacksNetwork)
 
   async load(): Promise<void> {
     try {
@@ -204,10 +232,23 @@ class Draft {
     if (next.length) this.metrics = withDeliveryRatio(next)
   }
 
+  /** Makes a metric the first, which the chart shows, and keeps the `others`. */
+  lead(name: string, others: readonly string[] = this.measured): void {
+    this.metrics = importantFirst([name], withDeliveryRatio([...others, name]))
+  }
+
+  /** Starts from a stored sweep. Fields that the user does not change stay exactly as they are stored. */
+  revise(stored: SweepDocument): void {
+    this.copyDocument(stored)
+    this.scenario.isStored = true
+    this.revised = this.ofForm && { stored, copy: this.ofForm }
+  }
+
   /** Starts from a copy of a document. `origin` says in words where it comes from. */
   copyDocument(document: SweepDocument, origin = 'Copy of another sweep'): void {
     this.origin = origin
     this.editing = true
+    this.unfolded = null
     const { version: _, name, base, axes, repetitions, first_seed, compare, metrics, ...rest } = document
     this.scenario.start(base)
     this.name = name

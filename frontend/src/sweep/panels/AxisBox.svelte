@@ -4,23 +4,26 @@
   import { shortAxis, parseAxis, parseValues, formatAxis } from '../axisText'
   import { lengthOf } from '../document'
   import type { PlainAxis } from '../document'
-  import { draft } from '../draft.svelte'
+  import type { Draft } from '../draft.svelte'
   import { choicesOf, titleOfPath } from '../fields'
   import { axisOfOptions } from '../proposals'
 
   interface Props {
+    draft: Draft
     axis: PlainAxis
     /** Axes that change in proportion. */
     along?: readonly PlainAxis[]
+    /** The choices are shown at first. */
+    unfolded?: boolean
   }
-  let { axis, along = [] }: Props = $props()
+  let { draft, axis, along = [], unfolded = false }: Props = $props()
   const field = $derived(draft.field(axis.path))
   const title = $derived(titleOfPath(axis.path, draft.fields))
   const choices = $derived(choicesOf(axis, field?.options ?? []))
   const compared = $derived(draft.compare === axis.path)
   const wrong = $derived(draft.errors[axis.path])
   const unplayable = $derived(draft.unplayable[axis.path] ?? {})
-  let open = $state(false)
+  let open = $derived(unfolded)
   /** Text being typed; null: the text of the axis. */
   let typed = $state<string | null>(null)
 

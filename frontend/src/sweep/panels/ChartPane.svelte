@@ -1,19 +1,24 @@
-<!-- Shows a sweep's headline, its chart with the chart's settings, and the results as a table. -->
+<!-- Shows a sweep's headline, its progress, and its chart with the chart's settings. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte'
   import { plural, capitalise } from '../../util/format'
-  import ErrorMessage from '../../ui/ErrorMessage.svelte'
-  import type { Problem } from '../../wire/messages.gen'
+  import Popover from '../../ui/Popover.svelte'
+  import { theme } from '../../util/theme.svelte'
   import { averaging } from '../averaging'
   import { specOf } from '../charts/spec'
+  import { colorsOf } from '../dimensions'
   import { caption, coverage, findingOf } from '../finding'
+  import { splitAtNames } from '../headline'
   import { withoutBreaks } from '../measures'
   import { MOST_DOTS } from '../result.svelte'
   import type { Result } from '../result.svelte'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
   import Exports from './Exports.svelte'
+  import SweepStatus from './SweepStatus.svelte'
 
-  let { result }: { result: Result } = $props()
+  /** `children` are further links beside the progress. */
+  let { result, children }: { result: Result; children: Snippet } = $props()
   const { view, cells, dots, measure, shown, progress, job } = $derived(result)
   const spec = $derived(view && specOf({ view, cells, dots, measure, ...shown }))
   const finding = $derived(
@@ -43,26 +48,32 @@
   const under = $derived(
     spec && view ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim() : '',
   )
-  const thinned = $derived.by(() => {
-    if (!drawn || drawn.run.length >= drawn.of) return ''
-    if (drawn.run.length >= MOST_DOTS)
-      return ` ${plural(drawn.run.length, 'dot')} of ${plural(drawn.of, 'run')}.`
+  /** The chart itself says if it draws only a sample of the dots. */
+  const unmeasured = $derived.by(() => {
+    if (!drawn || drawn.run.length >= Math.min(drawn.of, MOST_DOTS)) return ''
     if (averaged && seeds) return '' // `averaged` counts these runs
-    return ` ${plural(drawn.of - drawn.run.length, 'run')} without a value.`
+    return `${plural(drawn.of - drawn.run.length, 'run')} without a value.`
   })
-  let adding = $state(false)
-  let refused = $state.raw<Problem | null>(null)
-
-  /**
-   * Repeats the sweep with more seeds. An error appears beside the button, because on a phone the other errors are far
-   * below.
-   */
-  async function addSeeds(): Promise<void> {
-    const asked = result
-    adding = true
-    await asked.startAgain(asked.moreSeeds)
-    ;[adding, refused, asked.actionError] = [false, asked.actionError, null]
-  }
+  const isEmpty = $derived(!result.shownSummary?.points.length)
+  const hasDots = $derived(Boolean(drawn?.run.length) && !['heat', 'table'].includes(view?.chart ?? ''))
+  const details = $derived([...finding.details, finding.uncertainty ?? ''].join(' ').trim())
+  /** What the chart leaves out. A reader needs to see this without a click. */
+  const gaps = $derived(
+    [
+      unmeasured,
+      coverage(progress, drawn?.of ?? null),
+      result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
+      cells.some(({ biased }) => biased) && 'Hollow marks and * look better than they are; see Details.',
+    ]
+      .filter(Boolean)
+      .join(' '),
+  )
+  const headline = $derived.by(() => {
+    const dim = result.dim('protocol')
+    if (!dim || !result.document) return [{ text: finding.headline, color: undefined }]
+    const colors = colorsOf(dim, result.document.base.protocol.name, theme.name)
+    return splitAtNames(finding.headline, dim.names).map(({ text, at }) => ({ text, color: colors[at] }))
+  })
 
   /** The title and the text that stand in for the chart while no run is finished. */
   function whyEmpty(): string[] {
@@ -83,9 +94,29 @@
   }
 </script>
 
-{#if !result.shownSummary?.points.length}
-  {const [title, text] = $derived(whyEmpty())}
-  <div class="empty" data-testid="sweep-empty">
+{#if isEmpty}
+  <h1 class="page-title">{whyEmpty()[0]}</h1>
+{:else}
+  <h1 class="page-title" data-testid="finding">
+    {#each headline as { text, color }, i (i)}<span style:color>{withoutBreaks(text)}</span>{/each}
+  </h1>
+{/if}
+<SweepStatus {result} hint={hasDots ? 'Each dot is one run. Click it to watch it.' : ''}>
+  {#if !isEmpty}
+    <Popover label="Details" width={440} floats buttonClass="link">
+      {#snippet button()}Details{/snippet}
+      <div class="stack">
+        <h2 class="heading">{job?.name || 'Untitled sweep'}</h2>
+        {#if details}<p data-testid="finding-details">{details}</p>{/if}
+        {#if finding.open}<p>More seeds may give a clear answer.</p>{/if}
+        <p class="mute">{under}</p>
+      </div>
+    </Popover>
+  {/if}
+  {@render children()}
+</SweepStatus>
+{#if isEmpty}
+  <div class="figure empty" data-testid="sweep-empty">
     <svg width="240" height="72" viewBox="0 0 240 72" aria-hidden="true">
       <path d="M10 62h220" stroke="var(--line-2)" stroke-width="2" />
       <path
@@ -102,37 +133,23 @@
         <circle cx="140" cy="40" r="3" /><circle cx="190" cy="46" r="3" />
       </g>
     </svg>
-    <h1 class="page-title">{title}</h1>
-    <p class="lead">{text}</p>
+    <p class="lead">{whyEmpty()[1]}</p>
   </div>
 {:else if view && spec}
-  <h1 class="page-title" data-testid="finding">{withoutBreaks(finding.headline)}</h1>
-  <p class="lead">{coverage(progress, drawn?.of ?? null)} Each dot is one run. Click it to watch it.</p>
+  {#if gaps}<p class="help">{gaps}</p>{/if}
   <div class="figure">
     <Chart {result} {spec} title={finding.headline} caption="{under} Engine {job?.engine}." />
   </div>
-  <div class="bottom">
-    <ChartControls {result} {view} />
-    <Exports {result} />
-  </div>
 {/if}
+<div class="bottom">
+  {#if view && !isEmpty}<ChartControls {result} {view} />{/if}
+  {#if job}<Exports {result} />{/if}
+</div>
 
 <style>
   h1 {
+    margin-top: 18px;
     text-wrap: balance;
-  }
-  .answer {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px 16px;
-    color: var(--ink-2);
-  }
-  .answer p {
-    flex: 1 1 300px;
-  }
-  .answer p:empty {
-    display: none;
   }
   .figure {
     flex: 1 1 0;
@@ -144,24 +161,21 @@
   .bottom {
     display: flex;
     align-items: end;
-    justify-content: space-between;
     gap: 12px;
     margin-top: 8px;
   }
+  .bottom > :global(.popover) {
+    margin-left: auto;
+  }
   .empty {
-    margin: auto 0;
-    padding: 40px max(0px, calc(50% - 230px));
+    align-items: center;
+    justify-content: center;
+    overflow-wrap: anywhere;
   }
   @media (641px <= width <= 1320px) {
     h1 {
+      margin-top: 12px;
       font-size: 22px;
-    }
-  }
-  @media (max-width: 1320px) {
-    .answer,
-    .caption {
-      font-size: var(--t1);
-      margin-top: 3px;
     }
   }
 </style>

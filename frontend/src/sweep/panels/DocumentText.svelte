@@ -4,12 +4,12 @@
   import { draft } from '../draft.svelte'
 
   let { onclose }: { onclose: () => void } = $props()
-  let text = $state(JSON.stringify(draft.document, null, 1))
+  let text = $derived(JSON.stringify(draft.document, null, 1))
   let wrong = $state('')
 
   function apply(): void {
     try {
-      draft.copyDocument(readSweep(text))
+      draft.copyDocument(readSweep(text), 'From a JSON document')
       onclose()
     } catch (error) {
       wrong = error instanceof Error ? error.message : 'it cannot be read'
@@ -35,7 +35,7 @@
     <label class="link file">
       Open a file<input type="file" class="aloud" accept=".json" onchange={read} />
     </label>
-    <button type="button" class="link" onclick={onclose}>Back to the form</button>
+    <button type="button" class="link" onclick={onclose}>Close</button>
   </div>
 </div>
 

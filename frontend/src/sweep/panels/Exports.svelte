@@ -1,7 +1,10 @@
-<!-- Offers a sweep's results, chart and document for download. -->
+<!-- Offers a sweep's results, chart and document for download, and its link. -->
 <script lang="ts">
+  import CopyField from '../../ui/CopyField.svelte'
   import Icon from '../../ui/Icon.svelte'
   import Popover from '../../ui/Popover.svelte'
+  import Unreachable from '../../ui/Unreachable.svelte'
+  import { publicOrigin } from '../../wire/api'
   import { sweepsApi } from '../api'
   import { asPng, asSvg } from '../charts/export'
   import type { Result } from '../result.svelte'
@@ -9,6 +12,7 @@
 
   let { result }: { result: Result } = $props()
   let open = $state(false)
+  let isCopied = $state(false)
   const name = $derived(
     (result.job?.name ?? 'sweep')
       .replace(/[^\w-]+/g, '-')
@@ -44,7 +48,7 @@
   }
 </script>
 
-<Popover label="Export" bind:open width={214} side="above" buttonClass="outline">
+<Popover label="Export" bind:open width={300} side="above" align="right" buttonClass="outline">
   {#snippet button()}<Icon name="down" />Export{/snippet}
   <div class="list">
     {#each files as [file, title] (file)}
@@ -66,11 +70,15 @@
     </button>
     <button class="entry" disabled={!result.document} onclick={plan}>Sweep document, JSON</button>
   </div>
+  {#await publicOrigin().catch(() => location.origin) then origin}
+    <CopyField url={origin + result.address} label="Link to this sweep" oncopy={() => (isCopied = true)} />
+    {#if isCopied}<Unreachable address={origin} />{/if}
+  {/await}
 </Popover>
 
 <style>
   .list {
-    margin: -6px -8px;
+    margin: -6px -8px 8px;
   }
   a {
     text-decoration: none;

@@ -4,12 +4,15 @@
   import { rangeOf } from '../../util/numberRange'
   import Icon from '../../ui/Icon.svelte'
   import { valueText } from '../document'
-  import { draft } from '../draft.svelte'
+  import type { Draft } from '../draft.svelte'
   import { isOption, matchingFields } from '../fields'
   import type { SweepField } from '../fields'
 
+  /** With `only`, it lists that group of parameters, and has no search. */
+  let { draft, only }: { draft: Draft; only?: string | undefined } = $props()
   let text = $state('')
-  const groups = $derived(groupsOf(matchingFields(draft.fields, text), ({ group }) => group))
+  const offered = $derived(draft.fields.filter(({ group }) => group === (only ?? group)))
+  const groups = $derived(groupsOf(matchingFields(offered, text), ({ group }) => group))
 
   const allowed = (f: SweepField): string =>
     f.kind === 'options'
@@ -26,29 +29,30 @@
   }
 </script>
 
-<header>
-  <h1 class="page-title">What should vary?</h1>
-  <p class="lead">
-    Click a parameter to vary it. Every combination runs with the same seeds: the same networks, faults and
-    traffic.
-  </p>
-</header>
-<label class="search">
-  <Icon name="search" />
-  <input
-    id="sweep-search"
-    type="search"
-    class="input"
-    placeholder="Search parameters"
-    aria-label="Search parameters"
-    bind:value={text}
-  />
-</label>
 <div class="groups">
+  <header>
+    <h2 class="heading">What should vary?</h2>
+    <p class="mute">
+      Click a parameter to vary it. Every combination runs with the same seeds: the same networks, faults and
+      traffic.
+    </p>
+  </header>
+  {#if !only}
+    <label class="search">
+      <Icon name="search" />
+      <input
+        type="search"
+        class="input"
+        placeholder="Search parameters"
+        aria-label="Search parameters"
+        bind:value={text}
+      />
+    </label>
+  {/if}
   {#each groups as fields (fields[0].group)}
     {const { group } = $derived(fields[0])}
     <section aria-label={group}>
-      <h2>{group}</h2>
+      <h3>{group}</h3>
       {#each fields as field (field.path)}
         {const chosen = $derived(draft.has(field.path))}
         <button
@@ -109,12 +113,12 @@
   }
   .groups {
     display: grid;
-    gap: 18px;
+    gap: 14px;
   }
   section {
     gap: 0;
   }
-  h2 {
+  h3 {
     color: var(--ink-3);
     font-size: var(--t0);
     padding-bottom: 4px;

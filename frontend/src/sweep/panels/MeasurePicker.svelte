@@ -1,19 +1,36 @@
-<!-- Lets the user choose the metrics of a sweep. -->
+<!-- Lets the user tick the metrics that a sweep records, or choose the metric that its chart shows. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
   import { groupsOf } from '../../util/lists'
   import Icon from '../../ui/Icon.svelte'
-  import { draft } from '../draft.svelte'
+  import type { Draft } from '../draft.svelte'
   import { measureOf, measuresOf, protocolsOnAxes } from '../measures'
 
+  interface Props {
+    draft: Draft
+    /** With it, a click chooses one metric. */
+    onchoose?: (name: string) => void
+    chosen?: string
+    /** The metrics of the finished runs, which are listed first. */
+    recorded?: readonly string[]
+  }
+  let { draft, onchoose, chosen, recorded = [] }: Props = $props()
   let open = $state(false)
   const compared = $derived(protocolsOnAxes(draft.axes, draft.protocols))
   const listed = $derived(
     measuresOf(draft.protocol, draft.measurable, compared).filter(
-      ({ name, is_offered }) => is_offered || draft.measured.includes(name),
+      ({ name, is_offered }) => !recorded.includes(name) && (is_offered || draft.measured.includes(name)),
     ),
   )
-  const groups = $derived(groupsOf(listed, ({ group }) => group))
+  const groups = $derived(
+    [
+      { title: 'Recorded', measures: recorded.map((name) => measureOf(name, draft.protocol, compared)) },
+      ...groupsOf(listed, ({ group }) => group).map((measures) => ({
+        title: measures[0].group + (recorded.length ? ' (needs new runs)' : ''),
+        measures,
+      })),
+    ].filter(({ measures }) => measures.length),
+  )
   const glance = $derived.by(() => {
     const [first, ...others] = draft.measured
     const title = measureOf(first ?? '', draft.protocol, compared).title
@@ -21,22 +38,29 @@
   })
 </script>
 
-<button type="button" class="box" aria-expanded={open} onclick={() => (open = !open)}>
-  <span>{glance}</span><Icon name="chevron" small />
-</button>
-{#if open}
-  <div class="all scroll">
-    {#each groups as measures (measures[0].group)}
-      {const { group } = $derived(measures[0])}
-      <p class="help">{group}</p>
-      {#each measures as measure (measure.name)}
-        <label class="check" title={measure.help}>
-          <input
-            type="checkbox"
-            checked={draft.measured.includes(measure.name)}
-            onchange={() => draft.measure(measure.name)}
-          />{capitalise(measure.title)}
-        </label>
+{#if !onchoose}
+  <button type="button" class="box" aria-expanded={open} onclick={() => (open = !open)}>
+    <span>{glance}</span><Icon name="chevron" small />
+  </button>
+{/if}
+{#if open || onchoose}
+  <div class={[!onchoose && 'all scroll']}>
+    {#each groups as { title, measures } (title)}
+      <p class="help">{title}</p>
+      {#each measures as { name, title: words, help } (name)}
+        {#if onchoose}
+          <button class="entry" title={help} aria-pressed={name === chosen} onclick={() => onchoose(name)}>
+            {capitalise(words)}
+          </button>
+        {:else}
+          <label class="check" title={help}>
+            <input
+              type="checkbox"
+              checked={draft.measured.includes(name)}
+              onchange={() => draft.measure(name)}
+            />{capitalise(words)}
+          </label>
+        {/if}
       {/each}
     {/each}
   </div>
@@ -52,7 +76,11 @@
     max-height: 260px;
     padding: 2px 4px 2px 10px;
   }
-  .all p {
-    margin-top: 4px;
+  p:not(:first-child) {
+    margin-top: 8px;
+  }
+  [aria-pressed='true'] {
+    background: var(--sunk);
+    font-weight: 600;
   }
 </style>

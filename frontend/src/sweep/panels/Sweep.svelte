@@ -25,7 +25,7 @@
   {#if id === null}
     <DraftPage />
   {:else if result}
-    <ResultPage {result} />
+    {#key result}<ResultPage {result} />{/key}
   {/if}
 </main>
 {#if sweepKey.question}{#key sweepKey.question}<KeyDialog wrong={sweepKey.question.wrong} />{/key}{/if}

@@ -1,0 +1,75 @@
+<!-- Offers to run a draft, with its estimated cost, or says why it cannot run. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import { count, durationText, plural } from '../../util/format'
+  import { asProblem } from '../../wire/api'
+  import { pointsOf } from '../document'
+  import type { Draft } from '../draft.svelte'
+  import { writeNetwork } from '../writtenNetwork.svelte'
+
+  interface Props {
+    draft: Draft
+    onrun: () => void
+    /** Further buttons. */
+    children?: Snippet
+  }
+  let { draft, onrun, children }: Props = $props()
+  const { estimate } = $derived(draft)
+  const cost = $derived.by(() => {
+    const size = `${count(pointsOf(draft.axes))} × ${plural(draft.repetitions ?? 0, 'seed')}`
+    if (!estimate) return draft.ready && !draft.problem ? `${size}, estimating…` : size
+    const { method, workers, disk_mb, seconds } = estimate
+    const disk = `${disk_mb < 1 ? 'under 1' : count(disk_mb)} MB`
+    const time = seconds === null ? [] : [`about ${durationText(seconds)}`]
+    return [size, method, `${plural(workers, 'run')} at a time`, disk, ...time].join(', ')
+  })
+
+  $effect(() => {
+    const { source, lacksNetwork } = draft.scenario
+    if (source && lacksNetwork)
+      writeNetwork(source).catch((error: unknown) => (draft.problem = asProblem(error)))
+  })
+  $effect(() => (draft.document && draft.ready ? draft.requestEstimate(draft.document) : undefined))
+</script>
+
+<div class="offer">
+  <div class="line">
+    <button
+      class={draft.missingTraffic ? 'outline' : 'solid'}
+      data-testid="sweep-start"
+      disabled={!draft.ready || draft.starting || Boolean(draft.problem?.path)}
+      onclick={onrun}
+    >
+      {#if draft.starting}Starting…{:else}
+        Run {plural(draft.runs, 'run')}{draft.missingTraffic && ' without traffic'}
+      {/if}
+    </button>
+    {@render children?.()}
+    <p class="mute" aria-live="polite">{draft.obstacle || cost}</p>
+  </div>
+  {#if draft.missingTraffic}
+    <div class="line">
+      <button class="solid" onclick={() => (draft.scenario.traffic = true)}>Add traffic</button>
+      <p class="mute">{draft.missingTraffic}</p>
+    </div>
+  {/if}
+  {#each estimate?.warnings ?? [] as warning (warning)}<p class="help warned">{warning}</p>{/each}
+  <ErrorMessage problem={draft.problem} />
+</div>
+
+<style>
+  .offer {
+    display: grid;
+    gap: 8px;
+  }
+  .line {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 10px;
+  }
+  .line p {
+    flex: 1 1 220px;
+  }
+</style>

@@ -1,0 +1,122 @@
+<!-- Shows the question of a sweep as a sentence, in which each phrase opens its part of the form. -->
+<script lang="ts">
+  import Icon from '../../ui/Icon.svelte'
+  import Popover from '../../ui/Popover.svelte'
+  import type { Draft } from '../draft.svelte'
+  import { measureOf, protocolsOnAxes } from '../measures'
+  import { phrasesOf } from '../sentence'
+  import type { FormPart } from '../sentence'
+  import DraftForm from './DraftForm.svelte'
+  import FieldList from './FieldList.svelte'
+  import MeasurePicker from './MeasurePicker.svelte'
+
+  interface Props {
+    draft: Draft
+    metric: string
+    /** The metrics that can be shown without new runs. */
+    recorded?: readonly string[]
+    onmeasure: (name: string) => void
+  }
+  let { draft, metric, recorded = [], onmeasure }: Props = $props()
+  const PANELS: Record<FormPart, { label: string; width: number; group?: string }> = {
+    axes: { label: 'What varies', width: 560 },
+    measure: { label: 'What is measured', width: 340 },
+    events: { label: 'The faults', width: 560, group: 'Events' },
+    network: { label: 'The network', width: 560, group: 'Network' },
+    seeds: { label: 'The seeds', width: 340 },
+  }
+  const phrases = $derived.by(() => {
+    const { document, protocol, protocols, fields, networks, axes, scenario } = draft
+    if (!document) return []
+    const { name } = document.base.protocol
+    return phrasesOf(document, {
+      protocol: protocol?.name === name ? protocol.title : name,
+      measure: measureOf(metric, protocol, protocolsOnAxes(axes, protocols)).title,
+      fields,
+      networks,
+      schema: scenario.schema,
+    })
+  })
+  const popovers: Record<string, ReturnType<typeof Popover> | null> = $state({})
+</script>
+
+<div class="sentence" role="group" aria-label="Question" data-testid="sweep-sentence">
+  {#each phrases as { key, lead, text, part } (key)}
+    {const { label, width, group } = $derived(PANELS[part])}
+    {const close = () => popovers[key]?.close(true)}
+    <div class="phrase">
+      {lead}
+      <Popover bind:this={popovers[key]} {label} {width} floats buttonClass="words">
+        {#snippet button()}{text}<Icon name="chevron" small />{/snippet}
+        <div class="part">
+          {#if part === 'measure'}
+            <MeasurePicker
+              {draft}
+              {recorded}
+              chosen={metric}
+              onchoose={(name) => {
+                onmeasure(name)
+                close()
+              }}
+            />
+          {:else}
+            <DraftForm {draft} {part} onsubmit={close} />
+            {#if part !== 'seeds'}<FieldList {draft} only={group} />{/if}
+          {/if}
+        </div>
+      </Popover>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .sentence {
+    flex: none;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 7px;
+    min-height: 32px;
+    font-size: var(--t2);
+    color: var(--ink-2);
+  }
+  .phrase {
+    display: flex;
+    align-items: baseline;
+    gap: 7px;
+    max-width: 100%;
+  }
+  .phrase > :global(.popover) {
+    flex: 0 1 auto;
+  }
+  .phrase :global(.words) {
+    display: inline-flex;
+    align-items: center;
+    gap: 5px;
+    min-height: 32px;
+    padding: 4px 8px 4px 10px;
+    border-radius: var(--r2);
+    background: var(--sunk);
+    color: var(--ink);
+    font-weight: 600;
+    text-align: left;
+    overflow-wrap: anywhere;
+  }
+  .phrase :global(.words:is(:hover, [aria-expanded='true'])) {
+    background: var(--line);
+  }
+  .phrase :global(.words .ic) {
+    color: var(--ink-3);
+  }
+  .part {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 16px;
+    font-size: var(--t1);
+    color: var(--ink);
+  }
+  @media (max-width: 640px) {
+    .sentence {
+      font-size: var(--t1);
+    }
+  }
+</style>

@@ -1,0 +1,162 @@
+/**
+ * Words a sweep document as one sentence: "Compare [3 protocols] by [time to heal] after [a random node fails] in
+ * [Fig. 5] with [20 seeds]". Each phrase in brackets opens a part of the form.
+ */
+import { COMMANDS, effectOf, eventTitle } from '../run/commands'
+import { mobilityOf } from '../run/mobility'
+import { radioOf } from '../run/scenario'
+import type { Scenario, ScenarioEvent } from '../run/scenario'
+import { generatorsOf } from '../setup/network/generators'
+import { andList, count, plural } from '../util/format'
+import type { CatalogueEntry } from '../wire/messages.gen'
+import type { Schema } from '../wire/schema'
+import { isSameValue, sizeOf } from './compositeAxes'
+import { asPercent, dimensionsOf, withUnit } from './dimensions'
+import { lengthOf, pathOf, pathsOf, plainAxes } from './document'
+import type { Axis, SweepDocument } from './document'
+import { isComposite, titleOfPath } from './fields'
+import type { SweepField } from './fields'
+import { RANDOM_FAILURE } from './questions/fault'
+
+export type FormPart = 'axes' | 'measure' | 'events' | 'network' | 'seeds'
+
+export interface Phrase {
+  /** What the phrase is about. It stays the same when the wording changes, so that an open popover stays open. */
+  key: string
+  /** The plain words before the phrase. */
+  lead: string
+  text: string
+  part: FormPart
+}
+
+/** The names that a document does not contain. */
+export interface Names {
+  protocol: string
+  measure: string
+  fields: readonly SweepField[]
+  schema: Schema | null
+  networks: readonly CatalogueEntry[]
+}
+
+/** Returns whether an axis sets the field at `path`, or an object that contains it. */
+type Varies = (path: string) => boolean
+
+export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
+  const { axes, base, compare, repetitions } = document
+  const paths = pathsOf(axes)
+  const varies: Varies = (path) => paths.some((own) => `${path}.`.startsWith(`${own}.`))
+  const several = axes.filter((axis) => lengthOf(axis) !== 1)
+  const compared = several.find((axis) => pathsOf([axis]).includes(compare ?? ''))
+  const phrase = (lead: string, axis: Axis): Phrase => {
+    const key = pathOf(axis)
+    const text = valuesText(axis, axis === compared, names) + alongText(axis, names)
+    return { key, lead, text, part: key === 'topology' ? 'network' : 'axes' }
+  }
+  const listed = (first: string, some: readonly Axis[]): Phrase[] =>
+    some.map((axis, i) => phrase(i ? 'and' : first, axis))
+  const single = axes.filter((axis) => !several.includes(axis))
+  const only = (path: string): Axis[] => single.filter((axis) => pathOf(axis) === path)
+  const fixed = (key: string, lead: string, text: string, part: FormPart): Phrase[] =>
+    text ? [{ key, lead, text, part }] : []
+  const others = single.filter((axis) => !['protocol', 'topology'].includes(pathOf(axis)))
+  return [
+    ...(compared ? [phrase('Compare', compared)] : []),
+    ...fixed('measure', compared ? 'by' : 'Measure', names.measure, 'measure'),
+    ...fixed('protocol', 'for', varies('protocol.name') ? '' : names.protocol, 'axes'),
+    ...listed('for', only('protocol')),
+    ...listed(
+      'across',
+      several.filter((axis) => axis !== compared),
+    ),
+    ...listed('using', others),
+    ...fixed('faults', 'after', faultsText(base, paths), 'events'),
+    ...fixed('topology', 'in', varies('topology') ? '' : settingText(base, varies, names), 'network'),
+    ...listed('in', only('topology')),
+    ...fixed('seeds', 'with', plural(repetitions, 'seed'), 'seeds'),
+  ]
+}
+
+/** Begins a title in lower case, unless it begins with an abbreviation such as "TTL". */
+const inSentence = (title: string): string => title.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
+
+/** Returns the noun for the field at `path`. The title of an event's field is a clause, so it is quoted. */
+function nounOf(path: string, { fields }: Names): string {
+  if (path === 'topology') return 'network'
+  if (path === 'protocol.name') return 'protocol'
+  const { title } = titleOfPath(path, fields)
+  return title.includes(':') ? `“${title}”` : inSentence(title)
+}
+
+/** Words the values of an axis: "3 protocols", "loss from 0 % to 20 %" or "10 to 80 nodes". */
+function valuesText(axis: Axis, isCompared: boolean, names: Names): string {
+  const [path, n] = [pathOf(axis), lengthOf(axis)]
+  const noun = nounOf(path, names)
+  const isThing = isComposite(path) || path === 'protocol.name'
+  const [dim] = dimensionsOf(plainAxes(axis).slice(0, 1), (own) => titleOfPath(own, names.fields))
+  if (dim && n === 1) {
+    if (path === 'topology.n') return `${withUnit(dim, 0)} nodes`
+    return isThing ? withUnit(dim, 0) : `${noun} ${withUnit(dim, 0)}`
+  }
+  // A dimension has only the first values of a very long axis.
+  if (!dim?.numeric || isCompared || n < 2 || dim.values.length !== n) {
+    if (path === 'topology.n') return plural(n, 'network size')
+    return isThing ? plural(n, noun) : `${plural(n, 'value')} of ${noun}`
+  }
+  const values = dim.values.map(Number)
+  const [low, high] = [Math.min(...values), Math.max(...values)].map((x) => withUnit(dim, values.indexOf(x)))
+  return path === 'topology.n' ? `${low} to ${high} nodes` : `${noun} from ${low} to ${high}`
+}
+
+/** Names the fields that change together with the first field of a zipped axis. */
+function alongText(axis: Axis, names: Names): string {
+  const along = pathsOf([axis]).slice(1)
+  if (along.length > 2) return ` (with ${count(along.length)} more parameters)`
+  return along.length ? ` (with ${andList(along.map((path) => nounOf(path, names)))})` : ''
+}
+
+/** Words the only fault of the runs, or counts the faults. It is empty if there is none. */
+function faultsText({ events = [], duration_s = Infinity }: Scenario, paths: readonly string[]): string {
+  if (paths.includes('events')) return ''
+  const end = paths.includes('duration_s') ? Infinity : duration_s
+  const faults = events.filter((e) => e.do in COMMANDS && effectOf(e) === 'fault' && (e.t ?? 0) < end)
+  const [fault] = faults
+  if (!fault) return ''
+  if (faults.length > 1) return plural(faults.length, 'fault')
+  // An axis may change what happens, and not only when.
+  const own = `events.${events.indexOf(fault)}.`
+  return paths.some((path) => `${path}.`.startsWith(own) && path !== `${own}t`) ? 'a fault' : faultText(fault)
+}
+
+function faultText({ t: _, ...fault }: ScenarioEvent): string {
+  if (isSameValue([fault], RANDOM_FAILURE.events)) return RANDOM_FAILURE.title
+  const { nodes, link } = fault
+  const { subject, many } = COMMANDS[fault.do]
+  if (Array.isArray(nodes) && nodes.length > 1 && subject.startsWith('[{node}]'))
+    return `${count(nodes.length)} ${many}`
+  const title = eventTitle(fault, (id) => (link ? id : `node ${id}`))
+  return subject === '{link}' ? `link ${title}` : title
+}
+
+/** Words the network, and the loss and the movement that all runs share. */
+function settingText(base: Scenario, varies: Varies, names: Names): string {
+  const loss = varies('radio.loss') ? 0 : Number(radioOf(base)['loss'] ?? 0)
+  const moves = !varies('mobility.kind') && mobilityOf(base).kind !== 'static'
+  const conditions = [loss ? `${asPercent(loss)} loss` : '', moves ? 'mobile' : ''].filter(Boolean)
+  return networkText(base, varies, names) + (conditions.length ? ` (${conditions.join(', ')})` : '')
+}
+
+const SIZES = ['n', 'rows', 'cols', 'Z', 'clients', 'groups', 'nodes']
+
+function networkText({ topology, name }: Scenario, varies: Varies, { schema, networks }: Names): string {
+  if (varies('topology.kind') || varies('topology.name')) return 'these networks'
+  if (topology.kind === 'builtin')
+    return networks.find((entry) => entry.name === topology.name)?.title ?? String(topology.name)
+  const generator = schema && generatorsOf(schema).find(({ kind }) => kind === topology.kind)
+  const isResized = SIZES.some((field) => varies(`topology.${field}`))
+  const n = isResized ? 0 : sizeOf(topology, networks)
+  const size = n ? ` of ${plural(n, 'node')}` : ''
+  // The name of an example goes on after a colon, with what its own run shows.
+  if (!generator) return name?.split(':')[0] || `a network${size}`
+  const kind = inSentence(generator.title)
+  return generator.random || isResized ? `${kind} networks${size}` : `the ${kind} network${size}`
+}
