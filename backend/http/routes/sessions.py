@@ -163,7 +163,7 @@ async def comparison(server: Server, id: Id) -> ComparisonFigures:
 
 
 @router.get("/{id}/moment", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
-async def _moment(
+async def moment(
     server: Server, id: Id, metric: Annotated[str, Query(max_length=100, description="a metric of sweeps")]
 ) -> MetricMoment:
     """The moment that a metric is about, from a replay until the end of the scenario. The session does not move."""

@@ -89,7 +89,8 @@ def expected_moment(report, column):
         return {"t": WARMUP_S, "node": nodes["node"][nodes[field].index(max(nodes[field]))]}
 
     readings = {
-        "delivery_ratio delivered missed": lambda: first(missed),
+        "delivery_ratio delivered": lambda: first(missed),
+        "missed": lambda: first([(p, v) for p, v in missed if v not in p["kept"]]),
         "delivery_of_published received": lambda: first(lacking),
         "out_of_reach": lambda: first([(p, v) for p, v in pairs if v in p["out_of_reach"]]),
         "kept on_its_way": lambda: first([(p, v) for p, v in missed if v in p[name]]),
@@ -150,3 +151,12 @@ def test_a_publication_that_is_in_transit_at_the_end_is_not_called_missed():
     cut_short = Results(run, books=books_of(run, 0))
     assert moment_of(cut_short, "on_its_way")["cause"] == "Publication p2 was still on its way to 2."
     assert moment_of(cut_short, "missed")["publication"] is None
+
+
+def test_the_moment_of_duplicates_is_the_first_publication_that_arrived_twice():
+    # Nodes that remember one publication deliver it again after they have seen another.
+    events = publications("0", (18, 20)) + publications("2", (20,))
+    run = played({"name": "flooding", "params": {"memory": 1}}, {"kind": "line", "n": 4}, "13", events, 20.1)
+    first = next(p for p in run_report(run, most_events=0)["publications"] if p["duplicates"])
+    found = moment_of(Results(run, books=books_of(run, 0)), "duplicates")
+    assert (found["t"], f"p{found['publication']}") == (20, first["id"])
