@@ -292,7 +292,7 @@ test.describe('a newcomer', () => {
     await arrive(/^(?!New sweep|A line)/, ['sweep', 'chart'], () =>
       expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '0'),
     )
-    await newRun(page, () => button(page, 'Open this run').click())
+    await newRun(page, () => button(page, 'Open in Play').click())
     await arrive(/ — Ringcast/, [], await sameRun())
     await openNetworks(page)
     await button(page, 'New network').click()

@@ -111,7 +111,7 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   const rows = page.waitForEvent('download')
   await page.getByRole('link', { name: /CSV/ }).first().click()
   expect(await (await rows).failure()).toBeNull()
-  await button(page, 'Open this run').click()
+  await button(page, 'Open in Play').click()
   await expect(page).toHaveURL(new RegExp(`^${home}#s1\\.`))
   await page.goBack()
   await button(page, 'Run again').click()

@@ -151,6 +151,10 @@
   .who b {
     color: var(--ink);
   }
+  .who .link {
+    color: var(--sub);
+    font-weight: 600;
+  }
   .who::before {
     content: '';
     display: inline-block;

@@ -43,7 +43,7 @@
       onStep: (node) => (run.selection = { node }),
       onCamera: () => (zoomed = made.isMoved),
     }
-    const side = run.world.n <= 40 ? 40 : 20
+    const side = run.world.n <= 40 ? 48 : 22
     const made: Picture = structure
       ? new OverlayView(host, structure.overlay, {
           ...input,
@@ -52,7 +52,7 @@
         })
       : new TopologyView(host, {
           ...input,
-          padding: { top: side - 14, right: side, bottom: side, left: side },
+          padding: { top: side / 2, right: side, bottom: side, left: side },
         })
     view = made
     describePicture(host, structure ? 'overlay' : 'network', `${title} of the chosen run`, uid)

@@ -27,10 +27,10 @@
   let now = $state('')
   let [width, labelWidth, left, right] = $state([0, 0, 0, 0])
 
-  /** The row has room only for what goes wrong. */
+  /** The row has room only for what goes wrong, and for the labels of faults. */
   const marks = () =>
-    eventMarks(withOwnLabels(run.measures.marks, []), run.measures.deliveryRatio, () => undefined).filter(
-      ({ effect, symbol }) => effect === 'fault' || symbol === 'missed',
+    eventMarks(withOwnLabels(run.measures.marks, []), run.measures.deliveryRatio, () => undefined).flatMap(
+      (mark) => (mark.effect === 'fault' ? mark : mark.symbol === 'missed' ? { ...mark, label: '' } : []),
     )
 
   onMount(() => {

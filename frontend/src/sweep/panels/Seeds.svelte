@@ -44,10 +44,7 @@
 
 <style>
   svg {
-    flex: none;
-    background: var(--paper);
-    border-radius: var(--r2);
-    padding: 6px;
+    width: 260px;
     font-size: 11px;
     fill: var(--ink-3);
   }
