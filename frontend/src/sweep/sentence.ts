@@ -48,9 +48,11 @@ export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
   const several = axes.filter((axis) => lengthOf(axis) !== 1)
   const compared = several.find((axis) => pathsOf([axis]).includes(compare ?? ''))
   const phrase = (lead: string, axis: Axis): Phrase => {
-    const key = pathOf(axis)
+    const path = pathOf(axis)
+    // The server refuses two axes of one field, but the draft has to be shown until it is corrected.
+    const key = axes.find((other) => pathOf(other) === path) === axis ? path : `axes.${axes.indexOf(axis)}`
     const text = valuesText(axis, axis === compared, names) + alongText(axis, names)
-    return { key, lead, text, part: key === 'topology' ? 'network' : 'axes' }
+    return { key, lead, text, part: path === 'topology' ? 'network' : 'axes' }
   }
   const listed = (first: string, some: readonly Axis[]): Phrase[] =>
     some.map((axis, i) => phrase(i ? 'and' : first, axis))
@@ -61,7 +63,7 @@ export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
   const others = single.filter((axis) => !['protocol', 'topology'].includes(pathOf(axis)))
   return [
     ...(compared ? [phrase('Compare', compared)] : []),
-    ...fixed('measure', compared ? 'by' : 'Measure', names.measure, 'measure'),
+    ...fixed('metrics', compared ? 'by' : 'Measure', names.measure, 'measure'),
     ...fixed('protocol', 'for', varies('protocol.name') ? '' : names.protocol, 'axes'),
     ...listed('for', only('protocol')),
     ...listed(
@@ -84,20 +86,24 @@ function nounOf(path: string, { fields }: Names): string {
   if (path === 'topology') return 'network'
   if (path === 'protocol.name') return 'protocol'
   const { title } = titleOfPath(path, fields)
-  return title.includes(':') ? `“${title}”` : inSentence(title)
+  if (title.includes(':')) return `“${title}”`
+  return path.startsWith('events.') ? `an event’s ${inSentence(title)}` : inSentence(title)
 }
+
+/** The values of a longer axis are only counted. */
+const MOST_READ = 200
 
 /** Words the values of an axis: "3 protocols", "loss from 0 % to 20 %" or "10 to 80 nodes". */
 function valuesText(axis: Axis, isCompared: boolean, names: Names): string {
   const [path, n] = [pathOf(axis), lengthOf(axis)]
   const noun = nounOf(path, names)
   const isThing = isComposite(path) || path === 'protocol.name'
-  const [dim] = dimensionsOf(plainAxes(axis).slice(0, 1), (own) => titleOfPath(own, names.fields))
+  const first = n > MOST_READ ? [] : plainAxes(axis).slice(0, 1)
+  const [dim] = dimensionsOf(first, (own) => titleOfPath(own, names.fields))
   if (dim && n === 1) {
     if (path === 'topology.n') return `${withUnit(dim, 0)} nodes`
     return isThing ? withUnit(dim, 0) : `${noun} ${withUnit(dim, 0)}`
   }
-  // A dimension has only the first values of a very long axis.
   if (!dim?.numeric || isCompared || n < 2 || dim.values.length !== n) {
     if (path === 'topology.n') return plural(n, 'network size')
     return isThing ? plural(n, noun) : `${plural(n, 'value')} of ${noun}`
@@ -110,8 +116,8 @@ function valuesText(axis: Axis, isCompared: boolean, names: Names): string {
 /** Names the fields that change together with the first field of a zipped axis. */
 function alongText(axis: Axis, names: Names): string {
   const along = pathsOf([axis]).slice(1)
-  if (along.length > 2) return ` (with ${count(along.length)} more parameters)`
-  return along.length ? ` (with ${andList(along.map((path) => nounOf(path, names)))})` : ''
+  if (along.length > 2) return ` (together with ${count(along.length)} more parameters)`
+  return along.length ? ` (together with ${andList(along.map((path) => nounOf(path, names)))})` : ''
 }
 
 /** Words the only fault of the runs, or counts the faults. It is empty if there is none. */

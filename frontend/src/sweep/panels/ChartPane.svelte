@@ -1,7 +1,7 @@
 <!-- Shows a sweep's headline, its progress, and its chart with the chart's settings. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { plural, capitalise } from '../../util/format'
+  import { count, plural, capitalise } from '../../util/format'
   import Popover from '../../ui/Popover.svelte'
   import { theme } from '../../util/theme.svelte'
   import { averaging } from '../averaging'
@@ -48,9 +48,10 @@
   const under = $derived(
     spec && view ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim() : '',
   )
-  /** The chart itself says if it draws only a sample of the dots. */
-  const unmeasured = $derived.by(() => {
-    if (!drawn || drawn.run.length >= Math.min(drawn.of, MOST_DOTS)) return ''
+  const thinned = $derived.by(() => {
+    if (!drawn || drawn.run.length >= drawn.of) return ''
+    if (drawn.run.length >= MOST_DOTS)
+      return `The dots are a sample: ${count(drawn.run.length)} of ${plural(drawn.of, 'run')}.`
     if (averaged && seeds) return '' // `averaged` counts these runs
     return `${plural(drawn.of - drawn.run.length, 'run')} without a value.`
   })
@@ -60,7 +61,7 @@
   /** What the chart leaves out. A reader needs to see this without a click. */
   const gaps = $derived(
     [
-      unmeasured,
+      thinned,
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
       cells.some(({ biased }) => biased) && 'Hollow marks and * look better than they are; see Details.',
@@ -101,14 +102,17 @@
     {#each headline as { text, color }, i (i)}<span style:color>{withoutBreaks(text)}</span>{/each}
   </h1>
 {/if}
-<SweepStatus {result} hint={hasDots ? 'Each dot is one run. Click it to watch it.' : ''}>
+<SweepStatus
+  {result}
+  needsSeeds={finding.open && !result.chart?.action}
+  hint={hasDots ? 'Each dot is one run. Click it to watch it.' : ''}
+>
   {#if !isEmpty}
     <Popover label="Details" width={440} floats buttonClass="link">
       {#snippet button()}Details{/snippet}
       <div class="stack">
         <h2 class="heading">{job?.name || 'Untitled sweep'}</h2>
         {#if details}<p data-testid="finding-details">{details}</p>{/if}
-        {#if finding.open}<p>More seeds may give a clear answer.</p>{/if}
         <p class="mute">{under}</p>
       </div>
     </Popover>
@@ -138,7 +142,12 @@
 {:else if view && spec}
   {#if gaps}<p class="help">{gaps}</p>{/if}
   <div class="figure">
-    <Chart {result} {spec} title={finding.headline} caption="{under} Engine {job?.engine}." />
+    <Chart
+      {result}
+      {spec}
+      title={finding.headline}
+      caption="{[under, thinned].join(' ').trim()} Engine {job?.engine}."
+    />
   </div>
 {/if}
 <div class="bottom">

@@ -12,10 +12,12 @@
     result: Result
     /** How to use the chart. It is shown when there is nothing to report. */
     hint: string
+    /** More seeds may settle the answer, and the chart does not offer them. */
+    needsSeeds: boolean
     /** Further links at the end of the line. */
     children: Snippet
   }
-  let { result, hint, children }: Props = $props()
+  let { result, hint, needsSeeds, children }: Props = $props()
   const job = $derived(result.job)
   const active = $derived(job?.state === 'running' || job?.state === 'queued')
   const isComplete = $derived(job?.state === 'done' && !job.failed)
@@ -90,14 +92,14 @@
     <div class="links">
       {#if !active}
         <button
-          class="link"
+          class={needsSeeds ? 'solid' : 'link'}
           disabled={adding}
           title={job.outdated
             ? `Repeat with ${count(result.moreSeeds)} seeds, as a new sweep`
             : `Extend to ${count(result.moreSeeds)} seeds. Only the missing runs are simulated.`}
           onclick={() => void addSeeds()}
         >
-          Add seeds
+          {needsSeeds ? `Run with ${plural(result.moreSeeds, 'seed')}` : 'Add seeds'}
         </button>
       {/if}
       {@render children()}
