@@ -74,7 +74,7 @@ export function drawAxes(spec: ChartSpec, size: Size, theme: ChartTheme): Pictur
   svg.append(
     ...key.elements,
     svgText(capitalise(spec.y.label), { ...title, x: 0, y: key.height + 12 }),
-    svgText(spec.x.label, {
+    svgText(capitalise(spec.x.label), {
       ...title,
       x: marginLeft + inner / 2,
       y: size.height - 19,
@@ -94,7 +94,7 @@ export function drawAxes(spec: ChartSpec, size: Size, theme: ChartTheme): Pictur
   if (isHeat) return { svg, spots: exact, radius: 0, moved: 0, noteAt }
   const groups = groupsOf(exact, (spot) => `${spot.dot.f}/${Math.round(spot.x)}`)
   const heights = groups.map((group) => group.map((spot) => spot.y))
-  const { radius, places, moved } = swarms(heights, room, exact.length < 300 ? 5 : 3)
+  const { radius, places, moved } = swarms(heights, room, exact.length < 300 ? 6 : 3, narrow ? 3.5 : 4.5)
   const spots = groups.flatMap((group, g) =>
     places[g]!.map(({ along, across }, i) => ({ dot: group[i]!.dot, x: group[i]!.x + across, y: along })),
   )

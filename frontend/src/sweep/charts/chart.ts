@@ -30,6 +30,8 @@ export function drawChart(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: 
     tie,
   )
   const size = { width: frame.width, height: Number(svg.getAttribute('height')) }
+  // Plot labels its groups without giving them a role. The table is the chart's text for screen readers.
+  svg.setAttribute('aria-hidden', 'true')
   // One path for each colour is much faster to draw than an element for each dot.
   for (const own of radius ? groupsOf(spots, ({ dot }) => hueOf(spec, dot)) : []) {
     const { color, shape } = styleOf(theme, hueOf(spec, own[0].dot))

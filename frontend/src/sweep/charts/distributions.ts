@@ -45,7 +45,9 @@ export function histogram(dots: readonly Dot[]): { bins: Bin[]; dots: Dot[] } {
     for (const inside of groupsOf(sample, startOf)) {
       const [from, { s, f }] = [startOf(inside[0]), inside[0]]
       found.bins.push({ from, to: from + width, share: (100 * inside.length) / sample.length, s, f })
-      found.dots.push(...inside.map((dot, k) => ({ ...dot, x: dot.y, y: (100 * (k + 0.5)) / sample.length })))
+      found.dots.push(
+        ...inside.map((dot, k) => ({ ...dot, x: from + width / 2, y: (100 * (k + 0.5)) / sample.length })),
+      )
     }
   return found
 }

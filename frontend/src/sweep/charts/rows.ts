@@ -1,7 +1,7 @@
 /** Draws the chart of a categorical axis: a row of dots for each point, with its name, mean and interval. */
 import * as Plot from '@observablehq/plot'
 import { capitalise } from '../../util/format'
-import { groupsOf } from '../../util/lists'
+import { groupsOf, sumBy } from '../../util/lists'
 import { formatNumber } from '../document'
 import { cut, type Size } from './scales'
 import { hueOf, type ChartSpec, type Row } from './spec'
@@ -22,7 +22,7 @@ const keyOf = ({ x, s, f }: Pick<Row, 'x' | 's' | 'f'>): string => `${f}/${x}/${
 function valueScale({ y, means, dots }: ChartSpec): Plot.ScaleOptions {
   const all = [...means.flatMap(({ low, high }) => [low, high]), ...dots.map((dot) => dot.y)]
   const [lo, hi] = all.length ? [Math.min(...all), Math.max(...all)] : [1, 10]
-  if (y.log) return { type: 'log', domain: lo < hi ? [lo, hi] : [lo / 2, 2 * hi], nice: true }
+  if (y.log) return { type: 'log', domain: lo < hi ? [lo, hi] : [lo / 2, 2 * hi] }
   return { domain: y.extent ?? [lo < hi / 2 ? Math.min(0, lo) : lo, hi], nice: true }
 }
 
@@ -79,7 +79,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   // The interval has a strip of its own below the dots.
   const strip = pitch < 90 ? 10 : 26
   const room = pitch - strip - (pitch < 90 ? 4 : 14)
-  const { radius, places, moved } = swarms(values, room, width < 560 ? 6 : 8)
+  const { radius, places, moved } = swarms(values, room, width < 560 ? 6 : 8, 3.5)
   const spots: Picture['spots'] = []
   const middles: number[] = []
   let y = top
@@ -212,9 +212,9 @@ function label(
       : [{ ...small(`${row.value} ${row.margin}`), size: 12, fill: color.ink }]),
     small(row.note),
   ].filter(({ text }) => text)
-  const leading = high ? 1.2 : 1.1
-  y -= lines.reduce((sum, line) => sum + line.size * leading, 0) / 2 + 3
+  const gap = high ? 3 : 1
+  y -= sumBy(lines, (line) => line.size + gap) / 2
   return lines.map(({ text, size: px, weight, fill }) =>
-    svgText(text, { x: 0, y: (y += px * leading), fill, 'font-size': px, 'font-weight': weight }),
+    svgText(text, { x: 0, y: (y += px + gap) - 0.2 * px, fill, 'font-size': px, 'font-weight': weight }),
   )
 }

@@ -5,8 +5,10 @@ import { measureOf } from '../measures'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
 import { wrapped } from './svg'
-import { specOf } from './spec'
+import { nextInChart } from '../keyboard'
+import { hueOf, specOf } from './spec'
 import type { ChartSpec } from './spec'
+import { tieOf } from './tie'
 
 const spread = (mean: number): SweepSpread => ({
   n: 1,
@@ -226,4 +228,74 @@ it('an axis of bytes uses the SI prefix of the largest mean throughout', () => {
   expect(formatMean(12, 0.3)).toBe('12.0 ± 0.3')
   const { tiles } = specOf({ ...given, view: { ...view, chart: 'heat' } })
   expect(tiles.map(({ label }) => label)).toEqual(['500 B', '12.0 kB'])
+})
+
+describe('rows of dots', () => {
+  const measure = measureOf('healed_s')
+  const protocols = { ...protocol, protocols: ['psvr', 'mpl'] }
+  const given = { view, cells, dots, measure, x: protocols, series: degree, facet: null }
+  const alone = specOf({ ...given, cells: cells.slice(0, 2), series: null })
+
+  it('have a name, a mean and an interval', () =>
+    expect(alone.rows).toMatchObject([
+      { name: 'A', group: '', value: '2.00 s', margin: '± 0.10 s' },
+      { name: 'B', group: '', value: '3.00 s', margin: '± 0.10 s' },
+    ]))
+
+  it('are grouped by x if there are series, and keep the colours of their protocols', () => {
+    const both = specOf(given)
+    expect(both.rows.map((row) => [row.group, row.name, hueOf(both, row)])).toEqual([
+      ['A', 'degree 8 links', 0],
+      ['A', 'degree 16 links', 0],
+      ['B', 'degree 8 links', 1],
+      ['B', 'degree 16 links', 1],
+    ])
+  })
+
+  it('include a point whose runs all failed to heal', () => {
+    const never = { ...cells[0]!, biased: true, spread: { ...spread(0), n: 0, mean: null, unhealed: 5 } }
+    expect(specOf({ ...given, cells: [never] }).rows).toMatchObject([{ value: '–', note: '5 did not heal' }])
+  })
+
+  it.each([
+    [-0.5, 2.5, { rows: [0, 1], text: 'Seed by seed, they are 1.00 ± 1.50 s apart.' }],
+    [0.5, 1.5, null],
+    [0, 0, null],
+  ])('a paired difference from %d to %d gives the tie %j', (ci95_low, ci95_high, tie) => {
+    const rows = alone.rows.map((row) => ({
+      ...row,
+      cell: { ...row.cell, spread: { ...row.cell.spread, n: 9 } },
+    }))
+    const pair = { point_a: 0, point_b: 1, metric: 'healed_s', n: 9, mean: 1, ci95_low, ci95_high }
+    expect(tieOf(rows, [pair], measure)).toEqual(tie)
+  })
+})
+
+it.each(['lines', 'box', 'histogram', 'ecdf'] as const)('the arrow keys reach every dot of %s', (chart) => {
+  const all = [0, 1].flatMap((fi) => cells.map((cell) => ({ ...cell, fi, point: cell.point + 4 * fi })))
+  const run = Array.from({ length: 24 }, (_, i) => i)
+  const same = {
+    run,
+    point: run.map((i) => i % 8),
+    seed: run,
+    value: run.map((i) => (i % 5 ? 1 : i)),
+    of: 24,
+  }
+  for (const x of [degree, protocol]) {
+    const measure = measureOf('hops')
+    const drawn = specOf({
+      view: { ...view, chart },
+      cells: all,
+      dots: same,
+      measure,
+      x,
+      series: protocol,
+      facet: protocol,
+    })
+    const reached = new Set([nextInChart(drawn, null, 'ArrowRight')])
+    for (const from of reached)
+      for (const way of ['Up', 'Down', 'Left', 'Right'])
+        reached.add(nextInChart(drawn, from, `Arrow${way}`) ?? from)
+    expect(reached).toEqual(new Set(run))
+  }
 })

@@ -164,6 +164,7 @@ export function specOf(given: Given): ChartSpec {
     case 'ecdf':
       spec.x = { label: outcome, log: view.logX }
       spec.y = { label: 'cumulative share of runs (%)', extent: [0, 100] }
+      if (!view.logX) spec.x.extent = aroundOne(spec, measure)
       Object.assign(spec, ecdf(spec.dots, cells, unit))
       break
     case 'heat':
@@ -183,7 +184,7 @@ export function specOf(given: Given): ChartSpec {
   return spec
 }
 
-/** Returns a y range around the value if all values are equal, and otherwise undefined for an automatic range. */
+/** Returns a range around the value if all values are equal, and otherwise undefined for an automatic range. */
 function aroundOne({ means, boxes, dots }: ChartSpec, measure: Measure): [number, number] | undefined {
   const all = new Set([
     ...means.flatMap(({ low, y, high }) => [low, y, high]),

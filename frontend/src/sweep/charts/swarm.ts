@@ -23,9 +23,7 @@ export interface Swarms {
 
 /** The largest distance that a dot may have from its value, px. */
 export const SLACK = 12
-/** Dots move along the axis before they get smaller than this radius. */
-const HANDY = 3.5
-const RADII = [8, 7, 6, 5, 4.5, 4, HANDY, 3, 2.5, 2, 1.5, 1]
+const RADII = [8, 7, 6, 5, 4.5, 4, 3.5, 3, 2.5, 2, 1.5, 1]
 
 /** Moves ascending positions as little as possible (least squares) until they are at least `gap` apart. */
 export function apart(positions: readonly number[], gap: number): number[] {
@@ -68,15 +66,23 @@ function inLanes(values: readonly number[], order: readonly number[], room: numb
   return places
 }
 
-/** Lays out swarms that are `room` pixels wide, from values in pixels. All dots get one radius, at most `largest`. */
-export function swarms(groups: readonly (readonly number[])[], room: number, largest: number): Swarms {
+/**
+ * Lays out swarms that are `room` pixels wide, from values in pixels. All dots get one radius, at most `largest`. They
+ * move along the axis before they get smaller than `handy`.
+ */
+export function swarms(
+  groups: readonly (readonly number[])[],
+  room: number,
+  largest: number,
+  handy: number,
+): Swarms {
   const orders = groups.map((values) => sortBy(range(values.length), (i) => values[i]!))
   let found: Swarms = { radius: 1, places: [], moved: 0 }
   for (const radius of RADII.filter((r) => r <= Math.max(1, Math.min(largest, room / 2)))) {
     const places = groups.map((values, g) => inLanes(values, orders[g]!, room, radius))
     const shifts = places.flatMap((own, g) => own.map(({ along }, i) => Math.abs(along - groups[g]![i]!)))
     found = { radius, places, moved: shifts.reduce((most, shift) => Math.max(most, shift), 0) }
-    if (found.moved <= (radius > HANDY ? 0.5 : SLACK)) return found
+    if (found.moved <= (radius > handy ? 0.5 : SLACK)) return found
   }
   found.places.forEach((own, g) =>
     own.forEach((place, i) => {

@@ -12,6 +12,12 @@ import { apart } from './swarm'
 export const END_LABEL = 36
 const SWATCH = 32
 const MOST_LEGEND_LINES = 6
+const DIRECTIONS = [
+  [0, -1],
+  [1, 0],
+  [-1, 0],
+  [0, 1],
+] as const
 
 /** Draws the name of a series after a sample of its line and symbol. */
 function named(name: string, series: number, { x, y }: Point, theme: ChartTheme): Element[] {
@@ -76,7 +82,7 @@ export function endLabels(
   })
 }
 
-/** Draws a ring around a dot, with a label at the nearest place where it hides the fewest dots. */
+/** Draws a ring around a dot, with a label at a nearby place where it hides the fewest dots. */
 export function ring(
   { x, y }: Point,
   r: number,
@@ -87,15 +93,9 @@ export function ring(
 ): Element[] {
   const { ink } = theme.color
   const [halfWidth, halfHeight] = [3.6 * Math.max(title.length, value.length) + 4, 18]
-  const places = [4, 20, 40, 64].flatMap((gap) =>
-    (
-      [
-        [0, -1],
-        [1, 0],
-        [-1, 0],
-        [0, 1],
-      ] as const
-    ).map(([dx, dy]) => {
+  // Above comes first, and below last, because rows of dots have their intervals there.
+  const places = DIRECTIONS.flatMap(([dx, dy]) =>
+    [4, 20, 40].map((gap) => {
       const wanted = x + dx * (r + gap + halfWidth)
       const cx = Math.max(halfWidth, Math.min(width - halfWidth, wanted))
       const cy = y + dy * (r + gap + halfHeight)

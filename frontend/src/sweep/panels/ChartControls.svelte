@@ -141,6 +141,12 @@
     padding-left: 6px;
   }
   @media (max-width: 640px) {
+    .controls {
+      gap: 0;
+    }
+    .kinds {
+      display: contents;
+    }
     .controls :global(.chip) {
       height: 36px;
       padding: 0 8px;
