@@ -13,6 +13,11 @@ class HealingFigures(TypedDict):
     cause: Annotated[
         dict[str, Any] | None, Field(description="the command, as in a scenario document; null: power-on")
     ]
+    named: NotRequired[
+        Annotated[
+            dict[str, Any] | None, Field(description="`cause` with the ids of the nodes that it has chosen")
+        ]
+    ]
     more: Annotated[int, Field(description="other faults of the same moment")]
     healed: Annotated[
         bool | None, Field(description="whether all layers were correct then; null: no judge can tell")

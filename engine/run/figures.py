@@ -131,7 +131,8 @@ def _healings(run: Run, pending: set[tuple[float, int]]) -> Iterator[HealingFigu
         cause = recovery.command if recovery.kind == "fault" else None
         yield {
             "t": t,
-            "cause": None if cause is None else run._named(cause),
+            "cause": None if cause is None else _plain(run.event(cause)[1]),
+            "named": None if cause is None else run._named(cause),
             "more": 0 if cause is None else recovery.faults - 1,
             "healed": healed_at is not None if is_judged else None,
             # Without a recovery so far, this says whether the protocol promises to recover.

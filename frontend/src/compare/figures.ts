@@ -156,7 +156,8 @@ function healingState(healing: HealingFigures | undefined, shortest: number): Fi
 /** Builds the rows for the fault at time `t`: the time to heal, and the deliveries in the meantime. */
 function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: string) => string): Row[] {
   const found = runs.map(({ figures }) => after(t, figures))
-  const cause = found.find(Boolean)?.cause as ScenarioEvent | null | undefined
+  const first = found.find(Boolean)
+  const cause = (first?.named ?? first?.cause) as ScenarioEvent | null | undefined
   const shortest = Math.min(...found.map((healing) => timeToHeal(healing) ?? Infinity))
   const more = Math.max(...found.map((healing) => healing?.more ?? 0))
   const others = more ? ` and ${plural(more, 'more fault')}` : ''

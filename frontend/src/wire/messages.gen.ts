@@ -723,6 +723,8 @@ export interface HealingFigures {
   t: number;
   /** the command, as in a scenario document; null: power-on */
   cause: Record<string, unknown> | null;
+  /** `cause` with the ids of the nodes that it has chosen */
+  named: Record<string, unknown> | null;
   /** other faults of the same moment */
   more: number;
   /** whether all layers were correct then; null: no judge can tell */
