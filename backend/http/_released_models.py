@@ -26,6 +26,7 @@ _NEW_FIELDS = {
     "ReportedFault": (*_NEW_COUNTS, "kind", "joined", "relapsed_s"),
     "ReportedStabilisation": ("left_out",),
     "Figures": ("metrics",),
+    "HealingFigures": ("named",),
     "Report": ("overflows", "delay_s", "ignored_requests"),
 }
 """Required fields that version 2.2.0 lacked. In that version's data they are None, and a dump leaves them out."""

@@ -143,7 +143,7 @@ def _longest(results: Results, _: str) -> MetricMoment | None:
 def _publication(
     p: Publication | None, cause: str, detail: Callable[[Publication], str]
 ) -> MetricMoment | None:
-    return p and _at(p.t, cause.format(p.id), detail(p)) | {"publication": p.number}
+    return None if p is None else _at(p.t, cause.format(p.id), detail(p)) | {"publication": p.number}
 
 
 def _costliest(results: Results, _: str) -> MetricMoment | None:
