@@ -126,15 +126,22 @@ export class Server {
     await this.up()
   }
 
+  /** Sends a request of the operator. */
+  private async work(path = '', method = 'GET'): Promise<Response> {
+    const key = (await readFile(join(this.data, 'server.lock'), 'utf8')).split(' ')[1]
+    return fetch(`${this.url}/api/work${path}`, { method, headers: { Authorization: `Bearer ${key}` } })
+  }
+
+  /** Returns the ids of the sessions in memory, and of the sweeps that have not ended. */
+  async sessions(): Promise<string[]> {
+    const listed = await this.work()
+    if (!listed.ok) throw this.failure(`answered ${listed.status} when asked for its sessions`)
+    return ((await listed.json()) as { id: string }[]).map(({ id }) => id)
+  }
+
   /** End and delete all sessions, as the operator can, so that the next test finds the server empty. */
   async endSessions(): Promise<void> {
-    const key = (await readFile(join(this.data, 'server.lock'), 'utf8')).split(' ')[1]
-    const headers = { Authorization: `Bearer ${key}` }
-    const listed = await fetch(`${this.url}/api/work`, { headers })
-    if (!listed.ok) throw this.failure(`answered ${listed.status} when asked for its sessions`)
-    for (const { id } of (await listed.json()) as { id: string }[]) {
-      await (await fetch(`${this.url}/api/work/${id}`, { method: 'DELETE', headers })).text()
-    }
+    for (const id of await this.sessions()) await (await this.work(`/${id}`, 'DELETE')).text()
   }
 
   /** Stops the server, and deletes its data folder. */

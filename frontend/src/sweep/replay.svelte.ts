@@ -12,8 +12,6 @@ export class Replay {
   readonly clock = new ReplayClock(matchMedia('(prefers-reduced-motion: reduce)').matches)
   /** Whether the run has been simulated far enough, and shows the moment at which it opens. */
   ready = $state(false)
-  /** Why the run has stopped; empty: it has not. */
-  stopped = $state('')
   private latest = { present: 0, jumps: 0 }
   private readonly seeking = new Seeking(
     (t) => this.run.send({ type: 'seek', t }),
@@ -60,10 +58,8 @@ export class Replay {
   }
 
   private receive(message: ServerMessage): void {
-    if (message.type === 'error') {
-      if (message.path === 'seek') this.seeking.arrived()
-      else this.stopped = message.message
-    } else if (message.type === 'run') {
+    if (message.type === 'error' && message.path === 'seek') this.seeking.arrived()
+    else if (message.type === 'run') {
       if (message.jumps !== this.latest.jumps) this.clock.jump(message.t, wallS())
       this.follow(message)
     }

@@ -35,7 +35,9 @@ export class RunSession {
     const open = async (signal: AbortSignal): Promise<void> => {
       try {
         let session = await this.start(run, 0, signal)
-        const [moment, noMoment] = await sweepsApi.moment(session.id, metric, signal).then(
+        signal.throwIfAborted()
+        // The search is awaited even if another run is chosen, so that searches do not pile up on the server.
+        const [moment, noMoment] = await sweepsApi.moment(session.id, metric).then(
           (found) => [found, ''] as const,
           (error: unknown) => [null, asProblem(error).message] as const,
         )
@@ -59,9 +61,8 @@ export class RunSession {
     }
   }
 
-  /** Deletes the session on the server, also if it is still being created. */
+  /** Deletes the session on the server, after the requests that are under way. */
   release(): void {
-    void this.delete()
     this.requests = this.requests.then(() => this.delete())
   }
 
@@ -83,7 +84,8 @@ export class RunSession {
     return (this.session = await json<Created>('/api/sessions', post(asked)))
   }
 
-  private async delete(): Promise<void> {
+  /** Deletes the session at once, as a page that is being closed must. */
+  async delete(): Promise<void> {
     const { session } = this
     this.session = null
     if (!session) return

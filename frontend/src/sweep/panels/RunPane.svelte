@@ -56,7 +56,7 @@
   }
 </script>
 
-<svelte:window onpagehide={() => runSession.release()} onpageshow={(e) => e.persisted && tries++} />
+<svelte:window onpagehide={() => void runSession.delete()} onpageshow={(e) => e.persisted && tries++} />
 
 <section
   class={['run-pane', run && hasStage && 'staged']}

@@ -22,7 +22,8 @@
   const trouble = $derived.by(() => {
     const outage = replay?.run.outage
     if (outage) return `${capitalise(outage.reason || 'the server does not answer')}. Trying again…`
-    return replay?.stopped && `The run has stopped: ${replay.stopped}`
+    const stopped = replay?.run.state?.stopped
+    return stopped && `The run has stopped: ${stopped}`
   })
 </script>
 

@@ -1,0 +1,141 @@
+/** Tests the chosen run of a sweep, which is replayed beside the chart. */
+import type { Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { expect, live, newRun, openSession, speed, until } from './page.ts'
+import { RELEASED_SWEEP as ID, type Server } from './server.ts'
+import { openSweepPage } from './setup.ts'
+
+const LINE = { version: 1, duration_s: 60, topology: { kind: 'line', n: 3 }, protocol: { name: 'psvr' } }
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const shown = (page: Page) => expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
+const drawn = (page: Page) => page.evaluate(() => window.ringcast.drawnNodes().length)
+
+/** The ids of the server's sessions, without the session of the run in Play. */
+async function others(page: Page, server: Server): Promise<string[]> {
+  const own = await page.evaluate(() => window.ringcast.session)
+  return (await server.sessions()).filter((id) => id !== own)
+}
+
+test('one session replays the chosen runs, and the run in Play stays as it is @slow', async ({
+  page,
+  server,
+}) => {
+  const heading = page.getByTestId('sweep-run')
+  const clock = page.getByTestId('run-clock')
+  const own = () => page.evaluate(() => [window.ringcast.session, window.ringcast.t, window.ringcast.digest])
+  const restarts: { seed: number; protocol: { name: string } }[] = []
+  let gate = Promise.resolve()
+  await page.route('**/restart', async (route) => {
+    restarts.push(route.request().postDataJSON().scenario)
+    await gate
+    await route.continue()
+  })
+  await openSession(page, LINE)
+  await until(page, () => !window.ringcast.replaying)
+  const before = await own()
+  await openSweepPage(page)
+  const entries = await page.evaluate(() => history.length)
+
+  await test.step('the worst run is chosen first, without a place in the address or the history', async () => {
+    await page.getByRole('button', { name: /^tiny/ }).click()
+    await shown(page)
+    const dots = await (await page.request.get(`/api/sweeps/${ID}/dots?metric=delivery_ratio`)).json()
+    const chosen = dots.run.indexOf(Number(await heading.getAttribute('data-run')))
+    expect(dots.value[chosen]).toBe(Math.min(...dots.value))
+    await expect(heading).toHaveText(/^Node \d missed .* delivery ratio was [\d.]+\s%\.$/)
+    await expect(page.getByTestId('run-engine')).toContainText('its replay may differ')
+    await expect.poll(() => drawn(page)).toBeGreaterThanOrEqual(10)
+    await expect(page).toHaveURL(`/sweep/${ID}`)
+    expect(await page.evaluate(() => history.length)).toBe(entries + 1)
+  })
+
+  const session = await others(page, server)
+  expect(session).toHaveLength(1)
+
+  await test.step('steps during a slow answer skip the runs between, and show no earlier run', async () => {
+    let answer = (): void => undefined
+    gate = new Promise((resolve) => (answer = resolve))
+    restarts.length = 0
+    await page.getByTestId('sweep-chart').focus()
+    for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft', 'ArrowRight', 'ArrowLeft', 'ArrowLeft']) {
+      const run = `${await heading.getAttribute('data-run')}`
+      await page.keyboard.down(key)
+      await expect(heading).not.toHaveAttribute('data-run', run)
+      await expect.poll(() => restarts.length).toBe(1)
+      expect(await drawn(page)).toBe(0)
+      expect(await others(page, server)).toEqual(session)
+    }
+    answer()
+    await shown(page)
+    const seed = Number(await heading.getAttribute('data-seed'))
+    expect(restarts[0]?.seed).not.toBe(seed)
+    expect(restarts.slice(1).map((scenario) => scenario.seed)).toEqual([seed, seed])
+    expect(await (await page.request.get(`/api/sessions/${session[0]}/scenario`)).json()).toMatchObject({
+      seed,
+    })
+    expect(await others(page, server)).toEqual(session)
+  })
+
+  await test.step('another metric opens the run at its own moment, from which it can be played', async () => {
+    await page.getByTestId('sweep-sentence').getByRole('button', { name: 'delivery ratio' }).click()
+    await page
+      .getByRole('dialog')
+      .getByText(/until the tree is stable/i)
+      .first()
+      .click()
+    await expect(heading).toHaveText(/^Node 5 /)
+    await expect(page.getByTestId('run-interval')).toBeVisible()
+    const seconds = async () => parseFloat(`${await clock.textContent()}`)
+    const t = await seconds()
+    expect(t).toBeGreaterThanOrEqual(32)
+    await button(page, 'One second back').click()
+    await expect.poll(seconds).toBeCloseTo(t - 1)
+    await page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name: 'Play' }).click()
+    await expect.poll(seconds).toBeGreaterThan(t - 0.8)
+  })
+
+  await test.step('leaving releases the session', async () => {
+    await button(page, 'Back to the run').click()
+    await expect.poll(() => others(page, server)).toEqual([])
+    expect(await own()).toEqual(before)
+  })
+
+  await test.step('Enter opens the run in Play at the same moment, with its sentence and its digest', async () => {
+    await page.goBack()
+    await shown(page)
+    await expect(clock).toHaveText(/\d/)
+    const [sentence, t] = [await heading.innerText(), parseFloat(await clock.innerText())]
+    await newRun(page, () => page.getByTestId('sweep-chart').press('Enter'))
+    await expect(page.getByTestId('notice')).toContainText(sentence)
+    await expect.poll(() => page.evaluate(() => window.ringcast.t)).toBeCloseTo(t, 0)
+    await speed(page, 100)
+    await page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name: 'Play' }).click()
+    await until(page, () => window.ringcast.verified !== null)
+    await button(page, 'Back to the sweep').click()
+    await expect(heading).toHaveText(sentence)
+  })
+})
+
+test.describe('a full server', () => {
+  test.use({ expectedErrors: [/status of 503/] })
+
+  test('leaves the results of the chosen run, whose miss is explained later @slow', async ({ page }) => {
+    let isFull = true
+    const error = { path: 'sessions', value: '', allowed: '', message: 'all 1 session slots are taken' }
+    await page.route('**/api/sessions', (route) =>
+      isFull && route.request().postDataJSON().scenario
+        ? route.fulfill({ status: 503, headers: { 'Retry-After': '60' }, json: { error } })
+        : route.continue(),
+    )
+    await page.goto(`/sweep/${ID}#run=1`)
+    await live(page)
+    await expect(page.getByTestId('run-problem')).toContainText('session slots are taken')
+    await expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '1')
+    await expect(page.getByText('Rank, best first')).toBeVisible()
+    isFull = false
+    await button(page, 'Try again').click()
+    await newRun(page, () => button(page, 'Why?').click())
+    await expect(page.getByTestId('step-marks')).toBeAttached()
+  })
+})
