@@ -20,6 +20,7 @@ import {
   until,
 } from './page.ts'
 import { findNode, openForm, openPalette, palette, searchField } from './palette.ts'
+import { RELEASED_SWEEP } from './server.ts'
 import { compareWith, openLearn } from './setup.ts'
 import { whyDetails, whyLink } from './story.ts'
 import { layersButton, openTimeline, pause } from './time.ts'
@@ -152,6 +153,18 @@ test('axe finds no accessibility violation in any view @slow', async ({ page }) 
       await page.keyboard.press('Escape')
     })
   }
+})
+
+test('axe finds no accessibility violation in the result and the form of a sweep @slow', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.goto(`/sweep/${RELEASED_SWEEP}`)
+  await expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
+  await page.getByRole('button', { name: '2 protocols' }).click()
+  await checkInBothThemes(page, 'the result')
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'All settings' }).click()
+  await expect(page.getByRole('searchbox', { name: 'Search parameters' })).toBeVisible()
+  expect(await violations(page)).toEqual([])
 })
 
 test('axe finds no accessibility violation in the preview of a file @slow', async ({ page }) => {

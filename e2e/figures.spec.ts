@@ -21,8 +21,10 @@ test('a comparison shows its metrics, and offers a sweep of the same runs with o
   await figures.getByRole('button', { name: 'Is it always so?' }).click()
   await expect(page).toHaveURL(/\/sweep$/)
   await expect(page.getByText('The compared runs with other seeds')).toBeVisible()
+  await expect(page.getByTestId('sweep-sentence')).toContainText('Compare 2 protocols')
+  await page.getByRole('button', { name: '2 protocols' }).click()
   await expect(page.getByRole('region', { name: 'Compare' })).toContainText('PSVR, Flooding')
-  await expect(page.getByTestId('sweep-runs')).toHaveText('60 runs')
+  await expect(page.getByTestId('sweep-start')).toHaveText('Run 60 runs')
   // The server accepts the sweep.
   await expect(page.getByText(/^2 × 30 seeds, compiled/)).toBeVisible({ timeout: 60_000 })
 })

@@ -514,13 +514,23 @@ test('nothing is covered in the form and the result of a sweep @slow', async ({ 
   await page.goto('/')
   await live(page)
   await openSweepPage(page)
-  await expect(page.getByRole('list', { name: 'Ready questions' })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Ask about this run' })).toBeVisible()
   await expectUncovered(page, 'the questions of a sweep')
-  await page.getByRole('button', { name: 'Set up your own' }).click()
-  await expect(button(page, 'Start the sweep')).toBeVisible()
+  await page.getByRole('button', { name: 'Your own question' }).click()
+  await expect(page.getByTestId('sweep-start')).toBeVisible()
   await expectUncovered(page, 'the form of a sweep')
   await page.goto(`/sweep/${RELEASED_SWEEP}#run=0`)
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+  await test.step('the chart and the chosen run have at least 60 % of the window', async () => {
+    await page.setViewportSize({ width: 1440, height: 900 })
+    let area = 0
+    for (const part of [page.getByTestId('sweep-chart'), page.getByRole('region', { name: 'Chosen run' })]) {
+      await expect(part).toBeInViewport({ ratio: 0.99 })
+      const box = await part.boundingBox()
+      area += (box?.width ?? 0) * (box?.height ?? 0)
+    }
+    expect(area / (1440 * 900)).toBeGreaterThanOrEqual(0.6)
+  })
   await expectUncovered(page, 'the result of a sweep')
 })
 

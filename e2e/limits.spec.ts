@@ -67,7 +67,7 @@ test('the web UI asks for the sweep key, and remembers it after a reload @slow',
   await expect(page.getByText('need a key from its operator')).toBeVisible()
   await page.getByRole('button', { name: 'Your own question' }).click()
   await page.getByRole('button', { name: /^Lease s\b/ }).click()
-  await page.getByRole('button', { name: 'Start the sweep' }).click()
+  await page.getByTestId('sweep-start').click()
   const dialog = page.getByRole('dialog', { name: 'Sweeps on this server need a key' })
   await dialog.getByLabel('Key').fill('a-guess')
   await page.keyboard.press('Enter')

@@ -2,6 +2,7 @@
 import { test } from './fixtures.ts'
 import { expect, live } from './page.ts'
 import { RELEASED_SWEEP as ID } from './server.ts'
+import { measureBy } from './setup.ts'
 
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
@@ -15,7 +16,7 @@ test.describe('a newcomer', () => {
       await route.continue()
     })
     await page.goto(`/sweep/${ID}#run=0`)
-    await page.getByRole('button', { name: 'Open this run' }).click()
+    await page.getByRole('button', { name: 'Open in Play' }).click()
     await live(page)
     const session = await page.evaluate(() => window.ringcast.session)
     const example = page.waitForResponse('**/api/sessions')
@@ -40,18 +41,40 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
 
   await test.step('the warning about 127.0.0.1 waits until somebody copies the link', async () => {
+    await page.getByRole('button', { name: 'Export' }).click()
     const copy = page.getByRole('button', { name: 'Copy: Link to this sweep' })
     await expect(copy).toBeVisible()
     await expect(page.getByText('Only this computer')).toBeHidden()
     await copy.click()
     await expect(page.getByText('Only this computer')).toBeVisible()
+    await page.keyboard.press('Escape')
   })
 
-  await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')
+  await test.step('a change of the question is offered as new runs, and can be discarded', async () => {
+    const sentence = page.getByTestId('sweep-sentence')
+    const question =
+      /^Compare 2 protocols\s*by delivery ratio\s*after 2 faults\s*in .+ of 10 nodes\s*with 3 seeds$/
+    const start = page.getByTestId('sweep-start')
+    await expect(sentence).toHaveText(question)
+    await expect(start).toBeHidden()
+    await measureBy(page, 'delivery ratio', 'Late deliveries')
+    await expect(start).toHaveText('Run 6 runs')
+    await sentence.getByRole('button', { name: '3 seeds' }).click()
+    await page.getByRole('spinbutton', { name: 'Seeds' }).fill('5')
+    await page.keyboard.press('Enter')
+    await expect(start).toHaveText('Run 10 runs')
+    await page.getByRole('button', { name: 'Discard changes' }).click()
+    await expect(sentence).toHaveText(question)
+    await expect(start).toBeHidden()
+  })
+
+  await measureBy(page, 'delivery ratio', /^Time until the pub/)
   await expect(page.getByTestId('finding')).toContainText('3 of 6 runs did not heal')
+  await page.getByRole('button', { name: 'Table' }).click()
   await page.getByRole('button', { name: '3 did not heal' }).click()
   await expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '0')
-  await page.getByRole('button', { name: 'Open this run' }).click()
+  await page.getByRole('button', { name: 'Open in Play' }).click()
+  await expect(page.getByRole('main', { name: 'Sweep' })).toBeHidden()
   await page.getByText('Engine 2.0.1 or older measured this dot').waitFor()
   await live(page)
 

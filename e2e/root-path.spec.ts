@@ -104,10 +104,10 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   await expect(page).toHaveURL(`${home}sweep`)
   await page.goto(`${home}sweep/${SWEEP}#run=0`)
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+  await button(page, 'Export').click()
   await expect(page.getByRole('textbox', { name: 'Link to this sweep' })).toHaveValue(
     new RegExp(`^${home}sweep/${SWEEP}`),
   )
-  await button(page, 'Export').click()
   const rows = page.waitForEvent('download')
   await page.getByRole('link', { name: /CSV/ }).first().click()
   expect(await (await rows).failure()).toBeNull()

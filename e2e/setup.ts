@@ -105,3 +105,12 @@ export async function compareWith(page: Page, title: string): Promise<void> {
   await panel.getByRole('button', { name: `Compare with ${title}`, exact: true }).click()
   await expect(conditions(page)).toHaveAttribute('aria-expanded', 'false')
 }
+
+/** Chooses the metric in the sentence of a sweep. `from` is the phrase of the present metric. */
+export async function measureBy(page: Page, from: string, to: string | RegExp): Promise<void> {
+  await page.getByTestId('sweep-sentence').getByRole('button', { name: from }).click()
+  await page
+    .getByRole('dialog', { name: 'What is measured' })
+    .getByRole('button', { name: to, exact: true })
+    .click()
+}

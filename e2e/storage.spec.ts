@@ -85,7 +85,7 @@ test('without a cookie, the tab that started a sweep may still resume it @slow',
   await page.getByRole('button', { name: 'Sweep' }).click()
   await page.getByRole('button', { name: 'Your own question' }).click()
   await page.getByRole('button', { name: /^Lease s\b/ }).click()
-  await page.getByRole('button', { name: 'Start the sweep' }).click()
+  await page.getByTestId('sweep-start').click()
   // This server has no Spark, so the sweep fails. Only its owner may resume it.
   const answer = page.waitForResponse(/\/resume$/)
   await page.getByRole('button', { name: 'Resume' }).click()

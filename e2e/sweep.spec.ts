@@ -13,7 +13,8 @@ import {
   until,
 } from './page.ts'
 import { Server } from './server.ts'
-import { startRun } from './setup.ts'
+import { measureBy, startRun } from './setup.ts'
+import { play } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
 
 /** Spark takes its time to start: once for all of these tests, on a server that no other test waits for. */
@@ -48,18 +49,6 @@ async function ring(page: Page): Promise<{ x: number; y: number }> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
 }
 
-/** Counts the painted pixels in the picture of the selected run's network. */
-async function inked(page: Page): Promise<number> {
-  return page
-    .getByTestId('run-network')
-    .locator('canvas')
-    .evaluate((canvas) => {
-      const { width, height } = canvas as HTMLCanvasElement
-      const data = (canvas as HTMLCanvasElement).getContext('2d')?.getImageData(0, 0, width, height).data
-      return data?.filter((x, i) => i % 4 === 3 && x > 0).length ?? 0
-    })
-}
-
 test.describe('a sweep', () => {
   test.describe.configure({ timeout: 300_000 }) // Spark starts cold
 
@@ -69,66 +58,65 @@ test.describe('a sweep', () => {
     await openScenario(page, SCENARIO)
 
     await page.getByRole('button', { name: 'Sweep' }).click()
-    await page.getByRole('button', { name: 'Set up your own' }).click()
+    await page.getByRole('button', { name: 'Your own question' }).click()
     await expect(page).toHaveURL(/\/sweep$/)
     await page.getByRole('searchbox', { name: 'Search parameters' }).fill('degree')
     await page.getByRole('button', { name: /^Mean degree/ }).click()
     const values = page.getByRole('textbox', { name: 'Values of Mean degree' })
-    const start = page.getByRole('button', { name: 'Start the sweep' })
+    const start = page.getByTestId('sweep-start')
     await values.fill('8…4 step 1')
     await expect(page.getByText('the range is empty')).toBeVisible()
     await expect(start).toBeDisabled()
     await values.fill('4, 8')
     await page.getByRole('spinbutton', { name: 'Seeds' }).fill('6')
-    await expect(page.getByTestId('sweep-runs')).toHaveText('12 runs')
+    await expect(page.getByTestId('sweep-start')).toHaveText('Run 12 runs')
 
     await page.getByRole('button', { name: 'Edit as JSON' }).click()
     const text = page.getByRole('textbox', { name: 'Sweep document' })
     const document = JSON.parse(await text.inputValue()) as Record<string, unknown>
     await text.fill(JSON.stringify({ ...document, method: 'interpreted' }))
     await page.getByRole('button', { name: 'Use this' }).click()
-    await expect(page.getByText('12 runs')).toBeVisible()
+    await expect(page.getByTestId('sweep-sentence')).toContainText('across mean degree from 4 to 8')
     await start.click()
 
     await expect(page).toHaveURL(/\/sweep\/[\w-]+$/)
     await expect(page.getByTestId('sweep-done')).toContainText('of 12 runs')
     await expect(page.getByTestId('sweep-state')).toHaveAttribute('data-state', 'done', { timeout: 200_000 })
     await expect(page.getByTestId('sweep-done')).toHaveText('12 of 12 runs')
-    const measure = page.getByRole('combobox', { name: 'Measure' })
-    await expect(measure).toHaveValue('delivery_ratio')
     const chart = page.getByTestId('sweep-chart')
     await expect(chart).toHaveAttribute('data-dots', '12')
+    await page.getByRole('button', { name: 'Table' }).click()
     await expect(page.getByRole('row', { name: /delivery ratio/ })).toBeVisible()
+    await page.getByRole('button', { name: 'Lines' }).click()
 
     // Everything arrives everywhere, so the dots lie apart only by another measure.
-    await measure.selectOption({ label: 'Hops per delivery' })
+    await measureBy(page, 'delivery ratio', 'Hops per delivery')
     await expect(page.getByTestId('finding')).toContainText(/hops per delivery/i)
     await expect(chart).toHaveAttribute('data-dots', '12')
 
     // Keys select a dot and another one; then the first is clicked where it was.
     const picked = page.getByTestId('sweep-run')
     await chart.focus()
+    await expect(page.getByTestId('run-detail')).toContainText(/mean degree 4/i) // the worst run
     await page.keyboard.press('ArrowRight')
-    await expect(picked).toBeVisible()
+    await expect(page.getByTestId('run-detail')).toContainText(/mean degree 8/i)
     const first = `${await picked.getAttribute('data-run')}`
     const at = await ring(page)
-    await page.keyboard.press('ArrowRight')
+    await page.keyboard.press('ArrowLeft')
     await expect(picked).not.toHaveAttribute('data-run', first)
     await page.mouse.click(at.x, at.y)
     await expect(picked).toHaveAttribute('data-run', first)
     const seed = await picked.getAttribute('data-seed')
     const digest = await picked.getAttribute('data-digest')
     expect(digest).toMatch(/^[0-9a-f]{16}$/)
-    const network = page.getByTestId('run-network')
-    await expect(network).toHaveAttribute('data-run', first)
-    await expect(network).toContainText(/12 nodes, \d+ links, mean degree 4.*Tree \d hops deep/)
-    await expect.poll(() => inked(page)).toBeGreaterThan(300)
+    await expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
     const address = page.url()
     expect(address).toContain(`run=${first}`)
 
-    await newRun(page, () => page.getByRole('button', { name: 'Open this run' }).click())
+    await newRun(page, () => page.getByRole('button', { name: 'Open in Play' }).click())
     await expect(conditions(page)).toContainText(`seed ${seed}`)
     await speed(page, 100)
+    await play(page)
     await until(page, () => window.ringcast.verified !== null, 60_000)
     await expect(page.getByTestId('identical')).toHaveAttribute('title', new RegExp(`${digest}`))
 
@@ -145,11 +133,12 @@ test.describe('a sweep', () => {
     await openScenario(page, { ...SCENARIO, workload: undefined, events })
 
     await page.getByRole('button', { name: 'Sweep' }).click()
-    const questions = page.getByRole('list', { name: 'Ready questions' }).getByRole('listitem')
+    const questions = page.getByRole('region', { name: 'Ask about this run' }).getByRole('listitem')
     await expect(questions).toHaveText([
       /How does loss affect delivery\?.*\d+ runs.*adds a publisher/s,
       /Which protocol heals fastest after this fault\?.*3 fails/s,
       /How does cost grow with size\?/,
+      /Your own question/,
     ])
     await expect(page.getByRole('searchbox', { name: 'Search parameters' })).toBeHidden()
     await page.getByRole('button', { name: /^How does loss affect delivery\?/ }).click()
@@ -159,6 +148,7 @@ test.describe('a sweep', () => {
     await expect(finding).toHaveText(
       /^Delivery ratio falls from\s100\s% to\s[\d.]+\s% as loss grows from\s0\s% to\s50\s%$/,
     )
+    await page.getByRole('button', { name: 'Details' }).click()
     await expect(page.getByTestId('finding-details')).toContainText('±')
     const answer = await finding.innerText()
     await page.reload()
@@ -172,14 +162,17 @@ test.describe('a sweep', () => {
     await openScenario(page, SCENARIO)
     await page.getByRole('button', { name: 'Sweep' }).click()
     await page.getByRole('button', { name: 'Edit question 3' }).click()
-    await expect(page.getByRole('textbox', { name: 'Values of Nodes' })).toHaveValue('10, 20, 40, 80')
-    await expect(page.getByRole('button', { name: 'Start the sweep' })).toBeEnabled()
+    await expect(page.getByTestId('sweep-start')).toBeEnabled()
     await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeFocused()
+    await page.getByRole('button', { name: '10 to 80 nodes' }).click()
+    await expect(page.getByRole('textbox', { name: 'Values of Nodes' })).toHaveValue('10, 20, 40, 80')
+    await page.keyboard.press('Escape')
+    await page.getByRole('button', { name: 'All settings' }).click()
     await page.getByRole('button', { name: 'Back to the run' }).click()
     await page.getByRole('button', { name: 'Sweep' }).click()
     await expect(page.getByRole('button', { name: 'Edit question 1' })).toBeVisible()
     await expectUncovered(page, 'the questions')
-    await page.getByRole('button', { name: 'Set up your own' }).click()
+    await page.getByRole('button', { name: 'Your own question' }).click()
     await expectUncovered(page, 'the form')
   })
 
@@ -199,8 +192,8 @@ test.describe('a sweep', () => {
     await startRun(page)
 
     await page.getByRole('button', { name: 'Sweep' }).click()
-    await page.getByRole('button', { name: 'Set up your own' }).click()
-    await expect(page.getByRole('button', { name: 'Start without traffic' })).toBeVisible()
+    await page.getByRole('button', { name: 'Your own question' }).click()
+    await expect(page.getByRole('button', { name: 'Run 60 runs without traffic' })).toBeVisible()
     await expect(page.getByText('Nobody subscribes in this run')).toBeVisible()
     await page.getByRole('button', { name: 'Add traffic' }).click()
     await page.getByRole('button', { name: /^Lease s\b/ }).click()
@@ -210,8 +203,8 @@ test.describe('a sweep', () => {
     await expect(page.getByText('Forget after changes with it: 5, 10')).toBeVisible()
     await page.getByRole('spinbutton', { name: 'Seeds' }).fill('3')
     await page.getByRole('spinbutton', { name: 'A run lasts' }).fill('60')
-    await expect(page.getByTestId('sweep-runs')).toHaveText('6 runs')
-    await page.getByRole('button', { name: 'Start the sweep' }).click()
+    await expect(page.getByTestId('sweep-start')).toHaveText('Run 6 runs')
+    await page.getByTestId('sweep-start').click()
 
     const state = page.getByTestId('sweep-state')
     await expect(state).toHaveAttribute('data-state', 'done', { timeout: 200_000 })
@@ -229,6 +222,13 @@ test.describe('a sweep', () => {
     await page.getByRole('button', { name: 'Add seeds' }).click()
     await expect(page.getByTestId('sweep-done')).toHaveText('24 of 24 runs', { timeout: 200_000 })
     expect(await stored()).toEqual({ ...before, repetitions: 12 })
+    await page.getByRole('button', { name: '12 seeds' }).click()
+    await page.getByRole('spinbutton', { name: 'Seeds' }).fill('13')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('The finished runs will be reused.')).toBeVisible()
+    await page.getByRole('button', { name: 'Run 26 runs' }).click()
+    await expect(page.getByTestId('sweep-done')).toHaveText('26 of 26 runs', { timeout: 200_000 })
+    expect(await stored()).toEqual({ ...before, repetitions: 13 })
   })
 
   test('is cancelled while it runs, keeps what is done, and goes on from there @slow', async ({ page }) => {
@@ -266,6 +266,7 @@ test.describe('a sweep', () => {
     await expect(chart).toHaveAttribute('data-dots', `${runs}`)
     await expect(page.getByTestId('finding')).not.toContainText('too few')
     // Whole networks go by their labels.
+    await page.getByRole('button', { name: 'Table' }).click()
     await expect(page.getByRole('columnheader', { name: 'Random' })).toBeVisible()
   })
 
@@ -274,7 +275,7 @@ test.describe('a sweep', () => {
     await live(page)
     await openScenario(page, SCENARIO)
     await page.getByRole('button', { name: 'Sweep' }).click()
-    await page.getByRole('button', { name: 'Set up your own' }).click()
+    await page.getByRole('button', { name: 'Your own question' }).click()
     const listed = (group: string) => page.getByRole('region', { name: group }).getByRole('button')
     await listed('Network').filter({ hasText: 'Leipzig mesh' }).click()
     const form = page.locator('form')
@@ -284,7 +285,7 @@ test.describe('a sweep', () => {
     await listed('Radio').filter({ hasText: 'Unit disk' }).click()
     await form.getByRole('button', { name: /^Radio/ }).click()
     await form.getByRole('checkbox', { name: /^IEEE 802.15.4(?! at)/ }).uncheck()
-    await expect(page.getByTestId('sweep-runs')).toHaveText('360 runs')
+    await expect(page.getByTestId('sweep-start')).toHaveText('Run 360 runs')
     // The server accepts the sweep.
     await expect(page.getByText(/^6 × 60 seeds, compiled/)).toBeVisible({ timeout: 60_000 })
 

@@ -120,11 +120,18 @@ function alongText(axis: Axis, names: Names): string {
   return along.length ? ` (together with ${andList(along.map((path) => nounOf(path, names)))})` : ''
 }
 
+/** A JSON document that the server has not checked yet may name an unknown command. */
+const isFault = (event: ScenarioEvent): boolean => event.do in COMMANDS && effectOf(event) === 'fault'
+
+/** Returns whether a path names a field of a fault. */
+export const isOfFault = (base: Scenario | null, path: string): boolean =>
+  base?.events?.some((event, i) => path.startsWith(`events.${i}.`) && isFault(event)) ?? false
+
 /** Words the only fault of the runs, or counts the faults. It is empty if there is none. */
 function faultsText({ events = [], duration_s = Infinity }: Scenario, paths: readonly string[]): string {
   if (paths.includes('events')) return ''
   const end = paths.includes('duration_s') ? Infinity : duration_s
-  const faults = events.filter((e) => e.do in COMMANDS && effectOf(e) === 'fault' && (e.t ?? 0) < end)
+  const faults = events.filter((e) => isFault(e) && (e.t ?? 0) < end)
   const [fault] = faults
   if (!fault) return ''
   if (faults.length > 1) return plural(faults.length, 'fault')

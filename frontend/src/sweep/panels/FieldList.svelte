@@ -8,10 +8,10 @@
   import { isOption, matchingFields } from '../fields'
   import type { SweepField } from '../fields'
 
-  /** With `only`, it lists that group of parameters, and has no search. */
-  let { draft, only }: { draft: Draft; only?: string | undefined } = $props()
+  /** With `only`, it lists only these parameters, and has no search. */
+  let { draft, only }: { draft: Draft; only?: ((field: SweepField) => boolean) | undefined } = $props()
   let text = $state('')
-  const offered = $derived(draft.fields.filter(({ group }) => group === (only ?? group)))
+  const offered = $derived(only ? draft.fields.filter(only) : draft.fields)
   const groups = $derived(groupsOf(matchingFields(offered, text), ({ group }) => group))
 
   const allowed = (f: SweepField): string =>

@@ -74,12 +74,12 @@
     position: relative;
     gap: 0;
     padding: 18px 24px 14px;
+    background: var(--panel);
   }
   .run {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     border-left: 1px solid var(--line);
-    background: var(--panel);
   }
   @media (width < 1100px) {
     .result {

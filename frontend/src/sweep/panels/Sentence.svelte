@@ -3,8 +3,9 @@
   import Icon from '../../ui/Icon.svelte'
   import Popover from '../../ui/Popover.svelte'
   import type { Draft } from '../draft.svelte'
+  import type { SweepField } from '../fields'
   import { measureOf, protocolsOnAxes } from '../measures'
-  import { phrasesOf } from '../sentence'
+  import { isOfFault, phrasesOf } from '../sentence'
   import type { FormPart } from '../sentence'
   import DraftForm from './DraftForm.svelte'
   import FieldList from './FieldList.svelte'
@@ -18,11 +19,11 @@
     onmeasure: (name: string) => void
   }
   let { draft, metric, recorded = [], onmeasure }: Props = $props()
-  const PANELS: Record<FormPart, { label: string; width: number; group?: string }> = {
+  const PANELS: Record<FormPart, { label: string; width: number; only?: (field: SweepField) => boolean }> = {
     axes: { label: 'What varies', width: 560 },
     measure: { label: 'What is measured', width: 340 },
-    events: { label: 'The faults', width: 560, group: 'Events' },
-    network: { label: 'The network', width: 560, group: 'Network' },
+    events: { label: 'The faults', width: 560, only: ({ path }) => isOfFault(draft.base, path) },
+    network: { label: 'The network', width: 560, only: ({ group }) => group === 'Network' },
     seeds: { label: 'The seeds', width: 340 },
   }
   const phrases = $derived.by(() => {
@@ -42,7 +43,7 @@
 
 <div class="sentence" role="group" aria-label="Question" data-testid="sweep-sentence">
   {#each phrases as { key, lead, text, part } (key)}
-    {const { label, width, group } = $derived(PANELS[part])}
+    {const { label, width, only } = $derived(PANELS[part])}
     {const close = () => popovers[key]?.close(true)}
     <div class="phrase">
       {lead}
@@ -61,7 +62,10 @@
             />
           {:else}
             <DraftForm {draft} {part} onsubmit={close} />
-            {#if part !== 'seeds'}<FieldList {draft} only={group} />{/if}
+            {#if part === 'events'}<p class="mute">
+                To choose another fault, edit the events in the JSON document.
+              </p>{/if}
+            {#if part !== 'seeds'}<FieldList {draft} {only} />{/if}
           {/if}
         </div>
       </Popover>
@@ -74,15 +78,15 @@
     flex: none;
     display: flex;
     flex-wrap: wrap;
-    gap: 6px 7px;
+    gap: 6px;
     min-height: 32px;
-    font-size: var(--t2);
+    font-size: 14px;
     color: var(--ink-2);
   }
   .phrase {
     display: flex;
     align-items: baseline;
-    gap: 7px;
+    gap: 6px;
     max-width: 100%;
   }
   .phrase > :global(.popover) {
@@ -93,7 +97,7 @@
     align-items: center;
     gap: 5px;
     min-height: 32px;
-    padding: 4px 8px 4px 10px;
+    padding: 4px 7px 4px 9px;
     border-radius: var(--r2);
     background: var(--sunk);
     color: var(--ink);
