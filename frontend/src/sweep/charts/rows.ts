@@ -12,7 +12,6 @@ import type { Tie } from './tie'
 
 /** The heights of the axis with a note below it, of a group's heading, and of the text of a tie, px. */
 const [AXIS, HEADING, TIE] = [44, 28, 62]
-const TIE_WIDTH = 270
 /** Rows are at least this high, so a chart with many rows is higher than its frame. */
 const LOWEST = 44
 
@@ -45,7 +44,8 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
     return [...values[first + k]!, ...(mean ? [x(mean.low), x(mean.high)] : [])]
   })
   const [from, to] = [Math.min(...taken) - 44, Math.max(...taken) + 44]
-  const side = to + TIE_WIDTH < width ? 1 : from - TIE_WIDTH > left ? -1 : 0
+  const tieWidth = 24 + 6.2 * (tie?.text.length ?? 0)
+  const side = to + tieWidth < width ? 1 : from - tieWidth > left ? -1 : 0
   const below = AXIS + (tie && !side ? TIE : 0)
 
   const headings = new Set(spec.rows.map(({ group }) => group).filter(Boolean)).size * HEADING
@@ -137,7 +137,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   const [a, b] = [middles[first]!, middles[last]!]
   const edge = side > 0 ? to : from
   const text = side
-    ? { x: side > 0 ? edge + 20 : edge - TIE_WIDTH + 10, y: (a + b) / 2 - 14 }
+    ? { x: side > 0 ? edge + 20 : edge - tieWidth + 10, y: (a + b) / 2 - 14 }
     : { x: 0, y: y + AXIS + 14 }
   const names = `${cut(spec.rows[first]!.name, 16)} and ${cut(spec.rows[last]!.name, 16)}`
   if (side) {
@@ -146,7 +146,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
       svgElement('rect', {
         x: text.x - 8,
         y: text.y - 20,
-        width: TIE_WIDTH - 14,
+        width: tieWidth - 14,
         height: 72,
         fill: color.panel,
       }),

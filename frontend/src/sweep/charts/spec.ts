@@ -99,21 +99,26 @@ interface Given {
   facet: Dimension | null
 }
 
+type Layout = Pick<Given, 'view' | 'x' | 'series' | 'facet'>
+
 const MOST_TICKS = 24
+
+const hasRows = ({ chart }: View, x: Dimension | null): boolean =>
+  (chart === 'lines' || chart === 'table') && !x?.numeric
 
 /** Returns the index of a datum's colour. */
 export const hueOf = ({ colored }: ChartSpec, datum: { x?: number; s: number; f: number }): number =>
   (colored && datum[colored.by]) ?? 0
 
 /** Chooses the coloured axis. Series need their colours, except in rows, which have names. Otherwise protocols come first. */
-function coloredOf({ view, x, series, facet }: Given, inRows: boolean): ChartSpec['colored'] {
+export function coloredOf({ view, x, series, facet }: Layout): ChartSpec['colored'] {
   if (view.chart === 'heat') return null
   const roles = [
     ...(series ? [{ dim: series, by: 's' } as const] : []),
     ...(x && !x.numeric ? [{ dim: x, by: 'x' } as const] : []),
     ...(facet?.protocols ? [{ dim: facet, by: 'f' } as const] : []),
   ]
-  return (series && !inRows ? null : roles.find(({ dim }) => dim.protocols)) ?? roles[0] ?? null
+  return (series && !hasRows(view, x) ? null : roles.find(({ dim }) => dim.protocols)) ?? roles[0] ?? null
 }
 
 export function specOf(given: Given): ChartSpec {
@@ -127,17 +132,16 @@ export function specOf(given: Given): ChartSpec {
   const outcome = name ? `${measure.title} (${name})` : measure.title
   const place = (cell: Cell): number => (x ? (x.numeric ? Number(x.values[cell.xi]) : cell.xi) : 0)
   const kind = view.chart === 'table' ? 'lines' : view.chart
-  const inRows = kind === 'lines' && !x?.numeric
   const spec: ChartSpec = {
     kind,
     title: measure.title,
     unit: name,
-    colored: coloredOf(given, inRows),
+    colored: coloredOf(given),
     x: alongX(x, view.logX),
     y: { label: outcome, log: view.logY },
     series: series ? fullNames(series) : [],
     facets: facet ? fullNames(facet).map(capitalise) : [],
-    rows: inRows ? rowsOf(given, name, size) : [],
+    rows: hasRows(view, x) ? rowsOf(given, name, size) : [],
     means: [],
     boxes: [],
     bins: [],

@@ -3,15 +3,14 @@
   import { tick } from 'svelte'
   import { claimSwipes } from '../../util/swipes'
   import { asProblem } from '../../wire/api'
-  import { theme } from '../../util/theme.svelte'
   import type * as Charts from '../charts/chart'
   import { readTheme } from '../../canvas/theme'
   import { plural } from '../../util/format'
   import { tieOf } from '../charts/tie'
-  import { fixedAxes } from '../results'
+  import { chartColors } from '../chartColors'
   import type { ChartSpec } from '../charts/spec'
   import { formatMeasure } from '../measures'
-  import { colorsOf, pointName } from '../dimensions'
+  import { pointName } from '../dimensions'
   import type { Result } from '../result.svelte'
   import { isNavigationKey, nextInChart } from '../keyboard'
   import { openRun } from '../openRun'
@@ -37,13 +36,7 @@
   )
 
   const isTable = $derived(result.view?.chart === 'table')
-  /** The protocol of all runs in the chart, unless they have different protocols. */
-  const protocol = $derived.by(() => {
-    const held = result.view && fixedAxes(result.view, result.dims).find(({ dim }) => dim.protocols)
-    const several = Object.values(result.shown).some((dim) => dim?.protocols)
-    return several ? '' : (held?.dim.protocols?.[held.at] ?? result.document?.base.protocol.name ?? '')
-  })
-  const hues = $derived(colorsOf(spec.colored?.dim ?? null, protocol, theme.name))
+  const { hues } = $derived(chartColors(result))
   const isFinal = $derived(result.progress.state === 'final')
   const tie = $derived(isFinal ? tieOf(spec.rows, result.summary?.differences ?? [], result.measure) : null)
 

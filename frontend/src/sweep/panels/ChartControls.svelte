@@ -31,7 +31,7 @@
 </script>
 
 {#snippet select(name: string, value: string, options: string[][], set: (value: string) => void)}
-  <label class="pick">
+  <label class="menu">
     <span class="mute">{name}</span>
     <span class="quiet">
       <select {value} onchange={(e) => set(e.currentTarget.value)}>
@@ -117,32 +117,32 @@
     border-radius: 16px;
     font-size: var(--t1);
   }
-  .stack .pick {
+  .stack .menu {
     justify-content: space-between;
     font-size: inherit;
   }
-  .pick {
+  .menu {
     display: inline-flex;
     align-items: center;
     font-size: var(--t0);
     height: 26px;
   }
-  .pick .quiet {
+  .menu .quiet {
     height: 26px;
     max-width: 170px;
     border-radius: var(--r1);
     font-weight: 550;
   }
-  .pick .quiet:hover {
+  .menu .quiet:hover {
     background: var(--sunk);
   }
-  .pick select {
+  .menu select {
     field-sizing: content;
     padding-left: 6px;
   }
   @media (max-width: 640px) {
     .controls {
-      gap: 0;
+      gap: 0 2px;
     }
     .kinds {
       display: contents;
