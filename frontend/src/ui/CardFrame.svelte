@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte'
 
   interface Props {
-    marked?: boolean
+    marked?: boolean | undefined
     /** The card stands for something that the user has yet to make. */
     blank?: boolean
     figure?: Snippet

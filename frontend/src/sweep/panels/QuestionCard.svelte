@@ -19,7 +19,7 @@
     number: number
     illustration: Illustration
     /** The id of the sweep that has answered the question. */
-    answer?: string
+    answer: string | undefined
     refused: boolean
     starting: boolean
     start: () => void
