@@ -53,7 +53,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await test.step('a change of the question is offered as new runs, and can be discarded', async () => {
     const sentence = page.getByTestId('sweep-sentence')
     const question =
-      /^Compare 2 protocols\s*by delivery ratio\s*after 2 faults\s*in .+ of 10 nodes\s*with 3 seeds$/
+      /^Compare 2 protocols\s*by delivery ratio\s*after 2 faults\s*in .+ of 10 nodes\s*with 3 seeds\s*$/
     const start = page.getByTestId('sweep-start')
     await expect(sentence).toHaveText(question)
     await expect(start).toBeHidden()
