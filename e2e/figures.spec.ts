@@ -24,7 +24,7 @@ test('a comparison shows its metrics, and offers a sweep of the same runs with o
   await expect(page.getByTestId('sweep-sentence')).toContainText('Compare 2 protocols')
   await page.getByRole('button', { name: '2 protocols' }).click()
   await expect(page.getByRole('region', { name: 'Compare' })).toContainText('PSVR, Flooding')
-  await expect(page.getByTestId('sweep-start')).toHaveText('Run 60 runs')
+  await expect(page.getByTestId('sweep-start')).toHaveText('Run 60 runs without traffic')
   // The server accepts the sweep.
   await expect(page.getByText(/^2 × 30 seeds, compiled/)).toBeVisible({ timeout: 60_000 })
 })
