@@ -56,9 +56,9 @@ def _about(results: Results, pair: Pair, cause: str, detail: str = "") -> Metric
 
 
 def _tally(results: Results, pairs: Sequence[Pair], verb: str) -> str:
-    """Return a sentence such as "b missed 2 publications." about the first pair's subscriber, and count the others."""
+    """Return a sentence such as "Node b missed 2 publications." about the first pair's subscriber, and count the others."""
     by_node, first = Counter(v for _, v in pairs), pairs[0][1]
-    text = f"{results.run.network.names[first]} {verb} {plural(by_node.pop(first), 'publication')}"
+    text = f"Node {results.run.network.names[first]} {verb} {plural(by_node.pop(first), 'publication')}"
     return text + (
         f", and {plural(len(by_node), 'other subscriber')} {verb} {by_node.total():,}." if by_node else "."
     )
