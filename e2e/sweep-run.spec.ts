@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, live, newRun, openSession, speed, until } from './page.ts'
-import { RELEASED_SWEEP as ID, type Server } from './server.ts'
+import { RELEASED_SWEEP as ID } from './server.ts'
 import { openSweepPage } from './setup.ts'
 
 const LINE = { version: 1, duration_s: 60, topology: { kind: 'line', n: 3 }, protocol: { name: 'psvr' } }
@@ -10,12 +10,6 @@ const LINE = { version: 1, duration_s: 60, topology: { kind: 'line', n: 3 }, pro
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const shown = (page: Page) => expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
 const drawn = (page: Page) => page.evaluate(() => window.ringcast.drawnNodes().length)
-
-/** The ids of the server's sessions, without the session of the run in Play. */
-async function others(page: Page, server: Server): Promise<string[]> {
-  const own = await page.evaluate(() => window.ringcast.session)
-  return (await server.sessions()).filter((id) => id !== own)
-}
 
 test('one session replays the chosen runs, and the run in Play stays as it is @slow', async ({
   page,
@@ -33,7 +27,8 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
   })
   await openSession(page, LINE)
   await until(page, () => !window.ringcast.replaying)
-  const before = await own()
+  const [before, earlier] = [await own(), await server.sessions()]
+  const others = async () => (await server.sessions()).filter((id) => !earlier.includes(id))
   await openSweepPage(page)
   const entries = await page.evaluate(() => history.length)
 
@@ -43,14 +38,14 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
     const dots = await (await page.request.get(`/api/sweeps/${ID}/dots?metric=delivery_ratio`)).json()
     const chosen = dots.run.indexOf(Number(await heading.getAttribute('data-run')))
     expect(dots.value[chosen]).toBe(Math.min(...dots.value))
-    await expect(heading).toHaveText(/^Node \d missed .* delivery ratio was [\d.]+\s%\.$/)
+    await expect(heading).toHaveText(/^Node\s\d\smissed .* delivery ratio was\s[\d.]+\s%\.$/)
     await expect(page.getByTestId('run-engine')).toContainText('its replay may differ')
     await expect.poll(() => drawn(page)).toBeGreaterThanOrEqual(10)
     await expect(page).toHaveURL(`/sweep/${ID}`)
     expect(await page.evaluate(() => history.length)).toBe(entries + 1)
   })
 
-  const session = await others(page, server)
+  const session = await others()
   expect(session).toHaveLength(1)
 
   await test.step('steps during a slow answer skip the runs between, and show no earlier run', async () => {
@@ -64,7 +59,7 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
       await expect(heading).not.toHaveAttribute('data-run', run)
       await expect.poll(() => restarts.length).toBe(1)
       expect(await drawn(page)).toBe(0)
-      expect(await others(page, server)).toEqual(session)
+      expect(await others()).toEqual(session)
     }
     answer()
     await shown(page)
@@ -74,7 +69,7 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
     expect(await (await page.request.get(`/api/sessions/${session[0]}/scenario`)).json()).toMatchObject({
       seed,
     })
-    expect(await others(page, server)).toEqual(session)
+    expect(await others()).toEqual(session)
   })
 
   await test.step('another metric opens the run at its own moment, from which it can be played', async () => {
@@ -84,7 +79,7 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
       .getByText(/until the tree is stable/i)
       .first()
       .click()
-    await expect(heading).toHaveText(/^Node 5 /)
+    await expect(heading).toHaveText(/^Node\s5\s/)
     await expect(page.getByTestId('run-interval')).toBeVisible()
     const seconds = async () => parseFloat(`${await clock.textContent()}`)
     const t = await seconds()
@@ -97,7 +92,7 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
 
   await test.step('leaving releases the session', async () => {
     await button(page, 'Back to the run').click()
-    await expect.poll(() => others(page, server)).toEqual([])
+    await expect.poll(() => others()).toEqual([])
     expect(await own()).toEqual(before)
   })
 

@@ -16,6 +16,6 @@ export function replayTimes(
   const end = Math.max(t, moment.to_s ?? t)
   const lead = publication !== null && healed === null ? BEFORE_S : 0
   // The server's limit on virtual time may be the scenario's duration.
-  const latest = Math.max(end, asScenario(document).duration_s)
+  const latest = Math.max(end, asScenario(document).duration_s ?? end)
   return { at_s: Math.max(0, t - lead), to_s: Math.min(end + AFTER_S, latest) }
 }

@@ -69,7 +69,7 @@
 </script>
 
 {#snippet step(back: boolean)}
-  {const label = `One second ${back ? 'back' : 'forward'}`}
+  {const label = $derived(`One second ${back ? 'back' : 'forward'}`)}
   <button
     class="icon"
     aria-label={label}
