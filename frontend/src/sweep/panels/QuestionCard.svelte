@@ -102,8 +102,11 @@
   .link {
     position: relative;
     min-height: 0;
-    margin: -8px -8px -8px -4px;
-    padding: 8px 8px 8px 4px;
     font-size: inherit;
+  }
+  .link::after {
+    content: '';
+    position: absolute;
+    inset: -8px -8px -8px -4px;
   }
 </style>
