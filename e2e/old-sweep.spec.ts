@@ -57,7 +57,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
     const start = page.getByTestId('sweep-start')
     await expect(sentence).toHaveText(question)
     await expect(start).toBeHidden()
-    await measureBy(page, 'delivery ratio', 'Late deliveries')
+    await measureBy(page, 'delivery ratio', 'Bytes sent')
     await expect(start).toHaveText('Run 6 runs')
     await sentence.getByRole('button', { name: '3 seeds' }).click()
     await page.getByRole('spinbutton', { name: 'Seeds' }).fill('5')

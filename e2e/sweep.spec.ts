@@ -97,9 +97,9 @@ test.describe('a sweep', () => {
     // Keys select a dot and another one; then the first is clicked where it was.
     const picked = page.getByTestId('sweep-run')
     await chart.focus()
-    await expect(page.getByTestId('run-detail')).toContainText(/mean degree 4/i) // the worst run
+    await expect(page.getByTestId('run-detail')).toContainText(/degree\s4/) // the worst run
     await page.keyboard.press('ArrowRight')
-    await expect(page.getByTestId('run-detail')).toContainText(/mean degree 8/i)
+    await expect(page.getByTestId('run-detail')).toContainText(/degree\s8/)
     const first = `${await picked.getAttribute('data-run')}`
     const at = await ring(page)
     await page.keyboard.press('ArrowLeft')
