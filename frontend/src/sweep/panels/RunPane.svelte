@@ -4,8 +4,8 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { secondsText } from '../../util/format'
-  import { theme } from '../../util/theme.svelte'
-  import { colorsOf, valueKey } from '../dimensions'
+  import { chartColors } from '../chartColors'
+  import { valueKey } from '../dimensions'
   import { withoutBreaks } from '../measures'
   import { openRun, wordsOf } from '../openRun'
   import type { Result } from '../result.svelte'
@@ -37,10 +37,9 @@
   const hasStage = $derived(!run?.error && !problem)
 
   const color = $derived.by(() => {
-    const { series, x } = result.shown
-    const dim = series ?? (x?.numeric ? null : x)
+    const { dim, hues } = chartColors(result)
     const at = dim?.values.findIndex((value) => valueKey(value) === valueKey(run?.values[dim.key])) ?? 0
-    return colorsOf(dim, result.document?.base.protocol.name ?? '', theme.name)[at] ?? 'var(--ink)'
+    return hues[at] ?? 'var(--ink)'
   })
   const interval = $derived.by(() => {
     const { from_s = null, to_s = null, healed = null } = moment ?? {}
