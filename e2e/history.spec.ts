@@ -158,7 +158,7 @@ test('Forward returns to the draft of a sweep @slow', async ({ page }) => {
   await openMesh(page)
   await openSweepPage(page)
   await page.getByRole('button', { name: 'Your own question' }).click()
-  const seeds = page.locator('#sweep-seeds')
+  const seeds = page.getByRole('spinbutton', { name: 'Seeds' })
   await seeds.fill('7')
   await page.goBack()
   await expect(seeds).toBeHidden()

@@ -244,7 +244,10 @@ test('the sweep page lists every prepared sweep @slow', async ({ page }) => {
   await expect(prepared.getByRole('listitem')).toHaveCount(files.length)
   expect(posted.filter((url) => url.includes('/api/sweeps'))).toEqual([])
   await prepared.getByRole('button', { name: 'What does a larger network cost?' }).click()
-  await expect(page.getByRole('main', { name: 'Sweep' })).toContainText('All protocols on 64 nodes')
+  await expect(page.getByRole('textbox', { name: 'Title of the sweep' })).toHaveValue(
+    'All protocols on 64 nodes',
+  )
+  await expect(page.getByTestId('sweep-start')).toBeEnabled()
   await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeVisible()
   await goTo(page, 'Play')
   await expect(page.getByRole('application', { name: 'Network', exact: true })).toBeVisible()

@@ -91,4 +91,14 @@ test('without a cookie, the tab that started a sweep may still resume it @slow',
   await page.getByRole('button', { name: 'Resume' }).click()
   expect((await answer).status()).toBe(200)
   expect(await context.cookies()).toEqual([])
+
+  await test.step('and delete it on the start page, after a confirmation', async () => {
+    await page.getByRole('button', { name: 'Sweep on Spark' }).click()
+    const earlier = page.getByRole('region', { name: 'Earlier sweeps' })
+    const remove = earlier.getByRole('button', { name: /^Delete / })
+    await remove.click()
+    await expect(remove).toHaveText('Delete')
+    await remove.click()
+    await expect(remove).toBeHidden()
+  })
 })
