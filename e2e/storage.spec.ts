@@ -95,7 +95,7 @@ test('without a cookie, the tab that started a sweep may still resume it @slow',
   await test.step('and delete it on the start page, after a confirmation', async () => {
     await page.getByRole('button', { name: 'Sweep on Spark' }).click()
     const earlier = page.getByRole('region', { name: 'Earlier sweeps' })
-    const remove = earlier.getByRole('button', { name: /^Delete / })
+    const remove = earlier.getByRole('button', { name: /^Delete How does lease/ })
     await remove.click()
     await expect(remove).toHaveText('Delete')
     await remove.click()
