@@ -85,7 +85,7 @@ test.describe('a sweep', () => {
     await expect(page.getByTestId('sweep-done')).toHaveText('12 of 12 runs')
     const chart = page.getByTestId('sweep-chart')
     await expect(chart).toHaveAttribute('data-dots', '12')
-    await page.getByRole('button', { name: 'Table' }).click()
+    await page.getByRole('button', { name: 'Table', exact: true }).click()
     await expect(page.getByRole('row', { name: /delivery ratio/ })).toBeVisible()
     await page.getByRole('button', { name: 'Lines' }).click()
 
@@ -269,7 +269,7 @@ test.describe('a sweep', () => {
     await expect(chart).toHaveAttribute('data-dots', `${runs}`)
     await expect(page.getByTestId('finding')).not.toContainText('too few')
     // Whole networks go by their labels.
-    await page.getByRole('button', { name: 'Table' }).click()
+    await page.getByRole('button', { name: 'Table', exact: true }).click()
     await expect(page.getByRole('columnheader', { name: 'Random' })).toBeVisible()
   })
 

@@ -140,7 +140,8 @@ function faultsText({ events = [], duration_s = Infinity }: Scenario, paths: rea
   return paths.some((path) => `${path}.`.startsWith(own) && path !== `${own}t`) ? 'a fault' : faultText(fault)
 }
 
-function faultText({ t: _, ...fault }: ScenarioEvent): string {
+function faultText(event: ScenarioEvent): string {
+  const { t: _, ...fault } = event
   if (isSameValue([fault], RANDOM_FAILURE.events)) return RANDOM_FAILURE.title
   const { nodes, link } = fault
   const { subject, many } = COMMANDS[fault.do]
