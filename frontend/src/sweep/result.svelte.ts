@@ -135,10 +135,6 @@ export class Result {
     return this.shownSummary?.points.find((p) => p.point === point)?.metrics[this.measure.name]
   }
 
-  title(path: string): string {
-    return titleOfPath(path, this.fields).title
-  }
-
   /** Fetches the sweep and connects to its progress socket. Retries later if the server does not answer. */
   private async load(): Promise<void> {
     try {
