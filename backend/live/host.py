@@ -87,10 +87,12 @@ class SessionHost(ABC, Generic[Live]):
                 await self._park(id, live)
 
     async def delete(self, id: str, reason: str) -> None:
-        """End a session, tell its viewers the reason, and delete the session from disk."""
+        """End a session, tell its viewers the reason, and delete it from disk. Raises Refusal if the server is stopping."""
         async with self._lock(id):
+            self._check_open()
             if (live := self.live.pop(id, None)) is not None:
                 await self._end(live, reason)
+                self._check_open()  # the writer thread may have ended meanwhile
             await self.saving.delete(id)
 
     async def close(self) -> None:

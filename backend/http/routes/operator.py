@@ -47,7 +47,7 @@ async def all_work(server: Server) -> list[Work]:
     return work_items
 
 
-@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
+@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404, 503))
 async def end(server: Server, id: Annotated[str, Path(max_length=100)]) -> str:
     """Cancel a sweep, or end a session and delete it. The answer says which."""
     if id in server.jobs.all:

@@ -45,3 +45,13 @@ def test_only_the_owner_can_delete_a_session(server, caplog):
     assert server.http.get(path).status_code == server.http.delete(path, headers=owner).status_code == 404
     assert server.http.post(f"{path}/restart", json={"example": "x", "token": ""}).status_code == 404
     assert "killed" not in caplog.text
+
+
+def test_a_server_that_is_stopping_refuses_to_delete_a_session(server, monkeypatch):
+    session = server.create()
+    path = f"/api/sessions/{session['id']}"
+    with monkeypatch.context() as patch:
+        patch.setattr(server.sessions, "_closing", True)
+        refused = server.http.delete(path, headers={"Ringcast-Token": session["token"]})
+    assert (refused.status_code, refused.json()["error"]["message"]) == (503, "the server is stopping")
+    assert server.http.get(path).json()["parked"] is False
