@@ -19,10 +19,10 @@ CONTINUED_EVENTS = 200_000
 """The most events that are simulated after the end, for the publications that are still on their way."""
 
 
-def moment_search(track: Track, metric: str, is_wanted: Callable[[], bool]) -> Callable[[], MetricMoment]:
+def moment_search(track: Track, metric: str, check: Callable[[], None]) -> Callable[[], MetricMoment]:
     """Return a function for a worker thread that finds the moment. Call this in the session's task.
 
-    Both raise ScenarioError.
+    Both raise ScenarioError. `check` is called before and during the replay, and may raise to abandon it.
     """
     try:
         declaration(metric)
@@ -33,13 +33,12 @@ def moment_search(track: Track, metric: str, is_wanted: Callable[[], bool]) -> C
     scenario, snapshots = track.present.scenario, track.snapshots
 
     def search() -> MetricMoment:
+        check()
         deadline = cpu_time() + MOST_CPU_S
         run = snapshots.run_towards(scenario, scenario.duration_s)
         # A run without engine events still takes samples, so a slice is also limited in virtual time.
         while not run.advance(min(scenario.duration_s, run.now + 10), SLICE) or run.now < scenario.duration_s:
-            # A visitor who has chosen another run must not wait for this replay.
-            if not is_wanted():
-                raise ScenarioError("session", track.id, "another request", "the session has another run now")
+            check()
             if cpu_time() > deadline:
                 allowed = f"a run that can be replayed in {MOST_CPU_S:g} s"
                 raise ScenarioError(

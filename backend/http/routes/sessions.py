@@ -2,6 +2,7 @@
 
 import asyncio
 import secrets
+import time
 from typing import Annotated
 
 from fastapi import Header, Path, Query, Response
@@ -48,7 +49,7 @@ async def restart(server: Server, id: Id, body: RestartAsked) -> Created:
     return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)
 
 
-@router.delete("/{id}", Where.SERVER, Cost.FREE, status_code=204, responses=refusals(404))
+@router.delete("/{id}", Where.SERVER, Cost.FREE, status_code=204, responses=refusals(404, 503))
 async def delete(
     server: Server, id: Id, ringcast_token: Annotated[str, Header(description="the session's token")] = ""
 ) -> None:
@@ -167,12 +168,18 @@ async def moment(
     server: Server, id: Id, metric: Annotated[str, Query(max_length=100, description="a metric of sweeps")]
 ) -> MetricMoment:
     """The moment that a metric is about, from a replay until the end of the scenario. The session does not move."""
+    # Searches wait for each other, and a session process that takes `answer_s` to answer is killed.
+    give_up_at = time.monotonic() + server.settings.answer_s / 3
     session = await server.sessions.visit(id)
 
-    def is_wanted() -> bool:
-        return server.sessions.live.get(session.id) is session
+    def check() -> None:
+        if server.sessions.live.get(session.id) is not session:
+            raise ScenarioError("session", id, "another request", "the session has another run now")
+        if time.monotonic() > give_up_at:
+            message = "the session is busy with other requests"
+            raise Refusal(503, "session", id, "another attempt in a few seconds", message, retry_s=5)
 
-    search = await server.sessions.on(id, lambda track: moment_search(track, metric, is_wanted))
+    search = await server.sessions.on(id, lambda track: moment_search(track, metric, check))
     return await server.sessions.answers.find(search)
 
 

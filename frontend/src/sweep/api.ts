@@ -56,8 +56,8 @@ export const sweepsApi = {
   dots: (id: string, metric: string, limit: number) =>
     json<SweepDots>(at(id, `/dots?metric=${part(metric)}&limit=${limit}`)),
   run: (id: string, run: number) => json<SweepRun>(at(id, `/runs/${run}`)),
-  moment: (session: string, metric: string) =>
-    json<MetricMoment>(`/api/sessions/${part(session)}/moment?metric=${part(metric)}`),
+  moment: (session: string, metric: string, signal: AbortSignal) =>
+    json<MetricMoment>(`/api/sessions/${part(session)}/moment?metric=${part(metric)}`, { signal }),
   failures: (id: string) => json<SweepFailure[]>(at(id, '/failures?limit=20')),
   file: (id: string, rest: string): string => publicPath(at(id, rest)),
   live: (id: string): string => socketUrl(at(id, '/live')),

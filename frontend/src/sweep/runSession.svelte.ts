@@ -36,8 +36,8 @@ export class RunSession {
       try {
         let session = await this.start(run, 0, signal)
         signal.throwIfAborted()
-        // The search is awaited even if another run is chosen, so that searches do not pile up on the server.
-        const [moment, noMoment] = await sweepsApi.moment(session.id, metric).then(
+        // The next restart ends the search on the server, so another run need not wait for it.
+        const [moment, noMoment] = await sweepsApi.moment(session.id, metric, signal).then(
           (found) => [found, ''] as const,
           (error: unknown) => [null, asProblem(error).message] as const,
         )

@@ -1,9 +1,12 @@
 """Tests the route that finds the moment of a metric, and that a session names the nodes of a random fault."""
 
+from math import inf
+from types import SimpleNamespace
+
 import pytest
 
+from backend.http.routes import sessions
 from backend.live import _metric_moment
-from engine.core.errors import ScenarioError
 from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -35,9 +38,26 @@ def test_a_session_finds_the_recovery_that_a_sweep_has_measured_and_does_not_mov
 
 @pytest.mark.hosts("local")
 def test_the_replay_for_a_moment_ends_at_its_limit_and_when_nobody_wants_it(server, monkeypatch):
-    id = server.create({"scenario": DOCUMENT, "play": False})["id"]
-    with pytest.raises(ScenarioError, match="another run"):
-        _metric_moment.moment_search(server.sessions.live[id].main, "messages", lambda: False)()
+    session = server.create({"scenario": DOCUMENT, "play": False})
+    id = session["id"]
+
+    def restart():
+        asked = {"scenario": DOCUMENT, "token": session["token"]}
+        return server.http.post(f"/api/sessions/{id}/restart", json=asked).status_code
+
+    def wait_too_long():
+        patch.setattr(sessions, "time", SimpleNamespace(monotonic=lambda: inf))
+        return 0
+
+    # The replay reads the CPU time when it begins, so these things happen while it runs.
+    for meanwhile, message in [
+        (restart, "has another run now"),
+        (wait_too_long, "is busy with other requests"),
+    ]:
+        with monkeypatch.context() as patch:
+            patch.setattr(_metric_moment, "cpu_time", meanwhile)
+            refused = server.http.get(f"/api/sessions/{id}/moment?metric=messages")
+        assert refused.json()["error"]["message"] == f"the session {message}"
     monkeypatch.setattr(_metric_moment, "MOST_CPU_S", -1)
     refused = server.http.get(f"/api/sessions/{id}/moment?metric=messages")
     assert (refused.status_code, refused.json()["error"]["message"]) == (422, "the run is too long to search")
