@@ -110,7 +110,7 @@ def _out_of_reach(results: Results, _: str) -> MetricMoment | None:
     """Find the first publication with a subscriber that had failed or was in another partition."""
     if not (pairs := _pairs(results.published, lambda p: p.out_of_reach)):
         return None
-    detail = _tally(results, pairs, "was out of reach of")
+    detail = _tally(results, pairs, "could not be reached by")
     # *Why?* explains only the subscribers that were reachable.
     return _about(results, pairs[0], _OUT_OF_REACH, detail) | {"publication": None}
 

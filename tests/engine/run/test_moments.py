@@ -144,6 +144,14 @@ def test_the_moment_of_a_recovery_names_the_fault_and_counts_the_missed_publicat
     assert moment_of(Results(run_of("never heals")), "healed_s")["more"] == 1
 
 
+def test_the_moment_of_pairs_out_of_reach_counts_the_other_subscribers():
+    events = [{"t": 17, "do": "fail-node", "node": "1"}, *publications("0", (18, 19))]
+    run = played({"name": "flooding"}, {"kind": "line", "n": 5}, "234", events, 20)
+    assert moment_of(Results(run), "out_of_reach")["detail"] == (
+        "Node 2 could not be reached by 2 publications, and 2 other subscribers could not be reached by 4."
+    )
+
+
 def test_a_publication_that_is_in_transit_at_the_end_is_not_called_missed():
     run = played({"name": "flooding"}, {"kind": "line", "n": 3}, "2", publications("0", (18, 20)), 20)
     assert moment_of(Results(run), "unfinished")["publication"] == 2
