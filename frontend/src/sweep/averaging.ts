@@ -1,7 +1,9 @@
 /** Explains under a chart how the values of single deliveries or observations become one value for a point. */
 import { count, plural } from '../util/format'
+import { sumBy } from '../util/lists'
+import type { SweepDots, SweepSummary } from '../wire/messages.gen'
 import type { Measure } from './measures'
-import type { Cell } from './results'
+import type { Cell, View } from './results'
 
 /** What each run computes its value from, by the first part of the metric's name. */
 const COMPUTED_FROM: ReadonlyMap<string, string> = new Map([
@@ -26,4 +28,26 @@ export function averaging(
   const missing = cells.reduce((left, { spread }) => left - spread.n, runs)
   if (missing <= 0) return how
   return `${how} Left out, because they had no ${source} or failed: ${count(missing)} of ${plural(runs, 'run')}.`
+}
+
+/** Counts the finished runs without a value, and says if the chart draws only a sample of the other runs. */
+export function leftOut(
+  dots: SweepDots,
+  summary: SweepSummary | null,
+  view: Pick<View, 'chart' | 'metric' | 'dots'>,
+): string {
+  const drawn = dots.run.length
+  if (drawn >= dots.of) return ''
+  // Only a summary of the same runs tells a run without a value from a run that the sample omits.
+  const isKnown = summary?.runs_done === dots.of && !summary.truncated
+  const valued = isKnown ? sumBy(summary.points, ({ metrics }) => metrics[view.metric]?.n ?? 0) : dots.of
+  const drawsRuns = view.chart === 'histogram' || (view.dots && !['heat', 'table'].includes(view.chart))
+  return [
+    drawsRuns &&
+      drawn < valued &&
+      `The chart shows ${isKnown ? 'a sample: ' : ''}${count(drawn)} of ${plural(valued, 'run')}.`,
+    valued < dots.of && `${plural(dots.of - valued, 'run')} without a value.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

@@ -1,16 +1,15 @@
 <!-- Shows a sweep's headline, its progress, and its chart with the chart's settings. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { count, plural, capitalise } from '../../util/format'
+  import { plural, capitalise } from '../../util/format'
   import Popover from '../../ui/Popover.svelte'
   import { theme } from '../../util/theme.svelte'
-  import { averaging } from '../averaging'
+  import { averaging, leftOut } from '../averaging'
   import { specOf } from '../charts/spec'
   import { colorsOf } from '../dimensions'
   import { caption, coverage, findingOf } from '../finding'
   import { splitAtNames } from '../headline'
   import { withoutBreaks } from '../measures'
-  import { MOST_DOTS } from '../result.svelte'
   import type { Result } from '../result.svelte'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
@@ -48,13 +47,7 @@
   const under = $derived(
     spec && view ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim() : '',
   )
-  const thinned = $derived.by(() => {
-    if (!drawn || drawn.run.length >= drawn.of) return ''
-    if (drawn.run.length >= MOST_DOTS)
-      return `The dots are a sample: ${count(drawn.run.length)} of ${plural(drawn.of, 'run')}.`
-    if (averaged && seeds) return '' // `averaged` counts these runs
-    return `${plural(drawn.of - drawn.run.length, 'run')} without a value.`
-  })
+  const thinned = $derived(view && dots ? leftOut(dots, result.summary, view) : '')
   const isEmpty = $derived(!result.shownSummary?.points.length)
   const hasDots = $derived(Boolean(drawn?.run.length) && !['heat', 'table'].includes(view?.chart ?? ''))
   const details = $derived([...finding.details, finding.uncertainty ?? ''].join(' ').trim())
