@@ -252,6 +252,12 @@ describe('rows of dots', () => {
     ])
   })
 
+  it('name the parameter whose values they show', () => {
+    const x = { ...protocol, title: 'Shortcuts', names: ['on', 'off'] }
+    expect(specOf({ ...given, x, series: null }).rows[0]).toMatchObject({ group: 'Shortcuts', name: 'on' })
+    expect(specOf({ ...given, x }).rows[0]).toMatchObject({ group: 'Shortcuts on', name: 'degree 8 links' })
+  })
+
   it('include a point whose runs all failed to heal', () => {
     const never = { ...cells[0]!, biased: true, spread: { ...spread(0), n: 0, mean: null, unhealed: 5 } }
     expect(specOf({ ...given, cells: [never] }).rows).toMatchObject([{ value: '–', note: '5 did not heal' }])

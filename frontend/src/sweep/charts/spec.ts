@@ -3,8 +3,9 @@ import type { SweepDots } from '../../wire/messages.gen'
 import { formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
 import { capitalise, count } from '../../util/format'
-import { fullNames, isShare } from '../dimensions'
+import { fullNames, isShare, valueName } from '../dimensions'
 import type { Dimension } from '../dimensions'
+import { isComposite } from '../fields'
 import type { Cell, ChartKind, View } from '../results'
 import { ecdf, histogram, type Bin, type Dot, type Step } from './distributions'
 
@@ -232,12 +233,15 @@ function meanOf({ spread, si, fi, biased }: Cell, x: number, unit: number): Mean
 /** Returns a row for each cell. With series, the values of x become headings. */
 function rowsOf({ cells, measure, x, series, facet }: Given, unit: string, size: number): Row[] {
   const [seriesNames, facetNames] = [series && fullNames(series), facet && fullNames(facet)]
+  // Rows have no axis title, and a value such as "on" says nothing without the name of its parameter.
+  const title = !x || x.protocols || isComposite(x.key) ? '' : x.title
   return cells
     .toSorted((a, b) => a.fi - b.fi || a.xi - b.xi || a.si - b.si)
     .map((cell) => {
       const { xi, si, fi, biased, spread } = cell
       const { mean, ci95_high, min, max, unhealed } = spread
-      const names = [facetNames?.[fi], x?.names[xi], seriesNames?.[si]].filter(Boolean)
+      const own = x && title && series ? [valueName(x, xi)] : [title, x?.names[xi]]
+      const names = [facetNames?.[fi], ...own, seriesNames?.[si]].filter(Boolean)
       const half = mean === null || ci95_high === null || min === max ? null : ci95_high - mean
       const [value, margin] = mean === null ? [] : formatMean(mean, half, measure, size)
       return {
