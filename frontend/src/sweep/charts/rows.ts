@@ -37,7 +37,8 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   const means = new Map(spec.means.map((mean) => [keyOf(mean), mean]))
   const values = spec.rows.map((row) => dotsAt.get(keyOf(row))?.map(({ y }) => x(y)) ?? [])
 
-  // The bracket of a tie stands beside the dots of its rows. Without room there, its text goes below the axis.
+  // The bracket of a tie stands beside the dots of its rows. If it has no room there, or would enclose another row, a
+  // text below the axis names the rows.
   const [first = 0, last = 0] = tie?.rows ?? []
   const taken = spec.rows.slice(first, last + 1).flatMap((row, k) => {
     const mean = means.get(keyOf(row))
@@ -45,7 +46,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   })
   const [from, to] = [Math.min(...taken) - 44, Math.max(...taken) + 44]
   const tieWidth = 24 + 6.2 * (tie?.text.length ?? 0)
-  const side = to + tieWidth < width ? 1 : from - tieWidth > left ? -1 : 0
+  const side = last - first > 1 ? 0 : to + tieWidth < width ? 1 : from - tieWidth > left ? -1 : 0
   const below = AXIS + (tie && !side ? TIE : 0)
 
   const headings = new Set(spec.rows.map(({ group }) => group).filter(Boolean)).size * HEADING
