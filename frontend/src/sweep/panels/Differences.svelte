@@ -2,6 +2,7 @@
 <script lang="ts">
   import { capitalise, count, plural } from '../../util/format'
   import { pointName } from '../dimensions'
+  import { pathsOf } from '../document'
   import { differenceText, relating } from '../intervals'
   import type { Result } from '../result.svelte'
 
@@ -18,7 +19,13 @@
     ),
   )
   const relate = $derived(relating(pairs, measure.name))
-  const compared = $derived(result.dims.filter(({ key }) => key === result.document?.compare))
+  // `compare` may name any field of a zipped axis, whose dimension has the key of the first field.
+  const paths = $derived(
+    result.document?.axes
+      .map((axis) => pathsOf([axis]))
+      .find((own) => own.includes(result.document?.compare ?? '')),
+  )
+  const compared = $derived(result.dims.filter(({ key }) => key === paths?.[0]))
   const others = $derived(result.dims.filter((dim) => !compared.includes(dim)))
   const name = (point: number, dims = compared): string => pointName(values.get(point) ?? {}, dims)
 </script>
