@@ -104,7 +104,8 @@ export class Draft {
     // The default title changes as the names of the fields arrive, which is no change by the user.
     const changed = withChanges(stored, copy, { ...this.ofForm, name: copy.name })
     // The old title would name another question.
-    const isOther = !isSameValue(pathsOf(changed.axes), pathsOf(stored.axes))
+    const isOther =
+      changed.metrics[0] !== stored.metrics[0] || !isSameValue(pathsOf(changed.axes), pathsOf(stored.axes))
     return isOther ? { ...changed, name: this.defaultTitle } : changed
   })
   readonly isRevised = $derived.by(
@@ -118,7 +119,7 @@ export class Draft {
     return repetitions > stored.repetitions && isSameValue(this.document, { ...stored, repetitions })
   })
   readonly runs = $derived(this.document ? runsOf(this.document) : 0)
-  private readonly hasErrors = $derived(Object.keys(this.errors).length > 0)
+  readonly hasErrors = $derived(Object.keys(this.errors).length > 0)
   /** What the user has to do before the sweep can run; empty: nothing. */
   readonly obstacle = $derived.by(() => {
     if (!this.document) return 'The run is still loading.'
