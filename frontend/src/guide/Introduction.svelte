@@ -8,7 +8,8 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { introduction, type Caption } from '../state/introduction.svelte'
-  import { opening } from '../state/open.svelte'
+  import { notices } from '../state/notices.svelte'
+  import { FIRST_VISIT, opening } from '../state/open.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { unhealedCaption } from './unhealed'
 
@@ -26,11 +27,21 @@
       : {
           title: 'This is publish/subscribe in a wireless mesh in Leipzig.',
           text: `Pink shows a publication on its way to the subscribers, the filled nodes that have asked for it. The square is the root, around which the others organise themselves. ${marked ? 'A publication has passed the node in the blue circle.' : ''}`,
-          other: { label: 'Watch it grow from nothing', run: () => void opening.growFromNothing() },
+          other: { label: 'Watch it grow from nothing', run: () => void growFromNothing() },
           action: 'Switch this node off',
           next: marked ? () => void act({ do: 'fail-node', node: marked }) : null,
         },
   )
+
+  /** Starts the first example anew, with nodes that know nothing of each other. */
+  async function growFromNothing(): Promise<void> {
+    introduction.end()
+    if (!(await opening.replace({ example: FIRST_VISIT, from_s: 0 }))) return
+    notices.describeRun('The nodes have just been switched on', 'They now find each other.', {
+      label: 'Back to the introduction',
+      run: () => void opening.introduce(),
+    })
+  }
 
   $effect(() => {
     if (chapter === 'fault' && session.diverged) introduction.leave('fault')

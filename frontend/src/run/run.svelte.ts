@@ -142,10 +142,12 @@ export class Run {
   })
   /** A hidden fault has yet to be found, so nothing says which nodes are wrong. */
   readonly hunting = $derived(this.state?.hunt?.state === 'open')
-  private readonly written = $derived(this.scenario?.events ?? [])
-  private named = $state.raw<History['named']>({})
+  readonly #written = $derived(this.scenario?.events ?? [])
+  #named = $state.raw<History['named']>({})
   /** The commands of the document. A command that has chosen nodes, for example at random, names them. */
-  readonly events = $derived(this.written.map((event, k) => (this.named[k] ? asEvent(this.named[k]) : event)))
+  readonly events = $derived(
+    this.#written.map((event, k) => (this.#named[k] ? asEvent(this.#named[k]) : event)),
+  )
   readonly live = $derived(this.link.state === 'live')
   readonly topics = $derived(topicsOf(this.world.channels, this.events, this.protocol?.by_content ?? false))
   readonly node = $derived(this.selection && 'node' in this.selection ? this.selection.node : -1)
@@ -388,7 +390,7 @@ export class Run {
   }
 
   private history(message: History): void {
-    this.named = message.named
+    this.#named = message.named
     this.attachments.restore(message.attached, this.present)
     this.measures.restore(message)
   }
@@ -413,7 +415,7 @@ export class Run {
         for (const viewer of this.viewers) viewer.history?.()
         return this.measures.summarise()
       case 'document':
-        this.setEvents([...this.written.slice(0, message.common), ...message.events.map(asEvent)])
+        this.setEvents([...this.#written.slice(0, message.common), ...message.events.map(asEvent)])
         return this.measures.replay()
       case 'compared':
         if (this.scenario) this.scenario = { ...this.scenario, compare: message.runs.map((r) => r.variant) }
@@ -450,10 +452,10 @@ export class Run {
 
   private receiveEvent({ index, by, event: plain, named }: EventMessage): void {
     const event = asEvent(named ?? plain)
-    if (named && index !== null) this.named = { ...this.named, [index]: named }
+    if (named && index !== null) this.#named = { ...this.#named, [index]: named }
     if (by === 'owner' && index !== null) {
       const known = this.events[index]
-      this.setEvents(this.written.toSpliced(index, known && same(known, event) ? 1 : 0, event))
+      this.setEvents(this.#written.toSpliced(index, known && same(known, event) ? 1 : 0, event))
     }
     previewEvent(this.model.state, event, this)
     this.measures.addEvent(event, by === 'scenario')

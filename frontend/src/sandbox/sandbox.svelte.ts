@@ -12,6 +12,7 @@ import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { opening } from '../state/open.svelte'
+import { visitedRuns } from '../state/visitedRuns'
 import { watchPath } from '../state/url'
 import { ApiError, api, asProblem, post } from '../wire/api'
 import { EDITED, diversion } from '../wire/diversion.svelte'
@@ -35,6 +36,12 @@ interface Running {
   server: PageServer
   guard: Guard
   ready: Promise<void>
+}
+
+/** Forgets the runs of edited code, after the sandbox has ended them. */
+function forgetEditedRuns(): void {
+  visitedRuns.forgetEdited()
+  opening.previousRuns = opening.previousRuns.filter((key) => visitedRuns.get(key))
 }
 
 class Sandbox {
@@ -99,7 +106,7 @@ class Sandbox {
       },
     )
     if (!loaded.protocol) return loaded
-    if (text !== this.loaded?.text) opening.forgetEditedRuns()
+    if (text !== this.loaded?.text) forgetEditedRuns()
     this.protocol = loaded.protocol
     this.loaded = { file, text }
     return loaded
@@ -125,7 +132,7 @@ class Sandbox {
     opening.watched = watched ?? opening.watched
     this.played = this.loaded
     ui.asking = false
-    opening.forgetEditedRuns()
+    forgetEditedRuns()
     return true
   }
 
@@ -219,7 +226,7 @@ class Sandbox {
 
   /** Goes back from an edited run that has ended to the latest run of the server. */
   private leave(reason: string): void {
-    opening.forgetEditedRuns()
+    forgetEditedRuns()
     if (!run.edited || !run.connected) return
     session.close()
     if (opening.previousRuns.length) opening.goBack()

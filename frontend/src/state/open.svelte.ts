@@ -26,7 +26,7 @@ import { afterExpiry, newRunKey, visitedRuns, type Opened, type VisitedRun } fro
 import { CLOSE } from '../wire/messages.gen'
 import type { Created, NewSession, Problem } from '../wire/messages.gen'
 
-const FIRST_VISIT = 'first-visit'
+export const FIRST_VISIT = 'first-visit'
 export const FIRST_NETWORK = 'leipzig'
 
 /** Why no run can be shown. */
@@ -241,16 +241,6 @@ class Opening {
       await new Promise<void>((resolve) => this.onSettled.push(resolve))
   }
 
-  /** Starts the first example anew, with nodes that know nothing of each other. */
-  async growFromNothing(): Promise<void> {
-    introduction.end()
-    if (!(await this.replace({ example: FIRST_VISIT, from_s: 0 }))) return
-    notices.describeRun('The nodes have just been switched on', 'They now find each other.', {
-      label: 'Back to the introduction',
-      run: () => void this.introduce(),
-    })
-  }
-
   /** Opens the run of a link. A link from another engine version asks first. */
   private async openLink(fragment: string, address: Address, isWanted: () => boolean): Promise<void> {
     const { note, engine, end_s, lead_s, scenario } = await api.unlink(fragment)
@@ -343,12 +333,6 @@ class Opening {
     if (key === undefined) return
     ui.why = null
     void this.show(key, '')
-  }
-
-  /** Forgets the runs of edited code, after the sandbox has ended them. */
-  forgetEditedRuns(): void {
-    visitedRuns.forgetEdited()
-    this.previousRuns = this.previousRuns.filter((key) => visitedRuns.get(key))
   }
 
   /** Follows the presenter to another session, without a new history entry. */
